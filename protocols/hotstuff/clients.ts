@@ -34,8 +34,8 @@ function enqueue(hotStuff: HotStuff, requests: readonly SignedRequest[]): Signed
       continue;
     }
     if (state.requests.has(request)) continue;
-    if (state.requests.hasRoomFor(request)) {
-      state.requests.add(request);
+    if (state.requests.hasRoomFor(request, context.service)) {
+      state.requests.add(request, context.service);
       fresh.push(request);
     } else {
       tooMany.push(request);
@@ -53,7 +53,7 @@ export function waitForBatch({ state, context }: HotStuff, batch: Batch): void {
   const { requests } = state;
   for (const request of batch) {
     if (requests.has(request) || context.service.outcomeOf(request) !== null) continue;
-    if (requests.hasRoomFor(request)) requests.add(request);
+    if (requests.hasRoomFor(request, context.service)) requests.add(request, context.service);
   }
 }
 

@@ -26,7 +26,7 @@ export const isInherited = ({ client }: Version): boolean => client === inherite
 
 /** Loads the values that the epoch began with, and over them the disk. */
 export function recover({ state, service }: StoreStep, durable: DurableState): void {
-  for (const [key, value] of service.store.snapshot()) {
+  for (const [key, value] of service.store.entries()) {
     setVersion(state.versions, { key, value, ...inherited, ancestors: [] });
   }
   for (const version of durable.values() as Iterable<Version>) {

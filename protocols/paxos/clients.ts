@@ -4,10 +4,12 @@
  * in the papers.
  */
 import type { ClientRequest } from '#protocols/shared/contract/client.ts';
-import { ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Share } from '#protocols/shared/contract/rights.ts';
 import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { listBytesMax, requestBytes } from '#protocols/shared/kit/requests/batches.ts';
+import { hasRoomInPool } from '#protocols/shared/kit/requests/request-pool.ts';
 import { requestKey } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { refuseRequests } from '#protocols/shared/log/requests.ts';
@@ -37,7 +39,7 @@ export function acceptRequests(paxos: Paxos, contact: ReplicaId, requests: Reque
   if (state.stopped !== null) return refuseRequests(paxos, contact, requests, 'stopped-voting');
   // A leader soon proposes all that waits. Elsewhere the retries of clients would pile up.
   const fresh = asLeader(state) ? requests : notYetWaiting(state, contact, requests);
-  const refused = enqueue(state, contact, fresh);
+  const refused = enqueue(paxos, contact, fresh);
   refuseRequests(paxos, contact, refused, 'overloaded');
   if (contact === state.self) rememberUnanswered(state, requests, refused);
 }
@@ -59,23 +61,28 @@ export function hasWaiting(state: PaxosState): boolean {
   return state.queues.size > 0 || state.wanted.has(state.self);
 }
 
-function queueKey(contact: ReplicaId, request: ClientRequest): string {
-  return `${contact} ${ownerOf(request.client)}`;
+function queueKey(contact: ReplicaId, share: Share): string {
+  return `${contact} ${share}`;
 }
 
 function queuesOf(state: PaxosState, contact: ReplicaId): [key: string, queue: Queue][] {
   return [...state.queues].filter(([, queue]) => queue.contact === contact);
 }
 
-/** Adds the requests to the queues of their members. Returns those that find no room (K11). */
-export function enqueue(state: PaxosState, contact: ReplicaId, requests: Requests): Requests {
+/** Adds the requests to the queues of their shares. Returns those that find no room (K11). */
+export function enqueue(
+  { state, context }: Paxos,
+  contact: ReplicaId,
+  requests: Requests,
+): Requests {
   let count = 0;
   for (const [, queue] of queuesOf(state, contact)) count += queue.requests.length;
   const refused: ClientRequest[] = [];
   for (const request of requests) {
-    const key = queueKey(contact, request);
+    const share = context.service.shareOf(request.client);
+    const key = queueKey(contact, share);
     const queue = state.queues.get(key) ?? { contact, requests: [] };
-    if (count >= limits.requestsWaitingMax || queue.requests.length >= limits.requestsQueuedMax) {
+    if (!hasRoomInPool(share, queue.requests.length, count)) {
       refused.push(request);
       continue;
     }
@@ -96,8 +103,8 @@ export function notYetWaiting(state: PaxosState, contact: ReplicaId, requests: R
 }
 
 /** SP11: `request` has executed through another replica. A second slot for it would only delay the others. */
-export function withdraw(state: PaxosState, request: ClientRequest): void {
-  const key = queueKey(state.self, request);
+export function withdraw({ state, context }: Paxos, request: ClientRequest): void {
+  const key = queueKey(state.self, context.service.shareOf(request.client));
   const requests = state.queues.get(key)?.requests ?? [];
   const place = requests.findIndex(
     (one) => one.seq === request.seq && one.client === request.client,

@@ -99,7 +99,7 @@ export function executeSlot(paxos: Paxos, { slot, value }: Vote, mode: 'answer' 
     const isAwaited = state.unanswered.size > 0 && state.unanswered.delete(requestKey(request));
     if (mode === 'silent') {
       if (!isAwaited) continue;
-      withdraw(state, request);
+      withdraw(paxos, request);
     }
     const reply = {
       type: 'done',

@@ -25,10 +25,11 @@ export function onRequest(pbft: Pbft, messages: readonly ClientMessage[]): void 
 /** P14: this replica also waits for the requests of a proposed batch, whoever sent them to the primary. */
 export function waitForBatch(pbft: Pbft, batch: Batch): void {
   const { requests, queue } = pbft.state;
+  const { service } = pbft.context;
   for (const request of batch) {
     queue.delete(request);
     const isOpen = committedOutcome(pbft, request) === null;
-    if (isOpen && requests.hasRoomFor(request)) requests.add(request);
+    if (isOpen && requests.hasRoomFor(request, service)) requests.add(request, service);
   }
 }
 

@@ -132,7 +132,7 @@ function orderingOf(state: PbftState, pbft: () => Pbft): Ordering<Decided> {
     },
     executeReady: () => executeReady(pbft()),
     onWaiting(request) {
-      if (leads(state)) state.queue.add(request);
+      if (leads(state)) state.queue.add(request, pbft().context.service);
     },
     onStopped() {
       disarmRequest(pbft());

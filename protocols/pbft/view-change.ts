@@ -265,7 +265,7 @@ export function requeueRequests(pbft: Pbft): void {
   const free = [...state.requests.inTurn(state.slots.values().map(proposedIn))];
   state.queue = new RequestPool();
   if (!leads(state)) return forward(pbft, free);
-  for (const request of free) state.queue.add(request);
+  for (const request of free) state.queue.add(request, pbft.context.service);
 }
 
 /** The batch that the slot's pre-prepare names; empty if it is not known. */

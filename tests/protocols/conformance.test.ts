@@ -7,7 +7,6 @@ import type { Effect, Event } from '#protocols/shared/contract/replica.ts';
 import { clientReplySchema } from '#protocols/shared/contract/client.ts';
 import { instancesSummarySchema } from '#protocols/shared/contract/instances.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
 import { votersMinOf, withSwitch } from '#protocols/shared/contract/switches.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import { harnessOf, sampleProtocols } from './fixtures/harnesses.ts';
@@ -25,6 +24,7 @@ import { arbitraryInputsOf, type ArbitraryInputs } from './fixtures/arbitrary-in
 import { signAll } from './pbft/statements.ts';
 import { nonEmpty } from '../setup/present.ts';
 import { bySuiteSize } from '../setup/suite-size.ts';
+import { testService } from './fixtures/service.ts';
 
 function eventsOf({ message, request, timers }: ArbitraryInputs): fc.Arbitrary<Event<unknown>[]> {
   const event: fc.Arbitrary<Event<unknown>> = fc.oneof(
@@ -118,7 +118,7 @@ function holds(
  */
 function play(name: ProtocolName, events: readonly Event<unknown>[]) {
   const protocol = harnessOf(name).protocol;
-  const service = new Service();
+  const service = testService();
   const offered = protocol.switches;
   const all = offered.reduce<string[]>((on, one) => withSwitch(on, one.name, true, offered), []);
   const switches = events.length % 2 === 0 ? [] : all;

@@ -27,7 +27,7 @@ export function handToNewLeader(paxos: Paxos): void {
   state.handedIn = ballot;
   if (ballot === 0) return;
   state.forwardedBytes = 0;
-  enqueue(state, state.self, notYetWaiting(state, state.self, [...state.unanswered.values()]));
+  enqueue(paxos, state.self, notYetWaiting(state, state.self, [...state.unanswered.values()]));
 }
 
 /** After every step: proposes, forwards or offers the waiting requests, as far as that is possible now. */

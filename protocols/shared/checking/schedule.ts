@@ -10,7 +10,8 @@ import { clockSchema } from '#protocols/shared/contract/device-clock.ts';
 import { diskFaultSchema } from '#protocols/shared/contract/disk-fault.ts';
 import { bitSchema } from '#protocols/shared/contract/instances.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { serviceSnapshotSchema } from '#protocols/shared/contract/service.ts';
+import { initialRightsSchema } from '#protocols/shared/contract/rights.ts';
+import { storeSnapshotSchema } from '#protocols/shared/contract/state-machine.ts';
 import { paceSchema } from '#protocols/shared/contract/timing.ts';
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(limits.integerMax));
@@ -271,7 +272,8 @@ export const worldSchema = v.strictObject({
     v.strictObject({
       /** The version of the format of the saved run that it was taken from. */
       version: count,
-      base: v.nullable(serviceSnapshotSchema),
+      rights: initialRightsSchema,
+      base: v.nullable(storeSnapshotSchema),
       lives: v.array(pastLifeSchema),
     }),
   ),

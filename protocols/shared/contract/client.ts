@@ -5,6 +5,7 @@ import {
   type Command,
   commandOps,
   fieldsOf,
+  isOrder,
   isStoreError,
   keyField,
   type StoreError,
@@ -23,6 +24,8 @@ export type Result =
 export type ResultError =
   | StoreError
   | 'epoch-ended'
+  /** An order has no effect, or none yet: its sender is not the founder, and too few seats have sent it. */
+  | 'not-authorized'
   | 'too-many-clients'
   | 'too-many-in-flight'
   /** The request is so old that the client table no longer knows whether it executed. */
@@ -59,7 +62,7 @@ export interface SignedRequest extends ClientRequest {
   readonly proof: RequestProof;
 }
 
-/** For protocols without an order: `(time, client, seq)` is its stamp (NC2). Without a log, nobody can send a `stop`. */
+/** For protocols without an order: `(time, client, seq)` is its stamp (NC2). Without a log, nobody can send an order. */
 export interface StampedRequest extends ClientRequest {
   readonly command: StoreCommand;
   /** The time of day on the client's device, in ms. */
@@ -171,7 +174,10 @@ export const commandSchema = v.variant(
     v.strictObject({
       op: v.literal(op),
       ...Object.fromEntries(
-        fieldsOf(op).map(({ name, holds, schema }) => [name, foreignText(holds, schema)]),
+        fieldsOf(op).map(({ name, holds, schema }) => [
+          name,
+          holds === 'member' ? schema : foreignText(holds, schema),
+        ]),
       ),
     }),
   ),
@@ -186,6 +192,7 @@ export const resultSchema: v.GenericSchema<unknown, Result> = v.variant('ok', [
     error: v.picklist([
       ...(Object.keys(storeErrors) as StoreError[]),
       'epoch-ended',
+      'not-authorized',
       'too-many-clients',
       'too-many-in-flight',
       'forgotten',
@@ -218,7 +225,7 @@ export const stampedRequestSchema = v.strictObject({
   ackedBelow: integerSchema,
   command: v.pipe(
     commandSchema,
-    v.check(({ op }) => op !== 'stop'),
+    v.check((command) => !isOrder(command)),
   ),
   time: integerSchema,
 }) as v.GenericSchema as v.GenericSchema<unknown, StampedRequest>;

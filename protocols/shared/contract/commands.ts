@@ -7,6 +7,7 @@ import * as v from 'valibot';
 import { nullable, textBlock } from '#protocols/shared/kit/encoding/binary-blocks.ts';
 import type { Codec } from '#protocols/shared/kit/encoding/binary.ts';
 import type { Result } from './client.ts';
+import { isMemberId, type MemberId } from './ids.ts';
 import { limits } from './limits.ts';
 
 /** An operation of the replicated key-value store. */
@@ -24,11 +25,21 @@ export type StoreCommand =
   /** Adds `value` to the end of the key's value. An absent key counts as empty. */
   | { readonly op: 'append'; readonly key: string; readonly value: string };
 
-/** Ends the epoch: nothing after it executes. `successor` is free text that describes what comes next. */
-type StopCommand = { readonly op: 'stop'; readonly successor: string };
+/** A command that needs a right (`rights.ts`). */
+export type Order =
+  /** Ends the epoch: nothing after it executes. `successor` is free text that describes what comes next. */
+  | { readonly op: 'stop'; readonly successor: string }
+  /** Gives `member` a share of its own. */
+  | { readonly op: 'grant'; readonly member: MemberId }
+  | { readonly op: 'withdraw'; readonly member: MemberId };
 
 /** What a client can put into the log. */
-export type Command = StoreCommand | StopCommand;
+export type Command = StoreCommand | Order;
+
+const isOrderOp = (op: Command['op']): op is Order['op'] =>
+  op === 'stop' || op === 'grant' || op === 'withdraw';
+
+export const isOrder = (command: Command): command is Order => isOrderOp(command.op);
 
 /**
  * Why a command that executed changed nothing. `isCondition`: the command's own condition did not hold. That is an
@@ -36,7 +47,7 @@ export type Command = StoreCommand | StopCommand;
  */
 export const storeErrors = {
   'cas-mismatch': { says: 'not changed: another value is there', isCondition: true },
-  'state-full': { says: 'refused: the store is full (1 MiB)', isCondition: false },
+  'state-full': { says: 'refused: this writer’s share of the store is full', isCondition: false },
   'value-too-long': {
     says: `refused: the value would have more than ${limits.valueCharactersMax} characters`,
     isCondition: false,
@@ -49,9 +60,12 @@ export const isStoreError = (error: string): error is StoreError =>
 
 // The kinds of fields.
 
+/** The fields that people write. */
+type TextKind = 'key' | 'value';
+
 export interface CommandField<T = unknown> {
   /** A command may read and write only the keys in its fields. */
-  readonly holds: 'key' | 'value';
+  readonly holds: TextKind | 'member';
   readonly schema: v.GenericSchema<unknown, T>;
   readonly codec: Codec<T>;
   /** The label of its input in the form. */
@@ -88,6 +102,14 @@ const oldValueField: CommandField<string | null> = {
   label: 'Old value (empty: no key)',
   placeholder: 'old',
   fromText: (text) => (text === '' ? null : text),
+};
+
+const memberField: CommandField<MemberId> = {
+  holds: 'member',
+  schema: v.custom<MemberId>((x) => typeof x === 'string' && isMemberId(x)),
+  codec: textBlock as Codec<MemberId>,
+  label: 'Member',
+  fromText: (text) => text as MemberId,
 };
 
 // The table.
@@ -133,7 +155,7 @@ interface StoreDefinition<C> extends Definition<C> {
 }
 
 type Definitions = { readonly [C in StoreCommand as C['op']]: StoreDefinition<C> } & {
-  readonly stop: Definition<StopCommand>;
+  readonly [C in Order as C['op']]: Definition<C>;
 };
 
 /** Writes one key, and answers with its new value. */
@@ -207,13 +229,23 @@ const definitions: Definitions = {
     execute: ({ key, value }, read) => written(key, (read(key) ?? '') + value),
     answer: () => 'appended',
   },
+  grant: {
+    fields: { member: memberField },
+    short: 'grant space',
+    long: 'grant space to a latecomer',
+  },
+  withdraw: {
+    fields: { member: memberField },
+    short: 'withdraw space',
+    long: 'withdraw the space of a removed person',
+  },
 };
 
 // Reading the table.
 
 /** The names of all commands, in the order of the table. */
 export const commandOps = Object.keys(definitions) as readonly Command['op'][];
-export const storeOps = commandOps.filter((op) => op !== 'stop');
+export const storeOps = commandOps.filter((op): op is StoreCommand['op'] => !isOrderOp(op));
 
 export function wordingOf(op: Command['op']): Pick<Definition<Command>, 'short' | 'long'> {
   return definitions[op];
@@ -243,7 +275,7 @@ export function fieldIn(command: Command, name: string): unknown {
 }
 
 /** The keys or the values that `command` names. */
-export function textsIn(command: Command, holds: CommandField['holds']): string[] {
+export function textsIn(command: Command, holds: TextKind): string[] {
   return fieldsOf(command.op)
     .filter((field) => field.holds === holds)
     .map(({ name }) => fieldIn(command, name))
@@ -253,12 +285,12 @@ export function textsIn(command: Command, holds: CommandField['holds']): string[
 /** A copy of `command` in which each key and value is replaced, in the order of the fields. */
 export function withTexts<C extends Command>(
   command: C,
-  replace: (text: string, holds: CommandField['holds']) => string,
+  replace: (text: string, holds: TextKind) => string,
 ): C {
   const copy: Record<string, unknown> = { ...command };
   for (const { name, holds } of fieldsOf(command.op)) {
     const text = copy[name];
-    if (typeof text === 'string') copy[name] = replace(text, holds);
+    if (holds !== 'member' && typeof text === 'string') copy[name] = replace(text, holds);
   }
   return copy as C;
 }

@@ -22,6 +22,14 @@ export const limits = {
   valueCharactersMax: 16_384,
   /** The whole key-value state, so that a snapshot fits through a phone's link and an epoch change stays short. */
   stateBytesMax: 1_048_576,
+  /** The part of the store that one member may fill, of all that the others leave free: 352 KiB if it is alone. */
+  storeShareMax: 1 / 2,
+  /** What a member may fill in any case. It is set aside for each possible grant. */
+  storeBytesKept: 2_048,
+  /** Members with a share of their own, at a time: twice a full room. */
+  grantsMax: 128,
+  /** What all keys without a grant have together: keys in the client table, bytes in the store, places in a pool. */
+  strangers: { membersMax: 64, storeBytesMax: 65_536, requestsWaitingMax: 256 },
   /** Sessions in the table that makes requests execute once. Above this the member with the most loses its oldest. */
   clientSessionsMax: 4_096,
   /** Results kept for one session; a client may have this many requests in flight. */
@@ -66,8 +74,6 @@ export const limits = {
   snapshotCharactersMax: 16_777_216,
   /** Paxos slots in use above the executed ones (MP5): a liar must not make a new leader fill endless gaps. */
   slotsUndecidedMax: 1_024,
-  /** Requests of one member that wait for a Paxos slot, so that a flood leaves room for the others. */
-  requestsQueuedMax: 4_096,
   /** Decided Paxos slots kept before a snapshot, so that a replica that is slightly behind needs no snapshot. */
   slotsBehindSnapshot: 256,
   /** Characters of a fetched piece of a snapshot: at 6 bytes each, below the limit of a message. */
@@ -96,7 +102,7 @@ export const limits = {
   answerBytesMax: 1_572_864,
   /** Slots whose decisions answer one question: so many that a replica with a slow link gains on the others. */
   slotsPerAnswerMax: 256,
-  /** Unexecuted requests that a PBFT or HotStuff replica keeps. Above this clients are told to retry later. */
+  /** Unexecuted requests of members that a replica keeps. Above this clients are told to retry later. */
   requestsWaitingMax: 16_384,
   /** The part of those places that one member may fill, of all that the others leave free: 2,048 if it is alone. */
   requestsShareMax: 1 / 8,

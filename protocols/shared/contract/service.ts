@@ -1,39 +1,37 @@
 /**
  * The service that executes a replicated log: the store, the table that makes each `(client, seq)` execute at most
- * once, and the `stop` that ends an epoch. All protocols share it. It is deterministic and part of every snapshot.
+ * once, the rights of members, and the `stop` that ends an epoch. All protocols share it. It is deterministic and part of
+ * every snapshot.
  */
 import * as v from 'valibot';
 import { integerSchema, type ClientRequest, type Result, type ResultError } from './client.ts';
-import type { StoreWrite } from './commands.ts';
+import { type Command, isOrder, type Order, type StoreWrite } from './commands.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
-import type { ClientId } from './ids.ts';
+import { type ClientId, type MemberId, ownerOf, type ReplicaId } from './ids.ts';
 import { limits } from './limits.ts';
+import {
+  type InitialRights,
+  noRights,
+  Rights,
+  rightsStateSchema,
+  type Share,
+  strangers,
+} from './rights.ts';
 import { Sessions, sessionTableSchema, type RequestOutcome } from './sessions.ts';
-import { KeyValueStore } from './state-machine.ts';
+import { KeyValueStore, type StoreSnapshot, storeSnapshotSchema } from './state-machine.ts';
 
-/** The wire form of {@link ServiceSnapshot}, with limited counts; the bytes are limited before parsing. */
-export const serviceSnapshotSchema = v.strictObject({
-  store: v.pipe(
-    v.array(
-      v.strictTuple([
-        v.pipe(v.string(), v.maxLength(limits.keyCharactersMax)),
-        v.pipe(v.string(), v.maxLength(limits.valueCharactersMax)),
-      ]),
-    ),
-    // An entry counts at least two bytes.
-    v.maxLength(limits.stateBytesMax / 2),
-  ),
-  ...sessionTableSchema.entries,
-});
-/** Everything a replica needs to continue from here. Sorted, so that equal states serialise to equal texts. */
-export type ServiceSnapshot = v.InferOutput<typeof serviceSnapshotSchema>;
-
-/** A snapshot to continue from within an epoch: it also records where a `stop` executed. */
+/** Everything that a replica needs to continue within an epoch. Equal states serialise to equal texts. */
 export const serviceCheckpointSchema = v.strictObject({
-  ...serviceSnapshotSchema.entries,
+  ...storeSnapshotSchema.entries,
+  ...sessionTableSchema.entries,
+  rights: rightsStateSchema,
+  /** Where a `stop` executed. */
   stoppedAt: v.nullable(integerSchema),
 });
 export type ServiceCheckpoint = v.InferOutput<typeof serviceCheckpointSchema>;
+
+/** A grant needs fewer members than this in the client table and with grants. So the table always has room for it. */
+const membersMax = limits.clientSessionsMax / 2;
 
 /** What happens to the store, committed or not. */
 export type StoreChange =
@@ -47,15 +45,27 @@ export class Service {
   onChange: ((change: StoreChange) => void) | null = null;
   /** The index of the last command that executed since the store was loaded; 0 for none. */
   executedAt = 0;
-  readonly #sessions = new Sessions();
+  readonly #rights: Rights;
+  readonly #sessions: Sessions;
   #stoppedAt: number | null = null;
+
+  /**
+   * The service at the start of an epoch.
+   *
+   * @param base the store that the epoch inherits. It inherits no client: each epoch has its own
+   */
+  constructor(rights: InitialRights = noRights, base: StoreSnapshot | null = null) {
+    this.#rights = new Rights(rights);
+    this.#sessions = new Sessions(this.#rights);
+    if (base) this.store.restore(base);
+  }
 
   /** Whether a `stop` executed. After it nothing executes. */
   get stopped(): boolean {
     return this.#stoppedAt !== null;
   }
 
-  /** All clients in the client table, from this epoch and earlier ones. */
+  /** All clients in the client table. */
   get clients(): ClientId[] {
     return this.#sessions.clients;
   }
@@ -79,7 +89,7 @@ export class Service {
     if (!session) return refuse(index, 'too-many-clients');
     this.#sessions.forgetBelow(session, Math.min(ackedBelow, seq));
     if (!this.#sessions.makeRoom(session)) return refuse(index, 'too-many-in-flight');
-    const outcome = { index, result: this.#run(command, index) };
+    const outcome = { index, result: this.#run(command, session.owner.member, index) };
     this.#sessions.keep(session, seq, outcome);
     return outcome;
   }
@@ -92,51 +102,74 @@ export class Service {
     return this.#sessions.outcomeOf(client, seq);
   }
 
-  /** Reads without executing anything. Refused after a `stop`, since the next epoch may already have newer values. */
-  query(key: string): Result {
-    if (this.stopped) return { ok: false, error: 'epoch-ended', value: null };
-    return this.store.apply({ op: 'get', key });
+  /** Whose share the requests of `client` use now. */
+  shareOf(client: ClientId): Share {
+    return this.#rights.shareOf(ownerOf(client));
   }
 
-  snapshot(): ServiceSnapshot {
-    return { store: this.store.snapshot(), ...this.#sessions.snapshot() };
+  /** An entry that changes the voters has been executed. */
+  setSeats(seats: readonly ReplicaId[]): void {
+    this.#rights.setSeats(seats);
+  }
+
+  /** Reads without executing anything. Refused after a `stop`, since the next epoch may already have newer values. */
+  query(key: string): Result {
+    if (this.stopped) return failure('epoch-ended');
+    return { ok: true, value: this.store.read(key) };
   }
 
   /** The full state for continuing execution at any point of the epoch. */
   checkpoint(): ServiceCheckpoint {
-    return { ...this.snapshot(), stoppedAt: this.#stoppedAt };
-  }
-
-  /** Loads `snapshot` as the start of an epoch: its log is empty, and no `stop` has executed. */
-  restore(snapshot: ServiceSnapshot): void {
-    this.resume({ ...snapshot, stoppedAt: null });
+    return {
+      ...this.store.snapshot(),
+      ...this.#sessions.snapshot(),
+      rights: this.#rights.snapshot(),
+      stoppedAt: this.#stoppedAt,
+    };
   }
 
   /** Loads `checkpoint` of the same epoch. */
-  resume({ store, stoppedAt, ...table }: ServiceCheckpoint): void {
-    this.store.restore(store);
-    this.#sessions.restore(table);
-    this.#stoppedAt = stoppedAt;
+  resume(checkpoint: ServiceCheckpoint): void {
+    this.store.restore(checkpoint);
+    this.#sessions.restore(checkpoint);
+    this.#rights.restore(checkpoint.rights);
+    this.#stoppedAt = checkpoint.stoppedAt;
     this.executedAt = 0;
     this.onChange?.({ type: 'load' });
   }
 
-  /** 64 lowercase hex digits over store and client table. Equal on replicas that executed the same prefix. */
+  /** 64 lowercase hex digits over store, client table and rights. Equal on replicas that executed the same prefix. */
   digest(): string {
-    const { sessions, closed } = this.#sessions.snapshot();
-    const table = sha256Hex(JSON.stringify([sessions, closed]));
-    return sha256Hex(`synod/service/3 ${this.store.digest()} ${table}`);
+    const rest = sha256Hex(JSON.stringify([this.#sessions.snapshot(), this.#rights.snapshot()]));
+    return sha256Hex(`synod/service/4 ${this.store.digest()} ${rest}`);
   }
 
-  #run(command: ClientRequest['command'], index: number): Result {
+  #run(command: Command, sender: MemberId, index: number): Result {
     const { onChange } = this;
     this.executedAt = index;
-    if (command.op === 'stop') {
+    if (isOrder(command)) return this.#order(command, sender, index);
+    const share = this.#rights.shareOf(sender);
+    if (!onChange) return this.store.apply(command, share);
+    return this.store.apply(command, share, (write) =>
+      onChange({ type: 'change', index, ...write }),
+    );
+  }
+
+  #order(order: Order, sender: MemberId, index: number): Result {
+    const rights = this.#rights;
+    if (!rights.authorize(sender, order)) return failure('not-authorized');
+    if (order.op === 'stop') {
       this.#stoppedAt = index;
-      return { ok: true, value: command.successor };
+      return { ok: true, value: order.successor };
     }
-    if (!onChange) return this.store.apply(command);
-    return this.store.apply(command, (write) => onChange({ type: 'change', index, ...write }));
+    if (order.op === 'withdraw') rights.withdraw(order.member);
+    else if (rights.shareOf(order.member) === strangers) {
+      const { grants } = rights;
+      const isFull = grants >= limits.grantsMax || grants + this.#sessions.members >= membersMax;
+      if (isFull) return failure('too-many-clients');
+      rights.grant(order.member);
+    }
+    return { ok: true, value: null };
   }
 }
 
@@ -144,6 +177,8 @@ export class Service {
 export const isRepeat = (outcome: RequestOutcome, index: number): boolean =>
   outcome.index > 0 && outcome.index < index;
 
+const failure = (error: ResultError): Result => ({ ok: false, error, value: null });
+
 function refuse(index: number, error: ResultError): RequestOutcome {
-  return { index, result: { ok: false, error, value: null } };
+  return { index, result: failure(error) };
 }

@@ -1,13 +1,16 @@
 /**
  * The client table (Raft dissertation §6.3): which requests of a client executed, and their results. All members share
- * it, so no member may fill it at the others' expense: when space runs out, the member that holds the most loses its
- * oldest part. A member that holds less than an equal share therefore never loses anything. The table depends only on
- * the executed requests, so it is equal on all replicas.
+ * it, so none may fill it at the others' expense: when space runs out, the share (`rights.ts`) that holds the most loses
+ * its oldest part. A share that holds less than an equal part therefore never loses anything.
+ *
+ * A member never leaves the table within an epoch, so none of its requests executes twice. Instead, only so many
+ * strangers get in. The table depends only on the executed requests, so it is equal on all replicas.
  */
 import * as v from 'valibot';
 import { clientIdSchema, integerSchema, resultSchema, type Result } from './client.ts';
 import { ownerOf, type ClientId, type MemberId } from './ids.ts';
 import { limits } from './limits.ts';
+import { type Rights, type Share, strangers } from './rights.ts';
 import { NumberTable } from '#protocols/shared/kit/collections/number-table.ts';
 
 /** The result of a request, and the log index at which it executed. A retry gets the same outcome. */
@@ -62,7 +65,17 @@ const forgotten: RequestOutcome = {
 export class Sessions {
   readonly #sessions = new Map<ClientId, Session>();
   readonly #owners = new Map<MemberId, Owner>();
+  readonly #rights: Pick<Rights, 'shareOf'>;
   #resultBytes = 0;
+
+  constructor(rights: Pick<Rights, 'shareOf'>) {
+    this.#rights = rights;
+  }
+
+  /** The number of members that have had a session. */
+  get members(): number {
+    return this.#owners.size;
+  }
 
   get clients(): ClientId[] {
     return [...this.#sessions.keys()];
@@ -77,13 +90,15 @@ export class Sessions {
     return closed !== null && client <= closed ? forgotten : null;
   }
 
-  /** The session of `client`, opened if necessary; `null` if the table is full and no member has two. */
+  /** The session of `client`, opened if necessary; `null` if it is of one more stranger than the table takes. */
   open(client: ClientId): Session | null {
     const known = this.#sessions.get(client);
     if (known) return known;
+    if (!this.#hasPlaceFor(ownerOf(client))) return null;
     if (this.#sessions.size >= limits.clientSessionsMax) {
-      const most = this.#most(({ sessions }) => sessions.length);
-      if (!most || most.sessions.length < 2) return null;
+      // A member's newest session is never closed.
+      const most = this.#most(({ sessions }) => sessions.length - 1);
+      if (!most) return null;
       this.#closeOldest(most);
     }
     return this.#add(client, 1);
@@ -171,11 +186,26 @@ export class Sessions {
     if (owner.closed === null || owner.closed < oldest.client) owner.closed = oldest.client;
   }
 
-  /** The member that holds the most; ties go to the lowest id, because the order of members differs by replica. */
+  #hasPlaceFor(member: MemberId): boolean {
+    const isStranger = (one: MemberId): boolean => this.#rights.shareOf(one) === strangers;
+    if (this.#owners.has(member) || !isStranger(member)) return true;
+    return [...this.#owners.keys()].filter(isStranger).length < limits.strangers.membersMax;
+  }
+
+  /**
+   * Of the share that holds the most, the member that holds the most; `null` if nobody holds anything. Ties go to the
+   * lowest id, because the order of members differs by replica.
+   */
   #most(held: (owner: Owner) => number): Owner | null {
+    const owners = [...this.#owners.values()].filter((owner) => held(owner) > 0);
+    const shareOf = ({ member }: Owner): Share => this.#rights.shareOf(member);
+    let ofStrangers = 0;
+    for (const owner of owners) if (shareOf(owner) === strangers) ofStrangers += held(owner);
+    const ofShare = (owner: Owner): number =>
+      shareOf(owner) === strangers ? ofStrangers : held(owner);
     let most: Owner | null = null;
-    for (const owner of this.#owners.values()) {
-      const more = most === null ? 1 : held(owner) - held(most);
+    for (const owner of owners) {
+      const more: number = most ? ofShare(owner) - ofShare(most) || held(owner) - held(most) : 1;
       if (more > 0 || (more === 0 && most !== null && owner.member < most.member)) most = owner;
     }
     return most;

@@ -1,64 +1,164 @@
-/** The replicated key-value store: deterministic, bounded in size, with a digest of its content. */
-import type { Result } from './client.ts';
+/**
+ * The replicated key-value store: deterministic, bounded in size, with a digest of its content. Each key counts against
+ * the share of its last writer (`rights.ts`), so nobody can fill the store for the others.
+ */
+import * as v from 'valibot';
+import { integerSchema, type Result } from './client.ts';
 import { executionOf, type StoreCommand, type StoreWrite } from './commands.ts';
-import { DigestedMap } from '#protocols/shared/kit/encoding/digest.ts';
+import { DigestedMap, sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { limits } from './limits.ts';
+import { type Share, shareSchema, strangers } from './rights.ts';
 
-/** Sorted pairs of key and value. */
-export type StoreSnapshot = [key: string, value: string][];
+/** An entry counts at least two bytes. */
+const entriesMax = limits.stateBytesMax / 2;
+
+/** Counts are limited here; the bytes are limited before parsing. */
+export const storeSnapshotSchema = v.strictObject({
+  /** Pairs of key and value, sorted by key. */
+  store: v.pipe(
+    v.array(
+      v.strictTuple([
+        v.pipe(v.string(), v.maxLength(limits.keyCharactersMax)),
+        v.pipe(v.string(), v.maxLength(limits.valueCharactersMax)),
+      ]),
+    ),
+    v.maxLength(entriesMax),
+  ),
+  /** Each share that holds something, once. */
+  shares: v.pipe(v.array(shareSchema), v.maxLength(entriesMax)),
+  /** For each pair of `store`, the place of its share in `shares`. */
+  holders: v.pipe(v.array(integerSchema), v.maxLength(entriesMax)),
+});
+/** Equal stores serialise to equal texts. */
+export type StoreSnapshot = v.InferOutput<typeof storeSnapshotSchema>;
+
+/** 64 lowercase hex digits that name the store with which an epoch ends, and the next one begins. */
+export const storeSnapshotDigest = ({ store, shares, holders }: StoreSnapshot): string =>
+  sha256Hex(`synod/store/1 ${JSON.stringify([store, shares, holders])}`);
+
+/** What members compete for. The rest is set aside: the share of strangers, and the least share of each grant. */
+const contestedBytes =
+  limits.stateBytesMax - limits.strangers.storeBytesMax - limits.grantsMax * limits.storeBytesKept;
+
+interface Holding {
+  readonly share: Share;
+  bytes: number;
+}
 
 export class KeyValueStore {
   #map = new DigestedMap();
   #bytes = 0;
+  readonly #holdings = new Map<Share, Holding>();
+  /** By key. */
+  readonly #holders = new Map<string, Holding>();
 
   /** The value of `key`; `null` if it is absent. */
   readonly read = (key: string): string | null => this.#map.get(key) ?? null;
 
-  /** Executes one command. A refused command changes nothing. `changed` gets each write that makes a difference. */
-  apply(command: StoreCommand, changed?: (write: StoreWrite) => void): Result {
+  /**
+   * Executes one command of a client with this `share`. A refused command changes nothing. A command that does not make
+   * the store larger always finds room.
+   *
+   * @param changed gets each write that makes a difference
+   */
+  apply(command: StoreCommand, share: Share, changed?: (write: StoreWrite) => void): Result {
     const { result, writes } = executionOf(command, this.read);
-    let bytes = this.#bytes;
-    // With `for … of`, a put takes half as long again.
-    for (let i = 0; i < writes.length; i++) {
-      const { key, value } = writes[i] as StoreWrite;
-      bytes += sizeOf(key, value) - sizeOf(key, this.read(key));
-    }
-    if (writes[0] && bytes > limits.stateBytesMax) {
+    if (writes[0] && !this.#hasRoomFor(writes, share)) {
       return { ok: false, error: 'state-full', value: this.read(writes[0].key) };
     }
-    this.#bytes = bytes;
+    // With `for … of`, a put takes half as long again.
     for (let i = 0; i < writes.length; i++) {
-      const { key, value } = writes[i] as StoreWrite;
-      if (changed && value !== this.read(key)) changed({ key, value });
-      if (value === null) this.#map.delete(key);
-      else this.#map.set(key, value);
+      const write = writes[i] as StoreWrite;
+      if (changed && write.value !== this.read(write.key)) changed(write);
+      this.#write(write, share);
     }
     return result;
   }
 
-  /** Performs a write that another replica has accepted. The limit of the store does not apply to it (NC8). */
-  overwrite({ key, value }: StoreWrite): void {
-    this.#bytes += sizeOf(key, value) - sizeOf(key, this.read(key));
-    if (value === null) this.#map.delete(key);
-    else this.#map.set(key, value);
+  /** Performs a write that another replica has accepted. The limits of the store do not apply to it (NC8). */
+  overwrite(write: StoreWrite): void {
+    this.#write(write, strangers);
   }
 
   /** The content, sorted by key. */
-  snapshot(): StoreSnapshot {
+  entries(): [key: string, value: string][] {
     return this.#map.sorted();
   }
 
-  restore(snapshot: StoreSnapshot): void {
+  snapshot(): StoreSnapshot {
+    const store = this.entries();
+    const places = new Map<Share, number>();
+    const holders = store.map(([key]) => {
+      const { share } = this.#holders.get(key) as Holding;
+      if (!places.has(share)) places.set(share, places.size);
+      return places.get(share) as number;
+    });
+    return { store, shares: [...places.keys()], holders };
+  }
+
+  restore({ store, shares, holders }: StoreSnapshot): void {
     this.#map = new DigestedMap();
     this.#bytes = 0;
-    for (const [key, value] of snapshot) {
-      this.#map.set(key, value);
-      this.#bytes += sizeOf(key, value);
+    this.#holdings.clear();
+    this.#holders.clear();
+    for (const [i, [key, value]] of store.entries()) {
+      this.#write({ key, value }, shares[holders[i] ?? -1] ?? strangers);
     }
   }
 
+  /** Of the content, whoever wrote it. */
   digest(): string {
     return this.#map.digest();
+  }
+
+  #hasRoomFor(writes: readonly StoreWrite[], share: Share): boolean {
+    let growth = 0;
+    for (let i = 0; i < writes.length; i++) {
+      const { key, value } = writes[i] as StoreWrite;
+      growth += sizeOf(key, value) - sizeOf(key, this.read(key));
+    }
+    if (growth <= 0) return true;
+    if (this.#bytes + growth > limits.stateBytesMax) return false;
+    const before = this.#heldBy(share);
+    let held = before;
+    for (const { key, value } of writes) {
+      const isOwn = this.#holders.get(key)?.share === share;
+      held += sizeOf(key, value) - (isOwn ? sizeOf(key, this.read(key)) : 0);
+    }
+    if (share === strangers) return held <= limits.strangers.storeBytesMax;
+    const leftByOthers = contestedBytes - (this.#bytes - before - this.#heldBy(strangers));
+    return held <= Math.max(limits.storeBytesKept, leftByOthers * limits.storeShareMax);
+  }
+
+  #heldBy(share: Share): number {
+    return this.#holdings.get(share)?.bytes ?? 0;
+  }
+
+  #write({ key, value }: StoreWrite, share: Share): void {
+    const holder = this.#holders.get(key);
+    if (holder) this.#count(holder, -sizeOf(key, this.read(key)));
+    if (value === null) {
+      this.#map.delete(key);
+      this.#holders.delete(key);
+      return;
+    }
+    const writer = holder?.share === share ? holder : this.#holdingOf(share);
+    if (writer !== holder) this.#holders.set(key, writer);
+    this.#count(writer, sizeOf(key, value));
+    this.#map.set(key, value);
+  }
+
+  #holdingOf(share: Share): Holding {
+    const known = this.#holdings.get(share);
+    if (known) return known;
+    const holding = { share, bytes: 0 };
+    this.#holdings.set(share, holding);
+    return holding;
+  }
+
+  #count(holding: Holding, bytes: number): void {
+    holding.bytes += bytes;
+    this.#bytes += bytes;
   }
 }
 

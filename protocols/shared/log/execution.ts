@@ -24,6 +24,7 @@ export function applyCommitted(core: LogCore): void {
     const index = ++state.lastApplied;
     const entry = entryAt(state.log, index);
     if (!entry) throw new Error(`committed entry ${index} is not in the log`);
+    if (entry.kind === 'config') service.setSeats(entry.configuration.voters);
     if (entry.kind !== 'command') {
       effects.push({ type: 'apply', index, command: null, result: nothing });
       continue;

@@ -32,7 +32,7 @@ export function acceptRequests(
   const tooMany: ClientRequest[] = [];
   const kept: ClientRequest[] = [];
   for (const request of requests) {
-    if (keepOpen(state, contact, request)) kept.push(request);
+    if (keepOpen(core, contact, request)) kept.push(request);
     else tooMany.push(request);
   }
   refuseRequests(core, contact, tooMany, 'overloaded');
@@ -42,15 +42,18 @@ export function acceptRequests(
 }
 
 /** A request that is open already only gets another contact. `false` if its member has used up its share. */
-function keepOpen({ open }: LogState, contact: ReplicaId, request: ClientRequest): boolean {
+function keepOpen(core: LogCore, contact: ReplicaId, request: ClientRequest): boolean {
+  const { open } = core.state;
+  const { service } = core.context;
   const known = open.passed.get(request) ?? open.queued.get(request);
   if (known) {
     if (!known.contacts.includes(contact)) known.contacts = [...known.contacts, contact];
     return true;
   }
-  if (!open.queued.hasRoomFor(request)) return false;
+  if (!open.queued.hasRoomFor(request, service)) return false;
   const { client, seq } = request;
-  open.queued.add({ client, seq, request, bytes: requestBytes(request), contacts: [contact] });
+  const bytes = requestBytes(request);
+  open.queued.add({ client, seq, request, bytes, contacts: [contact] }, service);
   return true;
 }
 
@@ -102,7 +105,7 @@ export function queueAgain(core: LogCore): void {
   open.queued = new RequestPool();
   open.passed = new RequestPool();
   open.bytesPassed = 0;
-  for (const one of own) open.queued.add({ ...one, contacts: [self] });
+  for (const one of own) open.queued.add({ ...one, contacts: [self] }, core.context.service);
 }
 
 /** Forwards or orders the requests whose turn it is. All of one step become one append (§5.3). */
@@ -122,10 +125,11 @@ export function forwardOrOrder(core: LogCore): void {
 /** Moves requests from `queued` to `passed`, as many as fit (R21). §8: one that has executed is answered at once. */
 function nextInTurn(core: LogCore, countMax: number): ClientRequest[] {
   const { open } = core.state;
+  const { service } = core.context;
   const next: ClientRequest[] = [];
   const replies: Replies = new Map();
   for (const one of open.queued.inTurn()) {
-    const outcome = core.context.service.outcomeOf(one);
+    const outcome = service.outcomeOf(one);
     if (outcome) {
       addReply(core, one, outcome, replies);
       continue;
@@ -133,7 +137,7 @@ function nextInTurn(core: LogCore, countMax: number): ClientRequest[] {
     const bytes = open.bytesPassed + one.bytes;
     if (next.length >= countMax || bytes > limits.requestBytesPassedMax) break;
     open.queued.delete(one);
-    open.passed.add(one);
+    open.passed.add(one, service);
     open.bytesPassed = bytes;
     next.push(one.request);
   }
@@ -177,15 +181,9 @@ export function addReply(
 
 /** Forgets a request. Returns it if it was open. */
 function closeRequest({ open }: LogState, name: Name): OpenRequest | undefined {
-  const passed = open.passed.get(name);
-  if (passed) {
-    open.bytesPassed -= passed.bytes;
-    open.passed.delete(name);
-    return passed;
-  }
-  const queued = open.queued.get(name);
-  if (queued) open.queued.delete(name);
-  return queued;
+  const passed = open.passed.delete(name);
+  if (passed) open.bytesPassed -= passed.bytes;
+  return passed ?? open.queued.delete(name);
 }
 
 /** Tells the clients, through their `contact`, that their requests are not ordered now, and whom to ask instead. */

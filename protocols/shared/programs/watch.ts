@@ -101,7 +101,7 @@ export class ChangeFeed {
   }
 
   #values(): Values {
-    return new Map(this.#service.store.snapshot().filter(([key]) => this.#isWatched(key)));
+    return new Map(this.#service.store.entries().filter(([key]) => this.#isWatched(key)));
   }
 }
 

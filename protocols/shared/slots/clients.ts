@@ -42,9 +42,10 @@ function enqueue(core: SlotsCore, requests: readonly SignedRequest[]): SignedReq
 /** Keeps a request until it executes. `false` if its member's share is full. */
 function waitFor(core: SlotsCore, request: SignedRequest): boolean {
   const { requests } = core.state;
+  const { service } = core.context;
   if (requests.has(request)) return true;
-  if (!requests.hasRoomFor(request)) return false;
-  requests.add(request);
+  if (!requests.hasRoomFor(request, service)) return false;
+  requests.add(request, service);
   core.ordering.onWaiting?.(request);
   return true;
 }

@@ -1,6 +1,7 @@
 /** The measured clusters: replicas connected by plain function calls, under constant load. */
 import { clientId, type MemberId } from '#protocols/shared/contract/ids.ts';
 import type { ClientRequest } from '#protocols/shared/contract/client.ts';
+import { Service } from '#protocols/shared/contract/service.ts';
 
 export interface BenchLoad {
   /** Commands in one event for the leader. */
@@ -18,7 +19,12 @@ export interface BenchCluster {
 /** Creates a cluster of `n` with an elected leader. */
 export type ClusterFactory = (n: number) => BenchCluster;
 
-const client = clientId('0'.repeat(32) as MemberId, '00000001');
+const founder = '0'.repeat(32) as MemberId;
+const client = clientId(founder, '00000001');
+
+/** A service in which the client of the load has a grant, and so do the clients of `seats`. */
+export const serviceForLoad = (seats: readonly MemberId[] = []): Service =>
+  new Service({ founder, seats: [...seats], members: [], toleratesLiars: false });
 
 /**
  * Command number `seq`, from 1: a put on one of 100 keys, by a client that has all answers except the last `window`.

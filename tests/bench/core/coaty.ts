@@ -8,8 +8,13 @@ import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import type { ClientRequest } from '#protocols/shared/contract/client.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
-import { ClosedLoopLoad, type BenchLoad, type BenchCluster } from './closed-loop.ts';
+import type { Service } from '#protocols/shared/contract/service.ts';
+import {
+  serviceForLoad,
+  ClosedLoopLoad,
+  type BenchLoad,
+  type BenchCluster,
+} from './closed-loop.ts';
 
 const folder = fileURLToPath(new URL('./peer', import.meta.url));
 export const isCoatyInstalled = existsSync(`${folder}/node_modules/@coaty/consensus.raft`);
@@ -123,7 +128,7 @@ export class CoatyCluster implements BenchCluster {
       maxInflightMsgs: 256,
       logger: types.discardLogger,
     });
-    return { id, storage, raw: RawNode.NewRawNode(config), service: new Service(), inbox: [] };
+    return { id, storage, raw: RawNode.NewRawNode(config), service: serviceForLoad(), inbox: [] };
   }
 
   #round(): void {

@@ -7,7 +7,6 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import type { SignedRequest } from '#protocols/shared/contract/client.ts';
 import { clientId, type ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { memberIdOf } from '#protocols/shared/contract/keys.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
 import type { SigningDomain } from '#protocols/shared/kit/signatures/signed.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import {
@@ -22,7 +21,7 @@ import { InboundVerifier } from '#runtime/host/inbound-verifier.ts';
 import { createEpochSigner, EpochVerifier } from '#runtime/host/crypto/signatures.ts';
 import { runInTimeSlice } from '#runtime/host/time-slices.ts';
 import type { BenchedProtocol } from './benched-protocols.ts';
-import { benchRequestOf } from './closed-loop.ts';
+import { serviceForLoad, benchRequestOf } from './closed-loop.ts';
 
 const cluster = 'ab'.repeat(32);
 const { subtle } = crypto;
@@ -130,7 +129,7 @@ export class Ed25519Cluster<M, S, N> {
       this.signatures.verified++;
       return verify(...question);
     };
-    const context = { self, voters, timing: profiles.fast, service: new Service() };
+    const context = { self, voters, timing: profiles.fast, service: serviceForLoad(voters) };
     const { create, relevanceOf } = this.#measured.protocol;
     const replica = create(context);
     const verifier = new EpochVerifier(this.#domain, this.#keys, {

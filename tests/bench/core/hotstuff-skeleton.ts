@@ -5,8 +5,13 @@
  */
 import type { ClientRequest } from '#protocols/shared/contract/client.ts';
 import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
-import { ClosedLoopLoad, type BenchLoad, type BenchCluster } from './closed-loop.ts';
+import type { Service } from '#protocols/shared/contract/service.ts';
+import {
+  serviceForLoad,
+  ClosedLoopLoad,
+  type BenchLoad,
+  type BenchCluster,
+} from './closed-loop.ts';
 
 type Message =
   | { readonly type: 'request'; readonly batch: readonly ClientRequest[] }
@@ -36,7 +41,7 @@ export class HotStuffSkeleton implements BenchCluster {
     this.#nodes = Array.from({ length: n }, () => {
       const blocks = new Map();
       const votes = new Map();
-      const service = new Service();
+      const service = serviceForLoad();
       return { blocks, votes, service, waiting: [], index: 0, inbox: [] };
     });
   }

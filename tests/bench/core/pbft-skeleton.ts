@@ -4,8 +4,13 @@
  */
 import type { ClientRequest } from '#protocols/shared/contract/client.ts';
 import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
-import { ClosedLoopLoad, type BenchLoad, type BenchCluster } from './closed-loop.ts';
+import type { Service } from '#protocols/shared/contract/service.ts';
+import {
+  serviceForLoad,
+  ClosedLoopLoad,
+  type BenchLoad,
+  type BenchCluster,
+} from './closed-loop.ts';
 
 type Message =
   | { readonly type: 'pre-prepare'; readonly n: number; readonly batch: readonly ClientRequest[] }
@@ -35,7 +40,7 @@ export class PbftSkeleton implements BenchCluster {
   constructor(n: number) {
     this.#quorum = byzantineQuorum(n);
     this.#nodes = Array.from({ length: n }, () => {
-      return { slots: new Map(), service: new Service(), executed: 0, index: 0, inbox: [] };
+      return { slots: new Map(), service: serviceForLoad(), executed: 0, index: 0, inbox: [] };
     });
   }
 

@@ -3,8 +3,13 @@
  * and sends; a follower appends and acknowledges; the leader counts, executes and answers.
  */
 import type { ClientRequest } from '#protocols/shared/contract/client.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
-import { ClosedLoopLoad, type BenchLoad, type BenchCluster } from './closed-loop.ts';
+import type { Service } from '#protocols/shared/contract/service.ts';
+import {
+  serviceForLoad,
+  ClosedLoopLoad,
+  type BenchLoad,
+  type BenchCluster,
+} from './closed-loop.ts';
 
 type Message =
   | {
@@ -29,7 +34,7 @@ export class RaftSkeleton implements BenchCluster {
 
   constructor(n: number) {
     this.#nodes = Array.from({ length: n }, () => {
-      return { log: [], match: Array(n).fill(0), service: new Service(), commit: 0, inbox: [] };
+      return { log: [], match: Array(n).fill(0), service: serviceForLoad(), commit: 0, inbox: [] };
     });
   }
 

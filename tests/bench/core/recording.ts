@@ -1,5 +1,4 @@
 /** Measures what it costs a busy replica to record a step (`src/lib/runtime/tab/replica/recorder.ts`), with the events of simulated replicas. */
-import { Service } from '#protocols/shared/contract/service.ts';
 import { ReplicaRecorder } from '#runtime/tab/replica/recorder.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
@@ -11,6 +10,7 @@ import {
   type BenchOptions,
   type ResultRow,
 } from './measure.ts';
+import { serviceForLoad } from './closed-loop.ts';
 
 export async function* measureRecording(options: BenchOptions): AsyncGenerator<ResultRow> {
   for (const protocol of ['raft', 'pbft', 'hotstuff'] as const) {
@@ -31,7 +31,7 @@ export async function* measureRecording(options: BenchOptions): AsyncGenerator<R
         for (const { createArgs, steps } of all) {
           const [context, snapshots] = createArgs;
           const recorder = new ReplicaRecorder(browserThreadPlatform.clock, 0);
-          const core = harness.create({ ...context, service: new Service() }, snapshots);
+          const core = harness.create({ ...context, service: serviceForLoad() }, snapshots);
           const replica = recorded ? recorder.over(core) : core;
           for (const { event } of steps) {
             replica.step(event);

@@ -6,7 +6,6 @@
 import type { SignedRequest } from '#protocols/shared/contract/client.ts';
 import { ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Event, KeyAnswer, Replica } from '#protocols/shared/contract/replica.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import { createKeyJobRunner } from '#runtime/host/crypto/key-jobs.ts';
 import { signatureClaimsIn, type SignatureClaims } from '#runtime/host/crypto/signature-claims.ts';
@@ -14,6 +13,7 @@ import { MessageSigner } from '#runtime/host/crypto/message-signer.ts';
 import { SymbolicKeys } from '#runtime/simulator/signatures/symbolic.ts';
 import type { BenchedProtocol } from './benched-protocols.ts';
 import {
+  serviceForLoad,
   ClosedLoopLoad,
   benchRequestOf,
   type BenchLoad,
@@ -50,7 +50,7 @@ export class SymbolicCluster<M, S, N> implements BenchCluster {
     this.#keys = new SymbolicKeys(1, domain, ids);
     this.#places = new Map(ids.map((id, i) => [id, i]));
     this.#nodes = ids.map((self) => {
-      const service = new Service();
+      const service = serviceForLoad();
       const context = { self, voters: ids, timing: profiles.fast, service, switches };
       const signing = new MessageSigner(this.#keys.signerOf(self));
       return { self, replica: create(context), signing, inbox: [] };

@@ -1,10 +1,10 @@
 /** The cores of this project that sign nothing. Writes finish at once, and time passes only when nothing else can. */
 import type { Event } from '#protocols/shared/contract/replica.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import type { AnyProtocol } from '#protocols/registry.ts';
 import {
+  serviceForLoad,
   ClosedLoopLoad,
   benchRequestOf,
   type BenchLoad,
@@ -33,7 +33,7 @@ export class UnsignedCluster implements BenchCluster {
   constructor(n: number, protocol: Pick<AnyProtocol, 'create' | 'summarize'>) {
     const ids = Array.from({ length: n }, (_, i) => i.toString(16).padStart(32, '0') as ReplicaId);
     const all = ids.map((self): Machine => {
-      const context = { self, voters: ids, timing: profiles.fast, service: new Service() };
+      const context = { self, voters: ids, timing: profiles.fast, service: serviceForLoad() };
       return { self, replica: protocol.create(context), inbox: [], timers: new Map() };
     });
     this.#machines = new Map(all.map((one) => [one.self, one]));

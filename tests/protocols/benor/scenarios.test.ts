@@ -17,7 +17,6 @@ import { variantNamed } from '#protocols/shared/checking/harness.ts';
 import type { ScriptAction, Script } from '#protocols/shared/checking/schedule.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import { toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
 import { MessageTally } from '#runtime/host/message-tally.ts';
@@ -28,6 +27,7 @@ import { harnessOf } from '../fixtures/harnesses.ts';
 import { r, roster } from '../fixtures/ids.ts';
 import { expectSafeRuns, seedsUpTo } from '../../runtime/simulator/checked-runs.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
+import { testService } from '../fixtures/service.ts';
 
 const harness = harnessOf('benor');
 const byzantine = ['byzantine'];
@@ -203,7 +203,7 @@ describe('rules', () => {
 
   test('[BO5] [K11] a flood of phases and instances fills nothing', () => {
     const context = { self: r(0), voters: roster(6), timing: profiles.fast, switches: byzantine };
-    const replica = benOr.create({ ...context, service: new Service() });
+    const replica = benOr.create({ ...context, service: testService() });
     const receive = (message: BenOrMessage) =>
       replica.step({ type: 'receive', from: r(1), message });
     for (let i = 0; i < 900; i++) {

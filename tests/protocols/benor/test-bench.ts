@@ -4,12 +4,12 @@ import type { BenOrMessage, BenOrStatement, Vote } from '#protocols/benor/messag
 import { benOr } from '#protocols/benor/protocol.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
 import type { Effect, Event, Json } from '#protocols/shared/contract/replica.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import { toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
 import { applyWrites } from '#runtime/host/storage.ts';
 import { r, roster } from '../fixtures/ids.ts';
 import { signAll } from '../pbft/statements.ts';
+import { testService } from '../fixtures/service.ts';
 
 export type Effects = readonly Effect<BenOrMessage, BenOrNote>[];
 
@@ -53,7 +53,7 @@ export class BenOrTestBench {
     readonly disk = new Map<string, Json>(),
   ) {
     const context = { self: r(0), voters: roster(n), timing: profiles.fast, switches };
-    this.replica = benOr.create({ ...context, service: new Service() });
+    this.replica = benOr.create({ ...context, service: testService() });
     this.startEffects = this.step({ type: 'start', durable: new Map(disk), incarnation: 1 });
   }
 

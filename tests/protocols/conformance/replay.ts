@@ -1,6 +1,5 @@
 /** Plays a recorded incarnation again on a new core, with changed events. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
 import { isSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { signatureClaimsIn } from '#runtime/host/crypto/signature-claims.ts';
 import { signAll } from '../pbft/statements.ts';
@@ -11,6 +10,7 @@ import type {
   Incarnation,
   ProtocolUnderTest,
 } from './recording-cluster.ts';
+import { testService } from '../fixtures/service.ts';
 
 export type ReceiveEvent = Extract<AnyEvent, { type: 'receive' }>;
 
@@ -30,7 +30,7 @@ export class CoreReplay {
     { harness }: ProtocolUnderTest,
     { self, createArgs: [context, snapshots] }: Incarnation,
   ) {
-    this.replica = harness.create({ ...context, service: new Service() }, snapshots);
+    this.replica = harness.create({ ...context, service: testService() }, snapshots);
     this.#self = self;
   }
 

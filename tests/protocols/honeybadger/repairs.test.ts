@@ -5,7 +5,6 @@ import type { Json } from '#protocols/shared/contract/replica.ts';
 import { inParts } from '#protocols/honeybadger/catching-up.ts';
 import { createReplica } from '#protocols/honeybadger/replica.ts';
 import { agreementKey } from '#protocols/shared/kit/agreement/agreement.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import { put, r, roster } from '../fixtures/ids.ts';
 import { batch, checkpoint, signedRequest } from '../pbft/statements.ts';
@@ -22,6 +21,7 @@ import {
   vote,
   type Effects,
 } from './test-bench.ts';
+import { testService } from '../fixtures/service.ts';
 
 const one = at(1, 1);
 const inClear = { switches: ['no-encryption'] };
@@ -457,7 +457,7 @@ describe('[HBR13] a restart', () => {
 });
 
 test('start comes first, and once', () => {
-  const context = { self: r(0), voters: roster(4), timing: profiles.fast, service: new Service() };
+  const context = { self: r(0), voters: roster(4), timing: profiles.fast, service: testService() };
   const start = { type: 'start', durable: new Map(), incarnation: 1 } as const;
   expect(() => createReplica(context).step({ type: 'timeout', timer: 'repeat' })).toThrow(
     'start comes first',

@@ -1,7 +1,6 @@
 /** The limits of what a certificate proves, and what follows when one arrives out of order. Replica 3 of four. */
 import { describe, expect, test } from 'vitest';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import { conflictOf, phased } from '#protocols/hotstuff/certificates.ts';
 import { leaderNow } from '#protocols/hotstuff/clients.ts';
@@ -27,6 +26,7 @@ import {
 } from './fixtures.ts';
 import { blockOf, certificate, chain, digestOf, proposalOf, timeouts, vote } from './statements.ts';
 import { phaseVote, votes } from './forensic-statements.ts';
+import { testService } from '../fixtures/service.ts';
 
 const setting = settingOf(roster(4), {});
 
@@ -203,7 +203,7 @@ test('[K8] each form has its own name, and its replicas follow the switches of t
     self: r(0),
     voters: roster(4),
     timing: profiles.fast,
-    service: new Service(),
+    service: testService(),
     switches,
   };
   expect(jolteon.create(context).state.setting).toMatchObject({

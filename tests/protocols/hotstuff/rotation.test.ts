@@ -1,16 +1,16 @@
 /** C28: the epoch chooses how leaders rotate, and all replicas and forensics follow that. */
 import { describe, expect, test } from 'vitest';
-import { Service } from '#protocols/shared/contract/service.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import { bugs, type HotStuffBug } from '#protocols/hotstuff/testing/bugs.ts';
 import { basicHotStuff, hotStuff, jolteon } from '#protocols/hotstuff/protocol.ts';
 import { leaderOf } from '#protocols/hotstuff/rules.ts';
 import { r, roster } from '../fixtures/ids.ts';
+import { testService } from '../fixtures/service.ts';
 
 const voters = roster(4);
 const none = { every: 0, kept: 0 };
 const context = (switches: readonly string[]) => {
-  return { self: r(0), voters, timing: profiles.fast, service: new Service(), switches };
+  return { self: r(0), voters, timing: profiles.fast, service: testService(), switches };
 };
 
 describe.each<[string, Pick<HotStuffBug, 'create'>]>([

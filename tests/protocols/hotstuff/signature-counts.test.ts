@@ -6,7 +6,6 @@ import type { SignedRequest } from '#protocols/shared/contract/client.ts';
 import { clientId, type ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
 import { memberIdOf } from '#protocols/shared/contract/keys.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import type { HotStuffMessage } from '#protocols/hotstuff/messages.ts';
 import { hotStuff } from '#protocols/hotstuff/protocol.ts';
@@ -18,6 +17,7 @@ import { createEpochSigner, EpochVerifier } from '#runtime/host/crypto/signature
 import { runInTimeSlice } from '#runtime/host/time-slices.ts';
 import { nonEmpty } from '../../setup/present.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
+import { testService } from '../fixtures/service.ts';
 
 const cluster = 'ab'.repeat(32);
 const domain = { protocol: 'hotstuff', version: hotStuff.version, cluster, epoch: 1 };
@@ -86,7 +86,7 @@ class Cluster {
       self,
       voters,
       timing: profiles.fast,
-      service: new Service(),
+      service: testService(),
     });
     const seen: string[] = [];
     this.verified.set(self, seen);

@@ -5,7 +5,6 @@ import { Client } from '#protocols/shared/client/core.ts';
 import type { StoreCommand } from '#protocols/shared/contract/commands.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import { messageSchema, type StoreMessage, type Version } from '#protocols/noconsensus/messages.ts';
 import { noConsensus } from '#protocols/noconsensus/protocol.ts';
@@ -15,6 +14,7 @@ import { applyWrites } from '#runtime/host/storage.ts';
 import { clientOptionsFor } from '../shared/client/client-options.ts';
 import { c, put, r, roster, putSummary } from '../fixtures/ids.ts';
 import { isFullSize } from '../../setup/suite-size.ts';
+import { testService } from '../fixtures/service.ts';
 
 class Seat {
   readonly service;
@@ -27,11 +27,11 @@ class Seat {
       switches = [] as string[],
       disk = new Map<string, Json>(),
       base = '',
-      service = new Service(),
+      service = testService(),
     } = {},
   ) {
     this.service = service;
-    if (base) service.store.restore([['lunch', base]]);
+    if (base) service.store.overwrite({ key: 'lunch', value: base });
     const context = { self: r(i), voters: roster(n), timing: profiles.fast, service, switches };
     this.replica = noConsensus.create(context);
     this.replica.step({ type: 'start', durable: disk, incarnation: 1 });
@@ -187,14 +187,14 @@ if (isFullSize) {
     expect(messages.filter((one) => !v.is(messageSchema, one))).toEqual([]);
     const bytes = messages.map((one) => JSON.stringify(one).length);
     expect(Math.max(...bytes)).toBeLessThan(limits.messageBytesMax);
-    expect(a.service.store.snapshot()).toHaveLength(62);
+    expect(a.service.store.entries()).toHaveLength(62);
     expect(a.service.digest()).toBe(b.service.digest());
     expect(results(a.ask(99, { op: 'delete', key: '1 0' }))).toMatchObject([{ ok: true }]);
   });
 
   test('[NC8] [NCI5] a store that began with more keys than the limit still answers a delete', () => {
-    const service = new Service();
-    service.store.restore(Array.from({ length: 17_000 }, (_, i) => [`${i}`, 'x']));
+    const service = testService();
+    for (let i = 0; i < 17_000; i++) service.store.overwrite({ key: `${i}`, value: 'x' });
     const seat = new Seat(0, { n: 1, service });
     expect(results(seat.ask(1, { op: 'delete', key: '7' }))).toEqual([{ ok: true, value: 'x' }]);
   });
@@ -221,7 +221,7 @@ test('[NC7] a bucket that needs several messages is repaired part by part', () =
   for (const [i, key] of keys.entries()) a.put(i + 1, longest, key);
   const parts = repair(a, b, 3).filter((one) => one.type === 'Repair' && one.upTo !== null);
   expect(parts.length).toBeGreaterThan(0);
-  expect(b.service.store.snapshot()).toHaveLength(keys.length);
+  expect(b.service.store.entries()).toHaveLength(keys.length);
 });
 
 test('[NC7] [K11] repeated digests draw one repair in a heartbeat, and a repair out of turn no reply', () => {

@@ -2,7 +2,6 @@
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { ClientMessage, ClientReply } from '#protocols/shared/contract/client.ts';
 import type { Event, Json } from '#protocols/shared/contract/replica.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import type { PaxosNote } from '#protocols/paxos/events.ts';
 import type { PaxosMessage } from '#protocols/paxos/messages.ts';
@@ -13,6 +12,7 @@ import type { PaxosReplica } from '#protocols/paxos/testing/bugs.ts';
 import { paxosHarness } from '#protocols/paxos/testing/index.ts';
 import { assertNoViolation } from '../fixtures/simulation-driver.ts';
 import { c, put, r, roster } from '../fixtures/ids.ts';
+import { testService } from '../fixtures/service.ts';
 
 export interface InFlightMessage {
   readonly from: number;
@@ -46,7 +46,7 @@ export class ManualPaxosCluster {
       (id) => this.disks[context.voters.indexOf(id)] ?? new Map(),
     );
     this.#create = (i) =>
-      harness.create({ ...context, self: r(i), service: new Service() }, { every, kept: 0 });
+      harness.create({ ...context, self: r(i), service: testService() }, { every, kept: 0 });
     for (const i of this.all) this.restart(i);
   }
 

@@ -21,6 +21,7 @@ import {
   X,
   Y,
 } from './test-bench.ts';
+import { grantedClients } from '../fixtures/service.ts';
 
 const help = (value: Value, slot = 0) => ({ type: 'Help', slot, value }) as const;
 const forwarded = ({ requests }: Pick<Value, 'requests'>) =>
@@ -44,6 +45,8 @@ function winAll(bench: PaxosTestBench): Value[] {
   }
   return values;
 }
+
+const ofOneMember = limits.requestsWaitingMax * limits.requestsShareMax;
 
 describe('[SP10] help', () => {
   test('a replica asks all others when its value loses a slot, and again only after a timeout', () => {
@@ -236,29 +239,31 @@ describe('[SP11] turns and shares', () => {
 
   test('[K11] a member that has filled its share is refused, and another is not', () => {
     const bench = new PaxosTestBench(multiPaxos);
-    const { replies } = bench.write(words(limits.requestsQueuedMax + 1, 5));
+    const { replies } = bench.write(words(ofOneMember + 1, 5));
     expect(replies).toMatchObject([
-      { type: 'refused', reason: 'overloaded', seq: limits.requestsQueuedMax + 1 },
+      { type: 'refused', reason: 'overloaded', seq: ofOneMember + 1 },
     ]);
     expect(bench.write().effects).toEqual([]);
-    expect(bench.state.unanswered.size).toBe(limits.requestsQueuedMax + 1);
+    expect(bench.state.unanswered.size).toBe(ofOneMember + 1);
   });
 
   test('[K11] a replica that forwards for many members fills only its own share', () => {
     const bench = new PaxosTestBench(multiPaxos);
     bench.stand();
-    const members = limits.requestsWaitingMax / limits.requestsQueuedMax;
-    for (let i = 1; i < members; i++)
-      bench.receive(2, forwarded(words(limits.requestsQueuedMax, 10 + i)));
-    const last = [...words(limits.requestsQueuedMax, 10).requests, ...Y.requests];
-    expect(bench.receive(2, forwarded({ requests: last })).sent).toMatchObject([
-      {
-        type: 'ForwardReplies',
-        replies: [{ client: c(2), reply: { reason: 'overloaded' } }],
-        to: [2],
-      },
+    for (let i = 0; i < 50; i++) bench.receive(2, forwarded(words(ofOneMember, 10 + i)));
+    expect(bench.receive(2, forwarded(words(64, 60))).sent).toMatchObject([
+      { type: 'ForwardReplies', to: [2] },
     ]);
-    expect(bench.receive(0, forwarded(X)).effects).toEqual([]);
+    expect(bench.receive(0, forwarded(words(ofOneMember, 60))).effects).toEqual([]);
+  });
+
+  test('[K11] [T10] strangers have one share together', () => {
+    const bench = new PaxosTestBench(multiPaxos);
+    const { requestsWaitingMax } = limits.strangers;
+    expect(bench.write(words(requestsWaitingMax, grantedClients)).replies).toEqual([]);
+    expect(bench.write(words(1, grantedClients + 1)).replies).toMatchObject([
+      { reason: 'overloaded' },
+    ]);
   });
 
   test('a request that its client repeats waits once', () => {

@@ -2,7 +2,6 @@
 import { expect, test } from 'vitest';
 import type { Effect, Event } from '#protocols/shared/contract/replica.ts';
 import { toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import type { PbftMessage, ViewChange } from '#protocols/pbft/messages.ts';
 import { digestOf } from '#protocols/shared/slots/messages.ts';
@@ -22,12 +21,13 @@ import {
   viewChange,
   signedRequest,
 } from './statements.ts';
+import { testService } from '../fixtures/service.ts';
 
 const quiet: Event<PbftMessage> = { type: 'wake', elapsedTicks: 0 };
 const voters = roster(4);
 
 function replica(i: number): PbftState {
-  const context = { self: r(i), voters, timing: profiles.fast, service: new Service() };
+  const context = { self: r(i), voters, timing: profiles.fast, service: testService() };
   return initialState(context, settingOf(voters, {}), null);
 }
 

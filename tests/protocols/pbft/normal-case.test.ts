@@ -172,7 +172,7 @@ describe('committed', () => {
     expect(effects.filter(({ type }) => type === 'reply')).toMatchObject([
       { reply: { seq: 1, index: 1 } },
     ]);
-    expect(bench.service.snapshot().sessions).toHaveLength(1);
+    expect(bench.service.clients).toHaveLength(1);
   });
 });
 

@@ -3,11 +3,12 @@ import fc from 'fast-check';
 import type { ClientReply, ClientRequest } from '#protocols/shared/contract/client.ts';
 import type { Command } from '#protocols/shared/contract/commands.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
 import type { Configuration, LogEntry } from '#protocols/shared/log/log.ts';
 import { logReads } from '#protocols/shared/log/messages.ts';
 import type { RaftMessage } from '#protocols/raft/messages.ts';
 import { c, r } from '../fixtures/ids.ts';
+import { testService } from '../fixtures/service.ts';
+import { ownerOf } from '#protocols/shared/contract/ids.ts';
 
 /** Mostly consistent messages, sometimes one that only a liar sends. */
 export const hostileInteger: fc.Arbitrary<number> = fc.oneof(
@@ -25,6 +26,10 @@ export const arbitraryCommand: fc.Arbitrary<Command> = fc.oneof(
   fc.record({ op: fc.constant('cas' as const), key, expected: fc.option(text), value: text }),
   fc.record({ op: fc.constant('delete' as const), key }),
   fc.record({ op: fc.constant('stop' as const), successor: key }),
+  fc.record({
+    op: fc.constantFrom('grant' as const, 'withdraw' as const),
+    member: fc.nat(2).map((i) => ownerOf(c(i))),
+  }),
 );
 
 export const arbitraryRequest: fc.Arbitrary<ClientRequest> = fc.record({
@@ -75,9 +80,9 @@ const configuration: fc.Arbitrary<Configuration> = fc.record({
 
 /** The text of a snapshot: complete, a part of it, or nonsense. */
 const snapshotText: fc.Arbitrary<string> = fc.oneof(
-  fc.constantFrom('', '{', 'null', JSON.stringify(new Service().checkpoint())),
+  fc.constantFrom('', '{', 'null', JSON.stringify(testService().checkpoint())),
   arbitraryRequest.map((request) => {
-    const service = new Service();
+    const service = testService();
     service.execute(request, 1);
     return JSON.stringify(service.checkpoint());
   }),

@@ -4,7 +4,6 @@ import { describe, expect, test } from 'vitest';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
 import { compacting } from '#protocols/shared/log/testing.ts';
 import { type InstallSnapshot, messageSchema, type RaftMessage } from '#protocols/raft/messages.ts';
 import * as rules from '#protocols/raft/rules.ts';
@@ -24,6 +23,7 @@ import {
 } from '../fixtures/raft-test-bench.ts';
 import { r, roster } from '../fixtures/ids.ts';
 import { sendQueries as askToRead, leaderBench, readQuery } from '../fixtures/raft-reads.ts';
+import { testService } from '../fixtures/service.ts';
 
 const ana = r(0);
 const ben = r(1);
@@ -43,7 +43,7 @@ const piece = (other: Partial<InstallSnapshot> = {}): InstallSnapshot => ({
   done: false,
   ...other,
 });
-const whole = piece({ data: JSON.stringify(new Service().checkpoint()), done: true });
+const whole = piece({ data: JSON.stringify(testService().checkpoint()), done: true });
 
 const holds = (term: number, lastIncludedIndex: number, offset: number | 'all'): RaftMessage => ({
   type: 'InstallSnapshotResponse',

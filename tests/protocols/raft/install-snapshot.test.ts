@@ -1,7 +1,6 @@
 /** A snapshot goes from a leader to a follower (§7, dissertation chapter 5; R35). */
 import { describe, expect, test } from 'vitest';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
 import { compacting } from '#protocols/shared/log/testing.ts';
 import type { InstallSnapshot, InstallSnapshotResponse } from '#protocols/raft/messages.ts';
 import * as rules from '#protocols/raft/rules.ts';
@@ -19,6 +18,7 @@ import {
 } from '../fixtures/raft-test-bench.ts';
 import { c, put, r, request, roster } from '../fixtures/ids.ts';
 import { nonEmpty } from '../../setup/present.ts';
+import { testService } from '../fixtures/service.ts';
 
 const ben = r(1);
 const eva = r(2);
@@ -26,7 +26,7 @@ const configuration = { voters: roster(3), votersOld: [], learners: [] };
 
 /** The text of a snapshot with `count` puts, each long enough to need pieces of its own. */
 function dataOf(count: number): string {
-  const service = new Service();
+  const service = testService();
   for (let seq = 1; seq <= count; seq++) {
     service.execute(request(seq, put(`k${seq}`, 'v'.repeat(5_000))), seq);
   }
@@ -79,7 +79,7 @@ describe('follower', () => {
       currentTerm: 3,
       log: { baseIndex: 10, baseTerm: 1, entries: [], configurations: [{ configuration: joint }] },
     });
-    expect(bench.service.store.snapshot()).toHaveLength(3);
+    expect(bench.service.store.entries()).toHaveLength(3);
     // Durable before the answer is sent.
     expect(effectTypes(effects).slice(-6)).toEqual([
       'setTimer',
@@ -190,7 +190,7 @@ describe('follower', () => {
   });
 
   test('a stop within the epoch survives its snapshot', () => {
-    const before = new Service();
+    const before = testService();
     before.execute(request(1, { op: 'stop', successor: 'pbft' }), 7);
     const bench = new RaftTestBench({ term: 2 });
     const [piece] = pieces(3, 9, JSON.stringify(before.checkpoint()));

@@ -2,7 +2,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
 import { profiles, timingProblem } from '#protocols/shared/contract/timing.ts';
 import { raft } from '#protocols/raft/protocol.ts';
 import {
@@ -19,13 +18,14 @@ import { r, request, roster } from '../fixtures/ids.ts';
 import { networkDelays, RaftTestCluster, diskDelays } from '../fixtures/raft-test-cluster.ts';
 import { nonEmpty } from '../../setup/present.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
+import { testService } from '../fixtures/service.ts';
 
 const ana = r(0);
 const ben = r(1);
 const eva = r(2);
 
 function start(records: readonly (readonly [string, Json])[]) {
-  const service = new Service();
+  const service = testService();
   const context = { self: ana, voters: roster(3), timing: profiles.fast, service };
   const replica = raft.create(context);
   const effects = replica.step({ type: 'start', durable: new Map(records), incarnation: 2 });

@@ -3,7 +3,6 @@ import { describe, expect, test } from 'vitest';
 import type { ScriptAction, Script } from '#protocols/shared/checking/schedule.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { putValueOf } from '#ui/cluster/model/batch-text.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import { TestCluster, type TestClusterOptions } from '../fixtures/test-cluster.ts';
 import { countByKind } from '../fixtures/message-counts.ts';
@@ -28,6 +27,7 @@ import {
   unwrittenPrepare,
   write,
 } from '#protocols/vr/testing/schedules.ts';
+import { testService } from '../fixtures/service.ts';
 
 const { electionTicksMin, electionTicksMax } = profiles.fast;
 
@@ -305,7 +305,7 @@ test('[VR16] [VR17] [VR18] recovery takes 2(n − 1) messages', () => {
 
 test('[VR16] the first start in an epoch is no recovery, whatever the count of lives', () => {
   const context = { self: r(1), voters: [r(0), r(1), r(2)], timing: profiles.fast, ...inMemory };
-  const replica = vr.create({ ...context, service: new Service() });
+  const replica = vr.create({ ...context, service: testService() });
   const effects = replica.step({ type: 'start', durable: new Map(), incarnation: 7 });
   expect(replica.state.role.name).toBe('backup');
   expect(effects.filter(({ type }) => type === 'persist')).toHaveLength(1);

@@ -8,6 +8,7 @@ import {
 } from '#protocols/shared/checking/schedule.ts';
 import { storedFormats } from '#runtime/version/formats.ts';
 import { r } from '../../protocols/fixtures/ids.ts';
+import { noRights } from '#protocols/shared/contract/rights.ts';
 
 export function scriptWith(more: Partial<Script> = {}, world: Partial<ScriptWorld> = {}): Script {
   const plain = { title: 't', protocol: 'raft', bug: null, steps: [], until: 1_000 };
@@ -57,7 +58,7 @@ export function scriptWithPast(...events: readonly { type: string }[]): Script {
   });
   return scriptWith(
     { protocol: 'multipaxos' },
-    { past: { version: storedFormats.savedRun.version, base: null, lives } },
+    { past: { version: storedFormats.savedRun.version, rights: noRights, base: null, lives } },
   );
 }
 

@@ -13,6 +13,7 @@ import { harnessOf, sampleProtocols } from '../../protocols/fixtures/harnesses.t
 import { playTimeline } from '../../ui/screens/alone/timeline-helpers.ts';
 import { linkPayloadOf, scriptWith, repeatedStep, putStep } from './hostile-scripts.ts';
 import { isFullSize, bySuiteSize } from '../../setup/suite-size.ts';
+import { noRights } from '#protocols/shared/contract/rights.ts';
 
 const lie = (what: string): ScriptStep => {
   return { type: 'turn', at: 0, machine: 0, behaviour: { what, to: null, with: [], when: null } };
@@ -56,7 +57,12 @@ test.each<[string, string | Script, string]>([
   ['no such path', one({ type: 'mend', at: 0, from: [0], to: [4] }), 'machine or client 4'],
   [
     'a past of nobody',
-    scriptWith({}, { past: { version: storedFormats.savedRun.version, base: null, lives: [] } }),
+    scriptWith(
+      {},
+      {
+        past: { version: storedFormats.savedRun.version, rights: noRights, base: null, lives: [] },
+      },
+    ),
     'one past for each',
   ],
 ])('[T9] a link with %s is refused before it plays', (_, content, sentence) => {

@@ -24,6 +24,7 @@ import { identityOf } from '#runtime/room/seats/identity.ts';
 import { SymbolicKeys } from '#runtime/simulator/signatures/symbolic.ts';
 import { signingDomainOf, signerForEpoch, verifierForEpoch } from '#runtime/tab/epoch-keys.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
+import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
 
 const people = [1, 2, 3, 4].map((seed) => identityOf(new Uint8Array(32).fill(seed)));
 const voters = people.map(({ id }) => id);
@@ -42,6 +43,8 @@ const genesis: Genesis = {
   roster,
   profile: 'fast',
   deal: dealt,
+  founder: replicaIdOfNumber(0),
+  members: [],
   carried: null,
   bug: null,
   switches: [],

@@ -15,6 +15,7 @@ import {
   type RecordedIncarnation,
   type RecordedRunOptions,
 } from '../../protocols/fixtures/recordings.ts';
+import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
 
 export const testCodeVersion = '0123456789abcdef';
 export const testSavedRunHeader: SavedRunHeader = {
@@ -51,6 +52,8 @@ export function genesisOf(
       name: `Replica ${i}`,
     })),
     ...(protocols[protocol].isDealt && { deal: dealFor(context.voters.length) }),
+    founder: replicaIdOfNumber(0),
+    members: [],
     carried: null,
     bug: null,
     switches: [...(context.switches ?? [])],

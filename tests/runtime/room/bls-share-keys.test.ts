@@ -36,6 +36,7 @@ import { founderOf } from '#signaling/rules/signed-policy.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 import { storedFormats } from '#runtime/version/formats.ts';
 import { signInitialConfig } from './sign-initial-config.ts';
+import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
 
 const room = 'K7PQ2X';
 const names = ['Ana', 'Ben', 'Cleo', 'Dan'];
@@ -72,6 +73,8 @@ function genesisWith(change: Partial<ShareKey> = {}, rest: Partial<Genesis> = {}
       name: at(names, i),
       shareKey: { ...at(shareKeys, i), ...(i === 3 ? change : {}) },
     })),
+    founder: replicaIdOfNumber(0),
+    members: [],
     carried: null,
     createdAt: 1,
     ...rest,

@@ -20,6 +20,7 @@ import { type Genesis, genesisSchema } from '#runtime/room/epoch/genesis.ts';
 import { type TestKeys, newTestKeys } from '../mesh/test-member.ts';
 import { signInitialConfig } from './sign-initial-config.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
+import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
 
 const { randomBytes } = browserThreadPlatform;
 
@@ -46,6 +47,8 @@ function nextOf(seats: readonly TestKeys[], change: Partial<Genesis> = {}): Next
     profile: 'wifi',
     roster,
     ...thresholdKeysFor(change.protocol ?? 'raft', roster, randomBytes),
+    founder: replicaIdOfNumber(0),
+    members: [],
     carried: null,
     bug: null,
     switches: [],

@@ -35,6 +35,8 @@ const genesis: Genesis = {
   switches: [],
   profile: 'fast',
   roster: [seat(ana, 'Ana'), seat(ben, 'Ben')],
+  founder: ana.id,
+  members: [],
   carried: null,
   createdAt: 1,
 };

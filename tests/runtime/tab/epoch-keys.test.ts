@@ -6,6 +6,7 @@ import { signingDomainOf, signerForEpoch, verifierForEpoch } from '#runtime/tab/
 import { genesisDigest, epochSettingOf, type Genesis } from '#runtime/room/epoch/genesis.ts';
 import { identityOf, type Identity } from '#runtime/room/seats/identity.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
+import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
 
 const [ana, ben, zoe] = [1, 2, 3].map((seed) => identityOf(new Uint8Array(32).fill(seed))) as [
   Identity,
@@ -24,6 +25,8 @@ const genesis: Genesis = {
     publicKey: bytesToHex(publicKey),
     name: 'x',
   })),
+  founder: replicaIdOfNumber(0),
+  members: [],
   carried: null,
   bug: null,
   switches: [],

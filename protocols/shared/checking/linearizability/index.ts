@@ -18,7 +18,7 @@
  *
  * `tellWitness` in `text.ts` turns a violation into text.
  *
- * `stop` belongs to no key and is ignored. A call and an answer in the same tick overlap, since the clock is too coarse
+ * An order, such as `stop`, belongs to no key and is ignored. A call and an answer in the same tick overlap, since the clock is too coarse
  * to order them.
  */
 import type { Result } from '#protocols/shared/contract/client.ts';

@@ -1,10 +1,12 @@
 /**
- * The requests that a replica knows and has not executed. K11: every member has a share of the pool, and the
- * members take turns. All client sessions of a member use the same share, so further sessions bring it nothing.
+ * The requests that a replica knows and has not executed. K11: every member with a grant has a share of the pool, all
+ * strangers have one together (`contract/rights.ts`), and the shares take turns. So further sessions or keys bring
+ * nobody more.
  */
 import type { ClientRequest, SignedRequest } from '#protocols/shared/contract/client.ts';
-import { type ClientId, type MemberId, ownerOf } from '#protocols/shared/contract/ids.ts';
+import type { ClientId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
+import { type Share, strangers } from '#protocols/shared/contract/rights.ts';
 import type { Service } from '#protocols/shared/contract/service.ts';
 import { NumberTable } from '../collections/number-table.ts';
 
@@ -12,15 +14,43 @@ import { NumberTable } from '../collections/number-table.ts';
 type Name = Pick<ClientRequest, 'client' | 'seq'>;
 
 type Outcomes = Pick<Service, 'outcomeOf'>;
+export type Shares = Pick<Service, 'shareOf'>;
+
+/**
+ * Whether a pool with `total` requests, of which `share` has `held`, takes one more of that share. A member may fill a
+ * fixed part of the places that the others leave free, and always has one.
+ */
+export function hasRoomInPool(share: Share, held: number, total: number): boolean {
+  if (share === strangers) return held < limits.strangers.requestsWaitingMax;
+  const leftByOthers = limits.requestsWaitingMax - (total - held);
+  return held === 0 || held < leftByOthers * limits.requestsShareMax;
+}
+
+/** A request in the list of its share. A deleted one keeps `next`, so that an iteration can go on from it. */
+interface Entry<R> {
+  readonly request: R;
+  previous: Entry<R> | null;
+  next: Entry<R> | null;
+  isDeleted: boolean;
+}
+
+/** The requests of one share, oldest first. A linked list, because a `Set` takes several times as long. */
+interface Queue<R> {
+  readonly share: Share;
+  first: Entry<R> | null;
+  last: Entry<R> | null;
+  size: number;
+}
 
 interface ClientRequests<R> {
-  readonly owner: MemberId;
-  readonly held: NumberTable<R>;
+  /** Chosen when the client has no request here. So a grant or a withdrawal moves none that waits. */
+  queue: Queue<R>;
+  readonly held: NumberTable<Entry<R>>;
 }
 
 export class RequestPool<R extends Name = SignedRequest> {
-  /** The requests of each member, oldest first. The member whose turn is next comes first. */
-  readonly #shares = new Map<MemberId, Set<R>>();
+  /** The queues that are not empty. The one whose turn is next comes first. */
+  readonly #queues = new Map<Share, Queue<R>>();
   /** By client and number: a combined string would be built and hashed several times for each request. */
   readonly #clients = new Map<ClientId, ClientRequests<R>>();
   /** The client whose last request left most recently. It keeps its table, which its next batch would grow again. */
@@ -32,64 +62,67 @@ export class RequestPool<R extends Name = SignedRequest> {
   }
 
   get({ client, seq }: Name): R | undefined {
-    return this.#clients.get(client)?.held.get(seq);
+    return this.#clients.get(client)?.held.get(seq)?.request;
   }
 
   has(name: Name): boolean {
     return this.get(name) !== undefined;
   }
 
-  /** A member may fill a fixed part of the places that the others leave free. So no member takes the last places. */
-  hasRoomFor({ client }: Name): boolean {
-    const owner = this.#clients.get(client)?.owner ?? ownerOf(client);
-    const held = this.#shares.get(owner)?.size ?? 0;
-    const leftByOthers = limits.requestsWaitingMax - (this.#size - held);
-    return held < leftByOthers * limits.requestsShareMax;
+  hasRoomFor({ client }: Name, shares: Shares): boolean {
+    const known = this.#clients.get(client);
+    const { share, size } = known?.held.size ? known.queue : this.#queueOf(client, shares);
+    return hasRoomInPool(share, size, this.#size);
   }
 
   /** Does nothing if the request waits already. The caller asks {@link hasRoomFor} first. */
-  add(request: R): void {
-    const { owner, held } = this.#clients.get(request.client) ?? this.#open(request.client);
+  add(request: R, shares: Shares): void {
+    const { queue, held } = this.#open(request.client, shares);
     if (held.has(request.seq)) return;
-    held.set(request.seq, request);
-    const share = this.#shares.get(owner);
-    if (share) share.add(request);
-    else this.#shares.set(owner, new Set([request]));
+    const entry: Entry<R> = { request, previous: queue.last, next: null, isDeleted: false };
+    held.set(request.seq, entry);
+    if (queue.last) queue.last.next = entry;
+    else queue.first = entry;
+    queue.last = entry;
+    if (queue.size++ === 0) this.#queues.set(queue.share, queue);
     this.#size++;
   }
 
-  /** The member of the request has had its turn, so it goes behind the others. */
-  delete({ client, seq }: Name): void {
+  /** Returns the request if it waited. Its share has had its turn, so it goes behind the others. */
+  delete({ client, seq }: Name): R | undefined {
     const session = this.#clients.get(client);
-    const request = session?.held.get(seq);
-    if (!session || !request) return;
-    const { owner, held } = session;
+    const entry = session?.held.get(seq);
+    if (!session || !entry) return undefined;
+    const { queue, held } = session;
     held.delete(seq);
     if (held.size === 0) this.#becomeIdle(client);
-    const share = this.#shares.get(owner) as Set<R>;
-    share.delete(request);
+    unlink(queue, entry);
     this.#size--;
-    // A member that is alone is the last already.
-    if (share.size > 0 && this.#shares.size === 1) return;
-    this.#shares.delete(owner);
-    if (share.size > 0) this.#shares.set(owner, share);
+    // A share that is alone is the last already.
+    if (queue.size === 0 || this.#queues.size > 1) {
+      this.#queues.delete(queue.share);
+      if (queue.size > 0) this.#queues.set(queue.share, queue);
+    }
+    return entry.request;
   }
 
   /**
-   * The oldest request of each member, then the second of each, and so on. The caller may delete requests meanwhile.
+   * The oldest request of each share, then the second of each, and so on. The caller may delete requests meanwhile.
    *
    * @param without batches whose requests are left out
    */
   *inTurn(without: readonly (readonly Name[])[] = []): Generator<R> {
-    const leftOut = new Set(without.flat().map((name) => this.get(name)));
-    const turns = new Set([...this.#shares.values()].map((share) => share.values()));
-    while (turns.size > 0) {
-      for (const rest of turns) {
-        let next = rest.next();
-        while (!next.done && leftOut.has(next.value)) next = rest.next();
-        if (next.done) turns.delete(rest);
-        else yield next.value;
-      }
+    const leftOut = without.length > 0 && new Set(without.flat().map((name) => this.get(name)));
+    const isSkipped = ({ request, isDeleted }: Entry<R>): boolean =>
+      isDeleted || (leftOut && leftOut.has(request));
+    // The next entry of each share. One that has had its turn goes to the end.
+    const turns = [...this.#queues.values()].map(({ first }) => first);
+    for (let i = 0; i < turns.length; i++) {
+      let entry = turns[i] ?? null;
+      while (entry && isSkipped(entry)) entry = entry.next;
+      if (!entry) continue;
+      yield entry.request;
+      turns.push(entry.next);
     }
   }
 
@@ -108,8 +141,18 @@ export class RequestPool<R extends Name = SignedRequest> {
     }
   }
 
-  #open(client: ClientId): ClientRequests<R> {
-    const requests = { owner: ownerOf(client), held: new NumberTable<R>() };
+  #queueOf(client: ClientId, shares: Shares): Queue<R> {
+    const share = shares.shareOf(client);
+    return this.#queues.get(share) ?? { share, first: null, last: null, size: 0 };
+  }
+
+  #open(client: ClientId, shares: Shares): ClientRequests<R> {
+    const known = this.#clients.get(client);
+    if (known) {
+      if (known.held.size === 0) known.queue = this.#queueOf(client, shares);
+      return known;
+    }
+    const requests = { queue: this.#queueOf(client, shares), held: new NumberTable<Entry<R>>() };
     this.#clients.set(client, requests);
     return requests;
   }
@@ -120,4 +163,14 @@ export class RequestPool<R extends Name = SignedRequest> {
     if (before === null || before === client) return;
     if (this.#clients.get(before)?.held.size === 0) this.#clients.delete(before);
   }
+}
+
+function unlink<R>(queue: Queue<R>, entry: Entry<R>): void {
+  const { previous, next } = entry;
+  if (previous) previous.next = next;
+  else queue.first = next;
+  if (next) next.previous = previous;
+  else queue.last = previous;
+  entry.isDeleted = true;
+  queue.size--;
 }

@@ -6,7 +6,7 @@
 import * as v from 'valibot';
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import type { Served } from '#protocols/shared/contract/client.ts';
-import type { Command } from '#protocols/shared/contract/commands.ts';
+import type { Command, StoreCommand } from '#protocols/shared/contract/commands.ts';
 import { clockSchema, trueClock } from '#protocols/shared/contract/device-clock.ts';
 import { diskFaultSchema } from '#protocols/shared/contract/disk-fault.ts';
 import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
@@ -49,9 +49,9 @@ export interface ReplicaControls {
   perform(action: ReplicaAction): void;
 }
 
-/** What a person may send. `stop` belongs to the facilitator's new epoch; a `get` chooses how it is served. */
+/** What a person may send. Orders belong to the room; a `get` chooses how it is served. */
 export type ClientCommand =
-  | Exclude<Command, { op: 'stop' | 'get' }>
+  | Exclude<StoreCommand, { op: 'get' }>
   | { readonly op: 'get'; readonly key: string; readonly read: Served };
 
 /** The command as it goes into the log. */

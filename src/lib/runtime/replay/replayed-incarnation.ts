@@ -83,8 +83,8 @@ export class ReplayedIncarnation implements IncarnationSteps {
   isRefused = false;
   /** Whether its recording has a stranger's code. */
   hasCode = false;
-  /** The replicated state that it holds. */
-  readonly service = new Service();
+  /** The replicated state that it holds; empty if it has not started. */
+  service = new Service();
   readonly #options: ReplayedIncarnationOptions;
   #create: CoreFactory | null = null;
   #honest: AnyReplica | null = null;
@@ -142,8 +142,10 @@ export class ReplayedIncarnation implements IncarnationSteps {
       );
     }
     try {
-      this.#honest = this.#create(this.service);
-      this.#current = this.#honest;
+      const { core, service } = this.#create();
+      this.service = service;
+      this.#honest = core;
+      this.#current = core;
     } catch {
       this.refuse('No replica can start from its head.');
     }
@@ -241,7 +243,7 @@ export class ReplayedIncarnation implements IncarnationSteps {
     if (!create || !honest) return;
     const { member: self, genesis } = this.head;
     const { voters, timing, protocol } = epochSettingOf(genesis);
-    const another = (): AnyReplica => create(new Service());
+    const another = (): AnyReplica => create().core;
     const tools = { self, voters, timing, another, durable: () => this.#disk };
     const tell = () => undefined;
     const sandbox = () => this.#loadSandbox();

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { behaviourSchema } from '#protocols/shared/checking/behaviour.ts';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
 import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
-import { serviceSnapshotSchema } from '#protocols/shared/contract/service.ts';
+import { storeSnapshotSchema } from '#protocols/shared/contract/state-machine.ts';
 import { signalingLimits } from '#signaling/rules/messages.ts';
 import { replicaSettingsSchema } from '#runtime/controls/actions.ts';
 import { linkFaultSchema } from '#runtime/controls/link-fault.ts';
@@ -163,7 +163,7 @@ export const roomMessageSchema = v.variant('type', [
   v.strictObject({
     type: v.literal('state'),
     state: digestSchema,
-    snapshot: serviceSnapshotSchema,
+    snapshot: storeSnapshotSchema,
   }),
   historyWantedSchema,
   historyMessageSchema,

@@ -61,6 +61,7 @@ import type { SessionOptions } from './session-options.ts';
 import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
 import { silentFailure } from '#protocols/shared/contract/sandbox.ts';
 import { StatusReporter } from './status-reporter.ts';
+import { OrderSender } from './epoch/order-sender.ts';
 import { RoomWriter } from './writing/room-writer.ts';
 
 export class RoomSession {
@@ -93,6 +94,7 @@ export class RoomSession {
   readonly files: RoomFiles;
   readonly freeze: RoomFreeze;
   readonly writer: RoomWriter;
+  readonly orderSender: OrderSender;
   readonly reporter: StatusReporter = new StatusReporter(this, (event) => this.#emit(event));
   run: EpochRun | null = null;
   machine: ReplicaMachineState | null = null;
@@ -164,6 +166,7 @@ export class RoomSession {
       this.#changed();
     });
     this.writer = new RoomWriter(this, this.#changed);
+    this.orderSender = new OrderSender(this);
     mesh.onSections((from, sections) => {
       for (const section of sections) messenger.onSection(from, section);
     });
@@ -382,7 +385,6 @@ export class RoomSession {
     const { roomConfig } = event;
     this.controls.followHeals(roomConfig.heals);
     if (roomConfig.genesis) this.#enter(roomConfig.genesis.genesis);
-    this.run?.setStoppers(roomConfig.next ? 'anybody' : this.facilitators);
     if (!roomConfig.lies && this.forensics.isLying) this.forensics.behave([]);
     if (!roomConfig.lies) this.controls.stopLyingDisk();
     this.freeze.apply(roomConfig);
@@ -478,6 +480,7 @@ export class RoomSession {
     this.invitations.tick();
     this.pairing.tick();
     this.writer.tick();
+    this.orderSender.tick();
     this.presence.remind();
     if (this.facilitatorPresence.isAbandoned) this.freeze.suspend();
     else this.freeze.resume();

@@ -5,7 +5,7 @@ import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Relevance } from '#protocols/shared/contract/protocol.ts';
 import type { DurableState, Replica, Ticks } from '#protocols/shared/contract/replica.ts';
 import type { Signed, SignatureStatus } from '#protocols/shared/kit/signatures/signed.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
+import type { Service } from '#protocols/shared/contract/service.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import type { Timing } from '#protocols/shared/contract/timing.ts';
 import type { ReplicaInput, OutgoingMessages } from '#runtime/host/environment.ts';
@@ -38,6 +38,8 @@ export interface SimulatedMachineContext {
   /** For the timers, and for the flips. */
   readonly random: Pick<SeededRandom, 'next'>;
   readonly flips: SeededRandom;
+  /** The service as it is at the start of the epoch. */
+  readonly createService: () => Service;
   /** Creates a new replica with `service`. */
   readonly create: (service: Service) => Replica<unknown, unknown, unknown>;
   readonly summarize: (state: Readonly<unknown>) => ReplicaSummary;
@@ -115,7 +117,7 @@ export class SimulatedMachine {
     this.#context.onBack();
     const { self, roster, cluster, timing, disk, create, keys, refused, relevanceOf, onStatement } =
       this.#context;
-    const service = new Service();
+    const service = this.#context.createService();
     const replica = create(service);
     const flip = () => this.fixedFlips.shift() ?? this.#context.flips.next();
     const storage = this.#storageOf(replica);

@@ -17,6 +17,7 @@ import { falseSharesAmong } from '#runtime/host/crypto/aggregation.ts';
 import type { OutgoingMessages } from '#runtime/host/environment.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import { recordsInKeyOrder } from '#runtime/host/storage.ts';
+import { simulatedRightsOf } from './client-members.ts';
 import { SimulatedClients } from './clients.ts';
 import { SkewedClock } from './clock.ts';
 import { emptyFaultCounts } from './faults/counts.ts';
@@ -258,6 +259,8 @@ export class Simulation {
       const core = (bug ?? harness).create(...parameters);
       return this.#meter?.overCore(core) ?? core;
     };
+    const rights = simulatedRightsOf(world, voters, harness.protocol.signed);
+    const createService = (): Service => new Service(rights, past?.base);
     const clock = new SkewedClock(new SeededRandom(seed, `clock/${i}`).between(0, 1_000_000));
     return new SimulatedMachine({
       self,
@@ -278,11 +281,11 @@ export class Simulation {
         ? timeSeededRandom(seed, `timers/${i}`, () => this.queue.now)
         : new SeededRandom(seed, `timers/${i}`),
       flips: new SeededRandom(seed, `flips/${i}`),
+      createService,
       create: (service) => {
         const setting = { self, voters, timing, switches };
-        if (past?.base) service.restore(past.base);
         const honest = create({ ...setting, service }, snapshots);
-        const another = () => create({ ...setting, service: new Service() }, snapshots);
+        const another = () => create({ ...setting, service: createService() }, snapshots);
         const durable = () => recordsInKeyOrder(disk.records);
         const tools = { self, voters, timing, another, durable };
         const replica = this.monitor.over(self, this.liars.over(honest, tools));

@@ -22,7 +22,7 @@ import type { AddressedReply } from '#runtime/host/environment.ts';
 import type { ClientId, MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ExecutedSlot } from '#protocols/shared/contract/protocol.ts';
 import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
-import type { ServiceSnapshot } from '#protocols/shared/contract/service.ts';
+import type { StoreSnapshot } from '#protocols/shared/contract/state-machine.ts';
 import type { Timing } from '#protocols/shared/contract/timing.ts';
 import { batchSummarySchema, type Frozen } from '#protocols/shared/contract/summary.ts';
 import type { FileFailure } from '#protocols/shared/contract/sandbox.ts';
@@ -36,7 +36,7 @@ import type { ThresholdKeyDeal } from '#runtime/host/crypto/threshold-bls.ts';
 import type { ClientLoadOptions } from './client/load.ts';
 import type { ManualStep, WaitingInput } from './replica/waiting-input.ts';
 import type { RoomProtocolName } from '#protocols/registry.ts';
-import type { AllowedStopSenders } from './replica/stop-filter.ts';
+import type { InitialRights } from '#protocols/shared/contract/rights.ts';
 
 /** The epoch of a replica or a client. */
 export interface EpochConfig {
@@ -59,6 +59,7 @@ export interface EpochConfig {
   readonly bug: string | null;
   /** The names of the protocol's switches that are on. */
   readonly switches: readonly string[];
+  readonly rights: InitialRights;
 }
 
 /** The person has changed how the device works. Both workers get all of its settings. */
@@ -75,7 +76,7 @@ export type ToReplicaWorker =
       readonly secretKey: Uint8Array;
       readonly epoch: EpochConfig;
       /** The state the epoch starts from; `null` for an empty one. */
-      readonly base: ServiceSnapshot | null;
+      readonly base: StoreSnapshot | null;
       /** Number of starts of this seat's replicas, including this one; durable before it is used. */
       readonly incarnation: number;
       /** The student's file that it runs; `null` under a built-in protocol. */
@@ -85,8 +86,6 @@ export type ToReplicaWorker =
     }
   | DeviceChange
   | { readonly type: 'section'; readonly from: MemberId; readonly section: FrameSection }
-  /** Who may end the epoch from now on. Before the first such message, nobody may. */
-  | { readonly type: 'stoppers'; readonly stoppers: AllowedStopSenders }
   /** The prefixes of the keys whose changes the page wants from now on. It may come before `boot`. */
   | { readonly type: 'watch'; readonly prefixes: readonly string[] }
   /** A direct connection to the client worker of the same tab. */
@@ -234,7 +233,7 @@ export type FromReplicaWorker =
       readonly type: 'ended';
       readonly index: number;
       readonly digest: string;
-      readonly snapshot: ServiceSnapshot;
+      readonly snapshot: StoreSnapshot;
     }
   | ({ readonly type: 'watched' } & WatchUpdate)
   /** Slots executed since the last such message, oldest first. */

@@ -12,10 +12,10 @@ export interface StoredFormat {
 
 export const storedFormats = {
   /** A seat's IndexedDB database with all its records, and the notes whose keys have the seat's id. */
-  seatDisk: { name: 'seat', version: 4 },
+  seatDisk: { name: 'seat', version: 5 },
   /** Also within a workshop's file, and as the `past` of a script. */
-  savedRun: { name: 'saved run', version: 2 },
-  transcript: { name: 'transcript', version: 2 },
+  savedRun: { name: 'saved run', version: 3 },
+  transcript: { name: 'transcript', version: 3 },
   /** Also raise it when the simulator plays the same script in another way. */
   scriptLink: { name: 'link', version: 2 },
 } as const satisfies Record<string, StoredFormat>;

@@ -7,7 +7,6 @@
 import type { SignedRequest } from '#protocols/shared/contract/client.ts';
 import type { ClientId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Event, Replica } from '#protocols/shared/contract/replica.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import { type HotStuffMessage } from '#protocols/hotstuff/messages.ts';
 import { genesisCertificate, type Node } from '#protocols/hotstuff/certificates.ts';
@@ -18,6 +17,7 @@ import type { HotStuffEffect, HotStuffState } from '#protocols/hotstuff/state.ts
 import { c, put, roster } from '../../fixtures/ids.ts';
 import { syncInfoOf, timeouts } from '../statements.ts';
 import type { TwinsScenario } from './scenario.ts';
+import { testService } from '../../fixtures/service.ts';
 
 export interface TwinsOutcome {
   /** Two honest replicas committed different blocks at one height, or one of them detected a conflict. */
@@ -75,7 +75,7 @@ export class TwinsRun {
     const rotation = { type: 'round-robin', views: keeps } as const;
     this.#instances = [0, 1, 2, 3, twinned].map((identity, place) => {
       const self = r(identity);
-      const service = new Service();
+      const service = testService();
       const context = { self, voters, timing: profiles.fast, service };
       const replica = createReplica(context, rules, { rotation });
       return { place, id: self, replica, asked: 0 };

@@ -8,25 +8,28 @@ import { KeyValueStore } from '#protocols/shared/contract/state-machine.ts';
 import { Simulation } from '#runtime/simulator/simulation.ts';
 import { harnessOf, logProtocols } from '../../fixtures/harnesses.ts';
 import { answeredOp, get, registerKey, ok, pendingOp } from '../../fixtures/histories.ts';
+import { strangers } from '#protocols/shared/contract/rights.ts';
 
 const append = (value: string) => ({ op: 'append', key: registerKey, value }) as const;
 
 test('it adds to the end, and an absent key counts as empty', () => {
   const store = new KeyValueStore();
-  expect([append('a'), append(' b'), get].map((command) => store.apply(command))).toEqual([
-    ok('a'),
-    ok('a b'),
-    ok('a b'),
-  ]);
+  expect(
+    [append('a'), append(' b'), get].map((command) => store.apply(command, strangers)),
+  ).toEqual([ok('a'), ok('a b'), ok('a b')]);
 });
 
 test('a value may reach its limit, and beyond it nothing changes', () => {
   const store = new KeyValueStore();
   const value = 'x'.repeat(limits.valueCharactersMax);
-  store.apply(append(value.slice(1)));
-  expect(store.apply(append('x'))).toEqual(ok(value));
-  expect(store.apply(append('x'))).toEqual({ ok: false, error: 'value-too-long', value });
-  expect(store.snapshot()).toEqual([[registerKey, value]]);
+  store.apply(append(value.slice(1)), strangers);
+  expect(store.apply(append('x'), strangers)).toEqual(ok(value));
+  expect(store.apply(append('x'), strangers)).toEqual({
+    ok: false,
+    error: 'value-too-long',
+    value,
+  });
+  expect(store.entries()).toEqual([[registerKey, value]]);
 });
 
 describe('the check of linearizability', () => {

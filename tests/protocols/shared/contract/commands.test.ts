@@ -36,6 +36,7 @@ import { parseCommand } from '#ui/panels/controls/commands/parse-command.ts';
 import { answeredOp, isLinearizableByBruteForce, pendingOp } from '../../fixtures/histories.ts';
 import { c } from '../../fixtures/ids.ts';
 import { nonEmpty } from '../../../setup/present.ts';
+import { strangers } from '#protocols/shared/contract/rights.ts';
 
 /** The command whose field number `i` was typed as `textFor(i)`. Digits suit keys, values and numbers alike. */
 function commandOf<Op extends Command['op']>(op: Op, textFor = (i: number) => `1${i}`) {
@@ -146,7 +147,7 @@ describe.each(storeOps)('%s in the store', (op) => {
       const store = new KeyValueStore();
       const history = steps.map(({ command: one, lasts, fate }, i): HistoryOperation => {
         if (fate === 'lost') return pendingOp('a', 10 * i, one);
-        const result = store.apply(one);
+        const result = store.apply(one, strangers);
         if (fate === 'answer lost') return pendingOp('a', 10 * i, one);
         const told = fate === 'misread' ? { ...result, value: '2' } : result;
         return answeredOp('a', [10 * i, 10 * i + lasts], one, told);

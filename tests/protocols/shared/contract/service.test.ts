@@ -5,9 +5,11 @@ import { describe, expect, test } from 'vitest';
 import type { ClientRequest } from '#protocols/shared/contract/client.ts';
 import type { Command } from '#protocols/shared/contract/commands.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { Service, serviceSnapshotSchema } from '#protocols/shared/contract/service.ts';
+import { serviceCheckpointSchema } from '#protocols/shared/contract/service.ts';
 import { c, put, request } from '../../fixtures/ids.ts';
 import { arbitraryCommand } from '../../raft/arbitrary.ts';
+import { testService } from '../../fixtures/service.ts';
+import { strangers } from '#protocols/shared/contract/rights.ts';
 
 function requestOf(seq: number, ackedBelow: number, command: Command): ClientRequest {
   return { client: c(0), seq, ackedBelow, command };
@@ -18,7 +20,7 @@ const cas = (expected: string | null, value: string): Command => {
 
 describe('execution', () => {
   test('put, get, cas, delete', () => {
-    const service = new Service();
+    const service = testService();
     const run = (seq: number, op: Command) => service.execute(request(seq, op), seq).result;
     expect(run(1, { op: 'get', key: 'x' })).toEqual({ ok: true, value: null });
     expect(run(2, cas(null, '1'))).toEqual({ ok: true, value: '1' });
@@ -29,7 +31,7 @@ describe('execution', () => {
   });
 
   test('a retry returns the first outcome and executes nothing', () => {
-    const service = new Service();
+    const service = testService();
     const first = service.execute(request(1, cas(null, '1')), 1);
     service.execute(request(2, put('x', '2')), 2);
     const digest = service.digest();
@@ -38,21 +40,21 @@ describe('execution', () => {
   });
 
   test('requests of one client may arrive in any order', () => {
-    const service = new Service();
+    const service = testService();
     for (const seq of [3, 1, 2]) expect(service.execute(request(seq), seq).result.ok).toBe(true);
   });
 
   test('below ackedBelow results are forgotten, and nothing executes again', () => {
-    const service = new Service();
+    const service = testService();
     service.execute(requestOf(1, 1, put('x', '1')), 1);
     service.execute(requestOf(2, 2, put('x', '2')), 2);
     const { result } = service.execute(requestOf(1, 1, put('x', '1')), 3);
     expect(result).toMatchObject({ ok: false, error: 'forgotten' });
-    expect(service.store.snapshot()).toEqual([['x', '2']]);
+    expect(service.store.entries()).toEqual([['x', '2']]);
   });
 
   test('the size of the state is limited; a refusal changes nothing', () => {
-    const service = new Service();
+    const service = testService();
     const value = 'v'.repeat(limits.valueCharactersMax);
     let seq = 0;
     let error: string | null = null;
@@ -62,12 +64,12 @@ describe('execution', () => {
       if (!result.ok) error = result.error;
     }
     expect(error).toBe('state-full');
-    expect(service.store.snapshot()).toHaveLength(seq - 1);
-    expect(2 * seq * value.length).toBeGreaterThanOrEqual(limits.stateBytesMax);
+    expect(service.store.entries()).toHaveLength(seq - 1);
+    expect(2 * seq * value.length).toBeGreaterThanOrEqual(limits.stateBytesMax / 3);
   });
 
   test('a stop ends the epoch; what executed before is still answered', () => {
-    const service = new Service();
+    const service = testService();
     const first = service.execute(request(1), 1);
     service.execute(request(2, { op: 'stop', successor: 'pbft' }), 2);
     expect(service.stopped).toBe(true);
@@ -90,13 +92,15 @@ describe('snapshot and digest', () => {
   test('a restored service has the same digest, and continues identically', () => {
     fc.assert(
       fc.property(requests, requests, (before, after) => {
-        const one = new Service();
+        const one = testService();
         before.forEach((req, i) => one.execute(req, i + 1));
-        const snapshot = v.parse(serviceSnapshotSchema, JSON.parse(JSON.stringify(one.snapshot())));
-        const other = new Service();
-        other.restore(snapshot);
+        const snapshot = v.parse(
+          serviceCheckpointSchema,
+          JSON.parse(JSON.stringify(one.checkpoint())),
+        );
+        const other = testService();
+        other.resume(snapshot);
         expect(other.digest()).toBe(one.digest());
-        if (one.stopped) return;
         after.forEach((req, i) => {
           expect(other.execute(req, 100 + i)).toEqual(one.execute(req, 100 + i));
         });
@@ -120,7 +124,7 @@ describe('snapshot and digest', () => {
       [requestOf(1, 1, { op: 'get', key: 'x' })],
     ];
     for (const sequence of cases) {
-      const service = new Service();
+      const service = testService();
       sequence.forEach((req, i) => service.execute(req, i + 1));
       digests.add(service.digest());
     }
@@ -128,12 +132,13 @@ describe('snapshot and digest', () => {
   });
 
   test('equal content has an equal digest, however it was reached', () => {
-    const one = new Service();
-    const other = new Service();
-    for (const key of ['a', 'b', 'c']) one.store.apply({ op: 'put', key, value: key });
-    for (const key of ['c', 'x', 'b', 'a']) other.store.apply({ op: 'put', key, value: key });
+    const one = testService();
+    const other = testService();
+    for (const key of ['a', 'b', 'c']) one.store.apply({ op: 'put', key, value: key }, strangers);
+    for (const key of ['c', 'x', 'b', 'a'])
+      other.store.apply({ op: 'put', key, value: key }, strangers);
     expect(other.store.digest()).not.toBe(one.store.digest());
-    other.store.apply({ op: 'delete', key: 'x' });
+    other.store.apply({ op: 'delete', key: 'x' }, strangers);
     expect(other.store.digest()).toBe(one.store.digest());
   });
 });

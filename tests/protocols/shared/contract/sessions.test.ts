@@ -4,9 +4,10 @@ import { describe, expect, test } from 'vitest';
 import type { Command } from '#protocols/shared/contract/commands.ts';
 import { clientId, ownerOf, type ClientId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { Service, serviceCheckpointSchema } from '#protocols/shared/contract/service.ts';
+import { serviceCheckpointSchema } from '#protocols/shared/contract/service.ts';
 import { c, put } from '../../fixtures/ids.ts';
 import { nonEmpty } from '../../../setup/present.ts';
+import { testService } from '../../fixtures/service.ts';
 
 const essay = put('essay', 'x'.repeat(limits.valueCharactersMax));
 const essaysKept = Math.ceil(limits.resultBytesMax / (2 * limits.valueCharactersMax));
@@ -17,7 +18,7 @@ const session = (i: number, n: number): ClientId =>
   clientId(ownerOf(c(i)), n.toString(16).padStart(8, '0'));
 
 class Log {
-  service = new Service();
+  service = testService();
   #index = 0;
 
   execute(client: ClientId, seq: number, command = get, ackedBelow = 1): string {
@@ -28,7 +29,7 @@ class Log {
   /** Continues as another replica that fetched the state. */
   restart(): void {
     const text = JSON.stringify(this.service.checkpoint());
-    this.service = new Service();
+    this.service = testService();
     this.service.resume(v.parse(serviceCheckpointSchema, JSON.parse(text)));
   }
 }
@@ -85,7 +86,7 @@ describe('sessions', () => {
     // It counted two refusals as answers.
     expect(log.execute(c(0), 3, put('x', '3'), 3)).toBe('done');
     expect(log.execute(c(0), 1, put('x', '1'))).toBe('forgotten');
-    expect(log.service.store.snapshot()).toEqual([['x', '3']]);
+    expect(log.service.store.entries()).toEqual([['x', '3']]);
   });
 
   test('a client can continue after any length of silence', () => {
@@ -113,14 +114,7 @@ describe('sessions', () => {
     for (const seq of [1, 2]) {
       expect(log.execute(session(0, 1), seq, put('x', '9'))).toBe('forgotten');
     }
-    expect(log.service.store.snapshot()).toEqual([['x', '1']]);
-  });
-
-  test('a table full of members with one session each refuses new ones, and says why', () => {
-    const log = new Log();
-    for (let i = 0; i < limits.clientSessionsMax; i++) log.execute(c(i), 1);
-    expect(log.execute(c(limits.clientSessionsMax), 1)).toBe('too-many-clients');
-    expect(log.execute(c(0), 2)).toBe('done');
+    expect(log.service.store.entries()).toEqual([['x', '1']]);
   });
 });
 

@@ -3,9 +3,10 @@ import { describe, expect, test } from 'vitest';
 import type { SignedRequest } from '#protocols/shared/contract/client.ts';
 import { clientId, ownerOf } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { RequestPool } from '#protocols/shared/kit/requests/request-pool.ts';
+import { RequestPool, type Shares } from '#protocols/shared/kit/requests/request-pool.ts';
 import { c, put } from '../../fixtures/ids.ts';
 import { signedRequest } from '../../pbft/statements.ts';
+import { strangers } from '#protocols/shared/contract/rights.ts';
 
 /** `b2` is request 2 of member b, and `b2'` that of its second session. */
 function named(name: string): SignedRequest {
@@ -14,6 +15,12 @@ function named(name: string): SignedRequest {
   return signedRequest(parseInt(name.slice(1)), put(name, ''), client);
 }
 
+/** Members from this number on are strangers. */
+const firstStranger = 1_000;
+const shares: Shares = {
+  shareOf: (client) => (client < c(firstStranger).slice(0, -9) ? ownerOf(client) : strangers),
+};
+
 const all = (names: string): SignedRequest[] => names.split(' ').map(named);
 
 const namesOf = (requests: Iterable<SignedRequest>): string =>
@@ -21,7 +28,7 @@ const namesOf = (requests: Iterable<SignedRequest>): string =>
 
 function poolOf(names: string): RequestPool {
   const pool = new RequestPool();
-  for (const request of all(names)) pool.add(request);
+  for (const request of all(names)) pool.add(request, shares);
   return pool;
 }
 
@@ -37,14 +44,14 @@ describe('[K11] the order', () => {
   test('moves a member that was served behind the others, so that full batches reach everybody', () => {
     const pool = poolOf('a1 a2 b1 b2 c1');
     pool.delete(named('a1'));
-    pool.add(named('c2'));
+    pool.add(named('c2'), shares);
     expect(namesOf(pool.inTurn())).toBe('b1 c1 a2 b2 c2');
   });
 
   test('puts a member that returns behind the others', () => {
     const pool = poolOf('a1 b1');
     pool.delete(named('a1'));
-    for (const request of all('c1 a2')) pool.add(request);
+    for (const request of all('c1 a2')) pool.add(request, shares);
     expect(namesOf(pool.inTurn())).toBe('b1 c1 a2');
   });
 
@@ -82,8 +89,8 @@ describe('[K11] the room', () => {
     for (let count = 0; ; count++) {
       const client = clientId(ownerOf(c(member)), count.toString(16).padStart(8, '0'));
       const request = signedRequest(1, put('k', ''), client);
-      if (!pool.hasRoomFor(request)) return count;
-      pool.add(request);
+      if (!pool.hasRoomFor(request, shares)) return count;
+      pool.add(request, shares);
     }
   }
 
@@ -96,6 +103,27 @@ describe('[K11] the room', () => {
     for (let member = 0; member < limits.votersMax; member++) fill(pool, member);
     expect(fill(pool, limits.votersMax)).toBeGreaterThan(30);
     for (let member = 100; member < 200; member++) fill(pool, member);
-    expect(pool.size).toBe(limits.requestsWaitingMax);
+    expect(pool.size).toBeLessThanOrEqual(limits.requestsWaitingMax + limits.grantsMax);
+    expect(fill(pool, 200)).toBe(1);
+  });
+
+  test('[T10] of all strangers is that of one, and they get one turn', () => {
+    const pool = new RequestPool();
+    for (let key = 0; key < 4_096; key++) fill(pool, firstStranger + key);
+    expect(pool.size).toBe(limits.strangers.requestsWaitingMax);
+    pool.add(named('a1'), shares);
+    expect([...pool.inTurn()].findIndex(({ client }) => client === named('a1').client)).toBe(1);
+  });
+
+  test('[T10] of a latecomer is its own once it has a grant', () => {
+    const pool = new RequestPool();
+    const late = signedRequest(1, put('k', ''), c(firstStranger));
+    pool.add(late, shares);
+    pool.delete(late);
+    fill(pool, firstStranger + 1);
+    expect([shares, { shareOf: ownerOf }].map((now) => pool.hasRoomFor(late, now))).toEqual([
+      false,
+      true,
+    ]);
   });
 });

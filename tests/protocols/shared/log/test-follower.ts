@@ -2,7 +2,6 @@
 import * as v from 'valibot';
 import { eventTable } from '#protocols/shared/contract/events.ts';
 import type { Effect, Json, Write } from '#protocols/shared/contract/replica.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import { logEvents, type LogNote } from '#protocols/shared/log/events.ts';
 import { applyCommitted } from '#protocols/shared/log/execution.ts';
@@ -16,6 +15,7 @@ import { initialLogState, type LeaderHooks } from '#protocols/shared/log/state.t
 import { applyWrites } from '#runtime/host/storage.ts';
 import { r, roster } from '../../fixtures/ids.ts';
 import { entriesAfter } from '../../fixtures/log-test-bench.ts';
+import { testService } from '../../fixtures/service.ts';
 
 const { schema } = eventTable(logEvents('leader'));
 
@@ -24,7 +24,7 @@ export class TestFollower implements TransferSource {
     self: r(0),
     voters: roster(3),
     timing: profiles.fast,
-    service: new Service(),
+    service: testService(),
   };
   readonly state: TransferSource['state'] = {
     role: { name: 'follower' },

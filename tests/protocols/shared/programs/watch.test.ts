@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest';
 import type { Command } from '#protocols/shared/contract/commands.ts';
 import { clientId } from '#protocols/shared/contract/ids.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
 import { ChangeFeed, KeyWatch } from '#protocols/shared/programs/watch.ts';
 import { r } from '../../fixtures/ids.ts';
 import { bySuiteSize } from '../../../setup/suite-size.ts';
 import { PrinterFixture } from '../../../features/printer/printer-fixture.ts';
+import { testService } from '../../fixtures/service.ts';
 
 const put = (key: string, value: string): Command => ({ op: 'put', key, value });
 const apply = (index: number) => ({ type: 'apply', index });
 
 /** A service whose steps a test plays, and the events of a watch of `w` in words. */
 function watched() {
-  const service = new Service();
+  const service = testService();
   const watch = new KeyWatch();
   const told: string[] = [];
   const execute = (index: number, command: Command, seq = index): void =>

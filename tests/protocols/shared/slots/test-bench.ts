@@ -2,7 +2,6 @@
 import * as v from 'valibot';
 import { eventTable } from '#protocols/shared/contract/events.ts';
 import type { Effect, Json } from '#protocols/shared/contract/replica.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { checkpointIfDue } from '#protocols/shared/slots/checkpoints.ts';
@@ -18,6 +17,7 @@ import { applyWrites } from '#runtime/host/storage.ts';
 import { assertSchemasAccept } from '../../fixtures/format-effects.ts';
 import { put, r, roster } from '../../fixtures/ids.ts';
 import { batch, checkpoint, signedRequest, signAll } from '../../pbft/statements.ts';
+import { testService } from '../../fixtures/service.ts';
 
 interface Decided {
   readonly type: 'DECIDED';
@@ -33,7 +33,7 @@ const decidedSchema = v.object({ type: v.literal('DECIDED') });
 const wire = { message: v.variant('type', [...slotSchemas, decidedSchema]), events: toySlotEvents };
 
 export class SlotTestBench {
-  readonly service = new Service();
+  readonly service = testService();
   readonly disk = new Map<string, Json>();
   readonly state: SlotState<Decided>;
   /** The layer's calls of the protocol. */

@@ -13,6 +13,7 @@ import { identityOf, type Identity } from '#runtime/room/seats/identity.ts';
 import { verificationContextOf } from '#runtime/room/accountability/verification-context.ts';
 import { storedFormats } from '#runtime/version/formats.ts';
 import { protocols, type ProtocolName } from '#protocols/registry.ts';
+import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
 
 /** A fixed key pair for each number. */
 const identity = (i: number): Identity => identityOf(new Uint8Array(32).fill(i + 1));
@@ -33,6 +34,8 @@ export const pbftGenesis: Genesis = {
     publicKey: bytesToHex(publicKey),
     name: names[i] as string,
   })),
+  founder: replicaIdOfNumber(0),
+  members: [],
   carried: null,
   bug: null,
   switches: [],

@@ -15,6 +15,7 @@ import { correctRaftFiles } from '../../../features/own-code/judge/files/index.t
 import { testCodeVersion, testSavedRunHeader } from '../../replay/saved-run-fixtures.ts';
 import { numberedMemberId } from '../guard/guard-fixture.ts';
 import { StudentFileCluster } from './student-file-cluster.ts';
+import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
 
 /** It leads from its start. */
 const wrong = sampleSource.replace(/^waitForLeader\(\);/m, "role = 'leader';");
@@ -31,6 +32,8 @@ const genesis: Genesis = {
   protocolVersion: 1,
   profile: 'fast',
   roster: cluster.voters.map((id, i) => ({ id, publicKey: '0'.repeat(64), name: `Seat ${i}` })),
+  founder: replicaIdOfNumber(0),
+  members: [],
   carried: null,
   bug: null,
   switches: [],

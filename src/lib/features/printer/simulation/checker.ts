@@ -1,4 +1,5 @@
 /** Checks LKI1, LKI2, LKI3, LKI5 and LK10 from outside, by the true clock. `fuzz-run.ts` checks LKI4 and LKI6. */
+import { isOrder } from '#protocols/shared/contract/commands.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { KeyValueStore } from '#protocols/shared/contract/state-machine.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
@@ -8,6 +9,7 @@ import type { PrintClient } from '#features/printer/device/print-client.ts';
 import { lockWatchKeyPrefixes } from '#features/printer/device/device.ts';
 import type { PrintServerState } from '#features/printer/device/print-server.ts';
 import type { Simulation } from '#runtime/simulator/simulation.ts';
+import { strangers } from '#protocols/shared/contract/rights.ts';
 
 type Change = Extract<WatchEvent, { type: 'change' }>;
 
@@ -106,10 +108,10 @@ export class PrintingChecker {
     while (this.#replayed < applied.length) {
       const index = ++this.#replayed;
       const { command, result } = applied[index - 1] ?? {};
-      if (!command || command.op === 'stop' || !result?.ok) continue;
+      if (!command || isOrder(command) || !result?.ok) continue;
       if (!lockWatchKeyPrefixes.some((prefix) => command.key.startsWith(prefix))) continue;
       const before = this.#store.read(printerLockKey);
-      this.#store.apply(command, (write) =>
+      this.#store.apply(command, strangers, (write) =>
         this.#changes.push({ type: 'change', index, ...write }),
       );
       if (command.key === printerLockKey) this.#checkTake(before, this.#store.read(printerLockKey));

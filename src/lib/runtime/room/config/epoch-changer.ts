@@ -5,11 +5,11 @@
  */
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { initialMembersMax } from '#protocols/shared/contract/rights.ts';
 import { switchesProblem } from '#protocols/shared/contract/switches.ts';
 import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
-import type { SettledCommand } from '#runtime/tab/client/client-machine.ts';
 import { agreedEpochEndOf, type EpochEndReport } from '../epoch/base-state.ts';
 import type { EpochRun } from '../epoch/epoch-run.ts';
 import {
@@ -20,6 +20,7 @@ import {
   rosterProblem,
   type RosterSeat,
 } from '../epoch/genesis.ts';
+import { membersToGrant } from '../epoch/order-sender.ts';
 import type { RoomSession } from '../session.ts';
 import type { RoomConfigUpdate } from './config-store.ts';
 import {
@@ -29,7 +30,6 @@ import {
   signGenesis,
 } from './room-config.ts';
 import { thresholdKeysFor, hasGenesis, withEpochStarted, withNextEpoch } from './next-epoch.ts';
-import type { Platform } from '#runtime/platform/platform.ts';
 
 export interface EpochPlan {
   readonly protocol: RoomProtocolName;
@@ -53,8 +53,6 @@ export type EpochChangeOutcome =
 
 /** Time for a newer room config to reach a tab that has a reason to expect one, in ms. */
 const catchUpMs = 4_000;
-/** The pause before a `stop` that the cluster has refused is submitted again, in ms. */
-const stopAgainMs = 1_000;
 
 export class EpochChanger {
   readonly #session: RoomSession;
@@ -62,8 +60,6 @@ export class EpochChanger {
   #roomConfig: RoomConfig | null = null;
   #waitsSince: number | null = null;
   #isCatchingUp = false;
-  /** This page's `stop`, and its id in that run. */
-  #stop: { readonly run: EpochRun; readonly id: number } | null = null;
   /** The last room config for which this tab has acted on the end of the epoch. */
   #handled: RoomConfig | null = null;
 
@@ -71,7 +67,6 @@ export class EpochChanger {
     this.#session = session;
     session.listen((event) => {
       if (event.type === 'roomConfig') this.#onRoomConfig(event);
-      if (event.type === 'settled') this.#onSettled(event);
       if (event.type === 'changed') this.#advance();
     });
   }
@@ -99,7 +94,7 @@ export class EpochChanger {
       shareKeysProblem(plan, roster);
     if (problem) return { ok: false, error: problem };
     const running = roomConfig.genesis?.genesis ?? null;
-    const draft = draftOf(plan, roster, roomConfig, session.options.platform);
+    const draft = draftOf(plan, roster, roomConfig, session);
     const toHall = [...(plan.toHall ?? [])];
     // The copies of an unordered epoch may differ, so none of them is its state (NC10).
     if (!running || plan.state === 'empty' || protocolNamed(running.protocol).isUnordered) {
@@ -152,16 +147,6 @@ export class EpochChanger {
     }, catchUpMs);
   }
 
-  #onSettled({ id, result }: SettledCommand): void {
-    const { run, options } = this.#session;
-    const stop = this.#stop;
-    if (stop?.run !== run || stop.id !== id || result.ok || result.error === 'epoch-ended') return;
-    options.clock.setTimeout(() => {
-      if (this.#stop === stop) this.#stop = null;
-      this.#advance();
-    }, stopAgainMs);
-  }
-
   /** Takes the step that the room config and the running cluster call for, if there is one. */
   #advance(): void {
     const { run, isFacilitator, options } = this.#session;
@@ -173,9 +158,8 @@ export class EpochChanger {
       this.#handled = roomConfig;
       if (roomConfig.next) void this.#startNext(run.genesis, roomConfig.next, end);
       else options.clock.setTimeout(() => this.#restartSameEpoch(run), catchUpMs);
-    } else if (roomConfig.next && this.#stop?.run !== run) {
-      const successor = `cluster ${roomConfig.next.draft.epoch}`;
-      this.#stop = { run, id: run.submit({ op: 'stop', successor }) };
+    } else if (roomConfig.next) {
+      this.#session.orderSender.endEpoch();
     }
   }
 
@@ -217,8 +201,13 @@ function draftOf(
   plan: EpochPlan,
   seats: readonly RosterSeat[],
   roomConfig: RoomConfig,
-  { clock, randomBytes }: Platform,
+  session: RoomSession,
 ): Genesis {
+  const { clock, randomBytes } = session.options.platform;
+  const { founder } = session;
+  const others = membersToGrant(session).filter(
+    (id) => id !== founder && !seats.some((seat) => seat.id === id),
+  );
   return {
     version: 1,
     room: roomConfig.room,
@@ -229,6 +218,8 @@ function draftOf(
     roster: usesAggregateSignatures(plan.protocol, plan.switches)
       ? [...seats]
       : seats.map(({ id, publicKey, name }) => ({ id, publicKey, name })),
+    founder,
+    members: others.slice(0, initialMembersMax),
     ...thresholdKeysFor(plan.protocol, seats, randomBytes),
     carried: null,
     bug: plan.bug,

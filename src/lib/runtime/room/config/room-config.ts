@@ -271,6 +271,7 @@ async function genesisProblem(
   }
   const { genesis, publicKey, signature } = roomConfig.genesis;
   if (genesis.room !== roomConfig.room) return "another room's genesis";
+  if (genesis.founder !== checker.founder) return 'a genesis that names another founder';
   const isGood = await isSigned({ publicKey, text: genesisText(genesis), signature }, checker);
   return isGood
     ? rosterKeysProblem(genesis.roster, known, checker)
@@ -288,6 +289,7 @@ async function nextEpochProblem(
   if (
     !genesis ||
     draft.room !== room ||
+    draft.founder !== checker.founder ||
     draft.epoch !== nextConfigCounterValue(genesis.genesis.epoch)
   ) {
     return 'a next epoch that does not follow the running one';

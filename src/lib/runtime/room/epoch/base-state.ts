@@ -6,10 +6,10 @@ import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import {
-  Service,
-  serviceSnapshotSchema,
-  type ServiceSnapshot,
-} from '#protocols/shared/contract/service.ts';
+  storeSnapshotDigest,
+  storeSnapshotSchema,
+  type StoreSnapshot,
+} from '#protocols/shared/contract/state-machine.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
 import type { Seat } from '../seats/seats.ts';
 import { isCorroborated, confirmationsNeededAmong } from '../corroboration.ts';
@@ -71,7 +71,7 @@ export class BaseStateStore {
   readonly #seat: Seat;
   readonly #ask: (digest: string) => void;
   /** By the digest of the state. */
-  readonly #requests: PeerRequests<string, ServiceSnapshot>;
+  readonly #requests: PeerRequests<string, StoreSnapshot>;
 
   /** `ask` sends a request for the state with this digest to everybody. */
   constructor(seat: Seat, clock: Clock, ask: (digest: string) => void) {
@@ -81,32 +81,31 @@ export class BaseStateStore {
   }
 
   /** Stores the final state of this tab's replica. */
-  async save(digest: string, snapshot: ServiceSnapshot): Promise<void> {
+  async save(digest: string, snapshot: StoreSnapshot): Promise<void> {
     await this.#seat.put(recordKey(digest), snapshot as unknown as Json);
     this.#requests.answer(digest, snapshot);
   }
 
   /** The stored state with this digest; `null` if there is none. */
-  async find(digest: string): Promise<ServiceSnapshot | null> {
+  async find(digest: string): Promise<StoreSnapshot | null> {
     const stored = await this.#seat.get(recordKey(digest));
     if (!stored.ok || stored.value === undefined) return null;
-    const parsed = v.safeParse(serviceSnapshotSchema, stored.value);
+    const parsed = v.safeParse(storeSnapshotSchema, stored.value);
     return parsed.success ? parsed.output : null;
   }
 
   /** The state with this digest. Asks until somebody supplies it; `null` if `signal` ends that first. */
-  async obtain(digest: string, signal: AbortSignal): Promise<ServiceSnapshot | null> {
+  async obtain(digest: string, signal: AbortSignal): Promise<StoreSnapshot | null> {
     const stored = await this.find(digest);
     if (stored) return stored;
     return this.#requests.ask(digest, { send: () => this.#ask(digest), repeatMs: askMs, signal });
   }
 
   /** Handles a state that somebody sent. Resolves to the problem with it, `null` if there is none. */
-  async offer(digest: string, snapshot: ServiceSnapshot): Promise<string | null> {
+  async offer(digest: string, snapshot: StoreSnapshot): Promise<string | null> {
     if (!this.#requests.isOpen(digest)) return null;
-    const service = new Service();
-    service.restore(snapshot);
-    if (service.digest() !== digest) return 'a state whose digest is not the one asked for';
+    if (storeSnapshotDigest(snapshot) !== digest)
+      return 'a state whose digest is not the one asked for';
     await this.save(digest, snapshot);
     return null;
   }

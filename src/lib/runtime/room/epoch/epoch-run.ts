@@ -5,7 +5,7 @@
 import type { ReadMode } from '#protocols/shared/contract/client.ts';
 import type { Command } from '#protocols/shared/contract/commands.ts';
 import type { ClientId, ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { ServiceSnapshot } from '#protocols/shared/contract/service.ts';
+import type { StoreSnapshot } from '#protocols/shared/contract/state-machine.ts';
 import { faultlessDevice, type DeviceSettings } from '#runtime/controls/actions.ts';
 import type { HistoryPage } from '#runtime/tab/client/client-history.ts';
 import { ClientMachine, type ClientMachineEvent } from '#runtime/tab/client/client-machine.ts';
@@ -15,7 +15,6 @@ import {
   ReplicaMachine,
 } from '#runtime/tab/replica/replica-machine.ts';
 import type { ClientLoadOptions } from '#runtime/tab/client/load.ts';
-import type { AllowedStopSenders } from '#runtime/tab/replica/stop-filter.ts';
 import type { ManualStep, WaitingInput } from '#runtime/tab/replica/waiting-input.ts';
 import type { EpochConfig, ClientLoadReport } from '#runtime/tab/worker-messages.ts';
 import { epochSettingOf, protocolVersionProblem, type Genesis } from './genesis.ts';
@@ -54,7 +53,7 @@ interface EpochParts {
   readonly files: Pick<RoomFiles, 'sourceIn'>;
 }
 
-type BaseLoader = (stopped: AbortSignal) => Promise<ServiceSnapshot | null>;
+type BaseLoader = (stopped: AbortSignal) => Promise<StoreSnapshot | null>;
 
 export class EpochRun {
   readonly genesis: Genesis;
@@ -77,10 +76,9 @@ export class EpochRun {
   readonly #presence: EpochParts['presence'];
   /** Supplies the initial state; `null` before {@link begin}, and once the replica has asked for it. */
   #loadBase: BaseLoader | null = null;
-  #base: ServiceSnapshot | null = null;
+  #base: StoreSnapshot | null = null;
   #frozen = false;
   #device = faultlessDevice;
-  #stoppers: AllowedStopSenders = [];
   #watched: readonly string[] = [];
 
   constructor(
@@ -151,7 +149,6 @@ export class EpochRun {
     );
     this.machine.setFrozen(this.#frozen);
     this.machine.setDevice(this.#device);
-    this.machine.setStoppers(this.#stoppers);
     this.machine.watch(this.#watched);
     await this.restart();
   }
@@ -202,12 +199,6 @@ export class EpochRun {
     this.#device = device;
     this.machine?.setDevice(device);
     this.#client.setDevice(device);
-  }
-
-  /** Sets who may end the epoch. */
-  setStoppers(stoppers: AllowedStopSenders): void {
-    this.#stoppers = stoppers;
-    this.machine?.setStoppers(stoppers);
   }
 
   /** The event `watched` then reports the changes of the keys with these prefixes, if this tab has a replica (WT1). */

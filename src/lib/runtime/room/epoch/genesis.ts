@@ -1,4 +1,4 @@
-/** The founding statement of an epoch: who votes, under which rules and timing, from which state. */
+/** The founding statement of an epoch: who votes and who has a grant, under which rules and timing, from which state. */
 import * as v from 'valibot';
 import { canonical } from '#protocols/shared/kit/encoding/canonical.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
@@ -6,6 +6,7 @@ import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/clien
 import { digestSchema, sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { sharesNeeded } from '#protocols/shared/kit/signatures/threshold.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
+import { initialRightsSchema } from '#protocols/shared/contract/rights.ts';
 import { switchesProblem, votersMinOf } from '#protocols/shared/contract/switches.ts';
 import { paceSchema, timingOf } from '#protocols/shared/contract/timing.ts';
 import { protocolNamed, roomProtocolNames, type RoomProtocolName } from '#protocols/registry.ts';
@@ -72,6 +73,10 @@ export const genesisSchema = v.pipe(
         'a seat twice',
       ),
     ),
+    /** The room's founder, whose orders the cluster follows. */
+    founder: replicaIdSchema,
+    /** Who has a grant besides the founder and the voters (`rights.ts`). */
+    members: initialRightsSchema.entries.members,
     /** Present exactly if the protocol needs threshold keys. */
     deal: v.exactOptional(dealSchema),
     /** The end of the previous epoch, where this one continues; `null`: it starts empty. */
@@ -132,18 +137,22 @@ export const clusterIdOf = (genesis: Genesis): string => genesisDigest(genesis).
 
 /** The settings for the epoch's replicas and clients. */
 export function epochSettingOf(genesis: Genesis): EpochConfig {
+  const { founder, members } = genesis;
+  const voters = genesis.roster.map(({ id }) => id);
+  const toleratesLiars = protocolNamed(genesis.protocol).signed;
   return {
     cluster: clusterIdOf(genesis),
     genesis: genesisDigest(genesis),
     number: genesis.epoch,
     protocol: genesis.protocol,
-    voters: genesis.roster.map(({ id }) => id),
+    voters,
     keys: genesis.roster.map(({ publicKey }) => publicKey),
     shareKeys: genesis.roster.flatMap(({ shareKey }) => shareKey?.key ?? []),
     ...(genesis.deal && { deal: genesis.deal }),
     timing: timingOf(genesis.profile),
     bug: genesis.bug,
     switches: genesis.switches,
+    rights: { founder, seats: voters, members, toleratesLiars },
   };
 }
 

@@ -30,7 +30,11 @@ const hostTypes =
   );
 
 /** Fields that hold what people wrote, even if it looks like a digest. */
-const written = new Set([...commandOps.flatMap(fieldsOf).map(({ name }) => name), 'store', 'data']);
+const written = new Set([
+  ...commandOps.flatMap(fieldsOf).flatMap(({ name, holds }) => (holds === 'member' ? [] : name)),
+  'store',
+  'data',
+]);
 /** Ids of members and of their clients, keys, digests and signatures. */
 const digits = /^[0-9a-f]{32,512}(?:\/[0-9a-f]{1,32})?$/;
 
@@ -116,6 +120,8 @@ export class Anonymizer {
       protocolVersion,
       profile,
       roster,
+      founder: this.idOf(genesis.founder),
+      members: genesis.members.map((member) => this.idOf(member)),
       ...(deal && { deal: zeroed(deal) }),
       carried: zeroed(genesis.carried),
       bug: this.#vocabulary.bugs.find((name) => name === bug) ?? null,

@@ -6,7 +6,7 @@ import * as v from 'valibot';
 import { behaviourSchema } from '#protocols/shared/checking/behaviour.ts';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { serviceSnapshotSchema } from '#protocols/shared/contract/service.ts';
+import { storeSnapshotSchema } from '#protocols/shared/contract/state-machine.ts';
 import { nameSchema } from '#signaling/rules/names.ts';
 import { parseBoundedJson } from '#runtime/budget/bounded-json.ts';
 import { inputBudgets } from '#runtime/budget/limits.ts';
@@ -76,7 +76,7 @@ const incarnationSchema = v.strictObject({
   incarnation: integerSchema,
   genesis: genesisSchema,
   /** The state the epoch started from; `null`: an empty one. */
-  base: v.nullable(serviceSnapshotSchema),
+  base: v.nullable(storeSnapshotSchema),
   /** The student's file that it ran; absent under a built-in protocol, and in an anonymous run. */
   source: v.exactOptional(fileSourceSchema),
   /** In an earlier incarnation of this epoch, its disk has lost writes that it had acknowledged. */

@@ -1,5 +1,10 @@
 /** Derives the possible values of the store at each index from the executed commands. */
-import { executionOf, type StoreCommand, textsIn } from '#protocols/shared/contract/commands.ts';
+import {
+  isOrder,
+  executionOf,
+  type StoreCommand,
+  textsIn,
+} from '#protocols/shared/contract/commands.ts';
 import type { AppliedEntry } from './invariant-monitor.ts';
 
 /** `null`: no value. */
@@ -28,7 +33,7 @@ export class PossibleValuesCheck {
 
   #execute(entry: AppliedEntry | undefined): void {
     const command = entry?.command;
-    if (!command || command.op === 'stop' || !entry.result.ok) return;
+    if (!command || isOrder(command) || !entry.result.ok) return;
     const text = JSON.stringify(command);
     const mayBeRetry = this.#executed.has(text);
     this.#executed.add(text);

@@ -1,5 +1,5 @@
 /** Expands a script's short values to long texts, with the length that its world defines. */
-import { type Command, withTexts } from '#protocols/shared/contract/commands.ts';
+import { isOrder, type Command, withTexts } from '#protocols/shared/contract/commands.ts';
 import type { ScriptWorld } from '#protocols/shared/checking/schedule.ts';
 import { SeededRandom } from '../random.ts';
 
@@ -20,7 +20,7 @@ export class LongValueGenerator {
 
   /** The command with its full text. */
   commandOf(command: Command): Command {
-    if (this.#charactersMax === 0 || command.op === 'stop') return command;
+    if (this.#charactersMax === 0 || isOrder(command)) return command;
     return withTexts(command, (text, holds) => (holds === 'value' ? this.#textOf(text) : text));
   }
 

@@ -1,7 +1,8 @@
 /** Creates the cores of one replica: the one that runs in a tab, those that its lies use, and those of a replay. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
-import type { Service, ServiceSnapshot } from '#protocols/shared/contract/service.ts';
+import { Service } from '#protocols/shared/contract/service.ts';
+import type { StoreSnapshot } from '#protocols/shared/contract/state-machine.ts';
 import type { Sandbox } from '#protocols/shared/contract/sandbox.ts';
 import type { FileWatcher } from '#protocols/own/room-replica.ts';
 import { isBuiltIn, protocolNamed } from '#protocols/registry.ts';
@@ -12,9 +13,12 @@ import type { Platform } from '#runtime/platform/platform.ts';
 /** What a core is made from, besides its disk. */
 export interface ReplicaCoreSpec {
   readonly self: ReplicaId;
-  readonly epoch: Pick<EpochConfig, 'protocol' | 'voters' | 'timing' | 'switches' | 'bug'>;
+  readonly epoch: Pick<
+    EpochConfig,
+    'protocol' | 'voters' | 'timing' | 'switches' | 'bug' | 'rights'
+  >;
   /** The state the epoch starts from; `null` for an empty one. */
-  readonly base: ServiceSnapshot | null;
+  readonly base: StoreSnapshot | null;
   /** The student's file, under the protocol `own`. */
   readonly source?: string | null;
 }
@@ -26,8 +30,8 @@ export interface StudentFileEnvironment extends FileWatcher {
   readonly load?: Platform['load'];
 }
 
-/** Creates a new core, not yet started. It loads the epoch's initial state into `service`. */
-export type CoreFactory = (service: Service) => AnyReplica;
+/** Creates a new core, not yet started, and its service with the epoch's initial state. */
+export type CoreFactory = () => { readonly core: AnyReplica; readonly service: Service };
 
 /** The protocol's own rule decides when to take snapshots. */
 const asUsual = { every: 0, kept: 0 } as const;
@@ -41,9 +45,9 @@ export async function loadCoreFactory(
   const { voters, timing, switches } = epoch;
   const create = await creatorOf(spec, environment);
   if (!create) return null;
-  return (service) => {
-    if (base) service.restore(base);
-    return create({ self, voters, timing, service, switches });
+  return () => {
+    const service = new Service(epoch.rights, base);
+    return { core: create({ self, voters, timing, service, switches }), service };
   };
 }
 

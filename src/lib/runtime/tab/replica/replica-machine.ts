@@ -4,7 +4,7 @@ import type { SlotDigest } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
 import { fileSilenceMsMax, silentFailure } from '#protocols/shared/contract/sandbox.ts';
-import type { ServiceSnapshot } from '#protocols/shared/contract/service.ts';
+import type { StoreSnapshot } from '#protocols/shared/contract/state-machine.ts';
 import { Watchdog } from '#runtime/budget/watchdog.ts';
 import { faultlessDevice, type DeviceSettings } from '#runtime/controls/actions.ts';
 import type { FrameSection } from '#runtime/mesh/transport.ts';
@@ -18,7 +18,6 @@ import type {
 } from '../worker-messages.ts';
 import type { MemberPlatform, WorkerHandle } from '#runtime/platform/platform.ts';
 import { repeatOnClock } from '../clock.ts';
-import type { AllowedStopSenders } from './stop-filter.ts';
 
 export type ReplicaMachineState =
   | { readonly condition: 'starting' | 'running' | 'paused' | 'crashed' }
@@ -36,7 +35,7 @@ export interface ReplicaMachineOptions {
   readonly secretKey: Uint8Array;
   readonly epoch: EpochConfig;
   /** The state the epoch starts from; `null` for an empty one. */
-  readonly base: ServiceSnapshot | null;
+  readonly base: StoreSnapshot | null;
 }
 
 /** The events of a machine for its owner: its condition, and the messages of its worker, unchanged. */
@@ -58,7 +57,6 @@ export class ReplicaMachine {
   #windows = new FlowWindows();
   #frozen = false;
   #device = faultlessDevice;
-  #stoppers: AllowedStopSenders = [];
   #watched: readonly string[] = [];
   /** The current or last incarnation; 0 before the first start. */
   #incarnation = 0;
@@ -127,7 +125,6 @@ export class ReplicaMachine {
       frozen: this.#frozen,
       device: this.#device,
     });
-    this.setStoppers(this.#stoppers);
     if (this.#behaviours.length > 0) this.behave(this.#behaviours);
     this.#become({ condition: 'starting' });
   }
@@ -190,12 +187,6 @@ export class ReplicaMachine {
   setDevice(device: DeviceSettings): void {
     this.#device = device;
     this.#post({ type: 'device', device });
-  }
-
-  /** Sets who may end the epoch, also if the replica starts later. */
-  setStoppers(stoppers: AllowedStopSenders): void {
-    this.#stoppers = stoppers;
-    this.#post({ type: 'stoppers', stoppers });
   }
 
   /** Sets the prefixes of the keys whose changes it reports, also after a restart. It first reports their values. */

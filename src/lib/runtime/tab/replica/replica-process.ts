@@ -9,7 +9,8 @@ import {
   type FileFailure,
   type Sandbox,
 } from '#protocols/shared/contract/sandbox.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
+import type { Service } from '#protocols/shared/contract/service.ts';
+import { storeSnapshotDigest } from '#protocols/shared/contract/state-machine.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
@@ -40,7 +41,6 @@ import { persistStatements } from './evidence-store.ts';
 import { ReplicaRecorder } from './recorder.ts';
 import { Poller } from './poller.ts';
 import { ScreenUpdateScheduler } from './screen-update-scheduler.ts';
-import { hasUnauthorizedStop, isUnauthorizedStop, type AllowedStopSenders } from './stop-filter.ts';
 import { TabEnvironment } from './tab-environment.ts';
 import { SwitchableReplica, type AnyReplica } from './switchable-replica.ts';
 import { describeWaitingInput } from './waiting-input.ts';
@@ -62,10 +62,7 @@ import { createWatchedSandboxLoader } from './watched-sandbox.ts';
 const publishMs = { live: 50, lecture: 100 } as const;
 
 type Boot = Extract<ToReplicaWorker, { type: 'boot' }>;
-type Live = Exclude<
-  ToReplicaWorker,
-  { type: 'boot' | 'traceWanted' | 'traceTaken' | 'stoppers' | 'watch' }
->;
+type Live = Exclude<ToReplicaWorker, { type: 'boot' | 'traceWanted' | 'traceTaken' | 'watch' }>;
 
 /** A running replica that has read its disk. */
 interface Running {
@@ -110,7 +107,6 @@ export class ReplicaProcess {
   #early: Live[] = [];
   /** Resolves when the lies that were requested last are loaded. */
   #liesLoaded: Promise<void> = Promise.resolve();
-  #stoppers: AllowedStopSenders = [];
   #lies: LieReport[] = [];
   #liesTold = 0;
   /** What the page does not know yet of a written lie. */
@@ -149,7 +145,6 @@ export class ReplicaProcess {
     if (message.type === 'boot') void this.#start(message).catch(this.#platform.reportError);
     else if (message.type === 'traceWanted') this.#running?.feed.showNow();
     else if (message.type === 'traceTaken') this.#running?.feed.taken();
-    else if (message.type === 'stoppers') this.#stoppers = message.stoppers;
     else if (message.type === 'watch') this.#storeWatcher.set(message.prefixes);
     else if (this.#running) this.#handle(this.#running, message);
     else this.#early.push(message);
@@ -183,9 +178,9 @@ export class ReplicaProcess {
     const boot = this.#boot as Boot;
     const { self, epoch, incarnation } = boot;
     const protocol = protocolNamed(epoch.protocol);
-    const service = new Service();
+    const { core: honest, service } = create();
     const recorder = new ReplicaRecorder(this.#platform.clock);
-    const core = new SwitchableReplica(create(service), (behaviours) => recorder.lies(behaviours));
+    const core = new SwitchableReplica(honest, (behaviours) => recorder.lies(behaviours));
     const found = (evidence: Evidence) => this.#post({ type: 'evidence', evidence });
     const pool = verifier && EvidencePool.of({ self, epoch, verifier, found });
     const listeners = pool && persistStatements(this.#platform, pool, self, epoch);
@@ -235,7 +230,7 @@ export class ReplicaProcess {
       onStatement: listeners?.accepted ?? null,
     });
     const requests = requestEnvelopeSchema(protocol.clientMessage);
-    const another = (): AnyReplica => create(new Service());
+    const another = (): AnyReplica => create().core;
     const gate = new FreezeInputGate<unknown>((from, arrival) => inbound.receive(from, arrival));
     const parts = { host, gate, envelopes, requests, environment, storage, feed };
     this.#begin({ ...parts, pool, core, recorder, another }, durable);
@@ -358,10 +353,6 @@ export class ReplicaProcess {
           from,
           as: isHostileDecodeError(decoded.error) ? 'invalid' : 'lie',
         });
-      // Without signatures nobody can tell who asked for a `stop`, and a lying replica can do worse.
-      const { signed } = protocolNamed((this.#boot as Boot).epoch.protocol);
-      if (signed && hasUnauthorizedStop(decoded.value.messages, this.#stoppers))
-        return this.#post({ type: 'refused', from, as: 'lie' });
       return gate.receive(from, { type: 'envelope', from, envelope: decoded.value });
     }
     const { cluster } = (this.#boot as Boot).epoch;
@@ -370,8 +361,7 @@ export class ReplicaProcess {
     if (decoded.value) this.#request(gate, from, decoded.value.requests);
   }
 
-  #request(gate: Running['gate'], from: MemberId, all: readonly ClientMessage[]): void {
-    const requests = all.filter((request) => !isUnauthorizedStop(request, this.#stoppers));
+  #request(gate: Running['gate'], from: MemberId, requests: readonly ClientMessage[]): void {
     if (requests.length > 0) gate.receive(from, { type: 'requests', requests });
   }
 
@@ -456,6 +446,7 @@ export class ReplicaProcess {
       return effect.type === 'restore' || (effect.type === 'apply' && effect.index === index);
     });
     if (!isEnd) return;
-    this.#post({ type: 'ended', index, digest: service.digest(), snapshot: service.snapshot() });
+    const snapshot = service.store.snapshot();
+    this.#post({ type: 'ended', index, digest: storeSnapshotDigest(snapshot), snapshot });
   }
 }

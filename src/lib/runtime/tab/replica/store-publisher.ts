@@ -1,7 +1,12 @@
 /** Selects what screens get of a replica's store: the number of keys, and the keys that were written last. */
-import type { ClientId, MemberId } from '#protocols/shared/contract/ids.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Result } from '#protocols/shared/contract/client.ts';
-import { definitionOf, textsIn, type StoreCommand } from '#protocols/shared/contract/commands.ts';
+import {
+  isOrder,
+  definitionOf,
+  textsIn,
+  type StoreCommand,
+} from '#protocols/shared/contract/commands.ts';
 import type { Service } from '#protocols/shared/contract/service.ts';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
@@ -28,8 +33,6 @@ type StoreReport = Extract<FromReplicaWorker, { type: 'store' }>;
 export class StorePublisher {
   readonly #service: Service;
   readonly #everyMs: number;
-  /** Clients of earlier epochs. */
-  readonly #before: ReadonlySet<ClientId>;
   /** In the order of the writes. Keys from a snapshot come first. */
   readonly #written = new BoundedMap<string, KeyHistory>(storeEntriesPublishedMax, 'write');
   #isNew = true;
@@ -38,7 +41,6 @@ export class StorePublisher {
   constructor(service: Service, everyMs = storeMs) {
     this.#service = service;
     this.#everyMs = everyMs;
-    this.#before = new Set(service.clients);
   }
 
   add({ cause, effects }: TraceEvent<unknown, unknown>): void {
@@ -53,7 +55,7 @@ export class StorePublisher {
         for (const history of this.#written.values()) history.writer = null;
       if (effect.type === 'restore' || !effect.result.ok) continue;
       const { command } = effect;
-      if (!command || command.op === 'stop' || definitionOf(command.op).onlyReads) continue;
+      if (!command || isOrder(command) || definitionOf(command.op).onlyReads) continue;
       for (const key of textsIn(command, 'key')) {
         if (this.#service.store.read(key) === null) continue;
         this.#noteWrite(key, textsIn(command, 'value'), effect.result, effect.writer ?? null);
@@ -71,7 +73,7 @@ export class StorePublisher {
     if (!this.#isNew || now - this.#takenAt < this.#everyMs) return null;
     this.#takenAt = now;
     this.#isNew = false;
-    const state = new Map(this.#service.store.snapshot());
+    const state = new Map(this.#service.store.entries());
     const newest = [...this.#written.keys()].reverse().filter((key) => state.has(key));
     const keys = new Set([...newest, ...state.keys()]);
     const shown = [...keys].slice(0, storeEntriesPublishedMax);
@@ -81,7 +83,7 @@ export class StorePublisher {
       writers: shown.map((key) => this.#written.get(key)?.writer ?? null),
       parts: shown.map((key) => partsOf(state.get(key) ?? '', this.#written.get(key))),
       total: state.size,
-      clients: this.#service.clients.filter((client) => !this.#before.has(client)),
+      clients: this.#service.clients,
     };
   }
 

@@ -31,6 +31,7 @@ import { lieScheduleAfter, ReplicaFrameBuilder, type TimelineFrame } from './tim
 import { simulatedPicture } from './simulated-picture.ts';
 import { SimulationObserver, simulatedWallClockZero } from './simulation-observer.ts';
 import { endpointNameIn } from './script-text.ts';
+import { memberOfClient } from '#runtime/simulator/client-members.ts';
 
 /** A run ends after this many frames, to bound its memory, or after a simulated day. */
 const framesMax = 150_000;
@@ -386,6 +387,8 @@ function genesisOf(
     ...rules,
     profile: pace,
     roster,
+    founder: memberOfClient(0),
+    members: [],
     carried: null,
     bug: script.bug,
     switches,

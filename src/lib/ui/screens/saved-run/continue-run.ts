@@ -1,4 +1,5 @@
 /** Turns a moment of a saved run into a script, so that a simulated cluster can carry on from there. */
+import { epochSettingOf } from '#runtime/room/epoch/genesis.ts';
 import { ownLieId } from '#protocols/shared/checking/behaviour.ts';
 import {
   stepsAt,
@@ -76,6 +77,7 @@ export async function setupFromSavedRun(
   }).scenario;
   const past = {
     version: storedFormats.savedRun.version,
+    rights: epochSettingOf(genesis).rights,
     base: base ?? null,
     lives: await pastsOf(file, ids, newest),
   };

@@ -4,7 +4,9 @@ import { isStoreError, storeErrors } from '#protocols/shared/contract/commands.t
 
 const errors = {
   'epoch-ended': 'refused: the cluster was changed',
-  'too-many-clients': 'refused: the cluster cannot take more clients',
+  'not-authorized': 'no effect: it needs the founder, or more replicas that send it',
+  'too-many-clients':
+    'refused: too many unknown keys have written. Try again, or ask the facilitator to change the cluster',
   'too-many-in-flight': 'refused: this tab has too many unanswered commands. Try again',
   forgotten: 'unknown: the cluster has dropped the answer. Read the key to see its value',
 } as const;

@@ -1,0 +1,162 @@
+/**
+ * Sends this member's orders to the running cluster (`protocols/shared/contract/rights.ts`): a `grant` for each
+ * latecomer, a `withdraw` for each removed member, and the `stop` of an epoch that waits. The founder sends them. A seat
+ * sends them in the founder's place, and only for what it has seen itself: a proved key, or a signed room config.
+ */
+import * as v from 'valibot';
+import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import type { Order } from '#protocols/shared/contract/commands.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { hasLog } from '#protocols/shared/contract/protocol.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import { admissionOf } from '#signaling/rules/signed-policy.ts';
+import type { SettledCommand } from '#runtime/tab/client/client-machine.ts';
+import { hasProvedKeyOverLink } from '../entry/guest-list.ts';
+import type { RoomSession } from '../session.ts';
+import type { EpochRun } from './epoch-run.ts';
+
+/** A seat stands in for a founder who has been away for this long, in ms. Its own links need time after a reload. */
+const founderAwayMs = 5_000;
+
+const recordKey = 'grants';
+const recordSchema = v.strictObject({ cluster: v.string(), granted: v.array(replicaIdSchema) });
+
+/** What this member has ordered in one epoch. */
+interface EpochOrders {
+  readonly run: EpochRun;
+  /** Who has a grant by the genesis and by this member's orders; `null` until the seat has been read. */
+  granted: Set<MemberId> | null;
+  /** Grants and withdrawals without an answer, by their id in `run`. */
+  readonly unanswered: Map<number, Exclude<Order, { op: 'stop' }>>;
+  /** Members whose grant found no place. They are tried again after a withdrawal. */
+  readonly refused: Set<MemberId>;
+  /** The id of its `stop`. */
+  stop: number | null;
+  isStopWanted: boolean;
+}
+
+/** The people who are here and have proved their keys, and the bots. Bare sockets at the server get no grant. */
+export function membersToGrant(session: RoomSession): MemberId[] {
+  const people = session.members
+    .present()
+    .map(({ id }) => id)
+    .filter((id) => hasProvedKeyOverLink(session, id) && !isKeptOut(session, id));
+  const bots = session.roomConfig?.bots.map(({ id }) => id) ?? [];
+  return [...new Set([session.id, ...people, ...bots])];
+}
+
+const isKeptOut = ({ policy, roomConfig }: RoomSession, member: MemberId): boolean =>
+  admissionOf(policy, member) !== 'admitted' && !roomConfig?.bots.some(({ id }) => id === member);
+
+export class OrderSender {
+  readonly #session: RoomSession;
+  #epoch: EpochOrders | null = null;
+  #founderSeenAt: number;
+
+  constructor(session: RoomSession) {
+    this.#session = session;
+    this.#founderSeenAt = session.options.clock.now();
+    session.listen((event) => {
+      if (event.type === 'epoch') void this.#begin(event.run);
+      if (event.type === 'settled') this.#onSettled(event);
+      if (event.type === 'roomConfig') this.#sendStop();
+    });
+  }
+
+  /** The founder's tab calls this when the order for the next epoch is stored and passed on. */
+  endEpoch(): void {
+    if (this.#epoch) this.#epoch.isStopWanted = true;
+    this.#sendStop();
+  }
+
+  /** To be called every second or two. */
+  tick(): void {
+    const { facilitatorPresence, founder, options } = this.#session;
+    if (facilitatorPresence.isHere(founder)) this.#founderSeenAt = options.clock.now();
+    this.#sendStop();
+    this.#sendGrants();
+  }
+
+  get #isFounder(): boolean {
+    return this.#session.id === this.#session.founder;
+  }
+
+  get #isVoter(): boolean {
+    return this.#epoch?.run.membership.voters.includes(this.#session.id) ?? false;
+  }
+
+  async #begin(run: EpochRun): Promise<void> {
+    this.#epoch = null;
+    if (!hasLog(protocolNamed(run.setting.protocol))) return;
+    const epoch: EpochOrders = {
+      run,
+      granted: null,
+      unanswered: new Map(),
+      refused: new Set(),
+      stop: null,
+      isStopWanted: false,
+    };
+    this.#epoch = epoch;
+    const stored = await this.#session.options.seat.get(recordKey);
+    const record = v.safeParse(recordSchema, stored.ok ? stored.value : undefined);
+    const isOfThisEpoch = record.success && record.output.cluster === run.setting.cluster;
+    const { founder, members } = run.genesis;
+    const initial = [founder, ...run.setting.voters, ...members];
+    epoch.granted = new Set(isOfThisEpoch ? record.output.granted : initial);
+  }
+
+  /** A seat ends the epoch only while a deputy is here, who will start the next one. */
+  #sendStop(): void {
+    const epoch = this.#epoch;
+    const { roomConfig, facilitators, facilitatorPresence } = this.#session;
+    if (!epoch || epoch.stop !== null || !roomConfig?.next) return;
+    const hasDeputy = facilitators.slice(1).some((deputy) => facilitatorPresence.isHere(deputy));
+    if (this.#isFounder ? !epoch.isStopWanted : !this.#isVoter || !hasDeputy) return;
+    const successor = `cluster ${roomConfig.next.draft.epoch}`;
+    epoch.stop = epoch.run.submit({ op: 'stop', successor });
+  }
+
+  /** Orders wait for the answers to earlier ones, so that they execute in their order. */
+  #sendGrants(): void {
+    const session = this.#session;
+    const epoch = this.#epoch;
+    if (!epoch?.granted || epoch.unanswered.size > 0) return;
+    const isFounderAway = session.options.clock.now() - this.#founderSeenAt >= founderAwayMs;
+    if (!this.#isFounder && !(this.#isVoter && isFounderAway)) return;
+    // A lesson or a freeze shows certain entries in the log, and another one could change what happens.
+    if (session.presenter || session.freeze.frozen || session.roomConfig?.next) return;
+    const { run, granted, refused, unanswered } = epoch;
+    const removed = [...granted].filter((member) => isKeptOut(session, member));
+    const latecomers = membersToGrant(session)
+      .filter((member) => !granted.has(member) && !refused.has(member))
+      .slice(0, Math.max(0, limits.grantsMax - granted.size));
+    const op = removed.length > 0 ? 'withdraw' : 'grant';
+    for (const member of removed.length > 0 ? removed : latecomers) {
+      unanswered.set(run.submit({ op, member }), { op, member });
+    }
+  }
+
+  /** After most errors, the next tick sends the order again. */
+  #onSettled({ id, result }: SettledCommand): void {
+    const epoch = this.#epoch;
+    if (!epoch) return;
+    const error = result.ok ? null : result.error;
+    // The word of a seat has counted, even if the order still waits for other seats.
+    const isDone = error === null || error === 'not-authorized' || error === 'epoch-ended';
+    if (id === epoch.stop && !isDone) epoch.stop = null;
+    const { run, granted, unanswered, refused } = epoch;
+    const order = unanswered.get(id);
+    if (!order || !granted) return;
+    unanswered.delete(id);
+    if (error === 'too-many-clients') refused.add(order.member);
+    if (isDone && order.op === 'grant') granted.add(order.member);
+    if (isDone && order.op === 'withdraw') {
+      granted.delete(order.member);
+      refused.clear();
+    }
+    if (unanswered.size > 0) return;
+    const record = { cluster: run.setting.cluster, granted: [...granted] };
+    void this.#session.options.seat.put(recordKey, record);
+  }
+}

@@ -1,0 +1,241 @@
+/** T10: orders need the founder or enough seats, and made-up keys take nothing from members with a grant. */
+import * as v from 'valibot';
+import { describe, expect, test } from 'vitest';
+import type { Command } from '#protocols/shared/contract/commands.ts';
+import { clientId, ownerOf, type MemberId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { type InitialRights, strangers } from '#protocols/shared/contract/rights.ts';
+import { Service, serviceCheckpointSchema } from '#protocols/shared/contract/service.ts';
+import { c, put, r, roster } from '../../fixtures/ids.ts';
+
+const founder = ownerOf(c(0));
+const watcher = ownerOf(c(1));
+const latecomer = ownerOf(c(2));
+const madeUp = (i: number): MemberId => ownerOf(c(1_000 + i));
+const stop: Command = { op: 'stop', successor: 'next' };
+const grant = (member: MemberId): Command => ({ op: 'grant', member });
+const withdraw = (member: MemberId): Command => ({ op: 'withdraw', member });
+const get: Command = { op: 'get', key: 'x' };
+const essay = 'x'.repeat(limits.valueCharactersMax);
+
+class Log {
+  service: Service;
+  readonly #rights: InitialRights;
+  #index = 0;
+  #keys = 0;
+
+  constructor(rights: Partial<InitialRights> = {}, before?: Log) {
+    const usual = { founder, seats: roster(4), members: [watcher], toleratesLiars: true };
+    this.#rights = { ...usual, ...rights };
+    this.service = new Service(this.#rights, before?.service.store.snapshot());
+    this.#keys = before ? before.#keys : 0;
+  }
+
+  /** Returns `ok` or the error. */
+  send(member: MemberId, command: Command, { session = 1, isAcked = true } = {}): string {
+    const seq = ++this.#index;
+    const client = clientId(member, session.toString(16).padStart(8, '0'));
+    const request = { client, seq, ackedBelow: isAcked ? seq : 1, command };
+    const { result } = this.service.execute(request, seq);
+    return result.ok ? 'ok' : result.error;
+  }
+
+  /** Writes new keys until not even a short one fits. Returns their bytes. */
+  fill(member: MemberId): number {
+    let bytes = 0;
+    for (let length = essay.length; length >= 8; length /= 2) {
+      const next = () => put(`${this.#keys++}`.padStart(8, '0'), essay.slice(8, length));
+      while (this.send(member, next()) === 'ok') bytes += 2 * length;
+    }
+    return bytes;
+  }
+
+  hasGrant(member: MemberId): boolean {
+    return this.service.shareOf(clientId(member, '00000001')) !== strangers;
+  }
+
+  /** Continues as another replica that fetched the state. */
+  restart(): void {
+    const text = JSON.stringify(this.service.checkpoint());
+    this.service = new Service(this.#rights);
+    this.service.resume(v.parse(serviceCheckpointSchema, JSON.parse(text)));
+  }
+}
+
+describe('[T10] an order', () => {
+  test('of the founder takes effect at once', () => {
+    const log = new Log();
+    expect([log.send(founder, grant(latecomer)), log.hasGrant(latecomer)]).toEqual(['ok', true]);
+    expect([log.send(founder, withdraw(watcher)), log.hasGrant(watcher)]).toEqual(['ok', false]);
+    expect([log.send(founder, stop), log.service.stopped]).toEqual(['ok', true]);
+  });
+
+  test('of watchers and strangers has no effect, however many send it', () => {
+    const log = new Log();
+    for (const sender of [watcher, ...Array.from({ length: 20 }, (_, i) => madeUp(i))]) {
+      for (const order of [stop, grant(madeUp(0)), withdraw(founder)]) {
+        expect(log.send(sender, order)).toBe('not-authorized');
+      }
+    }
+  });
+
+  test.each([
+    [4, true, 2],
+    [7, true, 3],
+    [31, true, 11],
+    [3, true, 2],
+    [5, false, 3],
+    [4, false, 3],
+    [1, false, 1],
+  ])('of %i seats (liars tolerated: %s) needs %i', (n, toleratesLiars, needed) => {
+    const log = new Log({ seats: roster(n), toleratesLiars });
+    for (const order of [grant(latecomer), withdraw(latecomer), stop]) {
+      for (let seat = 0; seat < needed - 1; seat++) {
+        for (const session of [1, 2]) {
+          expect(log.send(r(seat), order, { session })).toBe('not-authorized');
+        }
+        log.restart();
+      }
+      expect(log.send(r(needed - 1), order)).toBe('ok');
+    }
+    expect(log.service.stopped).toBe(true);
+  });
+
+  test('does not count an old word of a seat', () => {
+    const log = new Log();
+    log.send(r(0), withdraw(watcher));
+    log.send(r(0), grant(watcher));
+    expect(log.send(r(3), withdraw(watcher))).toBe('not-authorized');
+    log.send(r(0), grant(latecomer));
+    log.send(founder, grant(latecomer));
+    expect(log.send(r(3), withdraw(latecomer))).toBe('not-authorized');
+  });
+
+  test('of an honest seat is not displaced by those of a liar', () => {
+    const log = new Log();
+    log.send(r(0), grant(latecomer));
+    for (let key = 0; key < 1_000; key++) log.send(r(3), grant(madeUp(key)));
+    log.restart();
+    expect([log.send(r(1), grant(latecomer)), log.hasGrant(madeUp(999))]).toEqual(['ok', false]);
+  });
+
+  test('counts the seats that the log names now', () => {
+    const log = new Log({ seats: roster(3), toleratesLiars: false });
+    log.send(r(1), stop);
+    log.service.setSeats([r(0), watcher, latecomer]);
+    log.restart();
+    expect([r(2), watcher, latecomer].map((seat) => log.send(seat, stop))).toEqual([
+      'not-authorized',
+      'not-authorized',
+      'ok',
+    ]);
+  });
+
+  test('for one grant too many is refused, until another is withdrawn', () => {
+    const log = new Log();
+    let granted = 0;
+    while (log.send(founder, grant(madeUp(granted))) === 'ok') granted++;
+    expect(granted).toBe(limits.grantsMax - 6);
+    log.send(founder, withdraw(madeUp(0)));
+    expect(log.send(founder, grant(latecomer))).toBe('ok');
+  });
+});
+
+describe('[T10] the client table', () => {
+  function flooded(): Log {
+    const log = new Log();
+    for (let key = 0; key < 5_000; key++) log.send(madeUp(key), get);
+    return log;
+  }
+
+  test('takes few strangers, and every member with a grant', () => {
+    const log = flooded();
+    expect(log.service.clients).toHaveLength(limits.strangers.membersMax);
+    expect([watcher, r(0), latecomer].map((member) => log.send(member, get))).toEqual([
+      'ok',
+      'ok',
+      'too-many-clients',
+    ]);
+    log.send(founder, grant(latecomer));
+    expect(log.send(latecomer, get)).toBe('ok');
+  });
+
+  test('gives sessions and results to all strangers as to one member', () => {
+    const log = new Log();
+    log.send(founder, put('x', essay));
+    for (let session = 1; session <= 100; session++) log.send(watcher, put('y', ''), { session });
+    for (let i = 0; i < 16; i++) log.send(watcher, get, { session: 100, isAcked: false });
+    const own = () => log.service.checkpoint().sessions.filter(([id]) => ownerOf(id) === watcher);
+    const before = own();
+    for (let session = 1; session <= 70; session++) {
+      for (let key = 0; key < 64; key++) log.send(madeUp(key), get, { session });
+    }
+    expect(log.service.clients).toHaveLength(limits.clientSessionsMax);
+    expect(own()).toEqual(before);
+  });
+
+  test('executes no request again after a withdrawal, a flood and a new grant', () => {
+    const log = new Log();
+    const command: Command = { op: 'append', key: 'x', value: 'a' };
+    const request = { client: clientId(watcher, '00000001'), seq: 1, ackedBelow: 1, command };
+    log.service.execute(request, 1);
+    log.send(founder, withdraw(watcher));
+    for (let session = 2; session <= limits.clientSessionsMax + 1; session++) {
+      log.send(watcher, get, { session });
+    }
+    for (const order of [withdraw(watcher), grant(watcher)]) {
+      log.send(founder, order);
+      log.restart();
+      expect(log.service.execute(request, 1e6).result).toMatchObject({ error: 'forgotten' });
+    }
+    expect(log.service.store.read('x')).toBe('a');
+  });
+
+  test('is empty in the next epoch', () => {
+    expect(new Log({}, flooded()).send(latecomer, get)).toBe('ok');
+  });
+});
+
+describe('[T10] the store', () => {
+  test('gives all strangers one share, which is no part of a member’s', () => {
+    const log = new Log();
+    let bytes = 0;
+    for (let key = 0; key < 64; key++) bytes += log.fill(madeUp(key));
+    expect(bytes).toBe(limits.strangers.storeBytesMax);
+    expect(log.fill(watcher)).toBe(new Log().fill(watcher));
+  });
+
+  test('leaves a member room for the longest value after three seats have filled their shares', () => {
+    const log = new Log();
+    for (const seat of roster(3)) log.fill(seat);
+    expect(log.send(watcher, put('essay', essay))).toBe('ok');
+  });
+
+  test('keeps a part for each grant, whatever all others write', () => {
+    const log = new Log();
+    log.fill(madeUp(999));
+    for (let key = 0; log.send(founder, grant(madeUp(key))) === 'ok'; key++) log.fill(madeUp(key));
+    for (const member of [founder, ...roster(4)]) log.fill(member);
+    expect(log.fill(watcher)).toBe(limits.storeBytesKept);
+  });
+
+  test('takes a write that needs no more space from anybody, and counts it against that writer', () => {
+    const log = new Log();
+    log.send(watcher, put('lock', essay));
+    log.fill(r(0));
+    expect(log.send(r(0), put('lock', essay.replace('x', 'y')))).toBe('ok');
+    log.send(r(0), { op: 'delete', key: '00000000' });
+    expect(log.send(r(0), put('more', 'x'))).toBe('ok');
+    expect(log.fill(r(0))).toBeLessThan(essay.length * 2);
+  });
+
+  test('remembers who holds what, in a checkpoint and in the next epoch', () => {
+    const log = new Log();
+    log.fill(r(0));
+    log.fill(madeUp(0));
+    log.restart();
+    for (const later of [log, new Log({}, log)]) {
+      expect([later.fill(r(0)), later.fill(madeUp(1))]).toEqual([0, 0]);
+    }
+  });
+});

@@ -117,7 +117,7 @@ describe('honest guests', () => {
     ana.raiseHand(true);
     await harness.until(() => host.hall.guests[0]?.handSince);
     ana.close();
-    host.hall.lowerHand(ana.identity.id);
+    host.hall.lowerHand(ana.identity.id, 'missed');
     const back = harness.guest('Ana', ana.identity);
     await harness.until(() => back.state.name === 'Ana');
     expect(back.state.isHandRaised).toBe(false);

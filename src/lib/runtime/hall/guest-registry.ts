@@ -27,6 +27,8 @@ export interface HallPerson {
   readonly isWatching: boolean;
   /** When it raised its hand for a seat, in ms since 1970; `null`: the hand is down. */
   readonly handSince: number | null;
+  /** Whether it made no link when it was last called to a seat. */
+  readonly hasMissedCall: boolean;
   /** Whether it has sent too much in the last minutes. */
   readonly isFlooding: boolean;
 }
@@ -65,7 +67,7 @@ export class GuestSession {
 
   constructor(id: MemberId, name: string, since: number) {
     const unknown = { hasSpoken: false, isWatching: false, handSince: null, isFlooding: false };
-    this.person = { id, name, since, isPresent: false, ...unknown };
+    this.person = { id, name, since, isPresent: false, hasMissedCall: false, ...unknown };
   }
 
   /** Whether a message of this type and size is within its rule. If so, it counts. */

@@ -336,4 +336,11 @@ const isLossOf = ({ key, value, outcome }: HallWrite, loss: HallLostWrite): bool
 const isShownAs = (whole: string, shown: string): boolean =>
   shown.endsWith('…') ? whole.startsWith(shown.slice(0, -1)) : whole === shown;
 
-const recordKey = ({ code }: RoomIdentity): string => `hall-guest/${code}`;
+const recordKey = ({ code }: Pick<RoomIdentity, 'code'>): string => `hall-guest/${code}`;
+
+/** For a member who has got a seat: back in the hall, it must not be first in line again. */
+export async function lowerStoredHand(store: HallStore, code: string): Promise<void> {
+  const stored = v.safeParse(storedSchema, (await store.get(recordKey({ code }))).value);
+  if (stored.success && stored.output.hand !== null)
+    await store.put(recordKey({ code }), { ...stored.output, hand: null });
+}

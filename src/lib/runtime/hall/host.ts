@@ -183,12 +183,12 @@ export class HallHost {
     }
   }
 
-  /** Lowers a guest's hand, also on its screen. The guest can raise it again. */
-  lowerHand(id: MemberId): void {
+  /** Lowers the hand of a guest who was called to a seat, also on its screen. The guest can raise it again. */
+  lowerHand(id: MemberId, outcome: 'seated' | 'missed'): void {
     const guest = this.#registry.get(id);
     if (!guest) return;
     guest.loweredHand = guest.hand;
-    this.#registry.update(guest, { handSince: null });
+    this.#registry.update(guest, { handSince: null, hasMissedCall: outcome === 'missed' });
     this.#scheduleUpdate(guest);
   }
 

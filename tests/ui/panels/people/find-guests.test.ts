@@ -13,6 +13,7 @@ const guests = Array.from({ length: 1_000 }, (_, place): HallGuestView => ({
   isPresent: place !== 0,
   isWatching: false,
   isHandRaised: place === 900 || place === 20,
+  hasMissedCall: false,
   isRenamed: false,
   isFlooding: place === 500,
 }));

@@ -12,7 +12,7 @@ import {
   withSeatOffers,
   type SeatHistory,
 } from '#features/workshop/lessons/roles/seat-queue.ts';
-import { promoteGuests } from '#runtime/room/entry/promote-guests.ts';
+import { isReachableMember, promoteGuests } from '#runtime/room/entry/promote-guests.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 
 /** The turns are on this tab's disk, so they outlast a reload. Another facilitator counts its own. */
@@ -26,8 +26,8 @@ export class SeatRotation {
   }
 
   /**
-   * Resolves to at most `seats` people who are members by then. With a hall, that takes up to `promotionWaitMsMax`. If a guest
-   * does not connect in that time, one of `members` keeps its place.
+   * Resolves to at most `seats` people who are members by then. With a hall, that takes up to `callMsMax`. If a guest
+   * does not connect in that time, the next in line gets its seat.
    *
    * @param members the members who want a seat
    * @param staying those of them who get one in any case; that is no new turn
@@ -39,29 +39,27 @@ export class SeatRotation {
   ): Promise<readonly RoleCandidate[]> {
     const { hall, door, session } = this.#handle;
     const history = this.#history ?? (await this.#load());
-    const here = members.map(({ id }) => id);
-    const guests = (session.door.hall ? hall.guests : []).filter(
-      ({ id, isPresent, hasSpoken, isWatching, isFlooding }) =>
-        isPresent && hasSpoken && !isWatching && !isFlooding && !here.includes(id),
-    );
+    const here = members.flatMap(({ id }) => (session.isInHall(id) ? [] : id));
+    const guests = (session.door.hall ? hall.guests : [])
+      .filter(({ id, isPresent, hasSpoken }) => isPresent && hasSpoken && !here.includes(id))
+      .filter(({ isWatching, isFlooding }) => !isWatching && !isFlooding)
+      .filter(({ hasMissedCall, handSince }) => !hasMissedCall || handSince !== null);
     const queue = seatQueueOf({
       members: here,
       guests,
       history,
       random: session.options.platform.random,
     });
-    const ranked = [...new Set([...here.filter((id) => staying.includes(id)), ...queue])];
-    const called = ranked.slice(0, seats).filter((id) => !here.includes(id));
-    for (const id of called) hall.lowerHand(id);
-    const arrived = called.length > 0 ? await promoteGuests(this.#handle, called) : [];
-    const seated = ranked.filter((id) => here.includes(id) || arrived.includes(id)).slice(0, seats);
-    const offered = [...new Set([...seated, ...called])].filter((id) => !staying.includes(id));
+    const line = [...new Set([...here.filter((id) => staying.includes(id)), ...queue])];
+    const seated = await promoteGuests(this.#handle, { line, seats, members: here });
+    const offered = seated.filter((id) => !staying.includes(id));
     this.#history = withSeatOffers(history, offered);
     void session.options.seat.put(this.#key, this.#history as unknown as Json);
-    const leaving = [...here, ...called].filter(
-      (id) => !seated.includes(id) && !session.facilitators.includes(id),
-    );
-    if (session.door.hall && leaving.length > 0) await door.sendToHall(leaving);
+    // Members who only watch stay, as long as they are here.
+    const leaving = (session.door.hall?.members ?? [])
+      .filter((id) => !seated.includes(id) && !session.facilitators.includes(id))
+      .filter((id) => here.includes(id) || !isReachableMember(session, id));
+    if (leaving.length > 0) await door.sendToHall(leaving);
     return seated.map((id) => ({ id, isBot: false }));
   }
 

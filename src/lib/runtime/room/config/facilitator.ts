@@ -33,6 +33,8 @@ export class Facilitator {
   readonly #codeFor: RoomCodeGenerator;
   /** Whether this tab has ordered relays. */
   #relays = false;
+  /** Whether the order that ends them is being written. */
+  #isEndingRelays = false;
   /** Whether an order that draws names is being written. */
   #isDrawing = false;
 
@@ -43,6 +45,7 @@ export class Facilitator {
     session.listen(() => {
       if (!session.isFacilitator) return;
       this.#relayWhenMany();
+      this.#linkAllWhenFew();
       this.#drawForNewcomers();
     });
   }
@@ -196,16 +199,32 @@ export class Facilitator {
     return { ...roomConfig, split, activities };
   }
 
-  /**
-   * In a room too large for links between all, members without a seat hear by relay. That is never undone: people come
-   * back, and links should not be made and dropped for each of them.
-   */
+  /** In a room too large for links between all, members without a seat hear by relay. */
   #relayWhenMany(): void {
     const { roomConfig } = this.#session;
     if (this.#relays || !roomConfig || roomConfig.relayed) return;
     if (roomTopologyOf(this.#session).present.length <= fullMeshMembersMax) return;
     this.#relays = true;
     void this.#update(() => ({ relayed: true }));
+  }
+
+  /**
+   * Undoes that if the crowd is in the hall, or was only sockets that have left. Absent people still count: they come
+   * back, and links should not be made and dropped for each of them. Only the founder decides, so that two facilitators
+   * with different lists do not take turns.
+   */
+  #linkAllWhenFew(): void {
+    const session = this.#session;
+    const { roomConfig, members, door } = session;
+    if (!roomConfig?.relayed || session.id !== session.founder || this.#isEndingRelays) return;
+    if (!this.#relays && !door.hall) return;
+    const people = members
+      .all()
+      .filter(({ id, present }) => present || !(session.isInHall(id) || door.removed.includes(id)));
+    if (people.length - roomConfig.bots.length > fullMeshMembersMax / 2) return;
+    this.#relays = false;
+    this.#isEndingRelays = true;
+    void this.#update(() => ({ relayed: false })).finally(() => (this.#isEndingRelays = false));
   }
 
   /** Two newcomers may draw the same name. The room config says who was first, so that all screens agree. */

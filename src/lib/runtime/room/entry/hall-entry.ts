@@ -136,8 +136,6 @@ export class HallEntry<View extends HallContent> {
         void this.#saveRecord(event.founder as MemberId);
         return this.#show(event.founder as MemberId);
       case 'joined':
-        // Its wish is granted. Back in the hall, it must not be first in line again.
-        this.#guest.raiseHand(false);
         return this.#emit({ type: 'moved', to: 'members', founder: event.founder as MemberId });
       case 'keptOut': {
         // A check of the signatures would not help: a server that lies can keep a guest out of the hall anyway.

@@ -1,11 +1,13 @@
 /** Runs the hall (lib/runtime/hall) in a member's tab: who hosts it, its names, and its writes to the cluster. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { lowerStoredHand } from '#runtime/hall/guest.ts';
 import { HallHost } from '#runtime/hall/host.ts';
 import type { HallConnection } from '#runtime/hall/connection.ts';
 import type { HallPut } from '#runtime/hall/messages.ts';
 import type { Facilitator } from '../config/facilitator.ts';
 import { textFingerprintOf, hideTexts } from '../moderation/moderation-config.ts';
 import type { RoomSession } from '../session.ts';
+import { watchCalls } from './promote-guests.ts';
 import type { RoomHandle } from './room-entry.ts';
 
 /** The newest texts of removed guests that one order hides. More would push older orders out of the room config. */
@@ -49,6 +51,8 @@ export function createHallHost(
   session.listen((event) => {
     if (event.type === 'settled') hall.settle(event.id, event);
     if (event.type === 'epoch') hall.endEpoch();
+    if (event.type === 'epoch' && event.run.genesis.roster.some(({ id }) => id === session.id))
+      void lowerStoredHand(seat, code);
     if (event.type !== 'roomConfig' || !event.policyBefore || !session.isFacilitator) return;
     const before = new Set(event.policyBefore.door.removed);
     const removed = event.policy.door.removed.filter((id) => !before.has(id));
@@ -83,6 +87,7 @@ export function automateHallDoor({
   door,
 }: Pick<RoomHandle, 'session' | 'hall' | 'door'>): void {
   const { clock } = session.options;
+  watchCalls({ session, hall, door }, () => rankOf(session) !== null);
   const isOverflowing = (): boolean => hall.isHost && !session.door.hall;
   let isDue = false;
   const openSoon = (): void => {

@@ -1,52 +1,164 @@
-/** Promotes guests of the hall to members, and waits for new members, so that they can get a seat. */
+/**
+ * Brings guests of the hall to the seats. A facilitator *calls* a guest: the door makes it a member, and its tab makes
+ * links. Keys and raised hands cost nothing, so only a link counts. A guest without one keeps no seat and no place.
+ */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { fullMeshMembersMax } from '../relays/relay-manager.ts';
 import type { RoomSession } from '../session.ts';
 import { hasProvedKeyOverLink } from './guest-list.ts';
 import type { RoomHandle } from './room-entry.ts';
+import { chooseSubstitutes, type WaitingGuest } from './substitutes.ts';
+
+type Handle = Pick<RoomHandle, 'session' | 'door' | 'hall'>;
 
 /** Time for a phone on a busy Wi-Fi to load the code of members and to make a link, in ms. */
-const promotionWaitMsMax = 20_000;
+export const callMsMax = 15_000;
+/** An ordinary phone links within this time, in ms, also if the server must relay the link. */
+const usualLinkMs = 5_000;
+
+/**
+ * While seats are free, more guests are called at these times after the first ones: at first a few, because a phone may
+ * be asleep, and then as many as the room can link with.
+ */
+const substituteRounds = [
+  { atMs: usualLinkMs, guestsPerSeat: 3, silentShare: 0 },
+  { atMs: 9_000, guestsPerSeat: fullMeshMembersMax, silentShare: 1 / 3 },
+] as const;
+
+export interface SeatCall {
+  /** Who may get a seat, in order. Guests who have missed their last call move to the end. */
+  readonly line: readonly MemberId[];
+  readonly seats: number;
+  /** Those of `line` who are members already, and need no call. */
+  readonly members?: readonly MemberId[];
+}
 
 /** Whether `id` is here as a member, and hears this tab. */
-function isReachableMember(session: RoomSession, id: MemberId): boolean {
+export function isReachableMember(session: RoomSession, id: MemberId): boolean {
   const { members, roomConfig, mesh } = session;
   if (id === session.id) return true;
   if (!members.get(id)?.present || !hasProvedKeyOverLink(session, id)) return false;
   const isLinked = mesh.links().some(({ peer, state }) => peer === id && state === 'up');
-  return isLinked || (roomConfig?.relayed ?? false);
+  return !session.isInHall(id) && (isLinked || (roomConfig?.relayed ?? false));
+}
+
+/** Whether `id` has a seat in this epoch or the next, or is in a group. */
+function isSeated({ run, roomConfig }: RoomSession, id: MemberId): boolean {
+  const planned = roomConfig?.next?.draft.roster ?? [];
+  const drawn = roomConfig?.split?.groups.flatMap(({ members }) => members) ?? [];
+  const isRunning = run?.membership.members.includes(id) ?? false;
+  return isRunning || [...planned, ...drawn].some((one) => one.id === id);
 }
 
 /**
- * Facilitators only: makes `ids` members. Resolves to those who have arrived, when all have or after
- * {@link promotionWaitMsMax}. The others stay members, and may still come.
+ * Facilitators only. Resolves to the first `seats` of the line who are members with a link, after at most
+ * {@link callMsMax}. So a slow phone keeps its turn until then, also if a substitute is faster. All other guests who were
+ * called return to the hall.
  */
-export async function promoteGuests(
-  { session, door }: Pick<RoomHandle, 'session' | 'door'>,
-  ids: readonly MemberId[],
-): Promise<readonly MemberId[]> {
-  await door.bringIn(ids);
-  return waitForMembers(session, ids);
+export async function promoteGuests(handle: Handle, call: SeatCall): Promise<readonly MemberId[]> {
+  const { session, door, hall } = handle;
+  const { clock } = session.options;
+  const { seats, members = [] } = call;
+  const missed = new Set(hall.guests.flatMap(({ id, hasMissedCall }) => (hasMissedCall ? id : [])));
+  const isLast = (id: MemberId): boolean => missed.has(id) && !members.includes(id);
+  const line = call.line.toSorted((a, b) => Number(isLast(a)) - Number(isLast(b)));
+  const first = line.slice(0, seats);
+  const called = first.filter((id) => !members.includes(id));
+  if (called.length === 0) return first;
+
+  const isReady = (id: MemberId): boolean => members.includes(id) || isReachableMember(session, id);
+  const startedAt = clock.now();
+  const waitForFirst = (untilMs: number): Promise<void> =>
+    waitUntil(session, () => first.every(isReady), startedAt + untilMs - clock.now());
+  await door.bringIn([...called]);
+  for (const { atMs, guestsPerSeat, silentShare } of substituteRounds) {
+    await waitForFirst(atMs);
+    const freeSeats = first.length - [...new Set([...first, ...called])].filter(isReady).length;
+    if (freeSeats <= 0) continue;
+    const uncalled = line.filter((id) => !called.includes(id) && !members.includes(id));
+    const count = Math.min(guestsPerSeat * freeSeats, Math.max(freeSeats, freeLinksOf(session)));
+    const waiting = waitingGuestsOf(handle, uncalled);
+    const substitutes = chooseSubstitutes({ waiting, freeSeats, count, silentShare });
+    called.push(...substitutes);
+    await door.bringIn(substitutes);
+  }
+  await waitForFirst(callMsMax);
+
+  const chosen = line.filter(isReady).slice(0, seats);
+  for (const id of chosen) hall.lowerHand(id, 'seated');
+  await door.sendToHall(called.filter((id) => !chosen.includes(id) && !isSeated(session, id)));
+  return chosen;
 }
 
-/** Resolves to those of `ids` who hear this tab: when all do, when `isObsolete`, or after {@link promotionWaitMsMax}. */
+/** Beyond a full mesh, members hear each other by relay, and a key without links could be the parent of a person. */
+const freeLinksOf = ({ facilitators, door }: RoomSession): number =>
+  fullMeshMembersMax - new Set([...facilitators, ...(door.hall?.members ?? [])]).size;
+
+function waitingGuestsOf({ hall, door }: Handle, ids: readonly MemberId[]): WaitingGuest[] {
+  const linked = new Set(door.guests.flatMap(({ id, hasLinked }) => (hasLinked ? id : [])));
+  const guests = new Map(hall.guests.map((guest) => [guest.id, guest]));
+  return ids.flatMap((id) => {
+    const guest = guests.get(id);
+    return guest?.isPresent ? { ...guest, hasLinked: linked.has(id) } : [];
+  });
+}
+
+/**
+ * Follows the calls of all facilitators, and notes who misses one. If the calling tab reloads or goes away, the host
+ * returns the guests without a link to the hall.
+ */
+export function watchCalls({ session, door, hall }: Handle, isHost: () => boolean): void {
+  const { clock } = session.options;
+  /** When each member without a link was called. */
+  const calledAt = new Map<MemberId, number>();
+  const expire = async (ids: readonly MemberId[]): Promise<void> => {
+    const unseated = ids.filter((id) => !isSeated(session, id));
+    if (unseated.length > 0 && isHost()) await door.sendToHall(unseated);
+    for (const id of ids) calledAt.delete(id);
+  };
+  session.listen((event) => {
+    for (const id of calledAt.keys()) if (isReachableMember(session, id)) calledAt.delete(id);
+    if (event.type !== 'roomConfig' || !session.isFacilitator) return;
+    const now = clock.now();
+    const members = event.policy.door.hall?.members ?? [];
+    for (const [id, at] of calledAt) {
+      if (members.includes(id)) continue;
+      calledAt.delete(id);
+      // A substitute may be sent back before it had time to link.
+      if (now - at >= usualLinkMs && session.isInHall(id)) hall.lowerHand(id, 'missed');
+    }
+    const called = members.filter((id) => !event.policyBefore?.door.hall?.members.includes(id));
+    if (called.length === 0) return;
+    for (const id of called) calledAt.set(id, now);
+    const unanswered = (): MemberId[] => called.filter((id) => calledAt.get(id) === now);
+    clock.setTimeout(() => void expire(unanswered()), callMsMax + usualLinkMs);
+  });
+}
+
+/** Resolves to those of `ids` who hear this tab: when all do, when `isObsolete`, or after {@link callMsMax}. */
 export async function waitForMembers(
   session: RoomSession,
   ids: readonly MemberId[],
-  isObsolete: () => boolean = () => false,
+  isObsolete: () => boolean,
 ): Promise<readonly MemberId[]> {
-  const { clock } = session.options;
   const arrived = (): MemberId[] => ids.filter((id) => isReachableMember(session, id));
-  const isOver = (): boolean => arrived().length === ids.length || isObsolete();
-  if (isOver()) return arrived();
+  await waitUntil(session, () => arrived().length === ids.length || isObsolete(), callMsMax);
+  return arrived();
+}
+
+/** Resolves when `holds`, or after `msMax`. */
+async function waitUntil(session: RoomSession, holds: () => boolean, msMax: number): Promise<void> {
+  const { clock } = session.options;
+  if (holds()) return;
   return new Promise((resolve) => {
     const done = (): void => {
       stopListening();
       clock.clear(deadline);
-      resolve(arrived());
+      resolve();
     };
     const stopListening = session.listen(({ type }) => {
-      if (type === 'changed' && isOver()) done();
+      if (type === 'changed' && holds()) done();
     });
-    const deadline = clock.setTimeout(done, promotionWaitMsMax);
+    const deadline = clock.setTimeout(done, Math.max(0, msMax));
   });
 }

@@ -13,6 +13,8 @@ export interface HallGuestView {
   /** A screen that only watches. */
   readonly isWatching: boolean;
   readonly isHandRaised: boolean;
+  /** Whether it made no link when it was last called to a seat. */
+  readonly hasMissedCall: boolean;
   readonly isRenamed: boolean;
   /** Whether it sends more than it may. */
   readonly isFlooding: boolean;
@@ -53,15 +55,16 @@ function listOf({ session, hall }: RoomHandle): Listed {
       .filter(({ handSince }) => handSince !== null)
       .toSorted((a, b) => (a.handSince ?? 0) - (b.handSince ?? 0))
       .map(({ id }) => id),
-    guests: inHall.map(({ id, since, isPresent, isWatching, isFlooding, handSince }) => ({
-      id,
-      name: session.moderation.nameOf(id),
-      since,
-      isPresent,
-      isWatching,
-      isFlooding,
-      isHandRaised: isPresent && handSince !== null,
-      isRenamed: renamed.has(id),
+    guests: inHall.map((guest) => ({
+      id: guest.id,
+      name: session.moderation.nameOf(guest.id),
+      since: guest.since,
+      isPresent: guest.isPresent,
+      isWatching: guest.isWatching,
+      isFlooding: guest.isFlooding,
+      isHandRaised: guest.isPresent && guest.handSince !== null,
+      hasMissedCall: guest.hasMissedCall,
+      isRenamed: renamed.has(guest.id),
     })),
   };
   lists.set(session, { sources, listed });

@@ -31,7 +31,8 @@ export function firstEpochSeats(session: RoomSession): readonly MemberInfo[] {
   const bots = new Set(roomConfig?.bots.map(({ id }) => id));
   const willing = members
     .present()
-    .filter(({ id, wantsSeat }) => wantsSeat && hasProvedKeyOverLink(session, id));
+    .filter(({ id, wantsSeat }) => wantsSeat && hasProvedKeyOverLink(session, id))
+    .filter(({ id }) => !session.isInHall(id));
   const first = [
     ...willing.filter(({ id }) => !bots.has(id)),
     ...willing.filter(({ id }) => bots.has(id)),
@@ -39,20 +40,24 @@ export function firstEpochSeats(session: RoomSession): readonly MemberInfo[] {
   return first.slice(0, votersMax);
 }
 
+/** The guests of the hall whom *Start* may call, in order. After a missed call, a guest must raise a hand. */
+export function hallLineOf({ hands, guests }: HallStatus): readonly MemberId[] {
+  const others = guests.filter((one) => one.isPresent && !one.isWatching && !one.hasMissedCall);
+  return [...new Set([...hands, ...others.map(({ id }) => id)])];
+}
+
 /** The seats of the first epoch, as the lobby shows them and *Start* fills them. */
 export function seatPlanOf(session: RoomSession, hall: HallStatus): SeatPlan {
   const { protocol = defaultProtocol, switches = [], seats = null } = session.roomConfig ?? {};
   const seated = firstEpochSeats(session).map(({ id }) => id);
   const isBot = (id: MemberId) => session.roomConfig?.bots.some((bot) => bot.id === id);
-  const waiting = hall.guests.filter(({ isPresent, isWatching }) => isPresent && !isWatching);
-  const inHall = hall.isOpen && !session.run ? [...hall.hands, ...waiting.map(({ id }) => id)] : [];
   return planSeats({
     protocol,
     switches,
     wanted: seats,
     people: seated.filter((id) => !isBot(id)),
     bots: seated.filter(isBot),
-    inHall: [...new Set(inHall)],
+    inHall: hall.isOpen && !session.run ? hallLineOf(hall) : [],
   });
 }
 

@@ -9,6 +9,7 @@ import {
   type EpochChoice,
   firstEpochChoice,
   firstEpochSeats,
+  hallLineOf,
   seatPlanOf,
 } from '#ui/panels/epoch/epoch-choice.ts';
 import { plannedRules, plannedVoters } from './seating-actions.ts';
@@ -45,8 +46,9 @@ export class ClusterStarter {
       const { session } = this.#handle;
       const epoch = this.#epoch;
       await choices;
-      const { size, bots, fromHall } = seatPlanOf(session, hallStatusOf(this.#handle));
-      if (fromHall.length > 0) await promoteGuests(this.#handle, fromHall);
+      const hall = hallStatusOf(this.#handle);
+      const { size, bots, fromHall } = seatPlanOf(session, hall);
+      await promoteGuests(this.#handle, { line: hallLineOf(hall), seats: fromHall.length });
       const people = () => seatPlanOf(session, hallStatusOf(this.#handle)).people;
       await this.#orderWithBots(epoch, size - people().length - bots.length, (added) => ({
         ...firstEpochChoice(session),

@@ -12,8 +12,10 @@ export interface SeatingActions {
   /**
    * Brings guests from the hall. If a cluster runs, the next epoch keeps its state, and they replace its bots or get
    * new seats. Resolves to what went wrong; empty if nothing did.
+   *
+   * @param substitutes they get the seats of guests who do not connect, in this order
    */
-  giveSeats(guests: readonly MemberId[]): Promise<string>;
+  giveSeats(guests: readonly MemberId[], substitutes?: readonly MemberId[]): Promise<string>;
   /** A member who votes goes when an epoch without it begins. Resolves as {@link giveSeats} does. */
   sendToHall(member: MemberId): Promise<string>;
 }
@@ -52,13 +54,14 @@ export function seatingActionsOf(handle: RoomHandle): SeatingActions {
     return [...new Set([...voters().filter((id) => !replaced.includes(id)), ...people])];
   }
 
-  /** Guests take up to 20 s to arrive. Meanwhile this key stores their ids, so that the request survives a reload. */
+  /** Guests take up to 15 s to arrive. Meanwhile this key stores their ids, so that the request survives a reload. */
   const awaitedKey = `synod-awaited/${session.options.code}/${session.id}`;
   const { tabStorage } = session.options.platform;
 
-  async function bringAndSeat(guests: readonly MemberId[]): Promise<string> {
+  async function bringAndSeat(guests: readonly MemberId[], substitutes: readonly MemberId[] = []): Promise<string> {
     tabStorage.set(awaitedKey, guests.join());
-    const arrived = await promoteGuests(handle, guests);
+    const line = [...guests, ...substitutes];
+    const arrived = await promoteGuests(handle, { line, seats: guests.length });
     const unseated = arrived.filter((id) => !voters().includes(id));
     const problem = unseated.length > 0 ? await changeVoters(handle, votersWith(unseated)) : '';
     tabStorage.drop(awaitedKey);
@@ -74,13 +77,13 @@ export function seatingActionsOf(handle: RoomHandle): SeatingActions {
 
   return {
     setHall: (isOpen) => (isOpen ? door.openHall() : door.closeHall()),
-    async giveSeats(guests) {
+    async giveSeats(guests, substitutes) {
       const rules = plannedRules(session);
       const protocol = rules && protocolNamed(rules.protocol);
       if (protocol && votersWith(guests).length > protocol.votersMax) {
         return `${protocol.title} has at most ${protocol.votersMax} seats. Send somebody to the hall first.`;
       }
-      return bringAndSeat(guests);
+      return bringAndSeat(guests, substitutes);
     },
     async sendToHall(member) {
       const others = voters().filter((id) => id !== member);

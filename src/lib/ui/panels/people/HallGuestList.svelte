@@ -26,17 +26,18 @@
 
   let isSeating = $state(false);
   let problem = $state('');
-  async function seat(guests: readonly MemberId[]) {
+  async function seat(guests: readonly MemberId[], substitutes: readonly MemberId[] = []) {
     isSeating = true;
-    problem = await actions.giveSeats(guests);
+    problem = await actions.giveSeats(guests, substitutes);
     isSeating = false;
   }
 
-  const remarksOf = ({ isHandRaised, isWatching, isFlooding }: HallGuestView): string[] =>
+  const remarksOf = (guest: HallGuestView): string[] =>
     [
-      isHandRaised && 'hand raised',
-      isWatching && 'a screen',
-      isFlooding && 'sends too much',
+      guest.isHandRaised && 'hand raised',
+      guest.hasMissedCall && 'did not connect',
+      guest.isWatching && 'a screen',
+      guest.isFlooding && 'sends too much',
     ].filter((remark) => remark !== false);
 </script>
 
@@ -50,7 +51,7 @@
   {#if hall.isInLesson}
     <p class="small soft">Each lesson gives out the seats. Raised hands count there.</p>
   {:else if maySeat && served.length > 0}
-    <button class="primary" type="button" disabled={isSeating} onclick={() => seat(served)}>
+    <button class="primary" type="button" disabled={isSeating} onclick={() => seat(served, hall.hands.slice(servedMax))}>
       <Text
         value={served.length === 1
           ? 'Give a seat to the raised hand'

@@ -92,8 +92,9 @@ test('[T1] a second device and a deputy lead at once, until the founder withdraw
       const pairing = pairingOn(phone);
       return pairing.step === 'comparing' && pairing.number;
     });
-    await expectOnScreens(room, [ana], pairingOn, { step: 'confirming', name: phone.name, number });
-    void room.facilitatorActions.confirmPairing();
+    const only = { name: phone.name, number };
+    await expectOnScreens(room, [ana], pairingOn, { step: 'offering', code, only, isContested: false });
+    void room.facilitatorActions.confirmPairing(number);
     await expectOnScreens(room, [ana, phone], pairingOn, { step: 'idle' });
     void ordersOf(phone).start();
     await expectOnScreens(room, room.people, epochOn, 1);

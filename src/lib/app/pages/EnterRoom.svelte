@@ -29,13 +29,13 @@
     untrack(() => arrive(to));
   });
 
-  // The link may be for a second device of the founder. Its code works once, so a reload must not send it again.
+  // The link may be for a second device of the founder. Its code soon ends, so a reload must not send it again.
   $effect(() => {
     const { screen, place } = app;
     const deviceCode = parseDeviceCode(page.url.hash);
     if (deviceCode === null) return;
     untrack(() => {
-      // In the hall, the code only makes this device a member.
+      // In the hall, the address keeps the code until the founder's confirmation makes this device a member.
       if (place.at === 'hall') place.handle.guest.askPairing(deviceCode);
       if (!screen) return;
       if (isRemoteInvitation(page.url.hash)) screen.lessons.controls.setRemote(true);

@@ -2,8 +2,7 @@
   import { untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { goto } from '$app/navigation';
-  import { page } from '$app/state';
-  import { pairingUrl, inviteUrl, withoutDeviceCode } from '#ui/base/addresses/addresses.ts';
+  import { inviteUrl } from '#ui/base/addresses/addresses.ts';
   import { hallInvitationUrl } from '#ui/base/addresses/invitation-params.ts';
   import HallPage from '#features/workshop/ui/hall/HallPage.svelte';
   import { media } from '#ui/base/kit/styles/media.ts';
@@ -32,11 +31,6 @@
     return skipsLobby && (phase === 'joining' || phase === 'lobby');
   });
   const onLeave = () => void goto('#/rooms');
-
-  /** The address keeps the code until this device is a member, and can pair. */
-  function onDeviceCode(code: string): void {
-    void goto(pairingUrl(withoutDeviceCode(page.url.hash), code), { replaceState: true });
-  }
 </script>
 
 {#if selected.type === 'hall'}
@@ -46,7 +40,6 @@
     signaling={app.signaling}
     isWall={selected.isWall}
     onHandRaised={() => untrack(() => void app.loadMembers())}
-    {onDeviceCode}
     {onLeave}
   />
 {:else if selected.type === 'moving'}

@@ -7,6 +7,7 @@ import { memberIdOf } from '#protocols/shared/contract/keys.ts';
 import { policyLimits } from '#signaling/rules/signed-policy.ts';
 import { signalingLimits, type PresentMember } from '#signaling/rules/messages.ts';
 import { createTokenBucket, spendTokens, type TokenBucket } from '#signaling/rules/token-bucket.ts';
+import type { PairingAnswer } from '#runtime/room/config/pairing-request.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
 import type { OwnAudienceVotes } from './content.ts';
 import type { HallStore } from './connection.ts';
@@ -58,6 +59,8 @@ export class GuestSession {
   /** The `hand` of its last status, and the last one that this tab has lowered. */
   hand: number | null = null;
   loweredHand: number | null = null;
+  /** For its next update. */
+  pairing: PairingAnswer | null = null;
   /** The name that was last sent to it. */
   sentName = '';
   /** When it last got a state of its own, by the host's clock. */

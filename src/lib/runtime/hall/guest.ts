@@ -6,6 +6,7 @@ import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/client.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { delegationSchema, type RoomIdentity } from '#signaling/rules/signed-policy.ts';
+import { PairingRequest, type PairingRequestState } from '#runtime/room/config/pairing-request.ts';
 import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
 import {
   emptyHallContent,
@@ -67,6 +68,7 @@ export interface HallGuestState<View extends HallContent = HallContent> {
   /** The last vote of this guest. It is counted once `own.vote` is the same. */
   readonly sent: AudienceVote | null;
   readonly isHandRaised: boolean;
+  readonly pairing: PairingRequestState;
   readonly writing: HallWriteAvailability;
   /** When the quota allows the next write, by the clock of the options. */
   readonly writeAt: number;
@@ -85,6 +87,7 @@ const firstState: HallGuestState = {
   own: { vote: null, score: null },
   sent: null,
   isHandRaised: false,
+  pairing: { step: 'idle' },
   writing: 'no cluster',
   writeAt: 0,
   writes: [],
@@ -111,6 +114,7 @@ export class HallGuest<View extends HallContent = HallContent> {
   readonly #options: HallGuestOptions<View>;
   readonly #listeners = new Set<() => void>();
   readonly #stops: (() => void)[];
+  readonly #pairing: PairingRequest;
   #state = firstState;
   #room: RoomIdentity | null = null;
   #host: HostChannel | null = null;
@@ -119,14 +123,18 @@ export class HallGuest<View extends HallContent = HallContent> {
   #wroteAt = -Infinity;
   /** As in `status`. */
   #hand: number | null = null;
-  /** It waits for a host. */
-  #pairingCode: string | null = null;
   #stored = '';
   /** The id of each loss that the host has named last. */
   #lossIds: ReadonlySet<string> = new Set();
 
   constructor(options: HallGuestOptions<View>) {
     this.#options = options;
+    this.#pairing = new PairingRequest({
+      self: options.identity.id,
+      clock: options.clock,
+      send: (code) => this.#sendPairingCode(code),
+      changed: () => this.#change({ pairing: this.#pairing.state }),
+    });
     this.#stops = [
       options.connection.on((event) => this.#onConnectionEvent(event)),
       options.connection.onHallFrame((from, frame) => this.#host?.onFrame(from, frame)),
@@ -178,10 +186,13 @@ export class HallGuest<View extends HallContent = HallContent> {
     return true;
   }
 
-  /** Sends the code on the founder's screen. If it is right, a policy makes this device a member. */
+  /** Sends the code on the founder's screen. This device stays in the hall until the founder confirms its number. */
   askPairing(code: string): void {
-    this.#pairingCode = code;
-    this.#tick();
+    this.#pairing.ask(code);
+  }
+
+  endPairing(): void {
+    this.#pairing.end();
   }
 
   close(): void {
@@ -258,7 +269,8 @@ export class HallGuest<View extends HallContent = HallContent> {
     });
   }
 
-  #onUpdate({ name, votes, loweredHand, write, writeInMs }: HallGuestUpdate): void {
+  #onUpdate({ name, votes, loweredHand, pairing, write, writeInMs }: HallGuestUpdate): void {
+    if (pairing && this.#host?.isHostFounder) this.#pairing.onAnswer(pairing);
     if (loweredHand === this.#hand) this.#hand = null;
     const { own, writes, writeAt } = this.#state;
     const now = this.#options.clock.now();
@@ -268,6 +280,13 @@ export class HallGuest<View extends HallContent = HallContent> {
       writeAt: writeInMs > 0 ? now + writeInMs : Math.min(writeAt, now),
       writes: writes.map((one) => (one.id === write?.id ? { ...one, ...write } : one)),
     });
+  }
+
+  /** The host takes nothing before the first status. */
+  #sendPairingCode(code: string): boolean {
+    const host = this.#host;
+    if (!host?.isHostFounder || this.#status.isDue) return false;
+    return host.send({ type: 'pair', code });
   }
 
   #sendStatus(): void {
@@ -283,8 +302,7 @@ export class HallGuest<View extends HallContent = HallContent> {
     this.#timer = clock.setTimeout(() => this.#tick(), tickMs);
     host.tick();
     this.#sendStatusIfDue(host, clock.now());
-    const code = this.#pairingCode;
-    if (code && !this.#status.isDue && host.send({ type: 'pair', code })) this.#pairingCode = null;
+    this.#pairing.tick();
     const [last, ...earlier] = this.#state.writes;
     const isLost = last && this.#isWriting && clock.now() - this.#wroteAt > writeMsMax;
     this.#change(isLost ? { writes: [{ ...last, outcome: { type: 'unknown' } }, ...earlier] } : {});

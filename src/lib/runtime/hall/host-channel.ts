@@ -106,6 +106,10 @@ export class HostChannel {
     return this.#options.clock.now() - (this.#host?.receivedAt ?? -Infinity) < hostSilenceMs;
   }
 
+  get isHostFounder(): boolean {
+    return this.#host?.id === this.#options.room.founder;
+  }
+
   /** The count of the newest state from this host; 0: none. */
   get stateCount(): number {
     return this.#host?.state ?? 0;

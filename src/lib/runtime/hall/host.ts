@@ -10,6 +10,7 @@ import { hallBroadcastId } from '#signaling/rules/messages.ts';
 import type { Ed25519Sign } from '#runtime/host/crypto/ed25519.ts';
 import type { KeyAgreement } from '#runtime/host/crypto/key-agreement.ts';
 import { bytesOfJson, validateWithSchema, parseJsonBytes } from '#runtime/host/wire.ts';
+import type { PairingAnswer } from '#runtime/room/config/pairing-request.ts';
 import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
 import { HallBroadcaster } from './broadcaster.ts';
 import {
@@ -73,7 +74,7 @@ export type HallHostEvent =
   | { readonly type: 'welcomed'; readonly from: MemberId }
   /** It comes again until {@link HallHost.sendVotes} confirms it. Nobody has checked its turn. */
   | { readonly type: 'vote'; readonly from: MemberId; readonly vote: AudienceVote }
-  /** A device has sent this code, to become a deputy. */
+  /** A device has sent this code, to become a deputy. It waits for {@link HallHost.answerPairing}. */
   | { readonly type: 'pair'; readonly from: MemberId; readonly code: string };
 
 const tickMs = 250;
@@ -170,6 +171,12 @@ export class HallHost {
     const guest = this.#registry.get(id);
     if (!guest || isSame(guest.votes, votes)) return;
     guest.votes = votes;
+    this.#scheduleUpdate(guest);
+  }
+
+  answerPairing(id: MemberId, answer: PairingAnswer): void {
+    const guest = this.#registry.get(id);
+    if (guest) guest.pairing = answer;
     this.#scheduleUpdate(guest);
   }
 
@@ -378,13 +385,15 @@ export class HallHost {
     const { clock, connection, room } = this.#options;
     for (const guest of [...this.#due].slice(0, updatesPerTask)) {
       this.#due.delete(guest);
-      const { person, seal, votes, loweredHand } = guest;
+      const { person, seal, votes, loweredHand, pairing } = guest;
+      guest.pairing = null;
       const name = (guest.sentName = room.nameOf(person.id));
       const update: HallGuestUpdate = {
         type: 'update',
         name,
         votes,
         loweredHand,
+        pairing,
         ...this.#writes.updateFor(person.id),
       };
       if (seal) connection.relay(person.id, seal.seal(bytesOfJson(update)));

@@ -5,6 +5,7 @@ import { wellFormed } from '#protocols/shared/contract/commands.ts';
 import { textSchema, type Frozen } from '#protocols/shared/contract/summary.ts';
 import { delegationSchema } from '#signaling/rules/signed-policy.ts';
 import { roomCodeSchema } from '#signaling/rules/messages.ts';
+import { pairingAnswerSchema } from '#runtime/room/config/pairing-request.ts';
 import { ownAudienceVotesSchema, audienceVoteSchema, type HallContentSchemas } from './content.ts';
 import { clusterSceneSchema } from './cluster-scene.ts';
 
@@ -47,7 +48,7 @@ export const hallGuestMessageSchema = v.variant('type', [
     isWatching: v.boolean(),
   }),
   v.strictObject({ type: v.literal('write'), id: integerSchema, put: hallPutSchema }),
-  /** The code on the founder's screen. A device must be a member to become a deputy. */
+  /** The code on the founder's screen, from a device that asks to become a deputy. */
   v.strictObject({ type: v.literal('pair'), code: roomCodeSchema }),
 ]);
 export type HallGuestMessage = Of<typeof hallGuestMessageSchema>;
@@ -81,6 +82,8 @@ export const hallGuestUpdateSchema = v.strictObject({
   votes: v.nullable(ownAudienceVotesSchema),
   /** The last `hand` that the host has lowered. */
   loweredHand: v.nullable(integerSchema),
+  /** The founder's answer to a `pair`, in the next update only. */
+  pairing: v.nullable(pairingAnswerSchema),
   /** The guest's last write. */
   write: v.nullable(v.strictObject({ id: integerSchema, outcome: outcomeSchema })),
   /** Until the guest may write again. */

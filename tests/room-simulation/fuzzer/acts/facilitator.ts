@@ -130,8 +130,8 @@ export const facilitatorFuzzActions = {
   /** The next step of pairing a second device. */
   pair: facilitatorFuzzAction(2, ({ screen: { facilitatorActions }, view, room, random }) => {
     const { pairing } = view.header.facilitation;
-    if (pairing.step === 'confirming') return facilitatorActions.confirmPairing();
     if (pairing.step !== 'offering') return facilitatorActions.offerPairing();
+    if (pairing.only) return facilitatorActions.confirmPairing(pairing.only.number);
     const { screen, guest } = random.pick(room.people.filter(({ isLooking }) => isLooking));
     return (screen?.facilitatorActions ?? guest)?.askPairing(pairing.code);
   }),

@@ -10,7 +10,7 @@ import { describeScene } from '#ui/cluster/scene/scene-text.ts';
 import { present } from '../../../setup/present.ts';
 import type { SimulatedRoom } from '../../simulated-room.ts';
 import type { Person } from '../../person.ts';
-import { screenOn } from './screen.ts';
+import { screenOn, sessionOf } from './screen.ts';
 import { expectWithin, screenWaitMsMax, waitFor } from './story.ts';
 
 /** Time for the longest step of a lesson. */
@@ -160,24 +160,27 @@ export function waitForResult(
   });
 }
 
-/** A new phone opens the address in the wall's QR code, and the founder confirms it. */
-export async function pairRemote(room: SimulatedRoom): Promise<Person> {
-  const pairing = () => room.founder.view?.header.facilitation.pairing;
+/** The founder presses *Lead from your phone*. Resolves to the code on her screen. */
+export function offerPairing(room: SimulatedRoom): string {
   room.facilitatorActions.offerPairing();
-  const code = await waitFor(room, screenWaitMsMax, () => {
-    const offer = pairing();
-    return offer?.step === 'offering' && offer.code;
-  });
+  const { state } = sessionOf(room.founder).pairing;
+  return present(state.step === 'offering' ? state.code : null);
+}
+
+/** A new phone opens the address in the wall's QR code, and the founder confirms the number that it shows. */
+export async function pairRemote(room: SimulatedRoom, code = offerPairing(room)): Promise<Person> {
   const remote = room.invite();
   remote.link = remoteInvitationUrl(remote.link);
   remote.tab.navigate(remote.link);
-  await waitFor(room, screenWaitMsMax, () => remote.guest ?? remote.screen);
-  remote.guest?.askPairing(code);
-  const screen = await waitFor(room, screenWaitMsMax, () => remote.screen);
-  screen.lessons.controls.setRemote(true);
-  screen.facilitatorActions.askPairing(code);
-  await expectWithin(room, screenWaitMsMax, () => pairing()?.step, 'confirming');
-  void room.facilitatorActions.confirmPairing();
-  await waitFor(room, screenWaitMsMax, () => screen.lessons.controls.status);
+  const device = await waitFor(room, screenWaitMsMax, () => remote.guest ?? remote.screen?.facilitatorActions);
+  device.askPairing(code);
+  const number = await waitFor(room, screenWaitMsMax, () => {
+    const pairing = remote.guest?.state.pairing ?? remote.view?.header.facilitation.pairing;
+    return pairing?.step === 'comparing' && pairing.number;
+  });
+  void room.facilitatorActions.confirmPairing(number);
+  const { controls } = (await waitFor(room, screenWaitMsMax, () => remote.screen)).lessons;
+  controls.setRemote(true);
+  await waitFor(room, screenWaitMsMax, () => controls.status);
   return remote;
 }

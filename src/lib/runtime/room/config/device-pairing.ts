@@ -1,12 +1,13 @@
 /**
- * How the founder makes a second device a deputy. The founder's screen may be the projector, so the code is no secret:
- * it only says which device asks. The right comes from the founder's confirmation.
+ * How the founder makes a second device a deputy. The founder's screen may be the projector, so the code is no secret,
+ * and gives nothing: a guest in the hall who sends it stays there. The right comes from the founder's confirmation.
  *
- * 1. On request, the founder's screen shows a code. The first device that sends it uses it up.
- * 2. Only then the founder's tab draws a nonce, and sends it to that device. Both derive a number from the nonce and
- *    the device's id. So nobody can search for a key that gives a chosen number.
- * 3. The founder compares the numbers on both screens, and confirms. If somebody else was faster, the founder's own
- *    device shows no number.
+ * 1. On request, the founder's screen shows a code. Any number of devices may send it, so a script cannot use it up.
+ * 2. Each gets a nonce of its own, from a secret of the founder's tab. Both derive a number from the nonce and the
+ *    device's id. So nobody can search for a key that gives a chosen number.
+ * 3. The founder confirms the number that her own device shows. That ends the code for all others.
+ *
+ * All of this is only in the memory of the founder's page.
  */
 import { bytesToHex } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
@@ -15,43 +16,43 @@ import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { roomCodeSchema } from '#signaling/rules/messages.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
 import type { RoomConfigStore } from './config-store.ts';
+import {
+  PairingRequest,
+  pairingAnswerSchema,
+  pairingNumber,
+  pairingSilenceMsMax,
+  type PairingAnswer,
+  type PairingRequestState,
+} from './pairing-request.ts';
 import { generateRoomCode, randomBelowOf } from '../epoch/random-groups.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 
-/** A code expires after this long, in ms, and so does a request that the founder has not confirmed. */
+/** A code expires after this long, in ms. */
 export const pairingMsMax = 120_000;
-/** A device that has just entered has no link to the founder yet. It repeats its request for this long, in ms. */
-const askingMsMax = 30_000;
 
 /** To the founder: the sender has read this code. */
 export const pairRequestSchema = v.strictObject({
   type: v.literal('pairRequest'),
   code: roomCodeSchema,
 });
-/** From the founder. `null`: the code is wrong, used or expired, or the founder has said no. */
+/** From the founder. */
 export const pairAnswerSchema = v.strictObject({
   type: v.literal('pairAnswer'),
-  nonce: v.nullable(v.pipe(v.string(), v.regex(/^[0-9a-f]{32}$/))),
+  ...pairingAnswerSchema.entries,
 });
 export type PairingMessage = v.InferOutput<typeof pairRequestSchema | typeof pairAnswerSchema>;
 
-export type PairingState =
-  | { readonly step: 'idle' }
-  /** In the founder's tab: the code is on the screen; a device has sent it; the time is over. */
-  | { readonly step: 'offering'; readonly code: string }
-  | { readonly step: 'confirming'; readonly device: MemberId; readonly nonce: string }
-  | { readonly step: 'expired' }
-  /** In the device's tab: it waits for the answer; it shows its number; it has failed. */
-  | { readonly step: 'asking'; readonly code: string }
-  | { readonly step: 'comparing'; readonly nonce: string }
-  | { readonly step: 'refused' | 'unanswered' };
-
-/** Six digits, as `123 456`. */
-export function pairingNumber(nonce: string, device: MemberId): string {
-  const digest = sha256Hex(`synod/pairing/1 ${nonce} ${device}`);
-  const digits = String(Number.parseInt(digest.slice(0, 12), 16) % 1_000_000).padStart(6, '0');
-  return `${digits.slice(0, 3)} ${digits.slice(3)}`;
+/** A device that has sent the code, and the number that it shows. */
+export interface PairingDevice {
+  readonly id: MemberId;
+  readonly number: string;
 }
+
+/** In the founder's tab, the code is on the screen, or its time is over. Any other tab has the state of its request. */
+export type PairingState =
+  | { readonly step: 'offering'; readonly code: string; readonly devices: readonly PairingDevice[] }
+  | { readonly step: 'expired' }
+  | PairingRequestState;
 
 export interface DevicePairingOptions {
   readonly platform: Pick<Platform, 'randomBytes'>;
@@ -63,111 +64,125 @@ export interface DevicePairingOptions {
   readonly changed: () => void;
 }
 
+interface Offer {
+  readonly code: string;
+  readonly secret: string;
+  readonly expiresAt: number;
+  readonly devices: Map<MemberId, PairingDevice & { readonly nonce: string; heardAt: number }>;
+}
+
+const digitsOf = (number: string): string => number.replace(/\D/g, '');
+
 export class DevicePairing {
   readonly #options: DevicePairingOptions;
-  #state: PairingState = { step: 'idle' };
-  #since = 0;
+  readonly #request: PairingRequest;
+  #offer: Offer | null = null;
+  #hasExpired = false;
 
   constructor(options: DevicePairingOptions) {
     this.#options = options;
-  }
-
-  get state(): PairingState {
-    return this.#state;
-  }
-
-  /** Founder only: draws a new code. An earlier code or request ends. */
-  offer(): void {
-    if (this.#options.self !== this.#options.founder) return;
-    this.end();
-    this.#become({
-      step: 'offering',
-      code: generateRoomCode(randomBelowOf(this.#options.platform)),
+    this.#request = new PairingRequest({
+      ...options,
+      send: (code) => {
+        options.send(options.founder, { type: 'pairRequest', code });
+        return true;
+      },
     });
   }
 
-  /** Founder only: both screens show the same number. */
-  async confirm(): Promise<void> {
+  get state(): PairingState {
+    const offer = this.#offer;
+    if (offer) return { step: 'offering', code: offer.code, devices: [...offer.devices.values()] };
+    if (this.#hasExpired) return { step: 'expired' };
+    return this.#isFacilitator ? { step: 'idle' } : this.#request.state;
+  }
+
+  /** Founder only: draws a new code. An earlier one ends. */
+  offer(): void {
+    const { self, founder, platform, clock, changed } = this.#options;
+    if (self !== founder) return;
+    this.#offer = {
+      code: generateRoomCode(randomBelowOf(platform)),
+      secret: bytesToHex(platform.randomBytes(16)),
+      expiresAt: clock.now() + pairingMsMax,
+      devices: new Map(),
+    };
+    changed();
+  }
+
+  /**
+   * Founder only: makes the device that shows `number` a deputy. Only the digits count. Resolves to `false`, and changes
+   * nothing, unless exactly one device has that number.
+   */
+  async confirm(number: string): Promise<boolean> {
     this.tick();
-    const state = this.#state;
-    if (state.step !== 'confirming') return;
-    this.#become({ step: 'idle' });
-    await this.#options.configStore.delegate((deputies) => [...deputies, state.device]);
+    const offer = this.#offer;
+    const [device, other] = [...(offer?.devices.values() ?? [])].filter(
+      (one) => digitsOf(one.number) === digitsOf(number),
+    );
+    if (!device || other) return false;
+    await this.#options.configStore.delegate((deputies) => [...deputies, device.id]);
+    if (offer === this.#offer) this.end();
+    return true;
   }
 
   /** Guests only: sends the code from the founder's screen. */
   ask(code: string): void {
-    const { self, configStore } = this.#options;
-    if (configStore.facilitators.includes(self)) return;
-    this.#become({ step: 'asking', code });
-    this.tick();
+    if (!this.#isFacilitator) this.#request.ask(code);
   }
 
   /** Gives up, on either device. */
   end(): void {
-    this.#refuseDevice();
-    this.#become({ step: 'idle' });
+    this.#offer = null;
+    this.#hasExpired = false;
+    this.#request.end();
+  }
+
+  /** The answer to a member, or to a guest in the hall, who has sent `code`. `null`: this tab has none to give. */
+  answer(from: MemberId, code: string): PairingAnswer | null {
+    const { self, founder, configStore, clock, changed } = this.#options;
+    // A device that was just confirmed may not know it yet, and must not be refused.
+    if (self !== founder || configStore.facilitators.includes(from)) return null;
+    const offer = this.#offer;
+    const now = clock.now();
+    if (offer?.code !== code || now >= offer.expiresAt) return { code, nonce: null };
+    const known = offer.devices.get(from);
+    if (known) {
+      known.heardAt = now;
+      return { code, nonce: known.nonce };
+    }
+    const nonce = sha256Hex(`synod/pairing-nonce/1 ${offer.secret} ${from}`).slice(0, 32);
+    offer.devices.set(from, { id: from, number: pairingNumber(nonce, from), nonce, heardAt: now });
+    // Two devices look like a thousand on the screen.
+    if (offer.devices.size <= 2) changed();
+    return { code, nonce };
   }
 
   onMessage(from: MemberId, message: PairingMessage): void {
-    if (message.type === 'pairRequest') this.#onRequest(from, message.code);
-    else if (from === this.#options.founder) this.#onAnswer(message.nonce);
+    const { founder, send } = this.#options;
+    if (message.type === 'pairRequest') {
+      const answer = this.answer(from, message.code);
+      if (answer) send(from, { type: 'pairAnswer', ...answer });
+    } else if (from === founder) this.#request.onAnswer(message);
   }
 
   /** To be called every second or two. */
   tick(): void {
-    const { self, founder, clock, configStore, send } = this.#options;
-    const state = this.#state;
-    const ageMs = clock.now() - this.#since;
-    switch (state.step) {
-      case 'offering':
-      case 'confirming':
-        if (ageMs < pairingMsMax) return;
-        this.#refuseDevice();
-        return this.#become({ step: 'expired' });
-      case 'asking':
-        if (ageMs >= askingMsMax) return this.#become({ step: 'unanswered' });
-        return send(founder, { type: 'pairRequest', code: state.code });
-      case 'comparing':
-        if (configStore.facilitators.includes(self)) return this.#become({ step: 'idle' });
-        if (ageMs >= pairingMsMax) this.#become({ step: 'unanswered' });
-        return;
-      default:
-        return;
-    }
+    const { clock, changed } = this.#options;
+    if (this.#isFacilitator && this.#request.state.step !== 'idle') this.#request.end();
+    this.#request.tick();
+    const offer = this.#offer;
+    if (!offer) return;
+    const now = clock.now();
+    const before = offer.devices.size;
+    for (const { id, heardAt } of offer.devices.values())
+      if (now - heardAt >= pairingSilenceMsMax) offer.devices.delete(id);
+    this.#hasExpired = now >= offer.expiresAt;
+    if (this.#hasExpired) this.#offer = null;
+    if (this.#hasExpired || offer.devices.size !== before) changed();
   }
 
-  #onRequest(from: MemberId, code: string): void {
-    const { self, founder, send } = this.#options;
-    if (self !== founder) return;
-    this.tick();
-    if (this.#state.step === 'offering' && this.#state.code === code) {
-      this.#become({
-        step: 'confirming',
-        device: from,
-        nonce: bytesToHex(this.#options.platform.randomBytes(16)),
-      });
-    }
-    const state = this.#state;
-    const nonce = state.step === 'confirming' && state.device === from ? state.nonce : null;
-    send(from, { type: 'pairAnswer', nonce });
-  }
-
-  #onAnswer(nonce: string | null): void {
-    const { step } = this.#state;
-    if (step !== 'asking' && step !== 'comparing') return;
-    this.#become(nonce === null ? { step: 'refused' } : { step: 'comparing', nonce });
-  }
-
-  #refuseDevice(): void {
-    const state = this.#state;
-    if (state.step !== 'confirming') return;
-    this.#options.send(state.device, { type: 'pairAnswer', nonce: null });
-  }
-
-  #become(state: PairingState): void {
-    this.#state = state;
-    this.#since = this.#options.clock.now();
-    this.#options.changed();
+  get #isFacilitator(): boolean {
+    return this.#options.configStore.facilitators.includes(this.#options.self);
   }
 }

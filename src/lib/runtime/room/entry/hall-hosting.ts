@@ -44,6 +44,11 @@ export function createHallHost(
   });
   moderation.hall = hall;
   let guests = 0;
+  hall.listen((event) => {
+    if (event.type !== 'pair') return;
+    const answer = session.pairing.answer(event.from, event.code);
+    if (answer) hall.answerPairing(event.from, answer);
+  });
   hall.listen(() => {
     if (hall.guests.length > guests) session.writer.idle.note();
     guests = hall.guests.length;
@@ -80,7 +85,7 @@ function submit(session: RoomSession, put: HallPut, writer: MemberId): number {
   return run.submit({ op: 'put', ...put });
 }
 
-/** Opens the hall for guests who found no place, and promotes a guest who is a second device, so that it can pair. */
+/** Opens the hall for guests who found no place, and takes back those who were called and made no link. */
 export function automateHallDoor({
   session,
   hall,
@@ -101,8 +106,5 @@ export function automateHallDoor({
   session.listen(({ type }) => type === 'roomConfig' && openSoon());
   hall.listen((event) => {
     if (event.type === 'changed') openSoon();
-    const pairing = session.pairing.state;
-    if (event.type === 'pair' && pairing.step === 'offering' && pairing.code === event.code)
-      void door.bringIn([event.from]);
   });
 }

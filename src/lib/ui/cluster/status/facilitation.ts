@@ -3,7 +3,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { policyLimits } from '#signaling/rules/signed-policy.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { Invitation } from '#runtime/room/invitations.ts';
-import { pairingNumber, type PairingState } from '#runtime/room/config/device-pairing.ts';
+import type { PairingState } from '#runtime/room/config/device-pairing.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
 
@@ -29,12 +29,18 @@ export interface FacilitatorView {
   readonly isHere: boolean;
 }
 
-/** How far a second device has come, on either device. `name`: who has used the code. */
-export type PairingView =
-  | { readonly step: 'offering'; readonly code: string }
-  | { readonly step: 'confirming'; readonly name: string; readonly number: string }
-  | { readonly step: 'comparing'; readonly number: string }
-  | { readonly step: Exclude<PairingState['step'], 'offering' | 'confirming' | 'comparing'> };
+/** The code on the founder's screen, and who has sent it. */
+export interface PairingOfferView {
+  readonly step: 'offering';
+  readonly code: string;
+  /** `null` unless exactly one device has sent it. */
+  readonly only: { readonly name: string; readonly number: string } | null;
+  /** Whether several have. */
+  readonly isContested: boolean;
+}
+
+/** How far a second device has come, on either device. */
+export type PairingView = PairingOfferView | Exclude<PairingState, { step: 'offering' }>;
 
 export interface InvitationView extends Invitation {
   readonly from: MemberId;
@@ -115,16 +121,12 @@ export function facilitationOf({
 
 function pairingOf(session: RoomSession): PairingView {
   const { state } = session.pairing;
-  switch (state.step) {
-    case 'confirming': {
-      const number = pairingNumber(state.nonce, state.device);
-      return { step: state.step, name: memberNameTag(state.device), number };
-    }
-    case 'comparing':
-      return { step: state.step, number: pairingNumber(state.nonce, session.id) };
-    default:
-      return state;
-  }
+  if (state.step !== 'offering') return state;
+  const { step, code, devices } = state;
+  const [first] = devices;
+  const isContested = devices.length > 1;
+  const only = first && !isContested ? { name: memberNameTag(first.id), number: first.number } : null;
+  return { step, code, only, isContested };
 }
 
 function absenceOf(session: RoomSession, home: string): FacilitatorAbsenceView | null {

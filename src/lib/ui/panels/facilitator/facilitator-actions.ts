@@ -71,9 +71,10 @@ export interface FacilitatorActions extends ModerationActions, SeatingActions {
   delegate(member: MemberId): Promise<void>;
   /** Founder only: makes a deputy a guest again. */
   withdraw(deputy: MemberId): Promise<void>;
-  /** Founder only: shows a code for a second device; makes the device that sent it a deputy. */
+  /** Founder only: shows a code for a second device. */
   offerPairing(): void;
-  confirmPairing(): Promise<void>;
+  /** Founder only: makes the device that shows `number` a deputy. Resolves to whether there is exactly one. */
+  confirmPairing(number: string): Promise<boolean>;
   /** On the second device: sends that code. */
   askPairing(code: string): void;
   /** Gives up, on either device. */
@@ -135,7 +136,7 @@ export function facilitatorActionsOf(
     delegate: (member) => facilitator.delegate(member),
     withdraw: (deputy) => facilitator.withdraw(deputy),
     offerPairing: () => pairing.offer(),
-    confirmPairing: () => pairing.confirm(),
+    confirmPairing: (number) => pairing.confirm(number),
     askPairing: (code) => pairing.ask(code),
     endPairing: () => pairing.end(),
     async addBots(more) {

@@ -12,12 +12,11 @@
 
   const sentences: Partial<Record<PairingView['step'], string>> = {
     asking: 'Asking the first device…',
-    comparing: 'If the first device shows the same number, confirm it there.',
-    refused:
-      'This device was not accepted: the code is wrong, too old or already used, or the request was refused. ' +
-      'If the first device shows a number, press “No” there. Then ask for a new code.',
+    comparing: 'Confirm this number on the first device.',
+    refused: 'This device was not accepted: the code is wrong, or it has ended. Ask for a new code.',
     unanswered:
-      'The first device did not answer. Check that it is in the room, and ask for a new code.',
+      'The first device did not answer. Check that it is in the room, and that no other device presents the lessons. ' +
+      'Then ask for a new code.',
   };
   const sentence = $derived(sentences[pairing.step]);
 </script>

@@ -6,6 +6,7 @@
   import Icon from '#ui/base/kit/Icon.svelte';
   import QrCode from '#ui/base/kit/QrCode.svelte';
   import Text from '#ui/base/translation/Text.svelte';
+  import PairingConfirmation from './PairingConfirmation.svelte';
 
   /** The founder's side of adding a second device: a code on request, then a number to compare. */
   interface Props {
@@ -42,23 +43,11 @@
       />
     </p>
     <p class="large mono" data-device-code translate="no">{pairing.code}</p>
+    <PairingConfirmation offer={pairing} onConfirm={actions.confirmPairing} {displayName} />
     <p class="small soft">
-      The code works once, for two minutes. If the room is locked, let the device in first.
+      The code works for two minutes. If the room is locked, let the device in first.
     </p>
     <button type="button" onclick={actions.endPairing}>Cancel</button>
-  </div>
-{:else if pairing.step === 'confirming'}
-  <div class="step stack" role="group" aria-label="Second device" tabindex="-1" {@attach reached}>
-    <p role="status">
-      <bdi><Text value={displayName(pairing.name)} /></bdi> has used the code. Does
-      <strong>your own</strong> device show this number?
-    </p>
-    <p class="large mono" data-device-number><Text value={pairing.number} /></p>
-    <div class="answers">
-      <button type="button" onclick={actions.endPairing}>No</button>
-      <button class="primary" type="button" onclick={actions.confirmPairing}>Yes, the same</button>
-    </div>
-    <p class="small soft">If it does not, somebody else was faster. Press “No”, and try again.</p>
   </div>
 {:else}
   {#if pairing.step === 'expired'}<p class="small" role="status">The code has expired.</p>{/if}
@@ -85,15 +74,5 @@
     font-size: var(--t-2xl);
     font-weight: var(--bold);
     letter-spacing: 0.08em;
-  }
-
-  bdi {
-    font-weight: var(--semibold);
-  }
-
-  .answers {
-    display: grid;
-    grid-template-columns: 1fr 2fr;
-    gap: var(--s2);
   }
 </style>

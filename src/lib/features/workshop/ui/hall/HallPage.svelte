@@ -11,6 +11,7 @@
   import WallLobby from '#ui/screens/lobby/WallLobby.svelte';
   import BlankWall from '#ui/panels/people/BlankWall.svelte';
   import PairingCodeForm from '#ui/panels/people/PairingCodeForm.svelte';
+  import PairingSheet from '#ui/panels/people/PairingSheet.svelte';
   import Scene from '#ui/cluster/scene/Scene.svelte';
   import DocumentTitle from '#ui/base/site/DocumentTitle.svelte';
   import SlideLayout from '#ui/cluster/stage/SlideLayout.svelte';
@@ -30,10 +31,9 @@
     readonly isWall: boolean;
     /** This guest may soon be a member. */
     readonly onHandRaised: () => void;
-    readonly onDeviceCode: (code: string) => void;
     readonly onLeave: () => void;
   }
-  const { handle, inviteUrl, signaling, isWall, onHandRaised, onDeviceCode, onLeave }: Props =
+  const { handle, inviteUrl, signaling, isWall, onHandRaised, onLeave }: Props =
     $props();
   const { guest, code } = $derived(handle);
 
@@ -195,11 +195,12 @@
     <PairingCodeForm
       onCode={(typed) => {
         isMoreOpen = false;
-        onDeviceCode(typed);
+        guest.askPairing(typed);
       }}
     />
   </Sheet>
 {/if}
+<PairingSheet pairing={guestState.pairing} onClose={() => guest.endPairing()} />
 
 <style>
   .note {

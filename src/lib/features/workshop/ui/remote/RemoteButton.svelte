@@ -31,9 +31,10 @@
     isOpen = true;
   }
 
-  async function confirmPairing() {
-    await actions.confirmPairing();
-    isOpen = false;
+  async function confirmPairing(number: string): Promise<boolean> {
+    const isPaired = await actions.confirmPairing(number);
+    if (isPaired) isOpen = false;
+    return isPaired;
   }
 </script>
 

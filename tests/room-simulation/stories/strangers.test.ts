@@ -1,0 +1,182 @@
+/** What keys that never make a link can cause without a facilitator's press, and that it ends. Ana's screen is the wall. */
+import { expect, test } from 'vitest';
+import { whoseValueWinsLesson } from '#features/workshop/lessons/content/crashes/whose-value-wins.ts';
+import { callMsMax } from '#runtime/room/entry/promote-guests.ts';
+import { fullMeshMembersMax } from '#runtime/room/relays/relay-manager.ts';
+import { present } from '../../setup/present.ts';
+import { bySuiteSize, isFullSize } from '../../setup/suite-size.ts';
+import { testIdentity } from '../../signaling/test-identity.ts';
+import type { Person } from '../person.ts';
+import type { SimulatedRoom } from '../simulated-room.ts';
+import { SilentSocket } from './helpers/guests.ts';
+import { becomeWall, offerPairing, pairRemote, roomLessonsOf } from './helpers/lessons.ts';
+import { enterWithKeys, type ScriptedKey } from './helpers/scripted-keys.ts';
+import { sessionOf, viewOf } from './helpers/screen.ts';
+import {
+  expectOnScreens,
+  expectWithin,
+  inLobby,
+  plainDevices,
+  screenWaitMsMax,
+  waitFor,
+} from './helpers/story.ts';
+
+/** More than one call can try. */
+const many = bySuiteSize({ quick: 32, full: 120 });
+/** A call, and the time for bots to start. */
+const startMsMax = callMsMax + 2_000;
+
+function inHall(story: (room: SimulatedRoom, wall: Person) => Promise<void>): Promise<void> {
+  return inLobby(
+    async (room, [wall]) => {
+      void room.facilitatorActions.setHall(true);
+      await becomeWall(room);
+      await story(room, wall);
+    },
+    { people: plainDevices(1), fillsSeats: true },
+  );
+}
+
+async function enterHall(room: SimulatedRoom): Promise<Person> {
+  const person = room.invite();
+  await expectOnScreens(room, [person], ({ guest }) => guest?.state.name, person.name);
+  return person;
+}
+
+async function raiseHands(room: SimulatedRoom, who: readonly (Person | ScriptedKey)[]) {
+  for (const { guest } of who) present(guest).raiseHand(true);
+  await room.pass(1_000);
+}
+
+/** The names of those who have a place among the members. */
+function membersOf({ founder }: SimulatedRoom): readonly string[] {
+  const { door, moderation } = sessionOf(founder);
+  return present(door.hall).members.map((id) => moderation.nameOf(id));
+}
+
+/** Starts a lesson with three seats. Resolves to the people among its players, and to how long that took. */
+async function play(room: SimulatedRoom): Promise<{ people: readonly string[]; ms: number }> {
+  const { controller, nameOf } = roomLessonsOf(room.founder);
+  const began = room.now;
+  const plan = { isScored: false, isByName: false, holder: null };
+  void present(controller).start({ lesson: whoseValueWinsLesson.id }, plan);
+  await waitFor(room, startMsMax, () => !present(controller).isBusy);
+  const cast = present(controller?.run).cast.filter(({ isBot }) => !isBot);
+  return { people: cast.map(({ id }) => nameOf(id)), ms: room.now - began };
+}
+
+test('keys with raised hands keep nobody from a seat, and the next lesson does not wait for them', () =>
+  inHall(async (room) => {
+    const ben = await enterHall(room);
+    await raiseHands(room, await enterWithKeys(room, 'Key', 12));
+    await raiseHands(room, [ben]);
+    expect([(await play(room)).people, membersOf(room)]).toEqual([['Ben'], ['Ben']]);
+    await room.pass(1_000);
+    const { people, ms } = await play(room);
+    expect(people).toEqual(['Ben']);
+    expect(ms).toBeLessThan(1_000);
+  }));
+
+test('a hand between two crowds of keys gets a seat, and so does the next one among fresh keys that leave when called', () =>
+  inHall(async (room) => {
+    const [ben, cleo] = [await enterHall(room), await enterHall(room)];
+    const keys = await enterWithKeys(room, 'Key', many + 8);
+    for (const hands of [keys.slice(0, -8), [ben], keys.slice(-8)]) await raiseHands(room, hands);
+    expect((await play(room)).people).toEqual(['Ben', 'Cleo']);
+    expect(sessionOf(room.founder).roomConfig?.relayed).toBe(false);
+    if (!isFullSize) return;
+
+    const fresh = await enterWithKeys(room, 'Fresh', many);
+    for (const key of fresh) key.connection.on(({ type }) => type === 'joined' && key.leave());
+    const dan = await enterHall(room);
+    for (const hands of [[...keys, ...fresh], [dan]]) await raiseHands(room, hands);
+    const names = [ben, cleo, dan].map(({ name }) => name);
+    expect([(await play(room)).people.toSorted(), membersOf(room).toSorted()]).toEqual([names, names]);
+  }));
+
+test('a slow phone keeps its turn, and a substitute who was not needed keeps its hand up', () =>
+  inHall(async (room, wall) => {
+    const [ben, cleo] = [await enterHall(room), await enterHall(room)];
+    for (const person of [ben, cleo]) await raiseHands(room, [person]);
+    const { hands } = viewOf(wall).hall;
+    ben.device.sleep();
+    void room.facilitatorActions.giveSeats(hands.slice(0, 1), hands.slice(1));
+    await room.pass(11_000);
+    expect(cleo.place?.at).toBe('room');
+    ben.device.wake();
+    await expectWithin(room, screenWaitMsMax, () => membersOf(room), ['Ben']);
+    await expectOnScreens(room, [cleo], ({ guest }) => guest?.state.isHandRaised, true);
+    await expectOnScreens(room, [wall], ({ view }) => view?.hall.hands, hands.slice(1));
+  }));
+
+test('Start gives a seat to a person who came after keys without hands', () =>
+  inHall(async (room, wall) => {
+    await enterWithKeys(room, 'Key', many);
+    await room.pass(1_000);
+    const ben = await enterHall(room);
+    await room.pass(500);
+    void room.facilitatorActions.start();
+    await expectWithin(room, startMsMax, () => wall.view?.header.epoch, 1);
+    await expectOnScreens(room, [ben], ({ view }) => view?.header.seated, true);
+    expect(membersOf(room)).toEqual(['Ben']);
+  }));
+
+test('keys that were called lose their places, also if the wall reloads meanwhile', () =>
+  inHall(async (room, wall) => {
+    await raiseHands(room, await enterWithKeys(room, 'Key', 4));
+    void room.facilitatorActions.start();
+    await room.pass(2_000);
+    wall.tab.reload();
+    await waitFor(room, screenWaitMsMax, () => wall.view?.hall.isOpen);
+    expect(membersOf(room)).toHaveLength(4);
+    await expectWithin(room, 2 * callMsMax, () => membersOf(room), []);
+  }));
+
+test('[T1] the code on the wall moves nobody, and the lecturer pairs her phone while keys race for it', () =>
+  inHall(async (room, wall) => {
+    const keys = await enterWithKeys(room, 'Key', bySuiteSize({ quick: 6, full: 60 }));
+    const steps = () => [...new Set(keys.map(({ guest }) => guest.state.pairing.step))];
+    const race = async (): Promise<string> => {
+      const code = offerPairing(room);
+      for (const { guest } of keys) guest.askPairing(code);
+      await expectWithin(room, screenWaitMsMax, steps, ['comparing']);
+      return code;
+    };
+    const { policy } = sessionOf(wall);
+    await race();
+    room.facilitatorActions.endPairing();
+    await expectWithin(room, screenWaitMsMax, steps, ['refused']);
+    expect(sessionOf(wall).policy).toEqual(policy);
+
+    const remote = await pairRemote(room, await race());
+    await expectWithin(room, screenWaitMsMax, steps, ['refused']);
+    const { facilitators, id } = sessionOf(wall);
+    expect([facilitators, membersOf(room)]).toEqual([[id, sessionOf(remote).id], []]);
+  }));
+
+test('[T1] without a hall, a member who sends the code first does not use it up', () =>
+  inLobby(
+    async (room, [wall, ben]) => {
+      const code = offerPairing(room);
+      present(ben.screen).facilitatorActions.askPairing(code);
+      await room.pass(1_000);
+      const remote = await pairRemote(room, code);
+      expect(sessionOf(wall).facilitators.slice(1)).toEqual([sessionOf(remote).id]);
+    },
+    { people: plainDevices(2) },
+  ));
+
+test('sockets that made the room use relays do not do so for good', () =>
+  inLobby(
+    async (room, [ana]) => {
+      const isRelayed = () => sessionOf(ana).roomConfig?.relayed;
+      const sockets = Array.from(
+        { length: fullMeshMembersMax },
+        (_, i) => new SilentSocket(room, testIdentity(`Key ${i}`)),
+      );
+      await expectWithin(room, screenWaitMsMax, isRelayed, true);
+      for (const { link } of sockets) link.close();
+      await expectWithin(room, screenWaitMsMax, isRelayed, false);
+    },
+    { people: plainDevices(1) },
+  ));

@@ -27,7 +27,7 @@ export const policyLimits = {
   admittedGuestsMax: 2_000,
   /** The places of a room's members. */
   hallMembersMax: 64,
-  /** A script can make keys without end. Against that, lock the room. */
+  /** A script can make keys without end. Against that, a door has `allowListOnly`. */
   removedMax: 256,
   /** The founder begins a new edition when a deputy has used up the numbers. */
   numberMax: 2 ** 32 - 1,
@@ -83,6 +83,11 @@ export const doorSchema = v.strictObject({
   removed: idsSchema(policyLimits.removedMax),
   /** More people who may enter when the door is not open: those who were in the hall. See {@link packShortIds}. */
   admittedGuests: shortIdsSchema,
+  /**
+   * Set for good by the first removal of many. Whoever is not in `admitted` or `admittedGuests` then counts as removed,
+   * so no key is forgotten. An `open` door lets newcomers wait until a facilitator's tab has listed them.
+   */
+  allowListOnly: v.exactOptional(v.literal(true)),
   /** While it is there, only the facilitators and these people are members. All others are guests in the hall. */
   hall: v.exactOptional(v.strictObject({ members: idsSchema(policyLimits.hallMembersMax) })),
 });
@@ -138,9 +143,13 @@ export function admissionOf(policy: SignedPolicy | null, id: string): Admission 
   const member = id as MemberId;
   if (facilitatorsOf(policy).includes(member)) return 'admitted';
   if (removed.includes(member)) return 'removed';
-  if (entry === 'open' || isOnDoorList(policy.door, id)) return 'admitted';
-  return entry === 'approval' ? 'waiting' : 'locked';
+  if (!hasAllowList(policy.door) || isOnDoorList(policy.door, id)) return 'admitted';
+  return entry === 'locked' ? 'locked' : 'waiting';
 }
+
+/** Whether `door` admits only the people on its list. */
+export const hasAllowList = ({ entry, allowListOnly }: Door): boolean =>
+  entry !== 'open' || allowListOnly === true;
 
 /** The server asks for each guest of a hall. */
 const lists = new WeakMap<Door, ReadonlySet<string>>();
@@ -235,7 +244,8 @@ export function policyText(policy: Omit<SignedPolicy, 'signature'>): string {
   const people = [door.admitted, door.removed].map((ids) => ids.join(','));
   const words = [number, roomConfig, signerKey, door.entry, ...people, delegationText(delegation)];
   const hall = door.hall?.members.join(',') ?? 'none';
-  return `synod/order/1 ${words.join(' ')} guests:${door.admittedGuests} hall:${hall}`;
+  const only = door.allowListOnly ? ' allow-list-only' : '';
+  return `synod/order/1 ${words.join(' ')} guests:${door.admittedGuests} hall:${hall}${only}`;
 }
 
 /** Signs the UTF-8 bytes of a text with Ed25519. Keys and signatures are hex. */

@@ -1,5 +1,6 @@
 /** What moderation reads of a session, without links: members, a room config and a door. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { initialOpenDoor } from '#signaling/rules/signed-policy.ts';
 import { initialRoomConfig } from '#runtime/room/config/room-config.ts';
 import { MemberDirectory } from '#runtime/room/member-directory.ts';
 import { Moderation } from '#runtime/room/moderation/moderation.ts';
@@ -7,7 +8,8 @@ import type { ModerationChange } from '#runtime/room/moderation/moderation-confi
 
 export class ModerationFixture {
   roomConfig = initialRoomConfig('ABCDEF');
-  door = { removed: [] as readonly MemberId[] };
+  door = initialOpenDoor;
+  readonly facilitators = [];
   readonly members = new MemberDirectory();
   readonly moderation: Moderation = new Moderation(this);
 
@@ -26,7 +28,7 @@ export class ModerationFixture {
   }
 
   remove(id: MemberId): void {
-    this.door = { removed: [...this.door.removed, id] };
+    this.door = { ...this.door, removed: [...this.door.removed, id] };
   }
 
   namesOf(...ids: readonly MemberId[]): readonly string[] {

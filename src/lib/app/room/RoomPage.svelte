@@ -13,6 +13,8 @@
   import { setPeopleSheetOpener } from '#ui/panels/people/people-sheet-context.ts';
   import PeopleSheet from '#ui/panels/people/PeopleSheet.svelte';
   import PairingSheet from '#ui/panels/people/PairingSheet.svelte';
+  import RollCallForm from '#ui/panels/people/RollCallForm.svelte';
+  import RollCallSheet from '#ui/panels/people/RollCallSheet.svelte';
   import Lobby from '#ui/screens/lobby/Lobby.svelte';
   import { presentGuestNames } from '#ui/screens/lobby/lobby-text.ts';
   import StartButton from '#ui/screens/lobby/StartButton.svelte';
@@ -97,6 +99,15 @@
   const hands = $derived(view && !view.hall.isInLesson ? view.hall.hands.length : 0);
   const open = () => (isPeopleOpen = true);
   setPeopleSheetOpener(() => (isFacilitator ? { open, waiting, flooding, hands } : null));
+
+  /** The roll call whose sheet this facilitator has closed. */
+  let closedRollCall = $state<number | null>(null);
+  const rollCall = $derived(view?.rollCall);
+  const rollCallId = $derived(rollCall?.id);
+  function showRollCall() {
+    closedRollCall = null;
+    isPeopleOpen = false;
+  }
 
   /** Any press wakes a room whose writing rests. */
   const noteAction = () => screen.session.writer.idle.note();
@@ -225,6 +236,13 @@
   {/if}
   <PairingSheet pairing={view.header.facilitation.pairing} onClose={room.endPairing} />
   {#if isPeopleOpen && isFacilitator}
-    <PeopleSheet {view} actions={room} isOnWall={isBlank} onClose={() => (isPeopleOpen = false)} />
+    <PeopleSheet {view} actions={room} isOnWall={isBlank} onRollCall={showRollCall} onClose={() => (isPeopleOpen = false)} />
   {/if}
+  {#key rollCallId}
+    {#if rollCall?.step}
+      <RollCallForm step={rollCall.step} onCode={(code) => screen.answerRollCall(code)} />
+    {:else if rollCall && rollCall.id !== closedRollCall}
+      <RollCallSheet {rollCall} actions={room} onClose={() => (closedRollCall = rollCall.id)} />
+    {/if}
+  {/key}
 {/if}

@@ -8,6 +8,7 @@ import type { ClientCommand } from '#runtime/controls/actions.ts';
 import type { LinkFault } from '#runtime/controls/link-fault.ts';
 import { replicaPanelViewInRoom } from '#ui/panels/controls/replica-buttons.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
+import type { RollCallEvent } from '#runtime/room/roll-call/roll-call.ts';
 import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import type { SessionEvent } from '#runtime/room/session-events.ts';
@@ -22,6 +23,7 @@ import { isEpochUnsafe } from '#ui/cluster/lies/forensics.ts';
 import { RoomLies } from '#ui/cluster/lies/room-lies.ts';
 import { EventLog } from '#ui/cluster/model/events/event-log.ts';
 import { doorViewOf } from '#ui/panels/people/door-view.ts';
+import { rollCallViewOf } from '#ui/panels/people/roll-call-view.ts';
 import { facilitationOf } from '#ui/cluster/status/facilitation.ts';
 import { pendingStepsInRoom } from '#ui/panels/controls/by-hand/room-steps.ts';
 import { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
@@ -138,6 +140,7 @@ export class RoomScreen {
     this.#stop.push(() => tab.close());
     this.#stop.push(handle.door.onChange(() => this.#redraw.soon()));
     this.#stop.push(handle.hall.listen(({ type }) => type === 'changed' && this.#redraw.soon()));
+    this.#stop.push((handle.home ?? handle).rollCall.listen((event) => this.#onRollCall(event)));
     this.#redraw = new RedrawScheduler(
       this.#platform,
       () => this.#publish(),
@@ -202,6 +205,17 @@ export class RoomScreen {
       name: memberNameTag,
       tagged,
     });
+  }
+
+  /** Sends the eight digits that this person has read on the wall. */
+  answerRollCall(code: string): void {
+    (this.#handle.home ?? this.#handle).rollCall.answer(code);
+  }
+
+  #onRollCall(event: RollCallEvent): void {
+    // The screens of this tab's bots hear it too.
+    if (event === 'finished' && this.session.isFacilitator) void this.facilitatorActions.dropRemovedSeats();
+    this.#redraw.soon();
   }
 
   #onSent(id: number | null, command: ClientCommand): void {
@@ -318,7 +332,7 @@ export class RoomScreen {
 
   /** Deletes what removed members have reported, in the past too (T4). */
   #forgetRemoved(): void {
-    const { removed } = this.session.door;
+    const { removed } = this.session.moderation.rules;
     this.#liveCluster?.readmitExcept(removed);
     for (const id of removed) {
       if (this.#liveCluster?.remove(id)) this.#history.forget(id);
@@ -396,6 +410,7 @@ export class RoomScreen {
       vitals: tabHealthOf(session, seatTrackers, this.#storage),
       seatPlan: seatPlanOf(session, hall),
       door: doorViewOf(this.#handle),
+      rollCall: rollCallViewOf(this.#handle),
       split: roomSplitViewOf(session, this.#signaling),
       ...botSeatsOf(session, seats, mayOrder ? bots : null),
     };

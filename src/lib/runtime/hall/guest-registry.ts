@@ -11,6 +11,7 @@ import type { PairingAnswer } from '#runtime/room/config/pairing-request.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
 import type { OwnAudienceVotes } from './content.ts';
 import type { HallStore } from './connection.ts';
+import type { RollCallReceipt } from './roll-call.ts';
 import type { GuestCipher } from './sealed-frames.ts';
 import { guestMessageRules, guestMutedMs, guestRefusalRate } from './message-table.ts';
 
@@ -56,6 +57,7 @@ export class GuestSession {
   /** Whether it has sent something under `seal`. */
   isWelcomed = false;
   votes: OwnAudienceVotes | null = null;
+  receipt: RollCallReceipt | null = null;
   /** The `hand` of its last status, and the last one that this tab has lowered. */
   hand: number | null = null;
   loweredHand: number | null = null;
@@ -93,6 +95,9 @@ export interface GuestRegistryOptions {
   readonly clock: Pick<Clock, 'now' | 'wallClock'>;
   readonly store: HallStore;
   readonly code: string;
+  /** Whether guests speak to this tab. Any other tab cannot tell a person from a bare socket, so it keeps both. */
+  readonly hearsGuests: () => boolean;
+  readonly isAdmitted: (id: MemberId) => boolean;
 }
 
 export class GuestRegistry {
@@ -146,7 +151,7 @@ export class GuestRegistry {
     const guest = this.#all.get(id);
     if (!guest?.person.isPresent) return;
     this.update(guest, { isPresent: false });
-    if (!guest.person.hasSpoken && !guest.person.isFlooding) this.#all.delete(id);
+    if (!this.#mayBePerson(guest.person) && !guest.person.isFlooding) this.#all.delete(id);
   }
 
   update(guest: GuestSession, changes: Partial<HallPerson>): void {
@@ -184,7 +189,7 @@ export class GuestRegistry {
     if (isStored || now - this.#stored.at < storeEveryMs) return;
     this.#stored = { people, at: now };
     const rows = people
-      .filter(({ hasSpoken }) => hasSpoken)
+      .filter((person) => this.#mayBePerson(person))
       .map(({ id, name, since, handSince }) => [id, name, since, handSince]);
     void this.#options.store.put(this.#key, rows);
   }
@@ -193,9 +198,14 @@ export class GuestRegistry {
     return `hall/${this.#options.code}`;
   }
 
-  /** If a script brings too many keys, its own go first. */
+  #mayBePerson({ hasSpoken }: HallPerson): boolean {
+    return hasSpoken || !this.#options.hearsGuests();
+  }
+
+  /** If a script brings too many keys, its own go first: those that are removed, and then the newest. */
   #forgetOne(): void {
-    const last = this.people.findLast(({ isPresent }) => !isPresent);
+    const absent = this.people.filter(({ isPresent }) => !isPresent);
+    const last = absent.findLast(({ id }) => !this.#options.isAdmitted(id)) ?? absent.at(-1);
     if (last) this.#all.delete(last.id);
     this.#people = null;
   }

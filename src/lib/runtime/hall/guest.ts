@@ -4,6 +4,7 @@
  */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/client.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { delegationSchema, type RoomIdentity } from '#signaling/rules/signed-policy.ts';
 import { PairingRequest, type PairingRequestState } from '#runtime/room/config/pairing-request.ts';
@@ -28,6 +29,7 @@ import {
   type HallWriteAvailability,
   type HallBroadcast,
 } from './messages.ts';
+import { RollCallAnswer, type RollCallStep } from './roll-call.ts';
 import type { Cryptography } from '#runtime/host/crypto/cryptography.ts';
 
 export interface HallGuestOptions<View extends HallContent> {
@@ -68,6 +70,8 @@ export interface HallGuestState<View extends HallContent = HallContent> {
   /** The last vote of this guest. It is counted once `own.vote` is the same. */
   readonly sent: AudienceVote | null;
   readonly isHandRaised: boolean;
+  /** `null` unless the room asks everybody for the code on the wall. */
+  readonly rollCall: RollCallStep | null;
   readonly pairing: PairingRequestState;
   readonly writing: HallWriteAvailability;
   /** When the quota allows the next write, by the clock of the options. */
@@ -87,6 +91,7 @@ const firstState: HallGuestState = {
   own: { vote: null, score: null },
   sent: null,
   isHandRaised: false,
+  rollCall: null,
   pairing: { step: 'idle' },
   writing: 'no cluster',
   writeAt: 0,
@@ -123,6 +128,8 @@ export class HallGuest<View extends HallContent = HallContent> {
   #wroteAt = -Infinity;
   /** As in `status`. */
   #hand: number | null = null;
+  readonly #rollCall = new RollCallAnswer();
+  #rollCallSentAt = -Infinity;
   #stored = '';
   /** The id of each loss that the host has named last. */
   #lossIds: ReadonlySet<string> = new Set();
@@ -139,6 +146,10 @@ export class HallGuest<View extends HallContent = HallContent> {
       options.connection.on((event) => this.#onConnectionEvent(event)),
       options.connection.onHallFrame((from, frame) => this.#host?.onFrame(from, frame)),
     ];
+  }
+
+  get id(): MemberId {
+    return this.#options.identity.id;
   }
 
   /** It stays the same object until something changes. */
@@ -184,6 +195,13 @@ export class HallGuest<View extends HallContent = HallContent> {
     const write: HallWrite = { ...put, id, outcome };
     this.#change({ writes: [write, ...writes].slice(0, writesMax) });
     return true;
+  }
+
+  /** Repeats the eight digits from the wall until `state.rollCall` has the verdict. */
+  answerRollCall(code: string): void {
+    this.#rollCall.give(code, this.#options.clock.wallClock());
+    this.#rollCallSentAt = -Infinity;
+    this.#tick();
   }
 
   /** Sends the code on the founder's screen. This device stays in the hall until the founder confirms its number. */
@@ -250,6 +268,7 @@ export class HallGuest<View extends HallContent = HallContent> {
     const { people } = message;
     if (message.type === 'state') {
       const { hostName, isBlank, writing, view, cluster } = message;
+      this.#rollCall.call = message.rollCall;
       const writes = cluster ? this.#withLosses(cluster.losses) : this.#state.writes;
       return this.#change({ hostName, isBlank, writing, view, cluster, people, writes });
     }
@@ -269,7 +288,9 @@ export class HallGuest<View extends HallContent = HallContent> {
     });
   }
 
-  #onUpdate({ name, votes, loweredHand, pairing, write, writeInMs }: HallGuestUpdate): void {
+  #onUpdate(update: HallGuestUpdate): void {
+    const { name, votes, loweredHand, receipt, pairing, write, writeInMs } = update;
+    this.#rollCall.receipt = receipt;
     if (pairing && this.#host?.isHostFounder) this.#pairing.onAnswer(pairing);
     if (loweredHand === this.#hand) this.#hand = null;
     const { own, writes, writeAt } = this.#state;
@@ -302,6 +323,7 @@ export class HallGuest<View extends HallContent = HallContent> {
     this.#timer = clock.setTimeout(() => this.#tick(), tickMs);
     host.tick();
     this.#sendStatusIfDue(host, clock.now());
+    this.#sendRollCallIfDue(host, clock.now());
     this.#pairing.tick();
     const [last, ...earlier] = this.#state.writes;
     const isLost = last && this.#isWriting && clock.now() - this.#wroteAt > writeMsMax;
@@ -322,6 +344,13 @@ export class HallGuest<View extends HallContent = HallContent> {
     this.#status = { isDue: false, sentAt: now, paidUntil: paid };
   }
 
+  /** The host takes no other message before the first status. */
+  #sendRollCallIfDue(host: HostChannel, now: number): void {
+    const { due } = this.#rollCall;
+    if (!due || this.#status.isDue || now - this.#rollCallSentAt < retryMs) return;
+    if (host.send({ type: 'rollCall', ...due })) this.#rollCallSentAt = now;
+  }
+
   #change(changes: Partial<HallGuestState>): void {
     const isHostReachable =
       this.#options.connection.connected && (this.#host?.isHostReachable ?? false);
@@ -330,6 +359,7 @@ export class HallGuest<View extends HallContent = HallContent> {
       ...changes,
       isHostReachable,
       isHandRaised: this.#hand !== null,
+      rollCall: isHostReachable ? this.#rollCall.step : null,
     };
     if (isSame(state, this.#state)) return;
     this.#state = state;

@@ -28,6 +28,7 @@ import {
   type HallPut,
   type HallWriteAvailability,
 } from './messages.ts';
+import type { RollCallAttempt, RollCallReceipt } from './roll-call.ts';
 import { hallFrameKinds, isGuestHello, sealWelcome } from './sealed-frames.ts';
 import {
   GuestRegistry,
@@ -74,6 +75,8 @@ export type HallHostEvent =
   | { readonly type: 'welcomed'; readonly from: MemberId }
   /** It comes again until {@link HallHost.sendVotes} confirms it. Nobody has checked its turn. */
   | { readonly type: 'vote'; readonly from: MemberId; readonly vote: AudienceVote }
+  /** It comes again until {@link HallHost.setReceipt} gives its verdict. */
+  | ({ readonly type: 'rollCall'; readonly from: MemberId } & RollCallAttempt)
   /** A device has sent this code, to become a deputy. It waits for {@link HallHost.answerPairing}. */
   | { readonly type: 'pair'; readonly from: MemberId; readonly code: string };
 
@@ -95,6 +98,7 @@ export class HallHost {
   /** `null` until this tab knows the lessons. */
   #view: HallContent | null = null;
   #cluster: HallCluster | null = null;
+  #rollCall: number | null = null;
   /** The policy that all guests with the hall key were last checked against. */
   #checked: SignedPolicy | null = null;
   /** The guests who got the hall key. */
@@ -108,7 +112,13 @@ export class HallHost {
     const { connection, identity, clock, store, room } = options;
     this.#options = options;
     this.#agree = options.crypto.createAgree(identity.secretKey);
-    this.#registry = new GuestRegistry({ clock, store, code: room.code });
+    this.#registry = new GuestRegistry({
+      clock,
+      store,
+      code: room.code,
+      hearsGuests: () => room.rank() !== null,
+      isAdmitted: (id) => admissionOf(room.policy(), id) === 'admitted',
+    });
     this.#writes = new HallWriteQueue({
       clock,
       writing: () => this.#writing,
@@ -164,6 +174,17 @@ export class HallHost {
   /** Sets what the hall sees of the running cluster. It goes out at most once a second. */
   showCluster(cluster: HallCluster | null): void {
     this.#cluster = cluster;
+  }
+
+  /** Sets the id of the roll call that asks each guest for the code on the wall; `null`: there is none. */
+  showRollCall(call: number | null): void {
+    this.#rollCall = call;
+  }
+
+  /** Sets the verdict on a guest's answer to a roll call. It goes out with the answer to the guest's message. */
+  setReceipt(id: MemberId, receipt: RollCallReceipt | null): void {
+    const guest = this.#registry.get(id);
+    if (guest) guest.receipt = receipt;
   }
 
   /** Sends a guest its counted vote and its score: now, and again whenever it asks. */
@@ -265,6 +286,7 @@ export class HallHost {
         delegation: policy.delegation,
         hostName: room.nameOf(identity.id),
         isBlank: room.isBlank(),
+        rollCall: this.#rollCall,
         writing: this.#writing,
         view: this.#view ?? emptyHallContent,
         // A lesson may hide the cluster.
@@ -347,8 +369,8 @@ export class HallHost {
 
   #onMessage(guest: GuestSession, message: HallGuestMessage): void {
     const { id: from, isWatching } = guest.person;
-    // A lecturer's remote takes no part either, but it must be able to pair.
-    const isBarred = isWatching && message.type !== 'pair';
+    // A screen takes no part, but it must be able to answer a roll call, and a lecturer's remote to pair.
+    const isBarred = isWatching && message.type === 'write';
     if (message.type === 'status') this.#onStatus(guest, message);
     else if (isBarred || !guest.isWelcomed) return guest.refuse(this.#options.clock.now());
     else if (message.type === 'write') this.#writes.add(from, message.id, message.put);
@@ -385,7 +407,7 @@ export class HallHost {
     const { clock, connection, room } = this.#options;
     for (const guest of [...this.#due].slice(0, updatesPerTask)) {
       this.#due.delete(guest);
-      const { person, seal, votes, loweredHand, pairing } = guest;
+      const { person, seal, votes, loweredHand, receipt, pairing } = guest;
       guest.pairing = null;
       const name = (guest.sentName = room.nameOf(person.id));
       const update: HallGuestUpdate = {
@@ -393,6 +415,7 @@ export class HallHost {
         name,
         votes,
         loweredHand,
+        receipt,
         pairing,
         ...this.#writes.updateFor(person.id),
       };

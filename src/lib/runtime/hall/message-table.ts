@@ -19,6 +19,7 @@ export const guestMessageRules: Readonly<
   sealed: { kB: 1, rate: { burst: 40, perSecond: 2 } },
   status: { kB: 0.2, rate: { burst: 30, perSecond: 2 } },
   write: { kB: 0.8, rate: { burst: 10, perSecond: 1 } },
+  rollCall: { kB: 0.1, rate: { burst: 10, perSecond: 1 } },
   // A device repeats it every 2.5 s.
   pair: { kB: 0.1, rate: { burst: 3, perSecond: 0.5 } },
 };

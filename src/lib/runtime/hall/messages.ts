@@ -8,6 +8,7 @@ import { roomCodeSchema } from '#signaling/rules/messages.ts';
 import { pairingAnswerSchema } from '#runtime/room/config/pairing-request.ts';
 import { ownAudienceVotesSchema, audienceVoteSchema, type HallContentSchemas } from './content.ts';
 import { clusterSceneSchema } from './cluster-scene.ts';
+import { rollCallAttemptEntries, rollCallCodeSchema, rollCallReceiptSchema } from './roll-call.ts';
 
 export const hallLimits = {
   /** Of what a guest writes, in UTF-16 code units. */
@@ -48,6 +49,7 @@ export const hallGuestMessageSchema = v.variant('type', [
     isWatching: v.boolean(),
   }),
   v.strictObject({ type: v.literal('write'), id: integerSchema, put: hallPutSchema }),
+  v.strictObject({ type: v.literal('rollCall'), ...rollCallAttemptEntries, code: rollCallCodeSchema }),
   /** The code on the founder's screen, from a device that asks to become a deputy. */
   v.strictObject({ type: v.literal('pair'), code: roomCodeSchema }),
 ]);
@@ -84,6 +86,8 @@ export const hallGuestUpdateSchema = v.strictObject({
   loweredHand: v.nullable(integerSchema),
   /** The founder's answer to a `pair`, in the next update only. */
   pairing: v.nullable(pairingAnswerSchema),
+  /** `null`: this host has judged no answer of the guest to a roll call. */
+  receipt: v.nullable(rollCallReceiptSchema),
   /** The guest's last write. */
   write: v.nullable(v.strictObject({ id: integerSchema, outcome: outcomeSchema })),
   /** Until the guest may write again. */
@@ -132,6 +136,8 @@ export const hallBroadcastSchemaOf = (content: HallContentSchemas) =>
       delegation: delegationSchema,
       hostName: displayNameSchema,
       isBlank: v.boolean(),
+      /** The id of the roll call that runs, if any. */
+      rollCall: v.nullable(integerSchema),
       writing: writingSchema,
       view: content.view,
       cluster: v.nullable(clusterSchema),

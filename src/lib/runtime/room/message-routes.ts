@@ -19,6 +19,8 @@ export function messageRoutesOf(
     device: (from, report) => session.presence.onDevice(from, report),
     pairRequest: (from, message) => session.pairing.onMessage(from, message),
     pairAnswer: (from, message) => session.pairing.onMessage(from, message),
+    rollCallAnswer: (from, message) => emit({ type: 'rollCall', from, message }),
+    rollCallStatus: (from, message) => emit({ type: 'rollCall', from, message }),
     invitation: (from, message) => session.invitations.onInvitation(from, message),
     seats: (from, claim) => session.seatClaims.onClaim(from, claim),
     overspent: (from, report) => session.floodReports.onReport(from, report),

@@ -22,6 +22,7 @@ import { invitationSchema } from './invitations.ts';
 import { pairAnswerSchema, pairRequestSchema } from './config/device-pairing.ts';
 import { historyMessageSchema, historyWantedSchema } from './epoch/history-collector.ts';
 import { recordingSchema, recordingWantedSchema } from './recording/recording-exchange.ts';
+import { rollCallAnswerSchema, rollCallStatusSchema } from './roll-call/messages.ts';
 import { activeSchema } from './writing/idle-tracker.ts';
 
 /**
@@ -174,6 +175,8 @@ export const roomMessageSchema = v.variant('type', [
   activeSchema,
   pairRequestSchema,
   pairAnswerSchema,
+  rollCallAnswerSchema,
+  rollCallStatusSchema,
   invitationSchema,
   fileClaimSchema,
   fileOfferSchema,

@@ -11,6 +11,7 @@ import type { RoomConfigUpdate } from './config/config-store.ts';
 import type { ReplicaControlsEvent } from './member-replica-controls.ts';
 import type { EpochEvent, EpochRun } from './epoch/epoch-run.ts';
 import type { FaultDeclaration, LookBackMessage, MachineReport } from './messages.ts';
+import type { RollCallMessage } from './roll-call/messages.ts';
 
 /** Events of a session, for screens and tests. */
 export type SessionEvent =
@@ -39,6 +40,7 @@ export type SessionEvent =
   | Extract<EpochEvent, { type: 'watched' }>
   | { readonly type: 'epoch'; readonly run: EpochRun }
   | (LookBackMessage & { readonly from: MemberId })
+  | { readonly type: 'rollCall'; readonly from: MemberId; readonly message: RollCallMessage }
   | { readonly type: 'link'; readonly status: LinkStatus }
   /** What a member declares about the honesty of its replica. */
   | {

@@ -317,7 +317,7 @@ export class RoomSession {
   }
 
   #rolesOf(member: MemberId): readonly SenderRole[] {
-    if (this.door.removed.includes(member)) return [];
+    if (this.moderation.rules.removed.has(member)) return [];
     const role = this.run?.membership.members.includes(member) ? 'seat' : 'watcher';
     return this.facilitators.includes(member) ? ['facilitator', role] : [role];
   }

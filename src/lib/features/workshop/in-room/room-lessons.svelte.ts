@@ -107,6 +107,8 @@ export class RoomLessons implements LessonActions {
   #participant: LessonParticipant | null = null;
   #progress = emptyLessonProgress;
   #version = 0;
+  /** The voters whom the published counts leave out. */
+  #excluded: ReadonlySet<MemberId> | null = null;
   /** The last known workshop, at first from the disk; `null` while that is read, and after `close`. */
   #stored: StoredWorkshop | null = null;
   #timer: TimerHandle | null = null;
@@ -158,7 +160,8 @@ export class RoomLessons implements LessonActions {
 
   /** The finished lessons, with names, and with the scenes that this tab has seen. */
   get pastWithScenes(): readonly LessonRecord[] {
-    return withMentionsResolved(this.#stored?.workshop.past ?? [], this.nameOf);
+    const past = this.controller?.records ?? this.#stored?.workshop.past ?? [];
+    return withMentionsResolved(past, this.nameOf);
   }
 
   answer(answer: number): void {
@@ -313,8 +316,10 @@ export class RoomLessons implements LessonActions {
     const { options, id } = this.#handle.session;
     controller.tick(ms);
     const { workshop, progress } = controller;
-    const isNew =
-      workshop !== this.#stored?.workshop || !this.workshop || this.#hasMoreCards(controller);
+    const { excluded } = controller.ballots;
+    const hasChanged = workshop !== this.#stored?.workshop || excluded !== this.#excluded;
+    const isNew = hasChanged || !this.workshop || this.#hasMoreCards(controller);
+    this.#excluded = excluded;
     this.#progress = progress;
     if (workshop.agenda) this.#agendaSender.share(workshop.agenda);
     if (isNew) {

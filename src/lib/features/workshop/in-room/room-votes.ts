@@ -69,7 +69,7 @@ export class RoomVotes {
     this.#vote = savedVote.success ? savedVote.output : null;
     this.counter = new VoteCounter({
       write: (ballots) => session.options.seat.put(this.#key, ballots as unknown as Json),
-      nameOf: (id) => session.moderation.names.get(id),
+      moderation: session.moderation,
       confirmed: (changed) => this.#confirm(changed),
     });
     this.close = handle.hall.listen((event) => this.#onHallEvent(event));

@@ -12,6 +12,7 @@ import {
   type Workshop,
 } from '#features/workshop/lessons/messages.ts';
 import type { OwnAudienceVotes, AudienceVote } from '#runtime/hall/content.ts';
+import type { Moderation, ModerationRules } from '#runtime/room/moderation/moderation.ts';
 import { pollsOf } from '#features/workshop/lessons/lesson-run.ts';
 
 /** Between two writes, in ms. */
@@ -20,8 +21,7 @@ export const ballotWriteIntervalMs = 500;
 export interface VoteCounterOptions {
   /** Resolves when the write is over. */
   readonly write: (ballots: StoredBallots) => Promise<unknown>;
-  /** As the screens show it; `undefined` for somebody whom this tab does not know any more. */
-  readonly nameOf: (id: MemberId) => string | undefined;
+  readonly moderation: Pick<Moderation, 'names' | 'rules' | 'isRemoved'>;
   /** Called when a write is over, with those whose {@link VoteCounter.updateFor} has changed. */
   readonly confirmed: (changed: readonly MemberId[]) => void;
 }
@@ -39,10 +39,12 @@ const ownIn = ({ votes, scores }: ConfirmedVotes, id: MemberId): OwnAudienceVote
 });
 
 export class VoteCounter {
-  ballots = new Ballots();
   /** The highest scores; of equal ones, the earlier voter's comes first. */
   topScores: TopScores = [];
   readonly #options: VoteCounterOptions;
+  #ballots = new Ballots();
+  /** The rules that `#ballots` were last compared with. */
+  #rules: ModerationRules | null = null;
   #confirmed: ConfirmedVotes = { votes: new Map(), scores: null };
   /** What the last write had. */
   #written: { readonly version: number; readonly workshop: Workshop } | null = null;
@@ -53,16 +55,27 @@ export class VoteCounter {
     this.#options = options;
   }
 
+  /** Without the votes of those who are removed now. */
+  get ballots(): Ballots {
+    const { moderation } = this.#options;
+    if (moderation.rules !== this.#rules) {
+      this.#rules = moderation.rules;
+      this.#ballots.exclude((id) => moderation.isRemoved(id));
+    }
+    return this.#ballots;
+  }
+
   ownOf(id: MemberId): OwnAudienceVotes {
     return ownIn(this.#confirmed, id);
   }
 
   /** Takes other ballots: from the disk or from the presenter; without `stored`, none. */
   follow(stored?: StoredBallots): void {
-    this.ballots = new Ballots(stored);
+    this.#ballots = new Ballots(stored);
+    this.#rules = null;
     this.#confirmed = { votes: new Map(), scores: null };
     this.#written = null;
-    void this.#options.write(this.ballots.stored);
+    void this.#options.write(this.#ballots.stored);
   }
 
   /** While this tab presents `workshop`: `ms` have passed. */
@@ -71,7 +84,10 @@ export class VoteCounter {
     if (this.#isWriting || this.#pauseMs > 0) return;
     this.#pauseMs = ballotWriteIntervalMs;
     const { ballots } = this;
-    ballots.rename(this.#options.nameOf);
+    const { names, rules } = this.#options.moderation;
+    // The first device of a person may still vote, so this is not done only once.
+    for (const { id, was } of rules.given) if (was) ballots.move(was, id);
+    ballots.rename((id) => names.get(id));
     if (this.#written?.version === ballots.version && this.#written.workshop === workshop) return;
     const confirmed = this.#count(workshop);
     const isStored = this.#written?.version === ballots.version;

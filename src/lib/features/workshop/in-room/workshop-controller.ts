@@ -52,6 +52,7 @@ import {
   voteCountsOf,
   unfinishedLessonRecord,
 } from '#features/workshop/lessons/votes/vote-state.ts';
+import { recountedWorkshop } from '#features/workshop/lessons/votes/recount.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import {
   resolveLessonChoice,
@@ -69,7 +70,7 @@ import type { VoteCounter } from './vote-counter.ts';
 
 /** A member that has not reported for this long counts as gone, in ms. */
 const silentMs = 10_000;
-/** A step waits this long for somebody who is gone, and then begins again without them. */
+/** A step waits this long for somebody who is gone but not removed, and then begins again without them. */
 const goneMsMax = 20_000;
 
 export interface LessonStartOptions extends Pick<Workshop, 'isScored' | 'isByName'> {
@@ -167,7 +168,7 @@ export class WorkshopController {
 
   /** The finished lessons, and what the running one has so far. */
   get records(): readonly LessonRecord[] {
-    const { run, past } = this.workshop;
+    const { run, past } = recountedWorkshop(this.workshop, this.ballots);
     const lesson = lessonOf(run);
     if (!run || !lesson || run.phase === 'verdict') return past;
     const record = unfinishedLessonRecord(lesson, publicLessonRun(lesson, run), this.ballots);
@@ -176,7 +177,7 @@ export class WorkshopController {
 
   /** The workshop as every member may know it. */
   publicWorkshop(): Workshop {
-    const workshop = withoutPastScenes(this.workshop);
+    const workshop = withoutPastScenes(recountedWorkshop(this.workshop, this.ballots));
     const { run } = workshop;
     const lesson = lessonOf(run);
     if (!run || !lesson || !areRolesSecret(lesson, run))
@@ -345,7 +346,8 @@ export class WorkshopController {
     if (this.#working > 0 || run.item) return;
     const isBlocked = isStepRunning(run) && !isWaiting && this.progress.gone.length > 0;
     this.#goneMs = isBlocked ? this.#goneMs + ms : 0;
-    if (this.#goneMs >= goneMsMax) void this.#enqueue(() => this.#restart(restartLessonStep));
+    const isLost = isBlocked && this.progress.gone.some((id) => session.moderation.isRemoved(id));
+    if (isLost || this.#goneMs >= goneMsMax) void this.#enqueue(() => this.#restart(restartLessonStep));
     else if (run.epoch === 0) {
       // The order of the seats can tell a secret role, so such a cluster starts only with the cards.
       const isEarly = hasSecretCards(lesson) && isQuestionPhase(run);
@@ -386,10 +388,6 @@ export class WorkshopController {
   }
 
   #count(ms: number): void {
-    // The first device of a person may still vote, so this is not done only once.
-    for (const { id, was } of this.#handle.session.moderation.rules.given) {
-      if (was) this.#counter.ballots.move(was, id);
-    }
     this.#counter.tick(ms, this.workshop);
     const { topScores } = this.#counter;
     if (!isSame(topScores, this.workshop.topScores))

@@ -285,13 +285,14 @@ function consistent(
   const bots = roomConfig.bots.filter(
     ({ id, tab }) => !isFacilitator(id) && !removed.includes(id) && !removed.includes(tab),
   );
-  const { presenter, next } = roomConfig;
+  const { presenter, next, rollCall } = roomConfig;
   return {
     roomConfig: {
       ...roomConfig,
       bots,
       next: next && withoutRemovedSeats(next, removed, bots, platform.randomBytes),
       presenter: presenter !== null && isFacilitator(presenter) ? presenter : null,
+      rollCall: rollCall && isFacilitator(rollCall.counter) ? rollCall : null,
     },
     door: {
       ...door,

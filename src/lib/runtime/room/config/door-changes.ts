@@ -1,6 +1,7 @@
 /** How a facilitator's presses change the door (signaling/rules/signed-policy.ts). Pure. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import {
+  hasAllowList,
   policyLimits,
   packShortIds,
   shortIdOf,
@@ -8,19 +9,21 @@ import {
   type Door,
 } from '#signaling/rules/signed-policy.ts';
 
-const without = (ids: readonly MemberId[], others: readonly MemberId[]): MemberId[] =>
-  ids.filter((id) => !others.includes(id));
+function without(ids: readonly MemberId[], others: readonly MemberId[]): MemberId[] {
+  const excluded = new Set(others);
+  return ids.filter((id) => !excluded.has(id));
+}
 
 /** Members beside an open hall. The other places are kept for the facilitators. */
 export const promotedGuestsMax = policyLimits.hallMembersMax - policyLimits.deputiesMax - 1;
 
 /** An open door that closes admits `listed`: the people on the facilitator's list, absent ones too. */
 export function withEntryMode(door: Door, entry: Door['entry'], listed: readonly MemberId[]): Door {
-  if (entry === 'open') {
+  if (entry === 'open' && !door.allowListOnly) {
     const { removed, hall } = door;
     return { entry, admitted: [], admittedGuests: '', removed, ...(hall && { hall }) };
   }
-  if (door.entry !== 'open') return { ...door, entry };
+  if (hasAllowList(door)) return { ...door, entry };
   return { ...door, entry, admitted: without(listed, door.removed) };
 }
 
@@ -31,20 +34,22 @@ export function withMembersAdmitted(
   present: readonly MemberId[],
 ): Door {
   const removed = without(door.removed, ids);
-  if (door.entry === 'open') return { ...door, removed };
+  if (!hasAllowList(door)) return { ...door, removed };
   const before = without(door.admitted, ids);
   const absent = without(before, present);
   const admitted = [...absent, ...without(before, absent), ...ids];
   return { ...door, removed, admitted: admitted.slice(-policyLimits.admittedMax) };
 }
 
-/** A door that is not open admits these guests of the hall too. If the list gets too long, it loses its oldest. */
+/**
+ * A door with a list admits these guests of the hall too. If the list gets too long, it loses its oldest. Under
+ * `allowListOnly` that would remove them, so a full list takes nobody more.
+ */
 export function withGuestsAdmitted(door: Door, ids: readonly MemberId[]): Door {
-  if (door.entry === 'open' || ids.length === 0) return door;
-  return {
-    ...door,
-    admittedGuests: packShortIds([...unpackShortIds(door.admittedGuests), ...ids]),
-  };
+  if (!hasAllowList(door) || ids.length === 0) return door;
+  const all = [...new Set([...unpackShortIds(door.admittedGuests), ...ids.map(shortIdOf)])];
+  const kept = door.allowListOnly ? all.slice(0, policyLimits.admittedGuestsMax) : all;
+  return { ...door, admittedGuests: packShortIds(kept) };
 }
 
 const withoutHall = ({ hall: _hall, ...door }: Door): Door => door;
@@ -55,25 +60,59 @@ export function withHall(door: Door, members: readonly MemberId[] | null): Door 
   return { ...door, hall: { members: [...new Set(members)].slice(0, promotedGuestsMax) } };
 }
 
-/**
- * Removes `ids`. If the list of removed keys gets too long, it loses its oldest. An open door then changes to
- * approval, so that these keys do not come back unseen.
- */
+/** Removes `ids` by name. If the list of removed keys has no room for them, this is a removal of many. */
 export function withMembersRemoved(
   door: Door,
   ids: readonly MemberId[],
   listed: readonly MemberId[],
 ): Door {
   const removed = [...without(door.removed, ids), ...ids];
-  const mustClose = door.entry === 'open' && removed.length > policyLimits.removedMax;
-  const { entry, admitted } = mustClose ? withEntryMode(door, 'approval', listed) : door;
+  const before = removed.length > policyLimits.removedMax ? withAllowListOnly(door, listed) : door;
+  return { ...withoutPlaces(before, ids), removed: removed.slice(-policyLimits.removedMax) };
+}
+
+/**
+ * Removes any number of keys: the door names those who stay. Members are also removed by name, so that their tabs
+ * leave. Guests of the hall wait at the door, and come back by themselves if the removal is undone.
+ */
+export function withManyRemoved(
+  door: Door,
+  ids: readonly MemberId[],
+  listed: readonly MemberId[],
+): Door {
+  const gone = new Set(ids);
+  const members = listed.filter((id) => gone.has(id));
+  return withMembersRemoved(withoutPlaces(withAllowListOnly(door, listed), ids), members, listed);
+}
+
+/** Removes everybody but the facilitators and `staying`, also keys that this tab has never heard of. */
+export function withOthersRemoved(
+  door: Door,
+  staying: readonly MemberId[],
+  listed: readonly MemberId[],
+): Door {
+  const members = [...new Set([...listed, ...(door.hall?.members ?? [])])];
+  const others = without(members, staying);
+  const lists = {
+    admitted: without(members, others),
+    admittedGuests: packShortIds(without(staying, members)),
+  };
+  return withManyRemoved({ ...withAllowListOnly(door, listed), ...lists }, others, members);
+}
+
+/** An open door changes to approval, or a script would be back within seconds. */
+function withAllowListOnly(door: Door, listed: readonly MemberId[]): Door {
+  const closed = door.entry === 'open' ? withEntryMode(door, 'approval', listed) : door;
+  return { ...closed, allowListOnly: true };
+}
+
+/** Takes `ids` off the lists of those who are admitted, and of the members beside the hall. */
+function withoutPlaces(door: Door, ids: readonly MemberId[]): Door {
   const gone = new Set(ids.map(shortIdOf));
   const guests = unpackShortIds(door.admittedGuests).filter((id) => !gone.has(id));
   return {
     ...withHall(door, door.hall ? without(door.hall.members, ids) : null),
+    admitted: without(door.admitted, ids),
     admittedGuests: packShortIds(guests),
-    entry,
-    admitted: without(admitted, ids),
-    removed: removed.slice(-policyLimits.removedMax),
   };
 }

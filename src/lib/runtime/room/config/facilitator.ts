@@ -220,7 +220,7 @@ export class Facilitator {
     if (!this.#relays && !door.hall) return;
     const people = members
       .all()
-      .filter(({ id, present }) => present || !(session.isInHall(id) || door.removed.includes(id)));
+      .filter(({ id, present }) => present || !(session.isInHall(id) || session.moderation.isRemoved(id)));
     if (people.length - roomConfig.bots.length > fullMeshMembersMax / 2) return;
     this.#relays = false;
     this.#isEndingRelays = true;

@@ -43,6 +43,7 @@ import {
 import { activityConfigsSchemaOf, type Activity } from '../activity.ts';
 import { shareKeyProblem } from '../accountability/bls-share-keys.ts';
 import { moderationConfigSchema, noModeration } from '../moderation/moderation-config.ts';
+import { rollCallOrderSchema } from '../roll-call/messages.ts';
 import { groupSplitSchema } from '../epoch/group-split.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 import { roomCodeSchema } from '#signaling/rules/messages.ts';
@@ -126,6 +127,8 @@ const roomConfigEntries = {
     v.strictObject({ code: roomCodeSchema, founder: replicaIdSchema, hasActivity: v.boolean() }),
   ),
   moderation: moderationConfigSchema,
+  /** `null` unless the room asks everybody for the code on the wall. */
+  rollCall: v.nullable(rollCallOrderSchema),
   /** How many changes of each facilitator this room config contains. So each can see that one of its own is missing. */
   changes: v.pipe(
     v.array(v.strictObject({ by: replicaIdSchema, count: integerSchema })),
@@ -182,6 +185,7 @@ export function initialRoomConfig(room: string): RoomConfig {
     relayed: false,
     split: null,
     moderation: noModeration,
+    rollCall: null,
     changes: [],
   };
 }

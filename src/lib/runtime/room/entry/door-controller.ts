@@ -4,6 +4,7 @@
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import {
+  hasAllowList,
   policyLimits,
   packShortIds,
   type Door,
@@ -22,11 +23,16 @@ import {
   withEntryMode,
   withGuestsAdmitted,
   withHall,
+  withManyRemoved,
   withMembersRemoved,
+  withOthersRemoved,
 } from '../config/door-changes.ts';
 import type { Facilitator } from '../config/facilitator.ts';
+import type { NameRecord } from '../moderation/name-table.ts';
 import type { RoomSession } from '../session.ts';
 import { GuestList, type ListedGuest } from './guest-list.ts';
+import { firstFacilitatorOf } from './hall-hosting.ts';
+import { RemovalLog } from './removal-log.ts';
 import type { SignalingClient, SignalingEvent } from './signaling-client.ts';
 
 export type DoorSignaling = Pick<
@@ -52,11 +58,11 @@ export class DoorController {
   readonly #signaling: DoorSignaling;
   readonly #hall: Pick<HallHost, 'guests'>;
   readonly #list: GuestList;
+  readonly #removals: RemovalLog;
   readonly #waiting = new Map<string, DoorApplicant>();
   readonly #policyBucket: TokenBucket;
   /** What was last sent to the server over this connection. */
   #lastSent = { terms: '', linked: '' };
-  #lastRemoved: readonly MemberId[] = [];
   readonly #listeners = new Set<() => void>();
 
   constructor(
@@ -70,6 +76,7 @@ export class DoorController {
     this.#facilitator = facilitator;
     this.#signaling = signaling;
     this.#list = new GuestList(session);
+    this.#removals = new RemovalLog(session);
     this.#policyBucket = createTokenBucket(policyRate, session.options.clock.now());
   }
 
@@ -77,10 +84,11 @@ export class DoorController {
   async begin(): Promise<void> {
     this.#signaling.on((event) => this.#onSignaling(event));
     this.#session.listen((event) => {
-      if (event.type === 'roomConfig') this.#sendPolicy();
+      if (event.type === 'roomConfig') this.#onRoomConfig();
       if (event.type === 'link' && event.status.state === 'up') this.#list.update();
     });
     await this.#list.load();
+    await this.#removals.load();
     this.#schedulePoll();
   }
 
@@ -92,19 +100,31 @@ export class DoorController {
 
   /** The guests that a lock would admit, earliest first. */
   get guests(): readonly ListedGuest[] {
-    const { door, facilitators } = this.#session;
-    const others = new Set([...door.removed, ...facilitators]);
-    return this.#list.all.filter(({ id }) => !others.has(id));
+    const { moderation, facilitators } = this.#session;
+    const { removed } = moderation.rules;
+    return this.#list.all.filter(({ id }) => !removed.has(id) && !facilitators.includes(id));
   }
 
-  /** As the server says, earliest first. */
+  /** As the server says, earliest first, but without removed keys. */
   get waiting(): readonly DoorApplicant[] {
-    return [...this.#waiting.values()];
+    return [...this.#waiting.values()].filter(({ id }) => !this.#removals.all.has(id as MemberId));
   }
 
-  /** Those whom {@link removeAll} removed last, and who are still removed. */
+  /** How many removed keys this tab has met. */
+  get removedCount(): number {
+    return this.#removals.all.size;
+  }
+
+  /** Removed people with the names that they typed, as far as this tab knows them. No screen may list them. */
+  get removed(): readonly NameRecord[] {
+    const known = [...this.#waiting.values(), ...this.#list.all, ...this.#hall.guests];
+    const names = new Map(known.map(({ id, name }) => [id, name]));
+    return [...this.#removals.all].map((id) => ({ id, name: names.get(id) ?? '' }));
+  }
+
+  /** Those of the last removal of many who are still removed. */
   get lastRemoved(): readonly MemberId[] {
-    return this.#lastRemoved.filter((id) => this.#session.door.removed.includes(id));
+    return this.#removals.last;
   }
 
   setEntry(entry: Door['entry']): Promise<void> {
@@ -114,10 +134,12 @@ export class DoorController {
   /** Approves guests who wait, or undoes removals. */
   admit(ids: readonly MemberId[]): Promise<void> {
     const present = this.#session.members.present().map(({ id }) => id);
+    const seated = this.#session.run?.membership.members.filter((id) => ids.includes(id)) ?? [];
     return this.#change((door) => {
       if (!door.hall) return withMembersAdmitted(door, ids, present);
       const removed = door.removed.filter((id) => !ids.includes(id));
-      return withGuestsAdmitted({ ...door, removed }, ids);
+      const admitted = withGuestsAdmitted({ ...door, removed }, ids);
+      return withHall(admitted, [...door.hall.members, ...seated]);
     });
   }
 
@@ -125,13 +147,16 @@ export class DoorController {
     return this.#change((door, listed) => withMembersRemoved(door, [id], listed), [id]);
   }
 
-  /** Removes many at once. An open door changes to approval, or their script would be back within seconds. */
+  /** Removes many at once, and with them all keys that this tab does not know. An open door changes to approval. */
   removeAll(ids: readonly MemberId[]): Promise<void> {
-    this.#lastRemoved = ids;
-    return this.#change((door, listed) => {
-      const closed = door.entry === 'open' ? withEntryMode(door, 'approval', listed) : door;
-      return withMembersRemoved(closed, ids, listed);
-    }, ids);
+    return this.#change((door, listed) => withManyRemoved(door, ids, listed), ids);
+  }
+
+  /** The change of the door that removes everybody but `ids`, for an order that changes the room config too. */
+  keepingOnly(ids: readonly MemberId[]): (door: Door) => Door {
+    const listed = this.#listed();
+    const staying = ids.filter((id) => !this.#session.moderation.isRemoved(id));
+    return (door) => withOthersRemoved(door, staying, listed);
   }
 
   /** Opens the hall. Whoever has a place in this epoch, the next or a group stays a member; the others go there. */
@@ -168,17 +193,36 @@ export class DoorController {
     change: (door: Door, listed: readonly MemberId[]) => Door,
     removing: readonly MemberId[] = [],
   ): Promise<void> {
-    this.#list.update();
-    const listed = this.guests.map(({ id }) => id);
+    const listed = this.#listed();
     const inHall = this.#hall.guests.map(({ id }) => id);
     const removedNow = new Set(removing);
     return this.#facilitator.changeDoor((door) => {
       const changed = change(door, listed);
-      if (door.entry !== 'open') return changed;
+      if (hasAllowList(door)) return changed;
       // An open door that closes admits the hall too.
       const stay = inHall.filter((id) => !removedNow.has(id) && !door.removed.includes(id));
       return withGuestsAdmitted(changed, stay);
     });
+  }
+
+  #listed(): readonly MemberId[] {
+    this.#list.update();
+    return this.guests.map(({ id }) => id);
+  }
+
+  #onRoomConfig(): void {
+    if (this.#session.isFacilitator) this.#removals.update();
+    this.#sendPolicy();
+  }
+
+  /** Under `allowListOnly`, one facilitator's tab lists the newcomers at an open door. They push nobody off the list. */
+  #admitNewcomers(): void {
+    const { door, id } = this.#session;
+    if (door.entry !== 'open' || !door.allowListOnly) return;
+    if (firstFacilitatorOf(this.#session) !== id) return;
+    const places = door.hall ? Infinity : policyLimits.admittedMax - door.admitted.length;
+    const newcomers = this.waiting.slice(0, places).map((guest) => guest.id as MemberId);
+    if (newcomers.length > 0) void this.admit(newcomers);
   }
 
   #onSignaling(event: SignalingEvent): void {
@@ -200,6 +244,7 @@ export class DoorController {
   #schedulePoll(): void {
     this.#session.options.clock.setTimeout(() => {
       this.#list.update();
+      this.#admitNewcomers();
       this.#sendPolicy();
       this.#reportLinked();
       this.#schedulePoll();

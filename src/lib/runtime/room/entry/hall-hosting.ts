@@ -4,14 +4,10 @@ import { lowerStoredHand } from '#runtime/hall/guest.ts';
 import { HallHost } from '#runtime/hall/host.ts';
 import type { HallConnection } from '#runtime/hall/connection.ts';
 import type { HallPut } from '#runtime/hall/messages.ts';
-import type { Facilitator } from '../config/facilitator.ts';
-import { textFingerprintOf, hideTexts } from '../moderation/moderation-config.ts';
+import type { ProxyLog } from '../moderation/proxy-log.ts';
 import type { RoomSession } from '../session.ts';
 import { watchCalls } from './promote-guests.ts';
 import type { RoomHandle } from './room-entry.ts';
-
-/** The newest texts of removed guests that one order hides. More would push older orders out of the room config. */
-const hiddenAtOnceMax = 128;
 
 /** A hall that was just closed has guests until the server has the policy. That takes less than this, in ms. */
 const overflowMs = 4_000;
@@ -19,7 +15,7 @@ const overflowMs = 4_000;
 /** The hall of this session. It runs until the session's clock is closed. */
 export function createHallHost(
   session: RoomSession,
-  facilitator: Facilitator,
+  proxyLog: ProxyLog,
   connection: HallConnection,
 ): HallHost {
   const { platform, seat, clock, code } = session.options;
@@ -39,7 +35,10 @@ export function createHallHost(
       isBlank: () => moderation.rules.blank,
       hasLessons: () => session.presenter !== null,
       writing: () => (!session.run ? 'no cluster' : session.freeze.frozen ? 'frozen' : 'open'),
-      submit: (put, writer) => submit(session, put, writer),
+      submit: (put, writer) => {
+        proxyLog.note([put.key, put.value], writer);
+        return submit(session, put, writer);
+      },
     },
   });
   moderation.hall = hall;
@@ -58,22 +57,22 @@ export function createHallHost(
     if (event.type === 'epoch') hall.endEpoch();
     if (event.type === 'epoch' && event.run.genesis.roster.some(({ id }) => id === session.id))
       void lowerStoredHand(seat, code);
-    if (event.type !== 'roomConfig' || !event.policyBefore || !session.isFacilitator) return;
-    const before = new Set(event.policyBefore.door.removed);
-    const removed = event.policy.door.removed.filter((id) => !before.has(id));
-    const texts = moderation.writers.proxiedOnlyFor(session.id, removed, moderation.rules.removed);
-    // To all other tabs, this tab wrote these texts. So the removal alone would not hide them there.
-    if (texts.length > 0)
-      void facilitator.moderate(hideTexts(texts.slice(-hiddenAtOnceMax).map(textFingerprintOf)));
   });
   return hall;
 }
 
-/** The host is the first of these who is here: the presenter, the founder, the deputies. `null`: it is another tab. */
-function rankOf({ id, presenter, facilitators, facilitatorPresence }: RoomSession): number | null {
-  const ranks = [presenter, ...facilitators];
-  const rank = ranks.findIndex((one) => one !== null && facilitatorPresence.isHere(one));
-  return ranks[rank] === id ? rank : null;
+/** The first of these who is here: the presenter, the founder, the deputies. It is the host. */
+export const firstFacilitatorOf = ({
+  presenter,
+  facilitators,
+  facilitatorPresence,
+}: RoomSession): MemberId | null =>
+  [presenter, ...facilitators].find((one) => one !== null && facilitatorPresence.isHere(one)) ?? null;
+
+/** `null`: another tab is the host. */
+function rankOf(session: RoomSession): number | null {
+  const { id, presenter, facilitators } = session;
+  return firstFacilitatorOf(session) === id ? [presenter, ...facilitators].indexOf(id) : null;
 }
 
 function submit(session: RoomSession, put: HallPut, writer: MemberId): number {

@@ -27,6 +27,8 @@ import type { Seat } from '../seats/seats.ts';
 import type { RoomSession } from '../session.ts';
 import type { SessionOptions } from '../session-options.ts';
 import { SignalingClient, type SignalingState } from './signaling-client.ts';
+import { ProxyLog } from '../moderation/proxy-log.ts';
+import { RollCall } from '../roll-call/roll-call.ts';
 import { groupFounderOf, type GroupPlacement } from '../epoch/group-split.ts';
 import { roomConnectorFor, type RoomConnector } from './connector.ts';
 import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
@@ -79,6 +81,7 @@ export interface RoomHandle {
   readonly door: DoorController;
   /** The guests without links. A bot's handle has the hall of its tab. */
   readonly hall: HallHost;
+  readonly rollCall: RollCall;
   /** Only a room at a server of ours can open its hall. */
   readonly via: Rendezvous['via'];
   /** The group that this room belongs to; `null` for any other room. */
@@ -395,7 +398,8 @@ export class RoomEntry {
     this.#mesh = member.mesh;
     const { session } = member;
     const facilitator = new Facilitator(session, (runner) => this.#connector.codeFor(runner));
-    const hall = createHallHost(session, facilitator, this.#signaling);
+    const proxyLog = new ProxyLog(session, facilitator);
+    const hall = createHallHost(session, proxyLog, this.#signaling);
     const door = new DoorController(session, facilitator, this.#signaling, hall);
     const handle: RoomHandle = {
       code,
@@ -403,6 +407,7 @@ export class RoomEntry {
       facilitator,
       door,
       hall,
+      rollCall: new RollCall(session, door, hall),
       via: rendezvous.via,
       group: this.#options.group,
       home: null,
@@ -417,8 +422,7 @@ export class RoomEntry {
       if (this.#hallFounder) this.#clock.setTimeout(() => this.#followIntoHall(), 0);
     });
     automateHallDoor(handle);
-    await hall.begin();
-    await door.begin();
+    for (const part of [proxyLog, hall, door, handle.rollCall]) await part.begin();
     await session.begin();
     if (this.#hasLeft) return;
     this.#emit({ type: 'inside', handle });

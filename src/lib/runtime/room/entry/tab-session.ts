@@ -186,7 +186,7 @@ export class TabSession {
     if (text !== this.#mirrored) void group.facilitator.moderate(() => moderation);
     this.#mirrored = text;
     const { members, door } = group.session;
-    for (const id of home.door.removed) {
+    for (const id of home.moderation.rules.removed) {
       if (members.get(id) && !door.removed.includes(id)) void group.door.remove(id);
     }
   }

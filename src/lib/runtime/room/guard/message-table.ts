@@ -38,6 +38,8 @@ export const roomMessageRules: Readonly<Record<RoomMessage['type'], MessageRule>
   pairRequest: { from: all, kB: 0.1, rate: [4, 1], travels: 'to one' },
   // The founder answers each request, so this rate is twice that one.
   pairAnswer: { from: facilitators, kB: 0.1, rate: [8, 1], travels: 'to one' },
+  rollCallAnswer: { from: all, kB: 0.3, rate: [4, 2], travels: 'to one' },
+  rollCallStatus: { from: facilitators, kB: 0.4, rate: [4, 2], travels: 'to one' },
   invitation: { from: all, kB: 0.2, rate: [1, 1], travels: 'to all' },
   device: { from: all, kB: 12, rate: [4, 25], travels: 'newest' },
   seats: { from: all, kB: 8, rate: [8, 25], travels: 'newest' },

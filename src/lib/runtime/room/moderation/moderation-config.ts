@@ -11,7 +11,13 @@ import { truncateText } from './writer-index.ts';
 /** Entries of each list. New keys and values cost a guest nothing, and a room config must stay small. */
 export const moderationEntriesMax = 256;
 
+/** The keys and values that a screen shows of the store. */
+export const vouchedTextsMax = 400;
+/** Twice the deputies of a room. */
+const proxiesMax = 8;
+
 const fingerprintDigits = 16;
+const fingerprintSchema = v.pipe(v.string(), v.length(fingerprintDigits), v.hexadecimal());
 const upToMax = <T>(item: v.GenericSchema<unknown, T>) =>
   v.pipe(v.array(item), v.maxLength(moderationEntriesMax));
 
@@ -27,13 +33,23 @@ export const moderationConfigSchema = v.strictObject({
   /** The order in which people draw their names; `null`: they have the names that they typed. */
   drawn: v.nullable(upToMax(replicaIdSchema)),
   /** Keys and values that no screen shows, by {@link textFingerprintOf}, oldest first. */
-  hidden: upToMax(v.pipe(v.string(), v.length(fingerprintDigits), v.hexadecimal())),
+  hidden: upToMax(fingerprintSchema),
+  /** The facilitators who have written for the hall, and the texts that each vouches for: see proxy-log.ts. */
+  proxies: v.pipe(
+    v.array(
+      v.strictObject({
+        id: replicaIdSchema,
+        vouched: v.pipe(v.array(fingerprintSchema), v.maxLength(vouchedTextsMax)),
+      }),
+    ),
+    v.maxLength(proxiesMax),
+  ),
   /** Whether big screens show an empty page. */
   blank: v.boolean(),
 });
 export type ModerationConfig = v.InferOutput<typeof moderationConfigSchema>;
 
-export const noModeration: ModerationConfig = { given: [], drawn: null, hidden: [], blank: false };
+export const noModeration: ModerationConfig = { given: [], drawn: null, hidden: [], proxies: [], blank: false };
 
 /** Stands for a key or a value in the room config. 64 bits: a guest cannot find a text that hides somebody else's. */
 export const textFingerprintOf = (text: string): string =>
@@ -76,6 +92,16 @@ export const hideTexts =
   ({ hidden }) => ({
     hidden: [...new Set([...hidden, ...fingerprints])].slice(-moderationEntriesMax),
   });
+
+/** `id` writes for the hall. After a removal, screens show only these of its texts. */
+export const vouchForTexts =
+  (id: MemberId, fingerprints: readonly string[]): ModerationChange =>
+  ({ proxies }) => {
+    const own = { id, vouched: [...fingerprints] };
+    const isListed = proxies.some((one) => one.id === id);
+    const all = isListed ? proxies.map((one) => (one.id === id ? own : one)) : [...proxies, own];
+    return { proxies: all.slice(-proxiesMax) };
+  };
 
 export const unhideTexts =
   (fingerprints: readonly string[]): ModerationChange =>

@@ -1,11 +1,12 @@
 /** What the screens of one member may show of other people: their names, and the keys and values that they wrote. */
 import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { isOnDoorList, type Door } from '#signaling/rules/signed-policy.ts';
 import { isSampleText } from '#runtime/controls/sample-commands.ts';
 import { botNameSchema, type RoomConfig } from '../config/room-config.ts';
 import type { MemberDirectory } from '../member-directory.ts';
 import { type NameRecord, buildNameTable, unknownName } from './name-table.ts';
-import { noModeration, type ModerationConfig } from './moderation-config.ts';
+import { noModeration, textFingerprintOf, type ModerationConfig } from './moderation-config.ts';
 import { findReturningMembers, type ReturningMember } from './second-device.ts';
 import { ValuePartIndex } from './value-parts.ts';
 import { WriterIndex } from './writer-index.ts';
@@ -13,14 +14,28 @@ import { WriterIndex } from './writer-index.ts';
 /** What moderation reads of a session. */
 export interface ModerationSource {
   readonly roomConfig: RoomConfig | null;
-  readonly door: { readonly removed: readonly MemberId[] };
+  readonly door: Door;
+  readonly facilitators: readonly MemberId[];
   readonly members: MemberDirectory;
 }
 
 /** The orders of all facilitators above this member. It stays the same object until one of them changes. */
 export interface ModerationRules extends ModerationConfig {
+  /** The removed people whom this tab knows, or whom a door names. For any other key, ask `Moderation.isRemoved`. */
   readonly removed: ReadonlySet<MemberId>;
+  /** Whether anybody is removed. */
+  readonly hasRemoved: boolean;
 }
+
+/** Whether the door of `room` removes `id` by not listing it. */
+const isUnlisted = ({ door, facilitators }: ModerationSource, id: MemberId): boolean =>
+  door.allowListOnly === true && !isOnDoorList(door, id) && !facilitators.includes(id);
+
+/** The people of a group have no link with those who come later, or with the other groups. */
+const rosterOf = ({ genesis, split }: RoomConfig): readonly NameRecord[] => [
+  ...(split?.groups.flatMap(({ members }) => members) ?? []),
+  ...(genesis?.genesis.roster ?? []),
+];
 
 export class Moderation {
   readonly writers = new WriterIndex();
@@ -29,6 +44,7 @@ export class Moderation {
   hall: { readonly named: readonly (NameRecord & { readonly isPresent: boolean })[] } = {
     named: [],
   };
+  readonly #room: ModerationSource;
   /** Its own room last. */
   #rooms: readonly ModerationSource[];
   /** Every bot that a room config named: the past still shows those that are gone. */
@@ -37,12 +53,15 @@ export class Moderation {
   #sources: readonly unknown[] = [];
   #hallGuests = this.hall.named;
   #rulesText = '';
-  #rules: ModerationRules = { ...noModeration, removed: new Set() };
+  #rules: ModerationRules = { ...noModeration, removed: new Set(), hasRemoved: false };
+  /** The fingerprints that the proxies of `#rules` vouch for. */
+  #vouched: ReadonlySet<string> = new Set();
   #names: ReadonlyMap<MemberId, string> = new Map();
   /** `null` until somebody asks: with a hall, finding them takes some ms. */
   #returners: readonly ReturningMember[] | null = null;
 
   constructor(room: ModerationSource) {
+    this.#room = room;
     this.#rooms = [room];
   }
 
@@ -68,6 +87,31 @@ export class Moderation {
   /** The name of `id` now. Do not keep it: the facilitator may take it back. */
   nameOf(id: MemberId): string {
     return this.names.get(id) ?? unknownName;
+  }
+
+  /** Whether the person `id` is removed, also if this tab has never met that key. Nothing of such a person counts. */
+  isRemoved(id: MemberId): boolean {
+    return this.rules.removed.has(id) || (isUnlisted(this.#room, id) && !this.#bots.has(id));
+  }
+
+  /**
+   * Whether `id` has entered the room, as far as this tab knows, and is not removed. A lying seat can write under keys
+   * that never entered, and that nobody can remove.
+   */
+  isAdmitted(id: MemberId): boolean {
+    const isKnown =
+      this.names.has(id) ||
+      this.#rooms.some(({ door, facilitators }) => isOnDoorList(door, id) || facilitators.includes(id));
+    return isKnown && !this.isRemoved(id);
+  }
+
+  /** Whether screens hide `text` for its writers. After a removal, they show only the texts of admitted people. */
+  lacksWriter(text: string): boolean {
+    if (!this.rules.hasRemoved || isSampleText(text)) return false;
+    const { removed, proxies } = this.#rules;
+    const proxyIds = proxies.map(({ id }) => id);
+    if (this.writers.of(text, removed, proxyIds).some((id) => this.isAdmitted(id))) return false;
+    return this.#vouched.size === 0 || !this.#vouched.has(textFingerprintOf(text));
   }
 
   /** Who seems to have come back on another device, and has not got name and score yet. Never a facilitator's name. */
@@ -135,8 +179,11 @@ export class Moderation {
 
   #applyOrders(roomConfigs: readonly RoomConfig[]): void {
     const all = roomConfigs.map(({ moderation }) => moderation);
-    const removed = this.#rooms.flatMap(({ door }) => door.removed);
-    const text = JSON.stringify([all, removed]);
+    const removed = this.#rooms.flatMap((room) => [...room.door.removed, ...this.#unlistedIn(room)]);
+    const allowLists = this.#rooms.flatMap(({ door }) =>
+      door.allowListOnly ? [door.admitted, door.admittedGuests] : [],
+    );
+    const text = JSON.stringify([all, removed, allowLists]);
     if (text === this.#rulesText) return;
     this.#rulesText = text;
     const drawing = all.find(({ drawn }) => drawn !== null);
@@ -147,8 +194,25 @@ export class Moderation {
       drawn: drawing?.drawn ?? null,
       hidden: all.flatMap(({ hidden }) => hidden),
       blank: all.some(({ blank }) => blank),
+      proxies: all.flatMap(({ proxies }) => proxies),
       removed: new Set(removed),
+      hasRemoved: removed.length > 0 || allowLists.length > 0,
     };
+    this.#vouched = new Set(this.#rules.proxies.flatMap(({ vouched }) => vouched));
+  }
+
+  /** The people of `room` whom this tab knows by name, and whom its door removes by not listing them. */
+  #unlistedIn(room: ModerationSource): readonly MemberId[] {
+    if (!room.door.allowListOnly) return [];
+    const known = [
+      ...room.members.all(),
+      ...(room.roomConfig ? rosterOf(room.roomConfig) : []),
+      ...(room === this.#room ? this.#hallGuests : []),
+    ];
+    return known
+      .filter(({ id, name }) => name !== '' && !v.is(botNameSchema, name) && !this.#bots.has(id))
+      .map(({ id }) => id)
+      .filter((id) => isUnlisted(room, id));
   }
 
   /**
@@ -157,11 +221,7 @@ export class Moderation {
   #typed(
     roomConfigs: readonly RoomConfig[],
   ): readonly (NameRecord & { readonly present: boolean })[] {
-    // The people of a group have no link with those who come later, or with the other groups.
-    const roster = roomConfigs.flatMap(({ genesis, split }) => [
-      ...(split?.groups.flatMap(({ members }) => members) ?? []),
-      ...(genesis?.genesis.roster ?? []),
-    ]);
+    const roster = roomConfigs.flatMap(rosterOf);
     const seenMembers = [
       ...this.#rooms.flatMap(({ members }) => members.all()),
       ...this.#hallGuests.map(({ id, name, isPresent }) => ({ id, name, present: isPresent })),

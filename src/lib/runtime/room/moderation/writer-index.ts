@@ -116,21 +116,6 @@ export class WriterIndex {
     this.note(text, kind, { writer, reporter: host });
   }
 
-  /** The texts that `host` wrote for one of `guests`, and that only `removed` people wrote. The oldest first. */
-  proxiedOnlyFor(
-    host: MemberId,
-    guests: readonly MemberId[],
-    removed: ReadonlySet<MemberId>,
-  ): readonly string[] {
-    if (guests.length === 0) return [];
-    return [...this.#proxied.keys()].filter(
-      (text) =>
-        this.#proxied.get(text) === host &&
-        this.of(text, removed).length === 0 &&
-        this.of(text, new Set()).some((writer) => guests.includes(writer)),
-    );
-  }
-
   note(whole: string, kind: ModeratedTextKind, { writer: named, reporter: id }: WriterClaim): void {
     if (isSampleText(whole)) return;
     const text = truncateText(whole);
@@ -153,14 +138,24 @@ export class WriterIndex {
     }
   }
 
-  /** The writers of `text` who are not `removed`, by reporters who are not removed either. */
-  of(whole: string, removed: ReadonlySet<MemberId>): readonly MemberId[] {
+  /**
+   * The writers of `text` who are not `removed`, by reporters who are not removed either.
+   *
+   * @param proxies they write keys and values for others, so they count only as the writers of their replicas' words
+   */
+  of(
+    whole: string,
+    removed: ReadonlySet<MemberId>,
+    proxies: readonly MemberId[] = [],
+  ): readonly MemberId[] {
     const text = truncateText(whole);
     const found = new Set<MemberId>();
     for (const [id, { texts }] of this.#reporters) {
-      if (removed.has(id)) continue;
-      for (const writer of texts.get(text)?.writers ?? []) {
-        if (writer !== null && !removed.has(writer)) found.add(writer);
+      const claims = texts.get(text);
+      if (!claims || removed.has(id)) continue;
+      for (const writer of claims.writers) {
+        if (writer === null || removed.has(writer)) continue;
+        if (claims.kind === 'words' || !proxies.includes(writer)) found.add(writer);
       }
     }
     return [...found];

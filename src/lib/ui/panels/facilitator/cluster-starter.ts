@@ -86,6 +86,20 @@ export class ClusterStarter {
     if (running?.protocol !== 'pbft') await this.change({ protocol: 'pbft', state: 'empty' });
   }
 
+  /** A lesson gives out its seats itself. */
+  async dropRemovedSeats(): Promise<void> {
+    const { session } = this.#handle;
+    const { run, presenter, moderation } = session;
+    const stays = (id: MemberId): boolean => !moderation.isRemoved(id);
+    if (!run || presenter !== null || run.membership.voters.every(stays)) return;
+    const { voters } = run.membership;
+    const { protocol, switches } = run.genesis;
+    const hasQuorum = voters.filter(stays).length >= protocolNamed(protocol).quorum(voters.length, switches);
+    const seats = plannedVoters(session).filter(stays);
+    const size = Math.max(seats.length, seatsEnough(protocol, switches));
+    await this.change({ seats, size, state: hasQuorum ? 'carried' : 'empty' });
+  }
+
   /** Orders exactly this epoch. */
   async order(choice: EpochChoice): Promise<void> {
     this.#onProblem('');

@@ -10,6 +10,7 @@ import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { GroupMember } from '#runtime/room/epoch/group-split.ts';
 import { seatTransferRequest, type SeatTransfer } from '#ui/panels/bots/bot-seats.ts';
+import { findRemovedGuests, type RemovedGuest } from '#ui/panels/people/door-view.ts';
 import { hallStatusOf } from '#ui/cluster/status/hall-status.ts';
 import { type ModerationActions, moderationActionsOf } from './moderation-actions.ts';
 import {
@@ -54,6 +55,16 @@ export interface FacilitatorActions extends ModerationActions, SeatingActions {
   admit(guests: readonly MemberId[]): Promise<void>;
   /** Removes many guests. Newcomers then need approval. */
   removeAll(guests: readonly MemberId[]): Promise<void>;
+  /** The removed people who have exactly this name or number. */
+  findRemoved(query: string): readonly RemovedGuest[];
+  /** The wall shows a fresh code, and all other screens ask for it. Does nothing while a roll call runs. */
+  startRollCall(): Promise<void>;
+  /** Removes all who have not answered. Newcomers then need approval. */
+  finishRollCall(): Promise<void>;
+  /** Removes nobody. */
+  cancelRollCall(): Promise<void>;
+  /** If removed people have seats, the next epoch goes without them. It starts empty if the others are no quorum. */
+  dropRemovedSeats(): Promise<void>;
   /** Whether people may have their own replicas lie. */
   allowLies(allowed: boolean): Promise<void>;
   /** Whether the room writes by itself. */
@@ -130,6 +141,11 @@ export function facilitatorActionsOf(
     setEntry: (entry) => door.setEntry(entry),
     admit: (guests) => door.admit(guests),
     removeAll: (guests) => door.removeAll(guests),
+    findRemoved: (query) => findRemovedGuests(handle, query),
+    startRollCall: () => handle.rollCall.start(),
+    finishRollCall: () => handle.rollCall.finish(),
+    cancelRollCall: () => handle.rollCall.cancel(),
+    dropRemovedSeats: () => starter.dropRemovedSeats(),
     allowLies: (allowed) => facilitator.allowLies(allowed),
     keepWriting: (isOn) => beforeStart(facilitator.keepWriting(isOn)),
     record: (recorded) => facilitator.record(recorded),

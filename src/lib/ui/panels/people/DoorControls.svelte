@@ -6,13 +6,14 @@
   import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { maskText } from './people-view.ts';
+  import RemovedGuests from './RemovedGuests.svelte';
   import WaitingGuests from './WaitingGuests.svelte';
 
   /** Who may enter, who waits, and the removal of many at once. */
   interface Props {
     readonly door: DoorView;
     readonly inHall: readonly DoorGuest[];
-    readonly actions: Pick<FacilitatorActions, 'setEntry' | 'admit' | 'remove' | 'removeAll'>;
+    readonly actions: Pick<FacilitatorActions, 'setEntry' | 'admit' | 'remove' | 'removeAll' | 'findRemoved'>;
     /** Whether the hall must not read names. */
     readonly isMasked: boolean;
   }
@@ -60,11 +61,8 @@
     onChoose={(index) => actions.setEntry(entries[index]?.entry ?? door.entry)}
   />
   <p class="small soft"><Text value={entries[chosen]?.why} /></p>
-  {#if door.isRemovedFull}
-    <p class="small" role="status">
-      The list of removed people is full, so the room forgets the earliest. They can come back while
-      the room is open.
-    </p>
+  {#if door.entry === 'open' && door.isAllowListOnly}
+    <p class="small soft">Your tab lets newcomers in after a moment, and keeps the removed out.</p>
   {/if}
 
   {#if door.waiting.length > 0}
@@ -93,14 +91,10 @@
       </button>
     </form>
   {/if}
-  {#if door.lastRemoved.length > 0}
-    <p class="with-button" role="status">
-      <span><Text value="You removed {pluralize(door.lastRemoved.length, 'guest')}." /></span>
-      <button type="button" onclick={() => actions.admit(door.lastRemoved)}>Undo</button>
-    </p>
-  {:else if door.entry === 'open' && (later.length > 0 || door.unlinked.length > 0)}
+  {#if door.entry === 'open' && (later.length > 0 || door.unlinked.length > 0)}
     <p class="small soft">Newcomers then need your approval. You can undo the removal.</p>
   {/if}
+  {#if door.removedCount > 0}<RemovedGuests {door} {actions} />{/if}
 </section>
 
 <style>

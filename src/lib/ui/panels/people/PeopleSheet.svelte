@@ -18,9 +18,11 @@
     readonly actions: FacilitatorActions;
     /** Whether this screen is a blank wall: then the hall may look at it. */
     readonly isOnWall: boolean;
+    /** Shows the roll call in place of this sheet. */
+    readonly onRollCall: () => void;
     readonly onClose: () => void;
   }
-  const { view, actions, isOnWall, onClose }: Props = $props();
+  const { view, actions, isOnWall, onRollCall, onClose }: Props = $props();
   const { isBlank, isDrawn, hidden } = $derived(view.people);
   const { hall } = $derived(view);
   const hasHall = $derived(hall.isOpen || hall.count > 0);
@@ -43,6 +45,11 @@
 
   /** On a phone, guests who wait come before all else. */
   const isApproving = untrack(() => view.door?.entry === 'approval');
+
+  function callRoll() {
+    void actions.startRollCall();
+    onRollCall();
+  }
 
   let isInFull = $state(false);
   const isMasked = $derived(isOnWall && !isInFull);
@@ -67,6 +74,12 @@
     <button class:primary={isDrawn} type="button" onclick={() => actions.drawNames(!isDrawn)}>
       <Icon name="epoch" /><Text value={isDrawn ? 'Show typed names' : 'Draw all names'} />
     </button>
+    {#if view.door?.mayCallRoll}
+      <button class:primary={view.rollCall} type="button" aria-describedby="people-roll-call" onclick={callRoll}>
+        <Icon name="groups" /><Text value={view.rollCall ? 'Show the roll call' : 'Start a roll call'} />
+      </button>
+      <p id="people-roll-call" class="small soft">Against a script: only those stay who type a code from the wall.</p>
+    {/if}
     {#if isOnWall}
       <label class="checkable">
         <input type="checkbox" bind:checked={isInFull} />
@@ -121,6 +134,10 @@
     grid-template-columns: repeat(2, minmax(0, 1fr));
     gap: var(--s2) var(--s5);
     align-items: start;
+  }
+
+  .all p {
+    align-self: center;
   }
 
   .all label {

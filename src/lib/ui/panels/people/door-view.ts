@@ -1,9 +1,10 @@
 /** What a facilitator sees of the door. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { policyLimits, type Door } from '#signaling/rules/signed-policy.ts';
+import type { Door } from '#signaling/rules/signed-policy.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import { applicantNumberOf } from '#ui/cluster/status/signaling-view.ts';
 import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
+import { foldName, maskText } from './people-view.ts';
 
 export interface WaitingGuest {
   readonly id: MemberId;
@@ -31,9 +32,16 @@ export interface DoorView {
   readonly unlinked: readonly MemberId[];
   /** Those of the last removal of many. */
   readonly lastRemoved: readonly MemberId[];
-  /** Whether the next removal pushes the oldest key off the list of removed keys. */
-  readonly isRemovedFull: boolean;
+  /** The removed keys that this tab has met. */
+  readonly removedCount: number;
+  /** Whether everybody who is not on the door's list counts as removed. */
+  readonly isAllowListOnly: boolean;
+  /** The room of a group has no roll call of its own. */
+  readonly mayCallRoll: boolean;
 }
+
+/** `name`: only its first letters. */
+export type RemovedGuest = Pick<WaitingGuest, 'id' | 'name' | 'number'>;
 
 /** A link falls back to the server's relay after four seconds, so an honest guest has one by now. In ms. */
 const linkedWithinMs = 6_000;
@@ -42,7 +50,8 @@ const linkedWithinMs = 6_000;
 export function doorViewOf({
   session,
   door,
-}: Pick<RoomHandle, 'session' | 'door'>): DoorView | null {
+  group,
+}: Pick<RoomHandle, 'session' | 'door' | 'group'>): DoorView | null {
   if (!session.isFacilitator) return null;
   const { guests } = door;
   const { moderation } = session;
@@ -61,6 +70,20 @@ export function doorViewOf({
       .filter(({ id }) => session.members.get(id)?.present)
       .map(({ id }) => id),
     lastRemoved: door.lastRemoved,
-    isRemovedFull: session.door.removed.length >= policyLimits.removedMax,
+    removedCount: door.removedCount,
+    isAllowListOnly: session.door.allowListOnly === true,
+    mayCallRoll: group === null,
   };
+}
+
+const foundMax = 6;
+
+/** The removed people who have exactly this name or number. */
+export function findRemovedGuests({ door }: Pick<RoomHandle, 'door'>, query: string): readonly RemovedGuest[] {
+  const wanted = foldName(query.trim());
+  if (wanted === '') return [];
+  return door.removed
+    .filter(({ id, name }) => applicantNumberOf(id) === wanted || foldName(name) === wanted)
+    .slice(0, foundMax)
+    .map(({ id, name }) => ({ id, name: maskText(name), number: applicantNumberOf(id) }));
 }

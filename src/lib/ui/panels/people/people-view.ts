@@ -11,6 +11,7 @@ import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
 import type { HallGuestView, HallStatus } from '#ui/cluster/status/hall-status.ts';
 import type { BotsView } from '#ui/panels/bots/bot-seats.ts';
 import type { DoorView } from './door-view.ts';
+import type { RollCallView } from './roll-call-view.ts';
 
 /** A member has sent more than its budget allows. */
 export interface MessageFloodView {
@@ -54,6 +55,8 @@ export interface PeopleSheetView {
   readonly people: PeopleView;
   /** `null` on the screens of guests. */
   readonly door: DoorView | null;
+  /** `null` unless one runs. */
+  readonly rollCall: RollCallView | null;
   readonly bots: BotsView;
   readonly hall: HallStatus;
 }
@@ -100,19 +103,19 @@ export function personViewOfGuest({ id, name, isPresent, isRenamed }: HallGuestV
 }
 
 /** Without case and accents, which a facilitator may not be able to type. */
-const plain = (text: string): string => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
+export const foldName = (text: string): string => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
 
 /** The guests whose names contain `query`: raised hands in their order, then flooders, the others, the absent. */
 export function findHallGuests(
   { guests, hands }: HallStatus,
   query: string,
 ): readonly HallGuestView[] {
-  const part = plain(query.trim());
+  const part = foldName(query.trim());
   const places = new Map(hands.map((id, place) => [id, place]));
   const rankOf = ({ id, isPresent, isFlooding }: HallGuestView): number =>
     places.get(id) ?? hands.length + (isFlooding ? 0 : isPresent ? 1 : 2);
   return guests
-    .filter(({ name }) => part === '' || plain(name).includes(part))
+    .filter(({ name }) => part === '' || foldName(name).includes(part))
     .sort((a, b) => rankOf(a) - rankOf(b));
 }
 

@@ -72,9 +72,9 @@ export class LiveCluster {
   }
 
   /** Accepts updates again from each removed member that is no longer in `removed`. */
-  readmitExcept(removed: readonly MemberId[]): void {
+  readmitExcept(removed: ReadonlySet<MemberId>): void {
     for (const id of this.#removed) {
-      if (removed.includes(id)) continue;
+      if (removed.has(id)) continue;
       this.#removed.delete(id);
       this.tracker.seats.readmit(id);
     }

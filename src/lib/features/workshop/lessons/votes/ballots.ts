@@ -34,6 +34,8 @@ export class Ballots {
   readonly #names = new Map<MemberId, string>();
   /** By turn, oldest first: the answer of each voter. */
   readonly #rounds = new Map<number, Map<MemberId, number>>();
+  /** The voters who count nowhere. Their votes are kept and stored, because a removal can be undone. */
+  #excluded: ReadonlySet<MemberId> = new Set();
 
   constructor({ turns, voters }: StoredBallots = { turns: [], voters: [] }) {
     for (const [id, name] of voters) this.#names.set(id, name);
@@ -44,7 +46,12 @@ export class Ballots {
   }
 
   get names(): ReadonlyMap<MemberId, string> {
-    return this.#names;
+    return this.#withoutExcluded(this.#names);
+  }
+
+  /** It stays the same object until {@link exclude} changes it. */
+  get excluded(): ReadonlySet<MemberId> {
+    return this.#excluded;
   }
 
   get stored(): StoredBallots {
@@ -57,14 +64,17 @@ export class Ballots {
   }
 
   /**
-   * Counts a vote in the place of this voter's earlier one in that round. If `votersMax` people have voted, the newest
-   * of them who is gone is forgotten: so a script that comes with new keys pushes out only its own votes.
+   * Counts a vote in the place of this voter's earlier one in that round. If `votersMax` people have voted, an excluded
+   * one is forgotten, or else the newest who is gone: so a script that comes with new keys pushes out only its own votes.
    */
   cast(id: MemberId, { turn, answer }: AudienceVote, isHere: (id: MemberId) => boolean): void {
-    if (this.answersIn(turn).get(id) === answer) return;
+    if (this.#rounds.get(turn)?.get(id) === answer) return;
     if (!this.#names.has(id)) {
       if (this.#names.size >= votersMax) {
-        const gone = [...this.#names.keys()].findLast((other) => !isHere(other));
+        const voters = [...this.#names.keys()];
+        const gone =
+          voters.findLast((other) => this.#excluded.has(other)) ??
+          voters.findLast((other) => !isHere(other));
         if (!gone) return;
         this.#forget(gone);
       }
@@ -75,9 +85,17 @@ export class Ballots {
     this.version++;
   }
 
+  /** From now on, exactly these voters are in no name, count or score. */
+  exclude(isExcluded: (id: MemberId) => boolean): void {
+    const excluded = [...this.#names.keys()].filter(isExcluded);
+    if (excluded.length === this.#excluded.size && excluded.every((id) => this.#excluded.has(id))) return;
+    this.#excluded = new Set(excluded);
+    this.version++;
+  }
+
   /** @param nameOf `undefined` keeps the name that a voter had */
   rename(nameOf: (id: MemberId) => string | undefined): void {
-    for (const [id, before] of this.#names) {
+    for (const [id, before] of this.names) {
       const name = nameOf(id)?.slice(0, nameMax) ?? before;
       if (name === before) continue;
       this.#names.set(id, name);
@@ -108,7 +126,12 @@ export class Ballots {
   }
 
   answersIn(turn: number): ReadonlyMap<MemberId, number> {
-    return this.#rounds.get(turn) ?? new Map();
+    return this.#withoutExcluded(this.#rounds.get(turn) ?? new Map());
+  }
+
+  /** Whether anybody has voted in this round, and the round is not forgotten. */
+  hasRound(turn: number): boolean {
+    return this.#rounds.has(turn);
   }
 
   /** How many have chosen each of so many answers. */
@@ -122,8 +145,8 @@ export class Ballots {
   /** The newest vote of each voter. */
   newest(): ReadonlyMap<MemberId, AudienceVote> {
     const votes = new Map<MemberId, AudienceVote>();
-    for (const [turn, round] of [...this.#rounds].reverse())
-      for (const [id, answer] of round) if (!votes.has(id)) votes.set(id, { turn, answer });
+    for (const turn of [...this.#rounds.keys()].reverse())
+      for (const [id, answer] of this.answersIn(turn)) if (!votes.has(id)) votes.set(id, { turn, answer });
     return votes;
   }
 
@@ -139,6 +162,11 @@ export class Ballots {
       for (const [id, answer] of this.lastAnswers(poll))
         if (answer === poll.right) scores.set(id, (scores.get(id) ?? 0) + 1);
     return scores;
+  }
+
+  #withoutExcluded<T>(byVoter: ReadonlyMap<MemberId, T>): ReadonlyMap<MemberId, T> {
+    if (this.#excluded.size === 0) return byVoter;
+    return new Map([...byVoter].filter(([id]) => !this.#excluded.has(id)));
   }
 
   #forget(id: MemberId): void {

@@ -12,6 +12,7 @@
   import BlankWall from '#ui/panels/people/BlankWall.svelte';
   import PairingCodeForm from '#ui/panels/people/PairingCodeForm.svelte';
   import PairingSheet from '#ui/panels/people/PairingSheet.svelte';
+  import RollCallForm from '#ui/panels/people/RollCallForm.svelte';
   import Scene from '#ui/cluster/scene/Scene.svelte';
   import DocumentTitle from '#ui/base/site/DocumentTitle.svelte';
   import SlideLayout from '#ui/cluster/stage/SlideLayout.svelte';
@@ -49,7 +50,7 @@
 
   /** A connection is often back at once, and the host needs a moment to greet a guest. In ms. */
   const troubleAfterMs = 2_000;
-  const trouble = $derived(connectionProblemText(signaling, guestState));
+  const trouble = $derived(connectionProblemText(signaling, guestState, guest.id));
   const isTroubled = $derived(trouble !== '');
   let hasLasted = $state(false);
   $effect(() => {
@@ -175,6 +176,10 @@
       {/if}
     {/snippet}
   </SlideLayout>
+{/if}
+
+{#if guestState.rollCall}
+  <RollCallForm step={guestState.rollCall} onCode={(typed) => guest.answerRollCall(typed)} />
 {/if}
 
 {#if isMoreOpen}

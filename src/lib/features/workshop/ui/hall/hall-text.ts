@@ -1,4 +1,5 @@
 /** The sentences of a guest's screen in the hall. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { HallGuestState, HallWrite } from '#runtime/hall/guest.ts';
 import type {
   HallCluster,
@@ -7,9 +8,10 @@ import type {
 } from '#runtime/hall/messages.ts';
 import type { SignalingState } from '#runtime/room/entry/signaling-client.ts';
 import { describeCommandError } from '#ui/cluster/model/events/command-error-text.ts';
+import { applicantNumberOf } from '#ui/cluster/status/signaling-view.ts';
 
 /** What keeps this guest from the room, and what happens next; empty if nothing does. */
-export function connectionProblemText(signaling: SignalingState, state: HallGuestState): string {
+export function connectionProblemText(signaling: SignalingState, state: HallGuestState, id: MemberId): string {
   switch (signaling.state) {
     case 'connected':
       if (state.isHostReachable) return '';
@@ -17,7 +19,7 @@ export function connectionProblemText(signaling: SignalingState, state: HallGues
     case 'refused':
       return signaling.why;
     case 'waiting':
-      return 'Wait until the lecturer lets you in again.';
+      return `You are not on the lecturer’s list any more. To come back with your score, tell the lecturer your number: ${applicantNumberOf(id)}. Keep this page open.`;
     case 'other version':
       return 'The room runs another version of Synod.';
     default:

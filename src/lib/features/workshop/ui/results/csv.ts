@@ -53,10 +53,13 @@ export function csvByPerson(
 ): string {
   const announced = numberedQuestions(records).filter(({ isByName }) => isByName);
   const rounds = announced.flatMap(({ number, text, turns, answers }) =>
-    turns.map((turn, i) => ({
-      title: `${number}. ${text}${i > 0 ? ' (asked again)' : ''}`,
-      answerOf: (id: MemberId) => answers[ballots.answersIn(turn).get(id) ?? -1]?.text,
-    })),
+    turns.map((turn, i) => {
+      const given = ballots.answersIn(turn);
+      return {
+        title: `${number}. ${text}${i > 0 ? ' (asked again)' : ''}`,
+        answerOf: (id: MemberId) => answers[given.get(id) ?? -1]?.text,
+      };
+    }),
   );
   const scores = ballots.scores(announced);
   const rows = [...ballots.names.keys()]

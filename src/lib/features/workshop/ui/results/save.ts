@@ -22,7 +22,8 @@ export function voterNameLookup(
   { moderation }: RoomSession,
   ballots: Ballots,
 ): (id: MemberId) => string {
-  return (id) => moderation.names.get(id) ?? (ballots.names.get(id) || moderation.nameOf(id));
+  const { names } = ballots;
+  return (id) => moderation.names.get(id) ?? (names.get(id) || moderation.nameOf(id));
 }
 
 export function saveResultsCsv(

@@ -170,7 +170,7 @@ export const noticeTexts: Readonly<Record<NoticeKind, NoticeText>> = {
   },
   removed: {
     title: 'The facilitator removed you from this room',
-    text: 'The others continue without you. If this was a mistake, ask the facilitator to undo it, then try again.',
+    text: 'The others continue without you. If this was a mistake, or you missed a roll call, ask the facilitator to let you back in. Then try again.',
     choices: [home, retry],
   },
   ended: {

@@ -40,13 +40,11 @@ const isShortened = ({ text }: TextAuthorship): boolean => text.length > 1 && te
 
 /** Keys and values, the newest first. Then the words that only one other replica uses, and values with several parts. */
 export function hideableTextsOf(
-  { writers, valueParts, rules }: Pick<Moderation, 'writers' | 'valueParts' | 'rules'>,
+  moderation: Pick<Moderation, 'writers' | 'valueParts' | 'lacksWriter'>,
   self: MemberId,
 ): readonly HideableText[] {
-  const { removed } = rules;
-  const all = writers
-    .newest()
-    .filter(({ text }) => removed.size === 0 || writers.of(text, removed).length > 0);
+  const { writers, valueParts } = moderation;
+  const all = writers.newest().filter(({ text }) => !moderation.lacksWriter(text));
   const data = all.filter(({ kind }) => kind !== 'words').slice(0, rowsMax);
   const words = all.filter(
     ({ kind, claims }) => kind === 'words' && claims.size === 1 && !claims.has(self),

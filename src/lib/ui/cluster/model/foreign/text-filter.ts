@@ -1,12 +1,11 @@
 /**
  * The one way by which names, keys and values reach the screen of a room: it replaces their tags (text-tags.ts) by what the
  * facilitator allows now. A text is hidden if the facilitator hid it. Once somebody has been removed, a text is also
- * hidden unless this tab knows that somebody else wrote it: the removed guest may have written whatever is unknown.
+ * hidden unless this tab knows that an admitted person wrote it: the removed guest may have written whatever is unknown.
  * The words that a room writes by itself need no writer.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { inSentence } from '#protocols/shared/contract/words.ts';
-import { isSampleText } from '#runtime/controls/sample-commands.ts';
 import { truncateText, indexedTextCharactersMax } from '#runtime/room/moderation/writer-index.ts';
 import { withoutStackedMarks } from '#signaling/rules/names.ts';
 import type { Moderation, ModerationRules } from '#runtime/room/moderation/moderation.ts';
@@ -26,7 +25,7 @@ const stringsMax = 4_096;
 /** A copy of plain data without tags. Parts without tags stay the same objects, and so do instances of classes. */
 export type ForeignTextFilter = <T>(data: T) => T;
 
-type Source = Pick<Moderation, 'rules' | 'names' | 'nameOf' | 'writers'>;
+type Source = Pick<Moderation, 'rules' | 'names' | 'nameOf' | 'isAdmitted' | 'lacksWriter'>;
 
 /** Returns the filter for the current rules and names. It stays the same function while its results are valid. */
 export function createTextFilter(moderation: Source): () => ForeignTextFilter {
@@ -113,7 +112,7 @@ class Filter {
   #text(text: string): string {
     if (this.#isHidden(text)) return hiddenTextPlaceholder;
     // Writers are known only for the start of a text. A removed guest may have written the rest.
-    const isCut = this.#rules.removed.size > 0 && text.length > indexedTextCharactersMax;
+    const isCut = this.#rules.hasRemoved && text.length > indexedTextCharactersMax;
     return isCut ? `${truncateText(text)}…` : text;
   }
 
@@ -121,7 +120,7 @@ class Filter {
     const prefixes = valuePrefixesOf(parts);
     const filtered = parts.map(({ text, writer }, i) => {
       // Harmless parts can spell a word. So it does not help that somebody else wrote the same part.
-      const isOfRemoved = parts.length > 1 && writer !== null && this.#rules.removed.has(writer);
+      const isOfRemoved = parts.length > 1 && writer !== null && this.#hidesWriter(writer);
       const hasHiddenPart =
         writer === null && this.#isListed(prefixes[i] ?? '', wholeValueFingerprintOf);
       return isOfRemoved || hasHiddenPart ? hiddenTextPlaceholder : this.#text(text);
@@ -134,10 +133,11 @@ class Filter {
   }
 
   #isHidden(text: string): boolean {
-    const { removed } = this.#rules;
-    const needsWriter = removed.size > 0 && !isSampleText(text);
-    if (needsWriter && this.#moderation.writers.of(text, removed).length === 0) return true;
-    return this.#isListed(text, textFingerprintOf);
+    return this.#moderation.lacksWriter(text) || this.#isListed(text, textFingerprintOf);
+  }
+
+  #hidesWriter(writer: MemberId): boolean {
+    return this.#rules.hasRemoved && !this.#moderation.isAdmitted(writer);
   }
 
   #isListed(text: string, fingerprint: (text: string) => string): boolean {

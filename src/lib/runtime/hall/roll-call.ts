@@ -1,0 +1,72 @@
+/**
+ * One person's side of a roll call (room/roll-call): the code that they typed, and what the counting tab said to it.
+ * Guests of the hall and members share it.
+ */
+import * as v from 'valibot';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import type { Frozen } from '#protocols/shared/contract/summary.ts';
+
+/** A key that guesses the code can tell all others. With five tries each, 2,000 keys succeed once in 10,000 times. */
+export const rollCallDigits = 8;
+export const rollCallCodeSchema = v.pipe(v.string(), v.regex(new RegExp(`^\\d{${rollCallDigits}}$`)));
+
+/** The code in what a person typed: `1234 5678`. `null` if it has another number of digits. */
+export function parseRollCallCode(typed: string): string | null {
+  const digits = typed.normalize('NFKC').replace(/\D/g, '');
+  return v.is(rollCallCodeSchema, digits) ? digits : null;
+}
+
+/** `call`: the id of the roll call. `attempt`: a number that is new for each code that the person types. */
+export const rollCallAttemptEntries = { call: integerSchema, attempt: integerSchema };
+
+/** The verdict on the last attempt of one person. Only `wrong` allows another. */
+export const rollCallReceiptSchema = v.strictObject({
+  ...rollCallAttemptEntries,
+  verdict: v.picklist(['right', 'wrong', 'no tries left', 'too late']),
+});
+export type RollCallReceipt = Frozen<v.InferOutput<typeof rollCallReceiptSchema>>;
+
+export interface RollCallAttempt extends Pick<RollCallReceipt, 'call' | 'attempt'> {
+  readonly code: string;
+}
+
+/** What the screen of a person shows during a roll call. */
+export type RollCallStep = 'asked' | 'sending' | RollCallReceipt['verdict'];
+
+export class RollCallAnswer {
+  /** The id of the running roll call; `null` if there is none. */
+  call: number | null = null;
+  /** What the counting tab has sent last. After its reload, that may be less than before. */
+  receipt: RollCallReceipt | null = null;
+  #typed: RollCallAttempt | null = null;
+
+  /** `null` without a roll call. */
+  get step(): RollCallStep | null {
+    if (this.call === null) return null;
+    return this.due ? 'sending' : (this.#currentReceipt?.verdict ?? 'asked');
+  }
+
+  /** The attempt to send, again and again, until it has a verdict. */
+  get due(): RollCallAttempt | null {
+    const typed = this.#typed;
+    const receipt = this.#currentReceipt;
+    if (typed?.call !== this.call) return null;
+    const isJudged = receipt && (receipt.verdict !== 'wrong' || receipt.attempt === typed.attempt);
+    return isJudged ? null : typed;
+  }
+
+  /**
+   * Does nothing without a roll call, or if `code` has not eight digits.
+   *
+   * @param now ms since 1970, so that an attempt after a reload is a new one
+   */
+  give(code: string, now: number): void {
+    if (this.call === null || !v.is(rollCallCodeSchema, code)) return;
+    const attempt = Math.max(now, (this.#typed?.attempt ?? 0) + 1);
+    this.#typed = { call: this.call, attempt, code };
+  }
+
+  get #currentReceipt(): RollCallReceipt | null {
+    return this.receipt?.call === this.call ? this.receipt : null;
+  }
+}

@@ -1,0 +1,62 @@
+/**
+ * The removed keys that a facilitator's tab has met. It keeps them off the list of those who wait, and lets the
+ * facilitator undo the last removal, also after a reload. The door alone decides who is removed.
+ */
+import * as v from 'valibot';
+import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { RoomSession } from '../session.ts';
+
+/** Six full halls. An older key stays removed, but waits at the door like a new one. */
+const keysMax = 9_000;
+
+const storedSchema = v.strictObject({
+  all: v.array(replicaIdSchema),
+  last: v.array(replicaIdSchema),
+});
+
+export class RemovalLog {
+  readonly #session: RoomSession;
+  #all: ReadonlySet<MemberId> = new Set();
+  #last: readonly MemberId[] = [];
+
+  constructor(session: RoomSession) {
+    this.#session = session;
+  }
+
+  get all(): ReadonlySet<MemberId> {
+    return this.#all;
+  }
+
+  /** Those of the last removal of many who are still removed. */
+  get last(): readonly MemberId[] {
+    return this.#last;
+  }
+
+  async load(): Promise<void> {
+    const kept = await this.#session.options.seat.get(this.#key);
+    const stored = v.safeParse(storedSchema, kept.ok ? kept.value : undefined);
+    if (!stored.success) return;
+    this.#all = new Set(stored.output.all);
+    this.#last = stored.output.last;
+  }
+
+  /** To be called with each room config, whichever facilitator has signed it. */
+  update(): void {
+    const { moderation, options, door } = this.#session;
+    const added = [...moderation.rules.removed].filter((id) => !this.#all.has(id));
+    const kept = [...this.#all].filter((id) => moderation.isRemoved(id));
+    if (added.length === 0 && kept.length === this.#all.size) return;
+    const all = [...kept, ...added].slice(-keysMax);
+    this.#all = new Set(all);
+    const last = this.#last.filter((id) => this.#all.has(id));
+    // One refusal at the door must not take the place of a whole wave.
+    const isWave = door.allowListOnly && added.length > (last.length > 0 ? 1 : 0);
+    this.#last = isWave ? added : last;
+    void options.seat.put(this.#key, { all, last: [...this.#last] });
+  }
+
+  get #key(): string {
+    return `removed/${this.#session.options.code}`;
+  }
+}

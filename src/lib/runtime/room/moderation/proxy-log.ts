@@ -1,0 +1,80 @@
+/**
+ * For whom a facilitator's client wrote each text. Replicas name that facilitator as the writer of all that the hall
+ * writes. So after a removal, screens show a text of such a *proxy* only if it vouches for it in the room config. It
+ * vouches for the newest texts of people who are not removed. A text that it has forgotten stays hidden.
+ */
+import * as v from 'valibot';
+import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import type { ClientCommand } from '#runtime/controls/actions.ts';
+import { isSampleText } from '#runtime/controls/sample-commands.ts';
+import type { Facilitator } from '../config/facilitator.ts';
+import type { RoomSession } from '../session.ts';
+import { textFingerprintOf, vouchedTextsMax, vouchForTexts } from './moderation-config.ts';
+
+/** Eight minutes of a hall that writes without pause. */
+const textsMax = 4_000;
+/** A batch of writes causes one order, in ms. */
+const flushMs = 20;
+
+const storedSchema = v.array(v.strictTuple([replicaIdSchema, v.string()]));
+
+const textsOf = ({ op: _op, ...fields }: ClientCommand): readonly string[] =>
+  Object.values(fields).filter((field) => typeof field === 'string');
+
+export class ProxyLog {
+  readonly #session: RoomSession;
+  readonly #facilitator: Facilitator;
+  /** The oldest first. */
+  #texts: [writer: MemberId, fingerprint: string][] = [];
+  #isFlushDue = false;
+
+  constructor(session: RoomSession, facilitator: Facilitator) {
+    this.#session = session;
+    this.#facilitator = facilitator;
+  }
+
+  /** Before the session begins. */
+  async begin(): Promise<void> {
+    const session = this.#session;
+    const kept = await session.options.seat.get(this.#key);
+    const stored = v.safeParse(storedSchema, kept.ok ? kept.value : undefined);
+    this.#texts = stored.success ? stored.output : [];
+    session.listen((event) => {
+      if (event.type === 'roomConfig') this.#vouch();
+      if (event.type === 'sent' && session.isFacilitator)
+        this.note(textsOf(event.command), session.id);
+    });
+  }
+
+  /** This tab's client writes `texts` for `writer`: a guest of the hall, or its own person. */
+  note(texts: readonly string[], writer: MemberId): void {
+    const foreign = texts.filter((text) => !isSampleText(text));
+    for (const text of foreign) this.#texts.push([writer, textFingerprintOf(text)]);
+    if (foreign.length === 0 || this.#isFlushDue) return;
+    this.#isFlushDue = true;
+    this.#session.options.clock.setTimeout(() => this.#flush(), flushMs);
+  }
+
+  #flush(): void {
+    this.#isFlushDue = false;
+    this.#texts = this.#texts.slice(-textsMax);
+    void this.#session.options.seat.put(this.#key, [...this.#texts]);
+    this.#vouch();
+  }
+
+  #vouch(): void {
+    const { id, moderation, roomConfig } = this.#session;
+    const before = roomConfig?.moderation.proxies.find((proxy) => proxy.id === id);
+    if (!before && this.#texts.every(([writer]) => writer === id)) return;
+    const texts = moderation.rules.hasRemoved ? this.#texts.toReversed() : [];
+    const shown = texts.filter(([writer]) => !moderation.isRemoved(writer)).map(([, text]) => text);
+    const vouched = [...new Set(shown)].slice(0, vouchedTextsMax);
+    if (!isSame(vouched, before?.vouched)) void this.#facilitator.moderate(vouchForTexts(id, vouched));
+  }
+
+  get #key(): string {
+    return `proxied/${this.#session.options.code}`;
+  }
+}

@@ -1,0 +1,41 @@
+/** A roll call in the room config, and its messages between members. None of them contains the code. */
+import * as v from 'valibot';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
+import { rollCallAttemptEntries, rollCallReceiptSchema } from '#runtime/hall/roll-call.ts';
+
+export const rollCallOrderSchema = v.strictObject({
+  /** No other roll call of this room has it. */
+  id: integerSchema,
+  /** The facilitator whose tab shows the code, and counts the answers. */
+  counter: replicaIdSchema,
+  /** Whether a facilitator has told that tab to remove all who did not answer. */
+  isConfirmed: v.boolean(),
+});
+export type RollCallOrder = v.InferOutput<typeof rollCallOrderSchema>;
+
+/** To the counter. `proof`: a digest of the code and of the secret that both share, so that a forwarder learns nothing. */
+export const rollCallAnswerSchema = v.strictObject({
+  type: v.literal('rollCallAnswer'),
+  ...rollCallAttemptEntries,
+  proof: digestSchema,
+});
+
+const countSchema = v.strictObject({
+  call: integerSchema,
+  /** The keys that gave the right code, and the others that are here now. Facilitators and bots are in neither. */
+  answered: integerSchema,
+  missing: integerSchema,
+  /** Until the code expires. */
+  secondsLeft: integerSchema,
+});
+export type RollCallCount = v.InferOutput<typeof countSchema>;
+
+/** From the counter to each member, once a second. */
+export const rollCallStatusSchema = v.strictObject({
+  type: v.literal('rollCallStatus'),
+  count: countSchema,
+  receipt: v.nullable(rollCallReceiptSchema),
+});
+
+export type RollCallMessage = v.InferOutput<typeof rollCallAnswerSchema | typeof rollCallStatusSchema>;

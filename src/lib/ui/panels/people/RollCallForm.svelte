@@ -1,0 +1,62 @@
+<script lang="ts">
+  import { parseRollCallCode, type RollCallStep } from '#runtime/hall/roll-call.ts';
+  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
+
+  /** Asks a guest or a member for the code of a roll call. If they close it without an answer, a button stays. */
+  interface Props {
+    readonly step: RollCallStep;
+    readonly onCode: (code: string) => void;
+  }
+  const { step, onCode }: Props = $props();
+  const id = $props.id();
+  let isOpen = $state(true);
+  let typed = $state('');
+  let isMalformed = $state(false);
+
+  const sentences: Readonly<Record<RollCallStep, string>> = {
+    asked: '',
+    sending: 'Sending the code…',
+    right: 'The code is right. You stay in the room.',
+    wrong: 'This is not the code on the wall. Try again.',
+    'no tries left': 'You have no tries left. After the roll call, ask the facilitator to let you back in.',
+    'too late': 'The code has expired. After the roll call, ask the facilitator to let you back in.',
+  };
+  const mayAnswer = $derived(['asked', 'sending', 'wrong'].includes(step));
+
+  function send(event: SubmitEvent) {
+    event.preventDefault();
+    const code = parseRollCallCode(typed);
+    isMalformed = code === null;
+    if (code !== null) onCode(code);
+  }
+</script>
+
+{#if isOpen}
+  <Sheet title="Roll call" onClose={() => (isOpen = false)}>
+    {#if mayAnswer}
+      <form class="with-button" onsubmit={send}>
+        <label for={id}>To stay in the room, type the eight digits from the wall.</label>
+        <input {id} class="mono" inputmode="numeric" autocomplete="off" bind:value={typed} />
+        <button class="primary" type="submit">Send</button>
+      </form>
+    {/if}
+    <p class:tone-ok={step === 'right'} class:tone-fail={isMalformed || step === 'wrong'} role="status">
+      <Text value={isMalformed ? 'The code has eight digits.' : sentences[step]} />
+    </p>
+  </Sheet>
+{:else if mayAnswer}
+  <button class="primary again" type="button" aria-haspopup="dialog" onclick={() => (isOpen = true)}>
+    Answer the roll call
+  </button>
+{/if}
+
+<style>
+  .again {
+    position: fixed;
+    top: var(--s2);
+    left: 50%;
+    z-index: 10;
+    translate: -50%;
+  }
+</style>

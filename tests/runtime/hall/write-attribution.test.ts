@@ -20,10 +20,11 @@ test('the removal of a guest hides the texts that nobody else wrote', () => {
   write('pie', ana);
   for (const text of ['stew', 'pie', 'rude']) write(text, eve);
   expect(writers.of('rude', new Set())).toEqual([eve]);
-  expect(writers.proxiedOnlyFor(host, [eve], new Set([eve]))).toEqual(['rude']);
+  const left = ['stew', 'pie', 'rude'].map((text) => writers.of(text, new Set([eve])));
+  expect(left).toEqual([[host], [ana], []]);
 });
 
-test('a remote names the guest, also if a replica has named the host first, and leaves the hiding to the host', () => {
+test('a remote names the guest, also if a replica has named the host first', () => {
   const wall = new WriterIndex();
   const remote = new WriterIndex();
   wall.note('stew', 'value', { writer: host, reporter: seat });
@@ -35,5 +36,4 @@ test('a remote names the guest, also if a replica has named the host first, and 
   remote.note('rude', 'value', { writer: host, reporter: seat });
   expect(remote.of('rude', new Set())).toEqual([eve]);
   expect(remote.of('stew', new Set())).toEqual([host]);
-  expect(remote.proxiedOnlyFor(ana, [eve], new Set([eve]))).toEqual([]);
 });

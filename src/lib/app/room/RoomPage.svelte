@@ -236,7 +236,13 @@
   {/if}
   <PairingSheet pairing={view.header.facilitation.pairing} onClose={room.endPairing} />
   {#if isPeopleOpen && isFacilitator}
-    <PeopleSheet {view} actions={room} isOnWall={isBlank} onRollCall={showRollCall} onClose={() => (isPeopleOpen = false)} />
+    <PeopleSheet
+      {view}
+      actions={room}
+      isOnWall={isBlank}
+      onRollCall={showRollCall}
+      onClose={() => (isPeopleOpen = false)}
+    />
   {/if}
   {#key rollCallId}
     {#if rollCall?.step}

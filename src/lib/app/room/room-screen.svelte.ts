@@ -214,7 +214,8 @@ export class RoomScreen {
 
   #onRollCall(event: RollCallEvent): void {
     // The screens of this tab's bots hear it too.
-    if (event === 'finished' && this.session.isFacilitator) void this.facilitatorActions.dropRemovedSeats();
+    if (event === 'finished' && this.session.isFacilitator)
+      void this.facilitatorActions.dropRemovedSeats();
     this.#redraw.soon();
   }
 

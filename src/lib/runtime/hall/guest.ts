@@ -116,6 +116,7 @@ const writesMax = 5;
 const statusRate = { burst: 10, everyMs: 600 };
 
 export class HallGuest<View extends HallContent = HallContent> {
+  readonly id: MemberId;
   readonly #options: HallGuestOptions<View>;
   readonly #listeners = new Set<() => void>();
   readonly #stops: (() => void)[];
@@ -135,6 +136,7 @@ export class HallGuest<View extends HallContent = HallContent> {
   #lossIds: ReadonlySet<string> = new Set();
 
   constructor(options: HallGuestOptions<View>) {
+    this.id = options.identity.id;
     this.#options = options;
     this.#pairing = new PairingRequest({
       self: options.identity.id,
@@ -146,10 +148,6 @@ export class HallGuest<View extends HallContent = HallContent> {
       options.connection.on((event) => this.#onConnectionEvent(event)),
       options.connection.onHallFrame((from, frame) => this.#host?.onFrame(from, frame)),
     ];
-  }
-
-  get id(): MemberId {
-    return this.#options.identity.id;
   }
 
   /** It stays the same object until something changes. */

@@ -49,7 +49,11 @@ export const hallGuestMessageSchema = v.variant('type', [
     isWatching: v.boolean(),
   }),
   v.strictObject({ type: v.literal('write'), id: integerSchema, put: hallPutSchema }),
-  v.strictObject({ type: v.literal('rollCall'), ...rollCallAttemptEntries, code: rollCallCodeSchema }),
+  v.strictObject({
+    type: v.literal('rollCall'),
+    ...rollCallAttemptEntries,
+    code: rollCallCodeSchema,
+  }),
   /** The code on the founder's screen, from a device that asks to become a deputy. */
   v.strictObject({ type: v.literal('pair'), code: roomCodeSchema }),
 ]);

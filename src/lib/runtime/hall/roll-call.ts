@@ -8,7 +8,10 @@ import type { Frozen } from '#protocols/shared/contract/summary.ts';
 
 /** A key that guesses the code can tell all others. With five tries each, 2,000 keys succeed once in 10,000 times. */
 export const rollCallDigits = 8;
-export const rollCallCodeSchema = v.pipe(v.string(), v.regex(new RegExp(`^\\d{${rollCallDigits}}$`)));
+export const rollCallCodeSchema = v.pipe(
+  v.string(),
+  v.regex(new RegExp(`^\\d{${rollCallDigits}}$`)),
+);
 
 /** The code in what a person typed: `1234 5678`. `null` if it has another number of digits. */
 export function parseRollCallCode(typed: string): string | null {

@@ -20,6 +20,7 @@ import {
   rewindLessonStep,
 } from '#features/workshop/lessons/run-transitions.ts';
 import { publicLessonViewSchema } from '#features/workshop/lessons/public-view.ts';
+import { ModerationFixture } from '../../../runtime/room/moderation-fixture.ts';
 import { lessonRolesOf, voteRoundOf, voteStateOf } from '#features/workshop/lessons/lesson-run.ts';
 import { unfinishedLessonRecord } from '#features/workshop/lessons/votes/vote-state.ts';
 import { replicaIdOfNumber as id } from '#runtime/simulator/machine.ts';
@@ -198,7 +199,7 @@ describe('the disk', () => {
     const confirmedIds: MemberId[] = [];
     const counter = new VoteCounter({
       write: (ballots) => new Promise<void>((end) => writes.push({ ballots, end })),
-      nameOf: () => 'Guest',
+      moderation: new ModerationFixture({}).moderation,
       confirmed: (changed) => confirmedIds.push(...changed),
     });
     async function endWrite(): Promise<void> {

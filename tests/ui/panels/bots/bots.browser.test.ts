@@ -4,6 +4,8 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { LoopbackHub } from '#runtime/mesh/loopback.ts';
 import { Bots } from '#runtime/room/seats/bots.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
+import { ProxyLog } from '#runtime/room/moderation/proxy-log.ts';
+import { RollCall } from '#runtime/room/roll-call/roll-call.ts';
 import { DoorController } from '#runtime/room/entry/door-controller.ts';
 import { createHallHost } from '#runtime/room/entry/hall-hosting.ts';
 import { Facilitator } from '#runtime/room/config/facilitator.ts';
@@ -77,17 +79,19 @@ async function open(seat: Seat, hub: LoopbackHub, founder = seat.id): Promise<Ta
   const { session, mesh } = member;
   const facilitator = new Facilitator(session, () => '');
   const noServer = { connected: false, on: () => () => {}, sendPolicy() {}, reportLinked() {} };
-  const hall = createHallHost(session, facilitator, {
+  const hall = createHallHost(session, new ProxyLog(session, facilitator), {
     ...noServer,
     relay() {},
     onHallFrame: () => () => {},
   });
+  const door = new DoorController(session, facilitator, noServer, hall);
   const handle: RoomHandle = {
     code,
     session,
     facilitator,
-    door: new DoorController(session, facilitator, noServer, hall),
+    door,
     hall,
+    rollCall: new RollCall(session, door, hall),
     via: 'server',
     group: null,
     home: null,

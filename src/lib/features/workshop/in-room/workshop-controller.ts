@@ -347,7 +347,8 @@ export class WorkshopController {
     const isBlocked = isStepRunning(run) && !isWaiting && this.progress.gone.length > 0;
     this.#goneMs = isBlocked ? this.#goneMs + ms : 0;
     const isLost = isBlocked && this.progress.gone.some((id) => session.moderation.isRemoved(id));
-    if (isLost || this.#goneMs >= goneMsMax) void this.#enqueue(() => this.#restart(restartLessonStep));
+    if (isLost || this.#goneMs >= goneMsMax)
+      void this.#enqueue(() => this.#restart(restartLessonStep));
     else if (run.epoch === 0) {
       // The order of the seats can tell a secret role, so such a cluster starts only with the cards.
       const isEarly = hasSecretCards(lesson) && isQuestionPhase(run);

@@ -215,12 +215,12 @@ export class Facilitator {
    */
   #linkAllWhenFew(): void {
     const session = this.#session;
-    const { roomConfig, members, door } = session;
+    const { roomConfig, members, door, moderation } = session;
     if (!roomConfig?.relayed || session.id !== session.founder || this.#isEndingRelays) return;
     if (!this.#relays && !door.hall) return;
     const people = members
       .all()
-      .filter(({ id, present }) => present || !(session.isInHall(id) || session.moderation.isRemoved(id)));
+      .filter(({ id, present }) => present || !(session.isInHall(id) || moderation.isRemoved(id)));
     if (people.length - roomConfig.bots.length > fullMeshMembersMax / 2) return;
     this.#relays = false;
     this.#isEndingRelays = true;

@@ -67,7 +67,8 @@ export const firstFacilitatorOf = ({
   facilitators,
   facilitatorPresence,
 }: RoomSession): MemberId | null =>
-  [presenter, ...facilitators].find((one) => one !== null && facilitatorPresence.isHere(one)) ?? null;
+  [presenter, ...facilitators].find((one) => one !== null && facilitatorPresence.isHere(one)) ??
+  null;
 
 /** `null`: another tab is the host. */
 function rankOf(session: RoomSession): number | null {

@@ -49,7 +49,13 @@ export const moderationConfigSchema = v.strictObject({
 });
 export type ModerationConfig = v.InferOutput<typeof moderationConfigSchema>;
 
-export const noModeration: ModerationConfig = { given: [], drawn: null, hidden: [], proxies: [], blank: false };
+export const noModeration: ModerationConfig = {
+  given: [],
+  drawn: null,
+  hidden: [],
+  proxies: [],
+  blank: false,
+};
 
 /** Stands for a key or a value in the room config. 64 bits: a guest cannot find a text that hides somebody else's. */
 export const textFingerprintOf = (text: string): string =>

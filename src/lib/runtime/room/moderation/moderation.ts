@@ -101,7 +101,9 @@ export class Moderation {
   isAdmitted(id: MemberId): boolean {
     const isKnown =
       this.names.has(id) ||
-      this.#rooms.some(({ door, facilitators }) => isOnDoorList(door, id) || facilitators.includes(id));
+      this.#rooms.some(
+        ({ door, facilitators }) => isOnDoorList(door, id) || facilitators.includes(id),
+      );
     return isKnown && !this.isRemoved(id);
   }
 
@@ -179,7 +181,10 @@ export class Moderation {
 
   #applyOrders(roomConfigs: readonly RoomConfig[]): void {
     const all = roomConfigs.map(({ moderation }) => moderation);
-    const removed = this.#rooms.flatMap((room) => [...room.door.removed, ...this.#unlistedIn(room)]);
+    const removed = this.#rooms.flatMap((room) => [
+      ...room.door.removed,
+      ...this.#unlistedIn(room),
+    ]);
     const allowLists = this.#rooms.flatMap(({ door }) =>
       door.allowListOnly ? [door.admitted, door.admittedGuests] : [],
     );

@@ -71,7 +71,8 @@ export class ProxyLog {
     const texts = moderation.rules.hasRemoved ? this.#texts.toReversed() : [];
     const shown = texts.filter(([writer]) => !moderation.isRemoved(writer)).map(([, text]) => text);
     const vouched = [...new Set(shown)].slice(0, vouchedTextsMax);
-    if (!isSame(vouched, before?.vouched)) void this.#facilitator.moderate(vouchForTexts(id, vouched));
+    if (!isSame(vouched, before?.vouched))
+      void this.#facilitator.moderate(vouchForTexts(id, vouched));
   }
 
   get #key(): string {

@@ -38,4 +38,6 @@ export const rollCallStatusSchema = v.strictObject({
   receipt: v.nullable(rollCallReceiptSchema),
 });
 
-export type RollCallMessage = v.InferOutput<typeof rollCallAnswerSchema | typeof rollCallStatusSchema>;
+export type RollCallMessage = v.InferOutput<
+  typeof rollCallAnswerSchema | typeof rollCallStatusSchema
+>;

@@ -212,7 +212,8 @@ export class RollCall {
   #proofOf(peer: MemberId, call: number, code: string): string | null {
     const { relays, options } = this.#session;
     const key = relays.keyOf(peer);
-    const secret = this.#secrets.get(peer) ?? (key && sharedSecretOf(options.seat.identity.secretKey, key));
+    const secret =
+      this.#secrets.get(peer) ?? (key && sharedSecretOf(options.seat.identity.secretKey, key));
     if (!secret) return null;
     this.#secrets.set(peer, secret);
     return sha256Hex(`synod/roll-call/1 ${bytesToHex(secret)} ${call} ${code}`);

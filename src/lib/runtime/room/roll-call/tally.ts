@@ -3,7 +3,11 @@ import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { policyLimits } from '#signaling/rules/signed-policy.ts';
-import { rollCallCodeSchema, rollCallDigits, type RollCallReceipt } from '#runtime/hall/roll-call.ts';
+import {
+  rollCallCodeSchema,
+  rollCallDigits,
+  type RollCallReceipt,
+} from '#runtime/hall/roll-call.ts';
 import type { RandomBelow } from '../epoch/random-groups.ts';
 
 export const rollCallLimits = {
@@ -64,7 +68,11 @@ export class RollCallTally {
   }
 
   /** Judges an attempt once. A copy of it costs no further try, and cannot change its verdict. */
-  judge(id: MemberId, { attempt, isRight }: { attempt: number; isRight: boolean }, now: number): void {
+  judge(
+    id: MemberId,
+    { attempt, isRight }: { attempt: number; isRight: boolean },
+    now: number,
+  ): void {
     const before = this.receiptOf(id);
     if (before && (before.verdict !== 'wrong' || before.attempt === attempt)) return;
     const isOpen = now < this.#closesAt && this.#answered.size < rollCallLimits.answersMax;

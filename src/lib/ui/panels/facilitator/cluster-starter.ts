@@ -94,7 +94,8 @@ export class ClusterStarter {
     if (!run || presenter !== null || run.membership.voters.every(stays)) return;
     const { voters } = run.membership;
     const { protocol, switches } = run.genesis;
-    const hasQuorum = voters.filter(stays).length >= protocolNamed(protocol).quorum(voters.length, switches);
+    const hasQuorum =
+      voters.filter(stays).length >= protocolNamed(protocol).quorum(voters.length, switches);
     const seats = plannedVoters(session).filter(stays);
     const size = Math.max(seats.length, seatsEnough(protocol, switches));
     await this.change({ seats, size, state: hasQuorum ? 'carried' : 'empty' });

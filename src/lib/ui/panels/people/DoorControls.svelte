@@ -13,7 +13,10 @@
   interface Props {
     readonly door: DoorView;
     readonly inHall: readonly DoorGuest[];
-    readonly actions: Pick<FacilitatorActions, 'setEntry' | 'admit' | 'remove' | 'removeAll' | 'findRemoved'>;
+    readonly actions: Pick<
+      FacilitatorActions,
+      'setEntry' | 'admit' | 'remove' | 'removeAll' | 'findRemoved'
+    >;
     /** Whether the hall must not read names. */
     readonly isMasked: boolean;
   }

@@ -75,10 +75,19 @@
       <Icon name="epoch" /><Text value={isDrawn ? 'Show typed names' : 'Draw all names'} />
     </button>
     {#if view.door?.mayCallRoll}
-      <button class:primary={view.rollCall} type="button" aria-describedby="people-roll-call" onclick={callRoll}>
-        <Icon name="groups" /><Text value={view.rollCall ? 'Show the roll call' : 'Start a roll call'} />
+      <button
+        class:primary={view.rollCall}
+        type="button"
+        aria-describedby="people-roll-call"
+        onclick={callRoll}
+      >
+        <Icon name="groups" /><Text
+          value={view.rollCall ? 'Show the roll call' : 'Start a roll call'}
+        />
       </button>
-      <p id="people-roll-call" class="small soft">Against a script: only those stay who type a code from the wall.</p>
+      <p id="people-roll-call" class="small soft">
+        Against a script: only those stay who type a code from the wall.
+      </p>
     {/if}
     {#if isOnWall}
       <label class="checkable">

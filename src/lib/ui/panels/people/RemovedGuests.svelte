@@ -18,14 +18,22 @@
 
 {#if door.lastRemoved.length > 0}
   <p class="with-button" role="status">
-    <span><Text value="The last removal took {pluralize(door.lastRemoved.length, 'guest')}." /></span>
+    <span>
+      <Text value="The last removal took {pluralize(door.lastRemoved.length, 'guest')}." />
+    </span>
     <button type="button" onclick={() => actions.admit(door.lastRemoved)}>Undo</button>
   </p>
 {/if}
 <label for="door-removed">
   <Text value="Let one of {door.removedCount} removed back in, with name and score" />
 </label>
-<input id="door-removed" type="search" placeholder="Whole name, or number" autocomplete="off" bind:value={query} />
+<input
+  id="door-removed"
+  type="search"
+  placeholder="Whole name, or number"
+  autocomplete="off"
+  bind:value={query}
+/>
 <ul>
   {#each found as { id, name, number } (id)}
     <li class="listed">
@@ -33,7 +41,12 @@
         <bdi translate="no">{name}</bdi>
         <span class="small soft"><Text value="number {number}" /></span>
       </div>
-      <button class="primary" type="button" aria-label="Let number {number} back in" onclick={() => actions.admit([id])}>
+      <button
+        class="primary"
+        type="button"
+        aria-label="Let number {number} back in"
+        onclick={() => actions.admit([id])}
+      >
         Let back in
       </button>
     </li>

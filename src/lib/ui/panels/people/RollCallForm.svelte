@@ -19,8 +19,10 @@
     sending: 'Sending the code…',
     right: 'The code is right. You stay in the room.',
     wrong: 'This is not the code on the wall. Try again.',
-    'no tries left': 'You have no tries left. After the roll call, ask the facilitator to let you back in.',
-    'too late': 'The code has expired. After the roll call, ask the facilitator to let you back in.',
+    'no tries left':
+      'You have no tries left. After the roll call, ask the facilitator to let you back in.',
+    'too late':
+      'The code has expired. After the roll call, ask the facilitator to let you back in.',
   };
   const mayAnswer = $derived(['asked', 'sending', 'wrong'].includes(step));
 
@@ -41,12 +43,21 @@
         <button class="primary" type="submit">Send</button>
       </form>
     {/if}
-    <p class:tone-ok={step === 'right'} class:tone-fail={isMalformed || step === 'wrong'} role="status">
+    <p
+      class:tone-ok={step === 'right'}
+      class:tone-fail={isMalformed || step === 'wrong'}
+      role="status"
+    >
       <Text value={isMalformed ? 'The code has eight digits.' : sentences[step]} />
     </p>
   </Sheet>
 {:else if mayAnswer}
-  <button class="primary again" type="button" aria-haspopup="dialog" onclick={() => (isOpen = true)}>
+  <button
+    class="primary again"
+    type="button"
+    aria-haspopup="dialog"
+    onclick={() => (isOpen = true)}
+  >
     Answer the roll call
   </button>
 {/if}

@@ -32,7 +32,9 @@
         {#if !isExpired}<span class="soft"><Text value="{count.secondsLeft} s left." /></span>{/if}
       </p>
     {:else}
-      <p class="tone-unknown" role="status"><Text value="Waiting for the tab of {counterName}…" /></p>
+      <p class="tone-unknown" role="status">
+        <Text value="Waiting for the tab of {counterName}…" />
+      </p>
     {/if}
     <p class="soft">
       If more have answered than there are people, a script has the code. Those who are removed lose
@@ -40,8 +42,17 @@
     </p>
     <div class="row wrap">
       <button type="button" onclick={actions.cancelRollCall}>Cancel</button>
-      <button class="danger" type="button" disabled={!count || isConfirmed} onclick={actions.finishRollCall}>
-        <Text value={count ? `Keep these ${count.answered}, remove all others` : 'Waiting for the count'} />
+      <button
+        class="danger"
+        type="button"
+        disabled={!count || isConfirmed}
+        onclick={actions.finishRollCall}
+      >
+        <Text
+          value={count
+            ? `Keep these ${count.answered}, remove all others`
+            : 'Waiting for the count'}
+        />
       </button>
     </div>
   </div>

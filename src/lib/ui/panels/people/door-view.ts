@@ -79,7 +79,10 @@ export function doorViewOf({
 const foundMax = 6;
 
 /** The removed people who have exactly this name or number. */
-export function findRemovedGuests({ door }: Pick<RoomHandle, 'door'>, query: string): readonly RemovedGuest[] {
+export function findRemovedGuests(
+  { door }: Pick<RoomHandle, 'door'>,
+  query: string,
+): readonly RemovedGuest[] {
   const wanted = foldName(query.trim());
   if (wanted === '') return [];
   return door.removed

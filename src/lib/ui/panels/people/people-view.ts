@@ -103,7 +103,8 @@ export function personViewOfGuest({ id, name, isPresent, isRenamed }: HallGuestV
 }
 
 /** Without case and accents, which a facilitator may not be able to type. */
-export const foldName = (text: string): string => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
+export const foldName = (text: string): string =>
+  text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
 
 /** The guests whose names contain `query`: raised hands in their order, then flooders, the others, the absent. */
 export function findHallGuests(

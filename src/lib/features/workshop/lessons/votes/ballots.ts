@@ -88,7 +88,8 @@ export class Ballots {
   /** From now on, exactly these voters are in no name, count or score. */
   exclude(isExcluded: (id: MemberId) => boolean): void {
     const excluded = [...this.#names.keys()].filter(isExcluded);
-    if (excluded.length === this.#excluded.size && excluded.every((id) => this.#excluded.has(id))) return;
+    if (excluded.length === this.#excluded.size && excluded.every((id) => this.#excluded.has(id)))
+      return;
     this.#excluded = new Set(excluded);
     this.version++;
   }
@@ -146,7 +147,8 @@ export class Ballots {
   newest(): ReadonlyMap<MemberId, AudienceVote> {
     const votes = new Map<MemberId, AudienceVote>();
     for (const turn of [...this.#rounds.keys()].reverse())
-      for (const [id, answer] of this.answersIn(turn)) if (!votes.has(id)) votes.set(id, { turn, answer });
+      for (const [id, answer] of this.answersIn(turn))
+        if (!votes.has(id)) votes.set(id, { turn, answer });
     return votes;
   }
 

@@ -39,7 +39,8 @@ function recountedPage(page: LessonPage, ballots: Ballots): LessonPage {
   const run = recountedRun(page.run, ballots);
   const voteState = isQuestionPhase(run) ? voteStateOf(run) : undefined;
   const turn = voteState && voteRoundOf(voteState);
-  const answered = turn !== undefined && ballots.hasRound(turn) ? ballots.answersIn(turn).size : page.answered;
+  const answered =
+    turn !== undefined && ballots.hasRound(turn) ? ballots.answersIn(turn).size : page.answered;
   return { run, answered, voters: page.voters - page.answered + answered };
 }
 

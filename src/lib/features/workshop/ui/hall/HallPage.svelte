@@ -34,8 +34,7 @@
     readonly onHandRaised: () => void;
     readonly onLeave: () => void;
   }
-  const { handle, inviteUrl, signaling, isWall, onHandRaised, onLeave }: Props =
-    $props();
+  const { handle, inviteUrl, signaling, isWall, onHandRaised, onLeave }: Props = $props();
   const { guest, code } = $derived(handle);
 
   let guestState = $derived(guest.state);

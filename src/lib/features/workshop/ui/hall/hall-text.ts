@@ -11,7 +11,11 @@ import { describeCommandError } from '#ui/cluster/model/events/command-error-tex
 import { applicantNumberOf } from '#ui/cluster/status/signaling-view.ts';
 
 /** What keeps this guest from the room, and what happens next; empty if nothing does. */
-export function connectionProblemText(signaling: SignalingState, state: HallGuestState, id: MemberId): string {
+export function connectionProblemText(
+  signaling: SignalingState,
+  state: HallGuestState,
+  id: MemberId,
+): string {
   switch (signaling.state) {
     case 'connected':
       if (state.isHostReachable) return '';

@@ -1,8 +1,8 @@
 /**
- * How many WebSockets an address may have open. A hall shares one address: if a newcomer were refused whenever the
- * address is full, one guest could keep everybody else out. So another socket of that address gives up its place.
+ * How many WebSockets an address may have open. A socket in a room never gives up its place: the server cannot tell a
+ * script's room from a lecture, whoever came first. So a newcomer takes the place of a socket of its own address that
+ * is in no room, or it is refused.
  */
-import { randomInt } from 'node:crypto';
 import {
   createTokenBucket,
   signalingRates,
@@ -13,10 +13,11 @@ import {
 export const socketQuotaLimits = {
   /** A full room with a full hall, and some smaller rooms. */
   perAddressMax: 2_048,
-  /** The oldest so many of an address are safe, so a flood cannot push out a hall that was there before it. */
-  safeMax: 1_600,
-  /** A full server takes the sockets beyond these for other addresses. So it takes forty addresses to fill it. */
-  share: 512,
+  /**
+   * An address gets another socket only while it has fewer than this part of the server's free places. So each leaves
+   * most of them to the others, and it takes forty addresses to fill the server.
+   */
+  freeShareMax: 1 / 4,
   /** Sockets of one address that are in no room: a tab enters at once. Stops sockets that are only held open. */
   outsidePerAddressMax: 1_024,
   /** Of all addresses. More are refused, before memory runs out. */
@@ -32,7 +33,7 @@ interface Address<T> {
 
 export interface SocketQuotaOptions<T> {
   readonly isInRoom: (holder: T) => boolean;
-  /** Closes the socket of `holder` at once. */
+  /** Closes the socket of `holder`, which is in no room, at once. */
   readonly evict: (holder: T) => void;
   /** Monotonic, in ms. */
   readonly now: () => number;
@@ -47,9 +48,13 @@ export class SocketQuota<T extends { readonly address: string }> {
   /** Makes space for one more socket of `address`. `false`: refuse it; its tab will try again. */
   makeSpace(address: string): boolean {
     const own = this.#addresses.get(address);
-    const victim = own && this.#victimAmong([...own.holders]);
-    if (!own || !victim)
-      return this.#taken < socketQuotaLimits.allMax || this.#takeFromLargest(own);
+    const holders = [...(own?.holders ?? [])];
+    const outside = holders.filter((holder) => !this.options.isInRoom(holder));
+    const { perAddressMax, freeShareMax, outsidePerAddressMax, allMax } = socketQuotaLimits;
+    const allowed = Math.min(perAddressMax, freeShareMax * (allMax - this.#taken));
+    if (holders.length < allowed && outside.length < outsidePerAddressMax) return true;
+    const [victim] = outside;
+    if (!own || !victim) return false;
     // In a flood, every second newcomer is refused: the others then have twice the time to enter a room.
     const isFlood = !spendTokens(
       own.evictions,
@@ -79,27 +84,5 @@ export class SocketQuota<T extends { readonly address: string }> {
     if (!own?.holders.delete(holder)) return;
     this.#taken--;
     if (own.holders.size === 0) this.#addresses.delete(holder.address);
-  }
-
-  /** Who has to go for a newcomer of the same address; `undefined`: nobody. */
-  #victimAmong(holders: readonly T[]): T | undefined {
-    const outside = holders.filter((holder) => !this.options.isInRoom(holder));
-    if (outside.length >= socketQuotaLimits.outsidePerAddressMax) return outside[0];
-    if (holders.length < socketQuotaLimits.perAddressMax) return undefined;
-    return holders[randomInt(socketQuotaLimits.safeMax, holders.length)];
-  }
-
-  /** Closes the newest socket of the address that is furthest beyond its share, for one that is within its own. */
-  #takeFromLargest(own: Address<T> | undefined): boolean {
-    if (own && own.holders.size >= socketQuotaLimits.share) return false;
-    let largest = new Set<T>();
-    for (const { holders } of this.#addresses.values()) {
-      if (holders.size > largest.size) largest = holders;
-    }
-    const victim = [...largest].slice(socketQuotaLimits.share).at(-1);
-    if (!victim) return false;
-    this.remove(victim);
-    this.options.evict(victim);
-    return true;
   }
 }

@@ -114,6 +114,12 @@ export const isFacilitator = (room: SignalingRoom, id: string): boolean =>
 export const facilitatorConnections = (room: SignalingRoom): readonly ConnectionId[] =>
   facilitatorsIn(room).flatMap((id) => room.present.get(id)?.connection ?? []);
 
+/** The facilitators who are present have equal parts of the hall. 0 for the connection of anybody else. */
+export function guestsServedAt(room: SignalingRoom, connection: ConnectionId): number {
+  const facilitators = facilitatorConnections(room);
+  return facilitators.includes(connection) ? room.hall.size / facilitators.length : 0;
+}
+
 /** Whether a facilitator knows this person as more than a socket. */
 export function isKnownToFacilitator(room: SignalingRoom, id: string): boolean {
   const door = room.policy?.door;

@@ -39,6 +39,11 @@ export const signalingRates = {
   bytesPerAddress: { burst: 144 * 1_048_576, perSecond: 8 * 1_048_576 },
   /** What the guests in the halls of one address send. A full hall votes twice a second. Stops a hall of flooders. */
   bytesOfGuestsPerAddress: { burst: 16 * 1_048_576, perSecond: 2 * 1_048_576 },
+  /**
+   * Of a socket's share of an empty budget (budgets.ts), in ms: it saves up the last minute that it has not used. At the
+   * smallest share, that pays for a signed policy.
+   */
+  savedShareMs: { burst: 60_000, perSecond: 1_000 },
   /** Frames of one guest in the hall: a greeting, votes, a hand and writes. More are dropped. */
   framesPerGuest: { burst: 40, perSecond: 2 },
   /** What the facilitators send to the whole hall, counted once. Stops a room that is opened to multiply bytes. */

@@ -3,7 +3,8 @@
  * its address and the server. Nothing is refused for that: a socket that has overspent waits, and TCP slows its sender.
  *
  * A hall shares one address, so a shared budget must not punish all for one. While it is empty, each of its sockets is
- * held to an equal share of its rate. A socket that sends little does not notice that.
+ * held to an equal share of its rate. A script with 2,000 sockets makes that share small. So a socket saves up the
+ * share that it does not use, and a facilitator gets more for each guest that it has to answer.
  *
  * The guests in the halls of an address have a budget of their own. So they take nothing from members and facilitators.
  */
@@ -36,6 +37,9 @@ export const workCostsInBytes = {
  * than an eighth of their own rate, and no others.
  */
 const scarcityFactor = 8;
+
+/** What one guest adds to its facilitator's share, in bytes a second: about one answer. */
+const sharePerGuest = 1_024;
 
 /** A socket waits for its room's debt to the hall. A larger debt comes from new sockets, which have not waited. */
 const hallDebtMsMax = 5_000;
@@ -79,8 +83,12 @@ export interface SocketMeter {
   takeMessages(cost: number): boolean;
   /** Whether a guest in the hall may send a frame now. */
   takeFrame(): boolean;
-  /** From now on it pays as this member, whose budget outlasts the socket: reconnecting refills nothing. */
-  enter(room: string, member: string): void;
+  /**
+   * From now on it pays as this member, whose budget outlasts the socket: reconnecting refills nothing.
+   *
+   * @param guestsServed how many guests of the hall it has to answer at the moment; none, if absent
+   */
+  enter(room: string, member: string, guestsServed?: () => number): void;
   /** The same for a guest in the hall. */
   enterHall(room: string, guest: string): void;
   close(): void;
@@ -161,15 +169,20 @@ function getOrCreate<T>(all: Map<string, T>, key: string, create: () => T): T {
   return value;
 }
 
+const noGuests = (): number => 0;
+
 class BucketMeter implements SocketMeter {
   charged = 0;
   queue: string;
   #ofAddress: Budget;
   #ofMember: MemberBudget;
   #ofRoom: RoomBudget | null = null;
+  #guestsServed = noGuests;
+  /** Empty at first: reconnecting saves up nothing. */
+  readonly #savedShare: TokenBucket;
   #debtMs = 0;
   #hallDebtMs = 0;
-  #shareMs = 0;
+  #shareDebtMs = 0;
 
   constructor(
     private readonly budgets: ServerBudgets,
@@ -178,6 +191,7 @@ class BucketMeter implements SocketMeter {
     this.queue = address;
     this.#ofAddress = budgets.ofQueue(address, signalingRates.bytesPerAddress);
     this.#ofMember = budgets.ofNewcomer();
+    this.#savedShare = { tokens: 0, at: budgets.now() };
     this.#countSocket(1);
   }
 
@@ -190,11 +204,13 @@ class BucketMeter implements SocketMeter {
     const price = spendWithCappedDebt(server, signalingRates.bytesOfServer, now, bytes)
       ? bytes
       : bytes * scarcityFactor;
-    const addressMs = shareMs(this.#ofAddress, now, price);
-    if (addressMs > 0) incrementCount(waits, 'address');
-    const roomMs = this.#ofRoom ? shareMs(this.#ofRoom, now, bytes) : 0;
-    if (roomMs > 0) incrementCount(waits, 'room');
-    this.#shareMs += Math.max(addressMs, roomMs);
+    const addressMs = this.#payShared(this.#ofAddress, now, price);
+    const roomMs = this.#ofRoom ? this.#payShared(this.#ofRoom, now, bytes) : 0;
+    const shareMs = Math.max(addressMs, roomMs);
+    this.#shareDebtMs = spendWithDebt(this.#savedShare, signalingRates.savedShareMs, now, shareMs);
+    if (shareMs > 0 && this.#shareDebtMs > 0) {
+      incrementCount(waits, addressMs >= roomMs ? 'address' : 'room');
+    }
   }
 
   refundAnswer(bytes: number): void {
@@ -226,10 +242,10 @@ class BucketMeter implements SocketMeter {
   }
 
   takeWaitMs(): number {
-    const waitMs = Math.max(this.#debtMs, this.#hallDebtMs, this.#shareMs);
+    const waitMs = Math.max(this.#debtMs, this.#hallDebtMs, this.#shareDebtMs);
     this.#hallDebtMs = 0;
     this.#debtMs = 0;
-    this.#shareMs = 0;
+    this.#shareDebtMs = 0;
     return waitMs;
   }
 
@@ -246,8 +262,9 @@ class BucketMeter implements SocketMeter {
     return spendTokens(this.#ofMember.frames, signalingRates.framesPerGuest, this.budgets.now());
   }
 
-  enter(room: string, member: string): void {
+  enter(room: string, member: string, guestsServed = noGuests): void {
     this.#countSocket(-1);
+    this.#guestsServed = guestsServed;
     this.queue = this.address;
     this.#ofAddress = this.budgets.ofQueue(this.queue, signalingRates.bytesPerAddress);
     this.#ofRoom = this.budgets.ofRoom(room);
@@ -257,6 +274,7 @@ class BucketMeter implements SocketMeter {
 
   enterHall(room: string, guest: string): void {
     this.#countSocket(-1);
+    this.#guestsServed = noGuests;
     this.queue = `${this.address} hall`;
     this.#ofAddress = this.budgets.ofQueue(this.queue, signalingRates.bytesOfGuestsPerAddress);
     this.#ofRoom = null;
@@ -268,16 +286,15 @@ class BucketMeter implements SocketMeter {
     this.#countSocket(-1);
   }
 
+  /** Pays from a shared budget. If that is empty: how long `bytes` take at this socket's share of its rate, in ms. */
+  #payShared({ bytes: bucket, shape, sockets }: Budget, now: number, bytes: number): number {
+    if (spendWithCappedDebt(bucket, shape, now, bytes)) return 0;
+    return (1_000 * bytes) / (shape.perSecond / sockets + sharePerGuest * this.#guestsServed());
+  }
+
   #countSocket(change: 1 | -1): void {
     this.#ofAddress.sockets += change;
     this.#ofMember.sockets += change;
     if (this.#ofRoom) this.#ofRoom.sockets += change;
   }
-}
-
-/** Pays from a shared budget. If that is empty: how long `bytes` take at one socket's share of its rate, in ms. */
-function shareMs(budget: Budget, now: number, bytes: number): number {
-  const { shape } = budget;
-  if (spendWithCappedDebt(budget.bytes, shape, now, bytes)) return 0;
-  return (1_000 * bytes * budget.sockets) / shape.perSecond;
 }

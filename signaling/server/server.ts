@@ -48,7 +48,12 @@ import {
   pruneAddressBuckets,
   signalingRates,
 } from '../rules/token-bucket.ts';
-import { isFacilitator, personIdAt, type ConnectionId } from '../rules/room-state.ts';
+import {
+  guestsServedAt,
+  isFacilitator,
+  personIdAt,
+  type ConnectionId,
+} from '../rules/room-state.ts';
 import { RoomService } from './room-service.ts';
 import { repeatEvery, nodePlatform, type ServerPlatform } from './platform.ts';
 
@@ -239,7 +244,7 @@ function onJoined(context: SocketsContext, client: ConnectedClient, joined: Join
   const id = room && personIdAt(room, client.id);
   if (!room || id === undefined) return;
   if (joined.type === 'inHall') return client.meter.enterHall(roomDirectoryKey(room), id);
-  client.meter.enter(roomDirectoryKey(room), id);
+  client.meter.enter(roomDirectoryKey(room), id, () => guestsServedAt(room, client.id));
   // Every member is notified of it, and a facilitator of every guest.
   const guests = isFacilitator(room, id) ? room.hall.size : 0;
   client.meter.charge(

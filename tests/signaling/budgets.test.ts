@@ -113,6 +113,39 @@ test('[T8] flooders in the hall take nothing from the members, and delay a vote 
   expect(waitAfterFrame(cy)).toBeLessThan(1_000);
 });
 
+/** A script's 2,000 sockets in rooms of their own, a minute after they came. They have emptied their address's budget. */
+function emptyAddressBudget(): readonly SocketMeter[] {
+  const eves = many(2_000, (i) => member('hall', `room ${i}`, 'eve'));
+  now += signalingRates.savedShareMs.burst;
+  for (const eve of eves) eve.charge(2 * workCostsInBytes.signature);
+  return eves;
+}
+
+test('[T8] a script that empties the budget of its address does not delay the policy of a quiet facilitator', () => {
+  const ana = member('hall', 'A', 'ana');
+  emptyAddressBudget();
+  ana.charge(workCostsInBytes.text + 2 * workCostsInBytes.signature);
+  expect(ana.takeWaitMs()).toBe(0);
+  expect(waitAfterFrame(member('hall', 'A', 'newcomer'))).toBeGreaterThan(1_000);
+});
+
+test('[T8] beside such a script, a facilitator answers each of 300 guests once a second for ever', () => {
+  const ana = budgets.open('hall');
+  ana.enter('A', 'ana', () => 300);
+  const eves = emptyAddressBudget();
+  for (const end = now + 120_000; now < end; now += 1_000) {
+    for (const eve of eves) eve.charge(8_192);
+    for (let i = 0; i < 300; i += 1) ana.charge(500 + workCostsInBytes.frame);
+    expect(ana.takeWaitMs()).toBe(0);
+  }
+});
+
+test('[T8] the script saves up a minute of its share, however long it waits', () => {
+  const eves = many(60, (i) => member('hall', `room ${i}`, 'eve'));
+  now += 3_600_000;
+  expect(flood(eves, 8)).toBeLessThan(1.2 * signalingRates.bytesPerAddress.perSecond);
+});
+
 test('[T8] a room sends each guest no more than its budget, also from new sockets, and other rooms do not notice', () => {
   const { burst } = signalingRates.bytesToEachGuest;
   const sent = many(100, () => member('hall', 'B', 'eve')).filter((eve) =>

@@ -21,6 +21,7 @@ import {
   type OpenServerPair,
 } from './floods-suite.ts';
 import { behindProxy, joinedRoomCode } from './live-server.ts';
+import { testIdentity } from './test-identity.ts';
 import { isFullSize } from '../setup/suite-size.ts';
 
 afterEach(closeServersAndTabs);
@@ -70,6 +71,22 @@ describe('sockets of one address', () => {
       await expect
         .poll(connections, slowPollOptions)
         .toBe(socketQuotaLimits.outsidePerAddressMax + 1);
+    });
+
+    test('[T8] a script that has parked in rooms of its own closes no socket of a room that came later', async () => {
+      const server = await openTrackedServer();
+      const eve = testIdentity('Eve');
+      const park = async () => joinedRoomCode(await (await connectTab(server)).create(eve));
+      for (let i = 0; i < 2_000; i += 1) await park();
+      const anas = await connectTab(server);
+      const code = joinedRoomCode(await anas.create(ana));
+      const room = [anas];
+      for (let i = 0; i < 30; i += 1)
+        room.push(await joinRoomAs(server, code, testIdentity(`Student ${i}`)));
+      for (let i = 0; i < 200; i += 1) await connectTab(server);
+      for (const tab of room) await tab.settle();
+      expect(readMetric(server, 'hang_ups_total{reason="evicted"}')).toBeGreaterThan(0);
+      expect(readMetric(server, 'members')).toBe(2_000 + room.length);
     });
   }
 });

@@ -2,12 +2,13 @@
 import { once } from 'node:events';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { WebSocket } from 'ws';
-import { peerSlotMax } from '#signaling/rules/messages.ts';
+import { peerSlotMax, roomCodeAlphabet } from '#signaling/rules/messages.ts';
 import {
   mountPeerServer,
   peerServerLimits,
   type MountedPeerServer,
 } from '#signaling/network/peer-server.ts';
+import { socketQuotaLimits } from '#signaling/network/socket-quota.ts';
 import { signalingRates } from '#signaling/rules/token-bucket.ts';
 import { testIdentity } from './test-identity.ts';
 import {
@@ -57,6 +58,19 @@ test('the signaling server and the PeerServer both answer, on one port', async (
   expect(await tab.create(testIdentity('Ana'))).toMatchObject({ type: 'joined' });
   for (const one of [socket, tab.socket]) one.terminate();
 });
+
+if (isFullSize) {
+  test('[T8] a script that holds all other sockets of an address is refused, and closes none in a room', async () => {
+    const placeNumber = (i: number): string =>
+      place(`synod-ABCDE${roomCodeAlphabet[Math.floor(i / 90)]}-${i % 90}`);
+    const held: WebSocket[] = [];
+    for (let i = 0; i < socketQuotaLimits.perAddressMax; i += 1)
+      held.push((await openSocket(placeNumber(i))).socket);
+    const { firstMessage } = await openSocket(placeNumber(held.length));
+    expect(firstMessage).toContain('too many connections');
+    expect(new Set(held.map(({ readyState }) => readyState))).toEqual(new Set([WebSocket.OPEN]));
+  });
+}
 
 test('an offer reaches the id it is for, with its sender’s', async () => {
   const [one, other] = await Promise.all([

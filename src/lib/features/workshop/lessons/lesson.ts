@@ -39,8 +39,15 @@ export interface Lesson {
   readonly goal: string;
   /** The ids of the lessons that should come before it. */
   readonly assumes: readonly string[];
-  /** For the facilitator: the wrong belief that it corrects, and a question for the talk afterwards. */
-  readonly notes: { readonly belief: string; readonly talk: string };
+  /** For the facilitator. */
+  readonly notes: {
+    /** The wrong belief that it corrects. */
+    readonly belief: string;
+    /** A question for the talk afterwards. */
+    readonly talk: string;
+    /** What can spoil it in a room. */
+    readonly caveat?: string;
+  };
   readonly steps: readonly [LessonStep & { readonly cluster: LessonCluster }, ...LessonStep[]];
   /** The commands of its scenario. Reports can name only these, and those of its acts. */
   readonly commands?: readonly ClientCommand[];

@@ -38,6 +38,7 @@ export function lecturerNotesOf(
     );
   const lines = [
     { label: 'Your note', text: (run.place && agenda?.items[run.place.index]?.note) ?? '' },
+    { label: 'Good to know', text: format(lesson.notes.caveat) },
     { label: 'Right answer', text: right === null ? '' : format(choices?.answers[right]) },
     { label: 'Why', text: format(ask?.why) },
     { label: 'Many people believe', text: format(lesson.notes.belief) },

@@ -37,6 +37,8 @@ export const findTheLiarLesson: Lesson = {
   notes: {
     belief: 'The majority sees through lies.',
     talk: 'Without signatures, how could you tell the liar from somebody who falsely accuses it?',
+    caveat:
+      'The liar is the primary, and every replica must know its primary. Only the screens hide it: the console of a browser shows who it is. Ask the room to play without the console.',
   },
   steps: [
     {

@@ -81,6 +81,9 @@
         {#if why !== ''}<p dir="auto"><Text value={why} /></p>{/if}
       {/each}
       {#if hasAnswers && lesson}
+        {#if lesson.notes.caveat}
+          <p><strong>Good to know:</strong> <Text value={lesson.notes.caveat} /></p>
+        {/if}
         <p><strong>Many people believe:</strong> <Text value={lesson.notes.belief} /></p>
         <p><strong>The lesson shows:</strong> <Text value={withRoleLetters(lesson.verdict)} /></p>
         {#if lesson.realCase}

@@ -45,6 +45,9 @@ export function printWarning(line: string): void {
   progress.interrupt(() => console.error(escapeUnprintable(cut)));
 }
 
+export const unreadableFileError = (file: string, cause: unknown): BadArgumentsError =>
+  new BadArgumentsError(`${file} cannot be read: ${(cause as Error).message}`);
+
 const chunkBytes = 1_048_576;
 
 /**
@@ -64,7 +67,7 @@ export function readFileBounded(file: string, bytesMax: number): Buffer<ArrayBuf
     }
     closeSync(handle);
   } catch (error) {
-    throw new BadArgumentsError(`${file} cannot be read: ${(error as Error).message}`);
+    throw unreadableFileError(file, error);
   }
   if (bytes > bytesMax)
     throw new OverBudgetError(`${file} is larger than ${formatMebibytes(bytesMax)}.`);

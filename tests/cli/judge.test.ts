@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
@@ -83,6 +83,22 @@ if (isFullSize) {
       expect(status).toBe(1);
     },
   );
+
+  test('a symbolic link or a pipe is not judged, and gets no link', { timeout }, () => {
+    symlinkSync('silent.ts', join(folder, 'link.ts'));
+    spawnSync('mkfifo', [join(folder, 'pipe.ts')]);
+    const { stdout } = judge('link.ts', 'pipe.ts', 'endless.ts', '--json');
+    const refused = (why: string) => ({
+      result: 'not judged',
+      sentence: expect.stringContaining(why),
+      failure: null,
+    });
+    expect(JSON.parse(stdout)).toMatchObject([
+      refused('symbolic link'),
+      refused('no regular file'),
+      { result: 'failed' },
+    ]);
+  });
 
   test('a file cannot write a line of the table', { timeout }, () => {
     const { stdout } = judge('escapes.ts');

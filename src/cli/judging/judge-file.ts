@@ -1,7 +1,6 @@
 /** Judges one file in a thread of its own, so that nothing in it can stop the others. */
-import { resolve } from 'node:path';
 import { fileSilenceMsMax } from '#protocols/shared/contract/sandbox.ts';
-import { inputBudgets, OverBudgetError } from '#runtime/budget/limits.ts';
+import { OverBudgetError } from '#runtime/budget/limits.ts';
 import { JobStalledError, superviseJob } from '#runtime/budget/supervisor.ts';
 import type { JudgeJobInput } from '#features/own-code/judge/jobs.ts';
 import { codeLink } from '#features/own-code/judge/code-link.ts';
@@ -12,7 +11,8 @@ import {
   type JudgeVerdict,
   describeJudgeVerdict,
 } from '#features/own-code/judge/verdict.ts';
-import { BadArgumentsError, readFileBounded, createThreadStarter } from '../command-support.ts';
+import { BadArgumentsError, createThreadStarter } from '../command-support.ts';
+import { readHandedInFile } from './handed-in-file.ts';
 
 export interface JudgeFileOptions {
   /** The last stage to judge, from 1 to 5. */
@@ -85,10 +85,7 @@ export async function judgeFile(
   let stagesPassed = 0;
   try {
     // npm runs a script in Synod's folder, wherever it was called.
-    const path = resolve(process.env['INIT_CWD'] ?? '.', file);
-    const source = new TextDecoder().decode(
-      readFileBounded(path, inputBudgets.sourceFile.bytesMax),
-    );
+    const source = readHandedInFile(file, process.env['INIT_CWD'] ?? '.');
     const verdict = await superviseJob<JudgeJobInput, JudgeProgress, JudgeVerdict>(
       startThread,
       { source, upTo: upTo as StageNumber },

@@ -1,0 +1,41 @@
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
+import { readHandedInFile } from '#cli/judging/handed-in-file.ts';
+
+const top = mkdtempSync(join(tmpdir(), 'synod-handed-in-'));
+afterAll(() => rmSync(top, { recursive: true }));
+const course = join(top, 'course');
+
+/** On Windows, only a junction needs no special rights. */
+const linkFolder = (target: string, link: string): void =>
+  symlinkSync(join(top, target), join(top, link), 'junction');
+
+mkdirSync(join(course, 'handed-in/ben/src'), { recursive: true });
+writeFileSync(join(course, 'handed-in/ben/src/raft.ts'), 'of Ben');
+mkdirSync(join(course, 'handed-in/mallory'));
+linkFolder('course/handed-in/ben', 'course/handed-in/eve');
+linkFolder('course/handed-in/ben/src', 'course/handed-in/mallory/src');
+linkFolder('course/handed-in/ben', 'course/handed-in/eve.ts');
+linkFolder('course', 'shortcut');
+
+test.each([
+  ['handed-in/eve.ts', 'The file is a symbolic link'],
+  ['handed-in/eve/src/raft.ts', 'eve is a symbolic link'],
+  ['handed-in/mallory/src/raft.ts', 'src is a symbolic link'],
+  ['handed-in/ben', 'no regular file'],
+  ['handed-in/cleo/raft.ts', 'cannot be read'],
+])('%s is refused, from any folder', (file, sentence) => {
+  expect(() => readHandedInFile(file, course)).toThrow(sentence);
+  expect(() => readHandedInFile(join(course, file), '.')).toThrow(sentence);
+});
+
+test('the current folder and the temporary folder may be links', () => {
+  const shortcut = join(top, 'shortcut');
+  const file = 'handed-in/ben/src/raft.ts';
+  expect(readHandedInFile(file, shortcut)).toBe('of Ben');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  for (const name of ['TMPDIR', 'TEMP']) vi.stubEnv(name, shortcut);
+  expect(readHandedInFile(join(shortcut, file), '.')).toBe('of Ben');
+});

@@ -8,7 +8,7 @@ import { bySuiteSize } from './tests/setup/suite-size.ts';
 delete process.env['NODE_USE_ENV_PROXY'];
 
 const browserTests = 'tests/**/*.browser.test.ts';
-/** Tests that need more than Node: Redis, nginx, coturn, OpenSSL, a network address or npm's registry. */
+/** Tests that need more than Node: Redis, nginx, coturn, a network address or npm's registry. */
 const systemTests = 'tests/**/*.system.test.ts';
 /** Each plays a whole room. Together they take a minute, so `npm test` has them only if a path names them. */
 const storiesLeftOut =

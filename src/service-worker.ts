@@ -2,6 +2,7 @@
  * Keeps a copy of each version that an open tab may run, and serves it without a network and after an upgrade. It
  * stores only the files of a build, with their headers. Signaling and the server's other answers never pass through it.
  */
+import { momentQuery } from '#signaling/rules/moment-query.ts';
 
 const worker = self as unknown as ServiceWorkerGlobalScope;
 const { scope } = worker.registration;
@@ -35,7 +36,8 @@ worker.addEventListener('fetch', (event) => {
   const url = request.url.replace(/[?#].*/s, '');
   if (isImmutable(url)) event.respondWith(copyFirst(event));
   else if (url === scope || url === `${scope}index.html`) {
-    event.respondWith(networkFirst(request, scope));
+    const page = networkFirst(request, scope);
+    event.respondWith(new URL(request.url).search === momentQuery ? page.then(withOpener) : page);
   } else if (/\.(svg|png|webmanifest)$/.test(url)) event.respondWith(networkFirst(request, url));
 });
 
@@ -115,4 +117,10 @@ async function networkFirst(request: Request, url: string): Promise<Response> {
   return Promise.race([answer, late]);
 }
 
-export {};
+/** The copy has the headers of the page without a query. */
+function withOpener(page: Response): Response {
+  if (!page.headers.has('Cross-Origin-Opener-Policy')) return page;
+  const changed = new Response(page.body, page);
+  changed.headers.delete('Cross-Origin-Opener-Policy');
+  return changed;
+}

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { TLSSocket } from 'node:tls';
 import sirv from 'sirv';
+import { momentQuery } from '../rules/moment-query.ts';
 import { metricsContentType } from '../server/metrics.ts';
 import { isLocalRequest, isPrivateRequest } from './client-address.ts';
 
@@ -73,6 +74,7 @@ export function createSiteHandler({
       return answer(response, 405, 'This server answers GET and HEAD only.');
     }
     const path = pathOf(request);
+    if (request.url === path + momentQuery) response.removeHeader('Cross-Origin-Opener-Policy');
     if (path.length > pathCharactersMax) return answer(response, 414, 'This address is too long.');
     if (path === '/health') {
       return respondWithJson(

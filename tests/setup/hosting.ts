@@ -1,13 +1,15 @@
-/** Synod behind nginx with https, as signaling/hosting describes it. Only ports and paths differ. */
-import { readFileSync, writeFileSync } from 'node:fs';
+/** Synod over https: by itself, and behind nginx as signaling/hosting describes it. Only ports and paths differ. */
+import { once } from 'node:events';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { findProgram, missingPackages } from './programs.mjs';
 import { writeTlsCertificate } from './tls-certificate.ts';
 import { readHostingConfig, startExternalServer } from './external-server.ts';
-import { freePort, ServerProcess, type ServerEnv } from './server-process.ts';
+import { freePort, ServerProcess, spawnServer, type ServerEnv } from './server-process.ts';
 
 /** The missing packages; empty if all are installed. */
-export const missingHostingPackages = missingPackages(['proxy', 'openssl', 'turn']);
+export const missingHostingPackages = missingPackages(['proxy', 'turn']);
 
 export interface HostedSite {
   /** The https address of the proxy, without a final slash. */
@@ -16,6 +18,28 @@ export interface HostedSite {
   /** Its self-signed certificate. */
   readonly ca: Buffer;
   stop(): Promise<void>;
+}
+
+/** Our server with `--cert`, without a proxy. */
+export async function startHttpsServer(): Promise<Pick<HostedSite, 'url' | 'stop'>> {
+  const folder = mkdtempSync(join(tmpdir(), 'synod-tls-'));
+  const { cert, key } = writeTlsCertificate(folder);
+  const port = await freePort();
+  const url = `https://localhost:${port}`;
+  const { child, output } = spawnServer(['--port', `${port}`, '--cert', cert, '--key', key]);
+  const exited = once(child, 'exit');
+  await new Promise<void>((resolve, reject) => {
+    child.stdout?.on('data', () => output.join('').includes(url) && resolve());
+    child.once('exit', () => reject(new Error(`the server did not start:\n${output.join('')}`)));
+  });
+  return {
+    url,
+    async stop() {
+      child.kill('SIGKILL');
+      await exited;
+      rmSync(folder, { recursive: true, force: true });
+    },
+  };
 }
 
 const temporaryFolders = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'];

@@ -59,7 +59,6 @@ const programs = {
   redis: { names: ['redis-server'], debian: 'redis-server' },
   turn: { names: ['turnserver'], debian: 'coturn' },
   proxy: { names: ['nginx', '/usr/sbin/nginx'], debian: 'nginx', ask: '-v' },
-  openssl: { names: ['openssl'], debian: 'openssl', ask: 'version' },
   network: { names: ['ip'], debian: 'iproute2', ask: '-V' },
 };
 

@@ -1,20 +1,73 @@
-/** Self-signed certificates for this machine, by OpenSSL. */
-import { execFileSync } from 'node:child_process';
+/** Self-signed certificates for this machine. Node can read certificates but not make them, so this file writes the DER. */
+import { generateKeyPairSync, randomBytes, sign, X509Certificate } from 'node:crypto';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { TlsFiles } from '#signaling/network/tls.ts';
-import { findProgram, missingPackages } from './programs.mjs';
 
-/** The missing packages; empty if OpenSSL is installed. */
-export const missingOpenSslPackages = missingPackages(['openssl']);
+/** ITU-T X.690, and RFC 5280 for the last four. */
+const tags = {
+  integer: 0x02,
+  bitString: 0x03,
+  octetString: 0x04,
+  objectId: 0x06,
+  utf8String: 0x0c,
+  utcTime: 0x17,
+  sequence: 0x30,
+  set: 0x31,
+  version: 0xa0,
+  extensions: 0xa3,
+  dnsName: 0x82,
+  ipAddress: 0x87,
+} as const;
+
+const objectIds = {
+  ecdsaWithSha256: '2a8648ce3d040302',
+  commonName: '550403',
+  subjectAltName: '551d11',
+} as const;
+
+const dayMs = 86_400_000;
+
+/** One value of at most 65,535 bytes. */
+function der(type: keyof typeof tags, ...parts: Buffer[]): Buffer {
+  const content = Buffer.concat(parts);
+  const size = content.length;
+  const long = size < 256 ? [0x81, size] : [0x82, size >> 8, size & 0xff];
+  return Buffer.concat([Buffer.of(tags[type], ...(size < 128 ? [size] : long)), content]);
+}
+
+const objectId = (name: keyof typeof objectIds): Buffer =>
+  der('objectId', Buffer.from(objectIds[name], 'hex'));
+
+/** As YYMMDDhhmmssZ. */
+const utcTime = (ms: number): Buffer =>
+  der('utcTime', Buffer.from(new Date(ms).toISOString().replace(/^\d\d|[-T:]|\.\d+/g, '')));
 
 /** Writes a new certificate and its key into `folder`, under the names that Let's Encrypt uses. */
 export function writeTlsCertificate(folder: string): TlsFiles {
+  const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'prime256v1' });
+  const algorithm = der('sequence', objectId('ecdsaWithSha256'));
+  const host = Buffer.from('localhost');
+  const commonName = der('sequence', objectId('commonName'), der('utf8String', host));
+  const name = der('sequence', der('set', commonName));
+  const hosts = der('sequence', der('dnsName', host), der('ipAddress', Buffer.of(127, 0, 0, 1)));
+  const altName = der('sequence', objectId('subjectAltName'), der('octetString', hosts));
+  // RFC 5280 §4.1: version 3, serial number, algorithm, issuer, validity, subject, key, extensions.
+  const body = der(
+    'sequence',
+    der('version', der('integer', Buffer.of(2))),
+    der('integer', Buffer.of(1), randomBytes(8)),
+    algorithm,
+    name,
+    der('sequence', utcTime(Date.now() - dayMs), utcTime(Date.now() + dayMs)),
+    name,
+    publicKey.export({ type: 'spki', format: 'der' }),
+    der('extensions', der('sequence', altName)),
+  );
+  const signature = der('bitString', Buffer.of(0), sign('sha256', body, privateKey));
   const cert = join(folder, 'fullchain.pem');
   const key = join(folder, 'privkey.pem');
-  const command =
-    'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 2 -subj /CN=localhost ' +
-    '-addext subjectAltName=DNS:localhost,IP:127.0.0.1';
-  const all = [...command.split(' '), '-out', cert, '-keyout', key];
-  execFileSync(findProgram('openssl') ?? '', all, { stdio: 'ignore' });
+  writeFileSync(cert, new X509Certificate(der('sequence', body, algorithm, signature)).toString());
+  writeFileSync(key, privateKey.export({ type: 'pkcs8', format: 'pem' }));
   return { cert, key };
 }

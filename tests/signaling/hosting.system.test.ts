@@ -14,7 +14,7 @@ import type { IceServers } from '#signaling/rules/messages.ts';
 import { turnServersFor, turnLimits } from '#signaling/network/ice.ts';
 import { socketQuotaLimits } from '#signaling/network/socket-quota.ts';
 import { createTlsServer } from '#signaling/network/tls.ts';
-import { missingOpenSslPackages, writeTlsCertificate } from '../setup/tls-certificate.ts';
+import { writeTlsCertificate } from '../setup/tls-certificate.ts';
 import { missingHostingPackages, startHosting, type HostedSite } from '../setup/hosting.ts';
 import { readHostingConfig } from '../setup/external-server.ts';
 import { freePort, spawnServer } from '../setup/server-process.ts';
@@ -149,60 +149,55 @@ describe.skipIf(missingHostingPackages !== '')(
   },
 );
 
-describe.skipIf(missingOpenSslPackages !== '')(
-  `a certificate${missingOpenSslPackages && ` (needs ${missingOpenSslPackages})`}`,
-  () => {
-    let folder: string;
-    let server: ChildProcess | undefined;
-    beforeAll(() => {
-      folder = mkdtempSync(join(tmpdir(), 'synod-tls-'));
-    });
-    afterAll(() => {
-      server?.kill('SIGKILL');
-      rmSync(folder, { recursive: true });
-    });
+describe('a certificate', () => {
+  let folder: string;
+  let server: ChildProcess | undefined;
+  beforeAll(() => {
+    folder = mkdtempSync(join(tmpdir(), 'synod-tls-'));
+  });
+  afterAll(() => {
+    server?.kill('SIGKILL');
+    rmSync(folder, { recursive: true });
+  });
 
-    test('serves https and wss, and is renewed on SIGHUP while its sockets stay open', async () => {
-      const { cert, key } = writeTlsCertificate(folder);
-      const port = await freePort();
-      const { child, output } = spawnServer(['--port', `${port}`, '--cert', cert, '--key', key]);
-      server = child;
-      const waitForOutput = (text: string) => expect.poll(() => output.join('')).toContain(text);
-      const url = `https://localhost:${port}`;
-      await waitForOutput(url);
-      const first = readFileSync(cert);
-      expect((await ask(`${url}/health`, first)).headers).toHaveProperty(
-        'strict-transport-security',
-      );
-      await expect(fetch(`http://localhost:${port}/health`)).rejects.toThrow('fetch failed');
-      const anas = await connect(url, { ca: first });
-      const code = joinedRoomCode(await anas.create(ana));
+  test('serves https and wss, and is renewed on SIGHUP while its sockets stay open', async () => {
+    const { cert, key } = writeTlsCertificate(folder);
+    const port = await freePort();
+    const { child, output } = spawnServer(['--port', `${port}`, '--cert', cert, '--key', key]);
+    server = child;
+    const waitForOutput = (text: string) => expect.poll(() => output.join('')).toContain(text);
+    const url = `https://localhost:${port}`;
+    await waitForOutput(url);
+    const first = readFileSync(cert);
+    expect((await ask(`${url}/health`, first)).headers).toHaveProperty('strict-transport-security');
+    await expect(fetch(`http://localhost:${port}/health`)).rejects.toThrow('fetch failed');
+    const anas = await connect(url, { ca: first });
+    const code = joinedRoomCode(await anas.create(ana));
 
-      writeFileSync(cert, 'half written');
-      child.kill('SIGHUP');
-      await waitForOutput('The old certificate stays in use.');
-      expect((await ask(`${url}/health`, first)).status).toBe(200);
+    writeFileSync(cert, 'half written');
+    child.kill('SIGHUP');
+    await waitForOutput('The old certificate stays in use.');
+    expect((await ask(`${url}/health`, first)).status).toBe(200);
 
-      writeTlsCertificate(folder);
-      child.kill('SIGHUP');
-      await waitForOutput('The certificate was read again.');
-      joinedRoomCode(await (await connect(url, { ca: readFileSync(cert) })).join(code, ben));
-      expect(await anas.next()).toMatchObject({ type: 'arrived' });
-    });
+    writeTlsCertificate(folder);
+    child.kill('SIGHUP');
+    await waitForOutput('The certificate was read again.');
+    joinedRoomCode(await (await connect(url, { ca: readFileSync(cert) })).join(code, ben));
+    expect(await anas.next()).toMatchObject({ type: 'arrived' });
+  });
 
-    test('that cannot be used is answered by a sentence that names the file', () => {
-      const { cert, key } = writeTlsCertificate(folder);
-      mkdirSync(join(folder, 'other'));
-      const other = writeTlsCertificate(join(folder, 'other'));
-      const problems = [
-        [{ cert: 'missing.pem', key }, 'Cannot read the certificate missing.pem.'],
-        [{ cert, key: folder }, `Cannot read the key ${folder}.`],
-        [{ cert: key, key }, `${key} is no certificate in PEM format.`],
-        [{ cert, key: cert }, `${cert} is no private key in PEM format without a passphrase.`],
-        [{ cert, key: other.key }, `${other.key} is not the key of ${cert}.`],
-      ] as const;
-      for (const [files, sentence] of problems)
-        expect(createTlsServer(files, textLog)).toBe(sentence);
-    });
-  },
-);
+  test('that cannot be used is answered by a sentence that names the file', () => {
+    const { cert, key } = writeTlsCertificate(folder);
+    mkdirSync(join(folder, 'other'));
+    const other = writeTlsCertificate(join(folder, 'other'));
+    const problems = [
+      [{ cert: 'missing.pem', key }, 'Cannot read the certificate missing.pem.'],
+      [{ cert, key: folder }, `Cannot read the key ${folder}.`],
+      [{ cert: key, key }, `${key} is no certificate in PEM format.`],
+      [{ cert, key: cert }, `${cert} is no private key in PEM format without a passphrase.`],
+      [{ cert, key: other.key }, `${other.key} is not the key of ${cert}.`],
+    ] as const;
+    for (const [files, sentence] of problems)
+      expect(createTlsServer(files, textLog)).toBe(sentence);
+  });
+});

@@ -13,7 +13,7 @@ export const runRequestMessage = 'synod: run wanted';
 export function embeddedRunHtml(run: Uint8Array | null): string {
   return `${runTag}${run ? btoa(strFromU8(run, true)) : ''}</script>
 <script>onmessage = ({ data, origin, source }) => {
-  if (data === '${runRequestMessage}' && origin === document.links[0].origin) source.postMessage(run.outerHTML, origin);
+  if (data === '${runRequestMessage}' && origin === document.querySelector('[rel=opener]').origin) source.postMessage(run.outerHTML, origin);
 };</script>`;
 }
 

@@ -97,7 +97,7 @@ test('[T6] the workshop’s file has both rounds and the run, loads nothing, and
   });
   expect(page).not.toMatch(/<(img|link)|<script[^>]*src|url\(|@import/);
   expect(page).toMatch(/No<\/span> \(right\)<\/b><td>0 \(0 %\).*?<td>1 \(100 %\)/);
-  expect(page).toContain('https://example.org/#/moment/77');
+  expect(page).toContain('https://example.org/?moment#/moment/77');
   const pause = () => Promise.resolve();
   expect(await extractSavedRun(new TextEncoder().encode(page), pause)).toEqual(run);
   expect(await extractSavedRun(run, pause)).toBe(run);

@@ -6,6 +6,7 @@ import { lessonNamed } from '#features/workshop/lessons/content/index.ts';
 import type { LessonRecord, Poll } from '#features/workshop/lessons/messages.ts';
 import type { RealWorldCase } from '#features/workshop/lessons/real-world-case.ts';
 import type { ClusterScene } from '#runtime/hall/cluster-scene.ts';
+import { momentQuery } from '#signaling/rules/moment-query.ts';
 import { embeddedRunHtml } from '#ui/screens/saved-run/workshop-file.ts';
 
 /** The scenes of the records, each as one `figure`, and their styles. */
@@ -68,7 +69,7 @@ function sectionOf(
   const moments = results.map(({ text, source, at, scene }) => {
     const link =
       site &&
-      `<a target="_blank" rel="opener" href="${escaped(site)}#/moment/${at}">Watch this moment</a>`;
+      `<a target="_blank" rel="opener" href="${escaped(site)}${momentQuery}#/moment/${at}">Watch this moment</a>`;
     const picture = scene && rendered.html.get(scene);
     return `<li>${element('span', text)} ${element('small', source)} ${link ?? ''}${picture ?? ''}`;
   });
@@ -79,7 +80,7 @@ function sectionOf(
 
 /**
  * @param records with names
- * @param site the address of Synod, without a hash
+ * @param site the address of Synod, without a query or a hash
  * @param run a saved run; `null` if the room was not recorded
  */
 export function workshopPageHtml(

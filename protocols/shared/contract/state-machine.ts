@@ -1,6 +1,6 @@
 /**
  * The replicated key-value store: deterministic, bounded in size, with a digest of its content. Each key counts against
- * the share of its last writer (`rights.ts`), so nobody can fill the store for the others.
+ * the share (`rights.ts`) of the last writer that made it larger, so nobody can fill the store for the others.
  */
 import * as v from 'valibot';
 import { integerSchema, type Result } from './client.ts';
@@ -136,15 +136,19 @@ export class KeyValueStore {
 
   #write({ key, value }: StoreWrite, share: Share): void {
     const holder = this.#holders.get(key);
-    if (holder) this.#count(holder, -sizeOf(key, this.read(key)));
+    const bytesBefore = sizeOf(key, this.read(key));
+    const bytes = sizeOf(key, value);
+    if (holder) this.#count(holder, -bytesBefore);
     if (value === null) {
       this.#map.delete(key);
       this.#holders.delete(key);
       return;
     }
-    const writer = holder?.share === share ? holder : this.#holdingOf(share);
-    if (writer !== holder) this.#holders.set(key, writer);
-    this.#count(writer, sizeOf(key, value));
+    // No share limits a write that needs no more space. If it moved the key, two shares could empty each other for ever.
+    const stays = holder && (holder.share === share || bytes <= bytesBefore);
+    const next = stays ? holder : this.#holdingOf(share);
+    if (!stays) this.#holders.set(key, next);
+    this.#count(next, bytes);
     this.#map.set(key, value);
   }
 

@@ -6,6 +6,7 @@ import { clientId, ownerOf, type MemberId } from '#protocols/shared/contract/ids
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { type InitialRights, strangers } from '#protocols/shared/contract/rights.ts';
 import { Service, serviceCheckpointSchema } from '#protocols/shared/contract/service.ts';
+import { nonEmpty } from '../../../setup/present.ts';
 import { c, put, r, roster } from '../../fixtures/ids.ts';
 
 const founder = ownerOf(c(0));
@@ -219,14 +220,26 @@ describe('[T10] the store', () => {
     expect(log.fill(watcher)).toBe(limits.storeBytesKept);
   });
 
-  test('takes a write that needs no more space from anybody, and counts it against that writer', () => {
+  test.each([
+    ['a made-up key overwrites those of a seat', r(0), madeUp(0)],
+    ['a seat overwrites those of a made-up key', madeUp(0), r(0)],
+  ])('takes a write that needs no more space, and frees no share if %s', (_how, first, second) => {
     const log = new Log();
-    log.send(watcher, put('lock', essay));
-    log.fill(r(0));
-    expect(log.send(r(0), put('lock', essay.replace('x', 'y')))).toBe('ok');
-    log.send(r(0), { op: 'delete', key: '00000000' });
-    expect(log.send(r(0), put('more', 'x'))).toBe('ok');
-    expect(log.fill(r(0))).toBeLessThan(essay.length * 2);
+    log.fill(second);
+    const before = log.service.store.entries().length;
+    log.fill(first);
+    for (const [key, value] of nonEmpty(log.service.store.entries().slice(before))) {
+      expect(log.send(second, put(key, value.replaceAll('x', 'y')))).toBe('ok');
+    }
+    expect(log.fill(first)).toBe(0);
+  });
+
+  test('counts a key against the last writer that made it larger', () => {
+    const log = new Log();
+    log.send(madeUp(0), put('lock', essay.slice(1)));
+    log.fill(madeUp(0));
+    expect(log.send(watcher, put('lock', essay))).toBe('ok');
+    expect(log.fill(madeUp(0))).toBeGreaterThanOrEqual(2 * essay.length);
   });
 
   test('remembers who holds what, in a checkpoint and in the next epoch', () => {

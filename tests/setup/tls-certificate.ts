@@ -1,5 +1,13 @@
 /** Self-signed certificates for this machine. Node can read certificates but not make them, so this file writes the DER. */
-import { generateKeyPairSync, randomBytes, sign, X509Certificate } from 'node:crypto';
+import {
+  createECDH,
+  createPrivateKey,
+  createPublicKey,
+  randomBytes,
+  sign,
+  X509Certificate,
+  type KeyObject,
+} from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { TlsFiles } from '#signaling/network/tls.ts';
@@ -43,9 +51,22 @@ const objectId = (name: keyof typeof objectIds): Buffer =>
 const utcTime = (ms: number): Buffer =>
   der('utcTime', Buffer.from(new Date(ms).toISOString().replace(/^\d\d|[-T:]|\.\d+/g, '')));
 
+/** A key on P-256. Unlike `generateKeyPairSync`, it follows the seed of the tests. */
+function drawPrivateKey(): KeyObject {
+  const secret = randomBytes(32);
+  const curve = createECDH('prime256v1');
+  curve.setPrivateKey(secret);
+  // One byte for the format, then both coordinates.
+  const point = curve.getPublicKey();
+  const x = point.toString('base64url', 1, 33);
+  const y = point.toString('base64url', 33);
+  const key = { kty: 'EC', crv: 'P-256', d: secret.toString('base64url'), x, y };
+  return createPrivateKey({ format: 'jwk', key });
+}
+
 /** Writes a new certificate and its key into `folder`, under the names that Let's Encrypt uses. */
 export function writeTlsCertificate(folder: string): TlsFiles {
-  const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'prime256v1' });
+  const privateKey = drawPrivateKey();
   const algorithm = der('sequence', objectId('ecdsaWithSha256'));
   const host = Buffer.from('localhost');
   const commonName = der('sequence', objectId('commonName'), der('utf8String', host));
@@ -61,7 +82,7 @@ export function writeTlsCertificate(folder: string): TlsFiles {
     name,
     der('sequence', utcTime(Date.now() - dayMs), utcTime(Date.now() + dayMs)),
     name,
-    publicKey.export({ type: 'spki', format: 'der' }),
+    createPublicKey(privateKey).export({ type: 'spki', format: 'der' }),
     der('extensions', der('sequence', altName)),
   );
   const signature = der('bitString', Buffer.of(0), sign('sha256', body, privateKey));

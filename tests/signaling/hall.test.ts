@@ -14,7 +14,7 @@ import {
 } from '#signaling/rules/directory.ts';
 import { signalingLimits, type PresentMember } from '#signaling/rules/messages.ts';
 import { isPolicySigned, verifyWithNoble } from '#signaling/rules/key-proof.ts';
-import type { RoomOutput } from '#signaling/rules/room-state.ts';
+import { guestsServedAt, type RoomOutput } from '#signaling/rules/room-state.ts';
 import { present } from '../setup/present.ts';
 import {
   testIdentity,
@@ -61,6 +61,14 @@ const inShort = (outputs: readonly RoomOutput[]): string[] =>
     if ('close' in item) return `${to} ${item.close}`;
     return `${to} ${item.message.type === 'error' ? item.message.error : item.message.type}`;
   });
+
+test('[T8] each guest counts once for the shares of the facilitators, and not for a member', () => {
+  const { room, join, policy } = open();
+  policy({ hall: people(ben, cy), deputies: people(ben) });
+  for (const member of [ben, cy, ...crowd(10)]) join(member);
+  const served = [ana, ben, cy].map((who) => guestsServedAt(room, `one.${who.name}`));
+  expect(served).toEqual([5, 5, 0]);
+});
 
 test('the signature of a policy covers the hall and the admitted guests', () => {
   const policy = signedPolicyOf(code, founder, { hall: people(ben), admittedGuests: people(cy) });

@@ -160,11 +160,7 @@ export class AttackObserver {
         .filter((one) => one.silenceMs > answerMsMax)
         .map((one) => `${one.name} waited ${one.silenceMs.toFixed(0)} ms`),
     );
-    // Any client may fill the store. Every other refusal means that an attacker has more power than a client.
-    verdict(
-      'none is refused, unless the store is full',
-      this.answered,
-      reasons.filter((one) => one !== 'state-full'),
-    );
+    // T10: an attacker fills only its own share of the store.
+    verdict('none is refused', this.answered, reasons);
   }
 }

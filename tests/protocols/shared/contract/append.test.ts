@@ -56,7 +56,7 @@ describe('the check of linearizability', () => {
     });
     const verdict = checkLinearizability([first, refused]);
     expect(verdict.verdict === 'violation' && tellWitness(verdict)).toContain(
-      '→ refused: the store is full',
+      '→ refused: this writer’s share of the store is full',
     );
   });
 

@@ -26,6 +26,7 @@ import {
   withTexts,
   wordingOf,
 } from '#protocols/shared/contract/commands.ts';
+import { memberIdLength } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { KeyValueStore } from '#protocols/shared/contract/state-machine.ts';
 import { Reader, Writer } from '#protocols/shared/kit/encoding/binary.ts';
@@ -40,7 +41,10 @@ import { strangers } from '#protocols/shared/contract/rights.ts';
 
 /** The command whose field number `i` was typed as `textFor(i)`. Digits suit keys, values and numbers alike. */
 function commandOf<Op extends Command['op']>(op: Op, textFor = (i: number) => `1${i}`) {
-  const fields = fieldsOf(op).map(({ name, fromText }, i) => [name, fromText(textFor(i))]);
+  const fields = fieldsOf(op).map(({ name, holds, fromText }, i) => [
+    name,
+    fromText(holds === 'member' ? textFor(i).padStart(memberIdLength, '0') : textFor(i)),
+  ]);
   return { op, ...Object.fromEntries(fields) } as Extract<Command, { op: Op }>;
 }
 
@@ -58,6 +62,8 @@ const inDigest = (command: Command) =>
 describe.each(commandOps)('%s', (op) => {
   const command = commandOf(op);
   const names = fieldsOf(op).map(({ name }) => name);
+  /** A member's id says nothing to people. */
+  const textNames = fieldsOf(op).flatMap(({ name, holds }) => (holds === 'member' ? [] : name));
 
   test('passes the schema, but not with a field less or a field more', () => {
     expect(v.parse(commandSchema, command)).toEqual(command);
@@ -92,14 +98,14 @@ describe.each(commandOps)('%s', (op) => {
 
   test('a summary accepts it only once its long texts are cut off', () => {
     const long = withTexts(command, () => '1'.repeat(limits.keyCharactersMax));
-    expect(v.is(batchSummarySchema, { command: long })).toBe(false);
+    expect(v.is(batchSummarySchema, { command: long })).toBe(textNames.length === 0);
     expect(v.is(batchSummarySchema, summarizeBatch([{ command: long }]))).toBe(true);
   });
 
-  test('its texts name every field, and the short one begins with its name', () => {
+  test('its texts name every key and value, and the short one begins with its name', () => {
     const { short, long } = wordingOf(op);
     for (const text of [short, long]) {
-      expect(partsOfWording(text).fields.map(({ name }) => name)).toEqual(names);
+      expect(partsOfWording(text).fields.map(({ name }) => name)).toEqual(textNames);
     }
     expect(short.split(' ')[0]).toBe(op);
   });

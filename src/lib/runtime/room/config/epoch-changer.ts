@@ -1,7 +1,8 @@
 /**
  * Takes a room from one epoch to the next. An epoch that carries the state must wait until the running cluster has
  * committed a `stop`, which can take any time and cannot be withdrawn. So the order is first written into the room
- * config, as `next`, and every facilitator's tab that sees it there carries it out. All of them sign the same genesis.
+ * config, as `next`, where the founder and the seats see it (`epoch/order-sender.ts`). Every facilitator's tab that sees
+ * the end starts the next epoch. All of them sign the same genesis.
  */
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';

@@ -64,7 +64,7 @@ export class OrderSender {
     });
   }
 
-  /** The founder's tab calls this when the order for the next epoch is stored and passed on. */
+  /** A facilitator's tab has stored the order for the next epoch, and passed it on. The founder's now sends its `stop`. */
   endEpoch(): void {
     if (this.#epoch) this.#epoch.isStopWanted = true;
     this.#sendStop();

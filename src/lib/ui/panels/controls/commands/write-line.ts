@@ -53,7 +53,7 @@ export function writeLineOf(view: WriteView, context: WriteLineContext): DockLin
 
 function outcomeOf({ state, outcome }: CommandHistoryEntry, view: WriteView): DockLine {
   if (state === 'refused') {
-    // The text of an error begins with its kind: `refused: the store is full`.
+    // The text of an error begins with its kind: `refused: the cluster was changed`.
     return { main: `is ${outcome}.`, tone: 'fail' };
   }
   if (state === 'unknown') return { main: 'got no answer.', after: mayCount, tone: 'unknown' };

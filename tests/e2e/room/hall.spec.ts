@@ -9,6 +9,7 @@ import { expect, test } from '../helpers/fixtures.ts';
 import { enterHall, startHall } from '../helpers/hall.ts';
 import { answerTextOf } from '../../features/workshop/lessons/lesson-text.ts';
 import { expectEpoch, buttonNamed, press } from '../helpers/room.ts';
+import { projectorViewport } from '../helpers/wall.ts';
 
 const phone = { width: 360, height: 720 };
 const tap = (page: Page, name: string) => press(buttonNamed(page, name));
@@ -107,5 +108,40 @@ test(
     consoleErrors.expect(/WebSocket|net::ERR_/);
     await server.kill();
     await expect(cleo.getByText('This device is not connected to the room.')).toBeVisible();
+  },
+);
+
+test(
+  '[T7] three presses keep only those who type the code from the wall',
+  { tag: '@tabs' },
+  async ({ page: wall, server }) => {
+    await wall.setViewportSize(projectorViewport);
+    const link = `${server.url}/${await startHall(wall, server.url)}`;
+    const ben = await phoneOf(wall);
+    await enterHall(ben, link, 'Ben');
+    await openPeople(wall);
+    await tap(wall, 'Start a roll call');
+    const code = await wall.locator('[data-roll-call-code]').innerText();
+    const field = ben.getByLabel('type the eight digits');
+    await field.fill('12');
+    await field.press('Enter');
+    await expect(ben.getByText('The code has eight digits.')).toBeVisible();
+    await expectAccessible(ben);
+    await expectAccessible(wall);
+    await tap(wall, 'Keep these 0, remove all others');
+
+    await expect(ben.getByText(/tell the lecturer your number: \d{4}/)).toBeVisible();
+    await openPeople(wall);
+    await wall.getByLabel(/removed back in/).fill('ben');
+    await expectAccessible(wall);
+    await press(wall.getByRole('button', { name: /back in$/ }));
+    await tap(wall, 'Start a roll call');
+    await expect(wall.locator('[data-roll-call-code]')).not.toHaveText(code);
+    await field.fill(await wall.locator('[data-roll-call-code]').innerText());
+    await tap(ben, 'Send');
+    await expect(ben.getByText('You stay in the room.')).toBeVisible();
+    await tap(wall, 'Keep these 1, remove all others');
+    await expect(ben.getByRole('dialog')).toBeHidden();
+    await expect(buttonNamed(ben, 'Raise my hand')).toBeVisible();
   },
 );

@@ -3,11 +3,16 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import {
   withMembersAdmitted,
   withEntryMode,
+  withGuestsAdmitted,
+  withManyRemoved,
   withMembersRemoved,
+  withOthersRemoved,
 } from '#runtime/room/config/door-changes.ts';
-import { policyLimits, initialOpenDoor } from '#signaling/rules/signed-policy.ts';
+import { policyLimits, initialOpenDoor, isOnDoorList } from '#signaling/rules/signed-policy.ts';
+import { removedGuestName } from '#runtime/room/moderation/name-table.ts';
+import { ModerationFixture } from './moderation-fixture.ts';
 
-const idOf = (n: number): MemberId => n.toString(16).padStart(32, '0') as MemberId;
+const idOf = (n: number): MemberId => n.toString(16).padStart(16, '0').repeat(2) as MemberId;
 const ben = idOf(1);
 const cy = idOf(2);
 const eve = idOf(3);
@@ -48,4 +53,25 @@ test('[T7] a full list of admitted people loses somebody absent, and nobody who 
   const { admitted } = withMembersAdmitted(full, [cy], [ben]);
   expect(admitted).toEqual(expect.arrayContaining([ben, cy]));
   expect(admitted).toHaveLength(policyLimits.admittedMax);
+});
+
+test('[T6] no wave of removals brings a name back, nor does an open door', () => {
+  const keys = many(2_800);
+  const room = new ModerationFixture({ [ben]: 'Ben', [eve]: 'RUDE' });
+  room.door = withMembersRemoved(room.door, [eve], [ben, eve]);
+  for (const wave of [keys.slice(0, 1_400), keys.slice(1_400)]) {
+    room.door = withEntryMode(withManyRemoved(room.door, wave, [ben, ...wave]), 'open', []);
+  }
+  expect(room.door.removed).not.toContain(eve);
+  expect(room.namesOf(ben, eve)).toEqual(['Ben', removedGuestName]);
+  expect([ben, eve, ...keys].filter((id) => !room.moderation.isRemoved(id))).toEqual([ben]);
+});
+
+test('[T7] a roll call keeps a full hall, and a full list pushes nobody out', () => {
+  const hall = many(1_500);
+  const before = { ...initialOpenDoor, hall: { members: [ben, eve] } };
+  const door = withOthersRemoved(before, [ben, ...hall], [ben, cy]);
+  expect(door).toMatchObject({ entry: 'approval', removed: [cy, eve], hall: { members: [ben] } });
+  const flooded = withGuestsAdmitted(door, many(5_000).slice(1_500));
+  expect([ben, cy, eve, ...hall].filter((id) => !isOnDoorList(flooded, id))).toEqual([cy, eve]);
 });

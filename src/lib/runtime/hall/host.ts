@@ -45,7 +45,7 @@ export type { HallPerson };
 export interface HostedRoom {
   readonly code: string;
   policy(): SignedPolicy | null;
-  /** `null` unless this tab is the host. Otherwise 0 for the presenter, and more for those who stand in. */
+  /** `null` unless this tab is the host. Otherwise from 0, and higher for those who stand in. */
   rank(): number | null;
   nameOf(id: MemberId): string;
   /** Whether big screens show an empty page. */

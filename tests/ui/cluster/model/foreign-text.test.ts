@@ -151,6 +151,12 @@ describe('a removal', () => {
     expect(filter()(lines[1])).toBe('put dinner = stew');
   });
 
+  test('[T6] hides what a seat wrote under a key that never entered the room', () => {
+    const lines = [logged(r(9), put('RUDE', 'RUDE')), logged(ben, put('dinner', 'stew'))];
+    room.remove(eve);
+    expect(filter()(lines)).toEqual(['put (hidden) = (hidden)', 'put dinner = stew']);
+  });
+
   test('[T6] hides what the seat said in the name of others, and its own words', () => {
     const message = { name: 'RUDE', term: 1, shape: 'request', heavy: false } as const;
     const summary = { ...present(seatFixture(2).summary), assumptionBroken: 'RUDE' };

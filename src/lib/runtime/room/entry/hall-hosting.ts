@@ -61,20 +61,20 @@ export function createHallHost(
   return hall;
 }
 
-/** The first of these who is here: the presenter, the founder, the deputies. It is the host. */
-export const firstFacilitatorOf = ({
+/** The host is the first of these who is here: the counter of a roll call, the presenter, the founder, the deputies. */
+const ranksOf = ({ roomConfig, presenter, facilitators }: RoomSession) => [
+  roomConfig?.rollCall?.counter ?? null,
   presenter,
-  facilitators,
-  facilitatorPresence,
-}: RoomSession): MemberId | null =>
-  [presenter, ...facilitators].find((one) => one !== null && facilitatorPresence.isHere(one)) ??
-  null;
+  ...facilitators,
+];
+
+/** The facilitator who hosts the hall, or would. */
+export const firstFacilitatorOf = (session: RoomSession): MemberId | null =>
+  ranksOf(session).find((one) => one !== null && session.facilitatorPresence.isHere(one)) ?? null;
 
 /** `null`: another tab is the host. */
-function rankOf(session: RoomSession): number | null {
-  const { id, presenter, facilitators } = session;
-  return firstFacilitatorOf(session) === id ? [presenter, ...facilitators].indexOf(id) : null;
-}
+const rankOf = (session: RoomSession): number | null =>
+  firstFacilitatorOf(session) === session.id ? ranksOf(session).indexOf(session.id) : null;
 
 function submit(session: RoomSession, put: HallPut, writer: MemberId): number {
   const { id, run, moderation } = session;

@@ -8,6 +8,7 @@ import {
   split,
   victimsOf,
 } from '#protocols/shared/byzantine/edits.ts';
+import { madeUpKeys } from '#protocols/shared/byzantine/made-up-keys.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
 import { forge, isOwn, type Mutator, withoutClient } from '#protocols/shared/byzantine/mutator.ts';
 import { twin } from '#protocols/shared/byzantine/twin.ts';
@@ -613,5 +614,6 @@ export function hotStuffBehaviours(firstVote: FirstVote): readonly Kind[] {
     inEitherRole('HB21', { equivocate, voteTwice, isProposal }),
     ...generic,
     ...tampering<HotStuffMessage, HotStuffState, HotStuffNote>(),
+    ...madeUpKeys<HotStuffMessage, HotStuffState, HotStuffNote>(),
   ];
 }

@@ -10,6 +10,7 @@ import {
   split,
   victimsOf,
 } from '#protocols/shared/byzantine/edits.ts';
+import { madeUpKeys } from '#protocols/shared/byzantine/made-up-keys.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
 import { forge, isOwn, type Mutator, withoutClient } from '#protocols/shared/byzantine/mutator.ts';
 import { otherBatch, waitingForTwo } from '#protocols/shared/byzantine/two-commands.ts';
@@ -624,4 +625,5 @@ export const pbftBehaviours: readonly Kind[] = [
   ...clientLies,
   ...genericBehaviours<PbftMessage, PbftState, PbftNote>(mutator),
   ...tampering<PbftMessage, PbftState, PbftNote>(),
+  ...madeUpKeys<PbftMessage, PbftState, PbftNote>(),
 ];

@@ -3,6 +3,10 @@
  * event; the host owns all clocks, disks, links and random numbers.
  */
 import type { AggregateAnswer, AggregateJob } from '#protocols/shared/kit/signatures/aggregate.ts';
+import type {
+  RequestsSigned,
+  SignRequests,
+} from '#protocols/shared/kit/signatures/request-jobs.ts';
 import type { ThresholdAnswer, ThresholdJob } from '#protocols/shared/kit/signatures/threshold.ts';
 import type { ClientMessage, ClientReply, Result } from './client.ts';
 import type { Command, StoreCommand } from './commands.ts';
@@ -63,8 +67,8 @@ export type Event<M> =
   | { readonly type: 'answer'; readonly answer: JobResult };
 
 /** Work that a core must hand to its host. */
-export type Job = KeyJob | Flip;
-export type JobResult = KeyAnswer | Flipped;
+export type Job = KeyJob | Flip | SignRequests;
+export type JobResult = KeyAnswer | Flipped | RequestsSigned;
 
 /** Work that needs keys. */
 export type KeyJob = AggregateJob | ThresholdJob;

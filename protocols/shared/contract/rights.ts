@@ -71,6 +71,9 @@ export const rightsStateSchema = v.strictObject({
 });
 type RightsState = v.InferOutput<typeof rightsStateSchema>;
 
+/** How many of `n` seats must send an order, if `f` of them may lie. */
+export const seatsForOrder = (n: number, f: number): number => (f > 0 ? f + 1 : majority(n));
+
 export class Rights {
   readonly #founder: MemberId | null;
   readonly #toleratesLiars: boolean;
@@ -145,7 +148,6 @@ export class Rights {
 
   get #seatsNeeded(): number {
     const n = this.#waiting.size;
-    const liars = this.#toleratesLiars ? faultsTolerated(n) : 0;
-    return liars > 0 ? liars + 1 : majority(n);
+    return seatsForOrder(n, this.#toleratesLiars ? faultsTolerated(n) : 0);
   }
 }

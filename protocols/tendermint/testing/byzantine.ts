@@ -7,6 +7,7 @@ import {
   send,
   victimsOf,
 } from '#protocols/shared/byzantine/edits.ts';
+import { madeUpKeys } from '#protocols/shared/byzantine/made-up-keys.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
 import { forge, isOwn, type Mutator, withoutClient } from '#protocols/shared/byzantine/mutator.ts';
 import { otherBatch, waitingForTwo } from '#protocols/shared/byzantine/two-commands.ts';
@@ -333,4 +334,5 @@ export const behaviours: readonly Kind[] = [
   inEitherRole('TL11', { equivocate: twoProposals, voteTwice, isProposal }),
   ...genericBehaviours<TendermintMessage, TendermintState, TendermintNote>(mutator),
   ...tampering<TendermintMessage, TendermintState, TendermintNote>(),
+  ...madeUpKeys<TendermintMessage, TendermintState, TendermintNote>(),
 ];

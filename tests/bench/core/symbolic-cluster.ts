@@ -117,7 +117,11 @@ export class SymbolicCluster<M, S, N> implements BenchCluster {
     const { self } = node;
     for (const effect of node.replica.step(event)) {
       if (effect.type === 'reply' && node === this.#nodes[0]) this.#answered++;
-      if (effect.type === 'ask' && effect.job.type !== 'flip') {
+      if (
+        effect.type === 'ask' &&
+        effect.job.type !== 'flip' &&
+        effect.job.type !== 'signRequests'
+      ) {
         const answer = createKeyJobRunner(this.#keys, () => undefined)(effect.job) as KeyAnswer;
         this.#step(node, { type: 'answer', answer });
       }

@@ -93,7 +93,12 @@ test('[T1] a second device and a deputy lead at once, until the founder withdraw
       return pairing.step === 'comparing' && pairing.number;
     });
     const only = { name: phone.name, number };
-    await expectOnScreens(room, [ana], pairingOn, { step: 'offering', code, only, isContested: false });
+    await expectOnScreens(room, [ana], pairingOn, {
+      step: 'offering',
+      code,
+      only,
+      isContested: false,
+    });
     void room.facilitatorActions.confirmPairing(number);
     await expectOnScreens(room, [ana, phone], pairingOn, { step: 'idle' });
     void ordersOf(phone).start();

@@ -91,7 +91,10 @@ test('a hand between two crowds of keys gets a seat, and so does the next one am
     const dan = await enterHall(room);
     for (const hands of [[...keys, ...fresh], [dan]]) await raiseHands(room, hands);
     const names = [ben, cleo, dan].map(({ name }) => name);
-    expect([(await play(room)).people.toSorted(), membersOf(room).toSorted()]).toEqual([names, names]);
+    expect([(await play(room)).people.toSorted(), membersOf(room).toSorted()]).toEqual([
+      names,
+      names,
+    ]);
   }));
 
 test('a slow phone keeps its turn, and a substitute who was not needed keeps its hand up', () =>

@@ -94,7 +94,9 @@ test('[T1] a number that two devices show confirms neither', async () => {
   // Of 8,000 numbers with six digits, two are the same in all but one of 10^13 runs.
   for (let i = 0; i < 8_000; i++) tab(ana).answer(String(i).padStart(32, '0') as MemberId, code);
   const { state } = tab(ana);
-  const numbers = (state.step === 'offering' ? state.devices : []).map(({ number }) => number).sort();
+  const numbers = (state.step === 'offering' ? state.devices : [])
+    .map(({ number }) => number)
+    .sort();
   const double = present(numbers.find((number, i) => number === numbers[i + 1]));
   expect([await tab(ana).confirm(double), deputies]).toEqual([false, []]);
 });

@@ -7,7 +7,11 @@ const ben = replicaIdOfNumber(5_000);
 type Moments = Pick<WaitingGuest, 'since' | 'handSince'>;
 
 /** The substitutes for three seats, in the order of a line that has Ben and a thousand keys. */
-function call(keyAt: (i: number) => Moments, his: Moments & Partial<WaitingGuest>, silentShare = 0) {
+function call(
+  keyAt: (i: number) => Moments,
+  his: Moments & Partial<WaitingGuest>,
+  silentShare = 0,
+) {
   const keys = Array.from({ length: 1_000 }, (_, i) => ({ id: replicaIdOfNumber(i), ...keyAt(i) }));
   const waiting = [...keys, { id: ben, ...his }]
     .map((guest) => ({ hasLinked: false, ...guest }))
@@ -21,11 +25,23 @@ const onEntry = (i: number): Moments => ({ since: 50 * i, handSince: 50 * i });
 const withPause = (i: number): Moments => onEntry(i < 500 ? i : i + 30);
 
 test.each([
-  ['came before them, and raised his hand after them', atOnce, { since: -1_000, handSince: 62_000 }],
+  [
+    'came before them, and raised his hand after them',
+    atOnce,
+    { since: -1_000, handSince: 62_000 },
+  ],
   ['came among them, and raised his hand after them', atOnce, { since: 25_000, handSince: 62_000 }],
-  ['came before them, and raised his hand among them', onEntry, { since: -1_000, handSince: 25_000 }],
+  [
+    'came before them, and raised his hand among them',
+    onEntry,
+    { since: -1_000, handSince: 25_000 },
+  ],
   ['did both in a pause of the script', withPause, { since: 25_500, handSince: 26_000 }],
-  ['did both among them, and has linked before', onEntry, { since: 25_000, handSince: 25_000, hasLinked: true }],
+  [
+    'did both among them, and has linked before',
+    onEntry,
+    { since: 25_000, handSince: 25_000, hasLinked: true },
+  ],
 ])('Ben is called if he %s', (_, keyAt, his) => {
   const called = call(keyAt, his);
   expect(called).toContain(ben);

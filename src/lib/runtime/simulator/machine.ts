@@ -46,7 +46,11 @@ export interface SimulatedMachineContext {
   readonly send: (outgoing: OutgoingMessages<unknown>) => void;
   readonly trace: ((event: TraceEvent<unknown, unknown>) => void) | null;
   /** `null` in a protocol without signatures. */
-  readonly keys: { readonly signer: Signer; readonly verifier: Verifier } | null;
+  readonly keys: {
+    readonly signer: Signer;
+    readonly verifier: Verifier;
+    readonly madeUpSigner: (key: number) => Signer;
+  } | null;
   /** A message of a member was dropped. */
   readonly refused: (from: MemberId, why: string) => void;
   /** Whether a message can still affect its replica in this state. */
@@ -136,6 +140,7 @@ export class SimulatedMachine {
       stallTicks,
       signer,
       ...(keys && {
+        madeUpSigner: keys.madeUpSigner,
         answer: createKeyJobRunner(keys.verifier, (share) => onStatement?.(share, 'falseShare')),
       }),
       onStatement: onStatement && ((statement) => onStatement(statement, 'verified')),

@@ -10,6 +10,7 @@ import type {
   SignatureStatus,
 } from '#protocols/shared/kit/signatures/signed.ts';
 import type { ScriptStep, ScriptWorld } from '#protocols/shared/checking/schedule.ts';
+import type { InitialRights } from '#protocols/shared/contract/rights.ts';
 import { Service } from '#protocols/shared/contract/service.ts';
 import { timingOf, type Timing } from '#protocols/shared/contract/timing.ts';
 import { OverBudgetError } from '#runtime/budget/limits.ts';
@@ -81,6 +82,7 @@ export class Simulation {
   readonly #replicas: readonly ReplicaId[];
   /** `null` in a protocol without signatures. */
   readonly #keys: SymbolicKeys | null;
+  readonly #rights: InitialRights;
   readonly #domain: SigningDomain;
   readonly #wire: WireEncodingCheck;
   readonly #meter: WorkMeter | null;
@@ -114,7 +116,12 @@ export class Simulation {
     this.#keys = protocol.signed ? new SymbolicKeys(seed, this.#domain, replicas, real) : null;
     const diskOf = (id: ReplicaId) => this.#machineOf(id).claimedRecords;
     const checker = this.isChecked ? harness.createChecker(diskOf) : null;
-    this.monitor = new InvariantMonitor(checker, harness);
+    this.#rights = simulatedRightsOf(
+      world,
+      replicas.slice(0, nodes - world.newcomers),
+      protocol.signed,
+    );
+    this.monitor = new InvariantMonitor(checker, harness, this.#rights);
     this.liars = new SimulatedLiars(harness, options.lied, this.#meter);
     this.texts = new LongValueGenerator(world);
     this.writer = new SteadyWriter(this);
@@ -259,8 +266,7 @@ export class Simulation {
       const core = (bug ?? harness).create(...parameters);
       return this.#meter?.overCore(core) ?? core;
     };
-    const rights = simulatedRightsOf(world, voters, harness.protocol.signed);
-    const createService = (): Service => new Service(rights, past?.base);
+    const createService = (): Service => new Service(this.#rights, past?.base);
     const clock = new SkewedClock(new SeededRandom(seed, `clock/${i}`).between(0, 1_000_000));
     return new SimulatedMachine({
       self,
@@ -299,7 +305,11 @@ export class Simulation {
       summarize: (state) => harness.protocol.summarize(state),
       send: (outgoing) => this.#send(i, outgoing),
       trace,
-      keys: this.#keys && { signer: this.#keys.signerOf(self), verifier: this.#keys },
+      keys: this.#keys && {
+        signer: this.#keys.signerOf(self),
+        verifier: this.#keys,
+        madeUpSigner: this.#keys.madeUpSigner,
+      },
       refused: () => this.counts.refused++,
       relevanceOf: (state, message) => harness.protocol.relevanceOf?.(state, message) ?? 'needed',
       onStatement: onStatement ? (statement, status) => onStatement(self, statement, status) : null,

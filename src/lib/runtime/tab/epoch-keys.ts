@@ -1,5 +1,9 @@
 /** The keys of an epoch, for the workers of this tab. */
+import { ed25519 } from '@noble/curves/ed25519.js';
+import { sha256 } from '@noble/hashes/sha2.js';
+import { utf8ToBytes } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { memberIdOf } from '#protocols/shared/contract/keys.ts';
 import type { SigningDomain } from '#protocols/shared/kit/signatures/signed.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import {
@@ -47,6 +51,19 @@ export async function signerForEpoch(
     signingDomainOf(epoch),
     verifier,
   );
+}
+
+/** For lies: signs under the made-up key with this number. It is no secret: all liars derive the same. */
+export async function madeUpSignerForEpoch(
+  key: number,
+  epoch: EpochConfig,
+  { crypto }: Platform,
+): Promise<Signer> {
+  const secretKey = sha256(utf8ToBytes(`synod/made-up-key/1 ${key}`));
+  const publicKey = await crypto.runInTimeSlice(() => ed25519.getPublicKey(secretKey));
+  const sign = await crypto.createSign(secretKey);
+  const holder = { self: memberIdOf(publicKey), publicKey, sign };
+  return createEpochSigner(holder, signingDomainOf(epoch));
 }
 
 /** The keys need no check here: the roster's ids were checked against them when the genesis came. */

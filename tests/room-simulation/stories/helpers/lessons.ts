@@ -172,7 +172,11 @@ export async function pairRemote(room: SimulatedRoom, code = offerPairing(room))
   const remote = room.invite();
   remote.link = remoteInvitationUrl(remote.link);
   remote.tab.navigate(remote.link);
-  const device = await waitFor(room, screenWaitMsMax, () => remote.guest ?? remote.screen?.facilitatorActions);
+  const device = await waitFor(
+    room,
+    screenWaitMsMax,
+    () => remote.guest ?? remote.screen?.facilitatorActions,
+  );
   device.askPairing(code);
   const number = await waitFor(room, screenWaitMsMax, () => {
     const pairing = remote.guest?.state.pairing ?? remote.view?.header.facilitation.pairing;

@@ -42,7 +42,13 @@ export async function enterWithKeys(
       policy: () => null,
       random,
     });
-    const guest = new HallGuest({ connection, identity, crypto, clock, schemas: hallContentSchemas });
+    const guest = new HallGuest({
+      connection,
+      identity,
+      crypto,
+      clock,
+      schemas: hallContentSchemas,
+    });
     connection.enter({ type: 'join', code: options.code, founder });
     const leave = (): void => {
       guest.close();

@@ -1,13 +1,19 @@
 /** Runs the jobs that a core requests: flips, and work that needs keys. */
+import { clientId } from '#protocols/shared/contract/ids.ts';
 import type { JobResult, Job, KeyAnswer, KeyJob } from '#protocols/shared/contract/replica.ts';
+import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
+import type {
+  RequestsSigned,
+  SignRequests,
+} from '#protocols/shared/kit/signatures/request-jobs.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import type { HostEnvironment } from '../environment.ts';
 import type { ReplicaHostOptions } from '../host.ts';
-import { isPromise, type MaybePromise, type Verifier } from './signer.ts';
+import { isPromise, type MaybePromise, type Signer, type Verifier } from './signer.ts';
 
 /** @param receive gets the answer, at once or later; a crash in between loses it. */
 export function runCoreJob(
-  { answer }: Pick<ReplicaHostOptions, 'answer'>,
+  options: Pick<ReplicaHostOptions, 'answer' | 'signer' | 'madeUpSigner'>,
   environment: Pick<HostEnvironment<unknown, unknown>, 'random'>,
   job: Job,
   receive: (arrival: { readonly type: 'answer'; readonly answer: JobResult }) => void,
@@ -16,11 +22,27 @@ export function runCoreJob(
   if (job.type === 'flip') {
     return deliver({ type: 'flipped', value: environment.random('flip') % job.below });
   }
-  if (!answer) throw new Error('this host cannot run jobs');
-  const result = answer(job);
+  const result: MaybePromise<JobResult> | undefined =
+    job.type === 'signRequests' ? signDrafts(job, options) : options.answer?.(job);
+  if (!result) throw new Error('this host cannot run jobs');
   // Outside the promise, which would swallow the core's exceptions.
   if (isPromise(result)) void result.then((later) => queueMicrotask(() => deliver(later)));
   else deliver(result);
+}
+
+function signDrafts(
+  { lie, drafts }: SignRequests,
+  { signer: own, madeUpSigner }: Pick<ReplicaHostOptions, 'signer' | 'madeUpSigner'>,
+): MaybePromise<RequestsSigned> {
+  if (!own || !madeUpSigner) throw new Error('this host cannot sign requests');
+  const signed = drafts.map(({ key, nonce, ...request }) => {
+    const sign = (signer: Signer) =>
+      signer.signRequest({ client: clientId(signer.self, nonce), ...request });
+    const signer = key === 'own' ? own : madeUpSigner(key);
+    return isPromise(signer) ? signer.then(sign) : sign(signer);
+  });
+  const answerOf = (requests: Batch): RequestsSigned => ({ type: 'requestsSigned', lie, requests });
+  return signed.some(isPromise) ? Promise.all(signed).then(answerOf) : answerOf(signed as Batch);
 }
 
 /**

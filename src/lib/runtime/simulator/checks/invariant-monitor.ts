@@ -5,9 +5,11 @@ import type { Command } from '#protocols/shared/contract/commands.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { AnyHarness, DeepState, Milestone } from '#protocols/shared/checking/harness.ts';
 import type { Effect, Event, Replica } from '#protocols/shared/contract/replica.ts';
+import type { InitialRights } from '#protocols/shared/contract/rights.ts';
 import type { OutgoingMessages } from '#runtime/host/environment.ts';
 import { RequestLoopCheck } from './request-loops.ts';
 import { ReplyMatchesRequestCheck } from './reply-matches-request.ts';
+import { RightsCheck } from './rights.ts';
 
 export interface AppliedEntry {
   readonly command: Command | null;
@@ -34,6 +36,7 @@ export class InvariantMonitor {
   readonly #milestoneOf: (note: unknown) => Milestone | null;
   readonly #questions: RequestLoopCheck;
   readonly #repeats: ReplyMatchesRequestCheck;
+  readonly #rights: RightsCheck;
   #unreached: readonly DeepState<unknown, unknown>[];
   /** Log indices of committed membership changes. */
   readonly #memberships = new Set<number>();
@@ -41,11 +44,13 @@ export class InvariantMonitor {
   constructor(
     checker: Checker<unknown, unknown, unknown> | null,
     { milestoneOf, questions, repeats, deepStates }: AnyHarness,
+    rights: InitialRights,
   ) {
     this.#checker = checker;
     this.#milestoneOf = milestoneOf;
     this.#questions = new RequestLoopCheck(questions);
     this.#repeats = new ReplyMatchesRequestCheck(repeats);
+    this.#rights = new RightsCheck(rights);
     this.#unreached = deepStates;
   }
 
@@ -76,6 +81,7 @@ export class InvariantMonitor {
         this.found(this.#checker.check(state, effects, event));
         this.violation ??= this.#questions.check(self, event, effects);
         this.violation ??= this.#repeats.check(self, event, effects);
+        this.violation ??= this.#rights.check(effects);
         return effects;
       },
     };

@@ -111,6 +111,10 @@ export class SymbolicKeys implements Verifier {
     };
   }
 
+  /** For lies: signs as a member that is no replica and no client. */
+  readonly madeUpSigner = (key: number): Signer =>
+    this.signerOf(`f${key.toString(16).padStart(31, '0')}` as MemberId);
+
   verify(statement: Signed): boolean {
     const { body, signer, signature, share } = statement;
     if (!this.#voters.has(signer)) return false;

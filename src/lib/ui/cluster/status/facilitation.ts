@@ -125,7 +125,8 @@ function pairingOf(session: RoomSession): PairingView {
   const { step, code, devices } = state;
   const [first] = devices;
   const isContested = devices.length > 1;
-  const only = first && !isContested ? { name: memberNameTag(first.id), number: first.number } : null;
+  const only =
+    first && !isContested ? { name: memberNameTag(first.id), number: first.number } : null;
   return { step, code, only, isContested };
 }
 

@@ -58,7 +58,10 @@ export function seatingActionsOf(handle: RoomHandle): SeatingActions {
   const awaitedKey = `synod-awaited/${session.options.code}/${session.id}`;
   const { tabStorage } = session.options.platform;
 
-  async function bringAndSeat(guests: readonly MemberId[], substitutes: readonly MemberId[] = []): Promise<string> {
+  async function bringAndSeat(
+    guests: readonly MemberId[],
+    substitutes: readonly MemberId[] = [],
+  ): Promise<string> {
     tabStorage.set(awaitedKey, guests.join());
     const line = [...guests, ...substitutes];
     const arrived = await promoteGuests(handle, { line, seats: guests.length });

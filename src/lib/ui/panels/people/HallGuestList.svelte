@@ -51,7 +51,12 @@
   {#if hall.isInLesson}
     <p class="small soft">Each lesson gives out the seats. Raised hands count there.</p>
   {:else if maySeat && served.length > 0}
-    <button class="primary" type="button" disabled={isSeating} onclick={() => seat(served, hall.hands.slice(servedMax))}>
+    <button
+      class="primary"
+      type="button"
+      disabled={isSeating}
+      onclick={() => seat(served, hall.hands.slice(servedMax))}
+    >
       <Text
         value={served.length === 1
           ? 'Give a seat to the raised hand'

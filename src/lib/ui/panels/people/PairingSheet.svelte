@@ -13,7 +13,8 @@
   const sentences: Partial<Record<PairingView['step'], string>> = {
     asking: 'Asking the first device…',
     comparing: 'Confirm this number on the first device.',
-    refused: 'This device was not accepted: the code is wrong, or it has ended. Ask for a new code.',
+    refused:
+      'This device was not accepted: the code is wrong, or it has ended. Ask for a new code.',
     unanswered:
       'The first device did not answer. Check that it is in the room, and that no other device presents the lessons. ' +
       'Then ask for a new code.',

@@ -1,0 +1,160 @@
+/**
+ * Lies with requests that are signed correctly, under the liar's own key or under keys that it has made up (G22, G23).
+ * No check of a message can refuse them. Only the service can, when it executes them (`contract/rights.ts`).
+ *
+ * The liar sends its requests to its victims, and gives them to its own replica, which proposes them like any others.
+ * Each burst follows a command of a person, so a room at rest stays at rest (K22).
+ */
+import type { BehaviourKind } from '#protocols/shared/checking/behaviour.ts';
+import type { Command } from '#protocols/shared/contract/commands.ts';
+import { ownerOf, type MemberId } from '#protocols/shared/contract/ids.ts';
+import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
+import type { Effect } from '#protocols/shared/contract/replica.ts';
+import { seatsForOrder } from '#protocols/shared/contract/rights.ts';
+import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
+import type { RequestDraft } from '#protocols/shared/kit/signatures/request-jobs.ts';
+import { send, victimsOf } from './edits.ts';
+
+type Kind = BehaviourKind<unknown, unknown, unknown>;
+
+/** New keys in one burst of G22. Each costs every other tab a few milliseconds. */
+export const keysPerBurst = 32;
+/** Those of them that write a long value. The others read. */
+const writersPerBurst = 4;
+/** Requests of the first burst that each later one repeats. */
+const replayed = 4;
+const longValue = 'x'.repeat(4_096);
+
+/** Marks the sessions of these lies, so that two liars do not answer each other's requests for ever. */
+const noncePrefix = 'ffff';
+const nonceOf = (session: number): string =>
+  noncePrefix + (session % 0x1_0000).toString(16).padStart(4, '0');
+
+/** The command of a person that a burst follows. */
+interface Occasion {
+  /** Its index in the log. It numbers the burst's keys and requests, so they are new also after a restart. */
+  readonly index: number;
+  readonly writer: MemberId;
+}
+
+interface Burst extends Occasion {
+  /** The index that the last burst followed; 0 for none. */
+  readonly lastIndex: number;
+  /** The requests of the first burst; empty until they are signed. */
+  readonly first: Batch;
+  readonly seats: number;
+}
+
+const fillWithKeys = bringingRequests(fillingDrafts, {
+  id: 'G22',
+  title: 'Send commands under keys that you make up',
+  forecast: () =>
+    'All made-up keys together get one small share of the store. The others write on as before.',
+});
+
+/** Tries to fill the client table with keys and with sessions, and the store with long values. */
+function fillingDrafts({ index, lastIndex }: Burst): RequestDraft[] {
+  const put = (key: string): Command => ({ op: 'put', key: `made-up ${key}`, value: longValue });
+  const once = { nonce: nonceOf(0), seq: 1, ackedBelow: 1 };
+  const ofNewKeys = Array.from({ length: keysPerBurst }, (_, i): RequestDraft => {
+    const key = index * keysPerBurst + i;
+    const command: Command =
+      i < writersPerBurst ? put(`key ${key}`) : { op: 'get', key: 'made-up' };
+    return { ...once, key, command };
+  });
+  return [
+    { key: 'own', nonce: nonceOf(0), seq: index, ackedBelow: index, command: put(`seat ${index}`) },
+    // One made-up key overwrites what the seat wrote last, in the hope that this frees the seat's share.
+    { ...once, key: 0, nonce: nonceOf(index), command: put(`seat ${lastIndex}`) },
+    ...ofNewKeys,
+  ];
+}
+
+const commandWithoutRight = bringingRequests(forbiddenDrafts, {
+  id: 'G23',
+  title: 'End the epoch without the right to do so',
+  forecast: ({ n, f, liars }) => {
+    const needed = seatsForOrder(n, f);
+    return liars < needed
+      ? `Every replica refuses it. It takes the founder or ${needed} seats, and a made-up key is no seat.`
+      : 'So many seats can stand in for the founder: if all liars do this, the epoch ends.';
+  },
+});
+
+/** The seat and f + 1 made-up keys send the same commands. So does every other liar, so that their seats add up. */
+function forbiddenDrafts({ index, writer, first, seats }: Burst): RequestDraft[] {
+  const madeUp = first.slice(-1).map(({ client }) => ownerOf(client));
+  const commands: Command[] = [
+    { op: 'withdraw', member: writer },
+    ...madeUp.map((member): Command => ({ op: 'grant', member })),
+    { op: 'stop', successor: 'a lie' },
+  ];
+  const keys = ['own' as const, ...Array(faultsTolerated(seats) + 1).keys()];
+  // A burst has at most three commands, so no number comes twice.
+  const session = { nonce: nonceOf(0xffff), ackedBelow: 3 * index };
+  return keys.flatMap((key) =>
+    commands.map((command, i) => ({ ...session, key, seq: 3 * index + i, command })),
+  );
+}
+
+/** Every protocol with a log and signed requests has these lies on its menu. */
+export function madeUpKeys<M, S, N>(): readonly BehaviourKind<M, S, N>[] {
+  const lies: readonly unknown[] = [fillWithKeys, commandWithoutRight];
+  return lies as readonly BehaviourKind<M, S, N>[];
+}
+
+/** A lie that follows the protocol, and brings at most one burst of requests in each election timeout. */
+function bringingRequests(
+  draftsOf: (burst: Burst) => RequestDraft[],
+  card: Pick<Kind, 'id' | 'title' | 'forecast'>,
+): Kind {
+  const timer = `byzantine ${card.id}`;
+  const begin: Kind['begin'] = (behaviour, liar) => {
+    const victims = victimsOf(behaviour, liar);
+    const ticks = liar.timing.electionTicksMax;
+    let isPausing = false;
+    let lastIndex = 0;
+    let first: Batch = [];
+    return (event, step) => {
+      if (event.type === 'timeout' && event.timer === timer) {
+        isPausing = false;
+        return [];
+      }
+      // After a sleep the timer is lost.
+      if (event.type === 'wake') isPausing = false;
+      const answer = event.type === 'answer' ? event.answer : null;
+      if (answer?.type === 'requestsSigned' && answer.lie === card.id) {
+        const requests = [...answer.requests, ...first.slice(0, replayed)];
+        if (first.length === 0) first = answer.requests;
+        const message = { type: 'REQUEST', requests };
+        return [...send(victims, message), ...step({ type: 'receive', from: liar.self, message })];
+      }
+      const effects = step(event);
+      const occasion = isPausing ? null : occasionIn(effects, lastIndex);
+      if (!occasion) return effects;
+      const drafts = draftsOf({ ...occasion, lastIndex, first, seats: liar.voters.length });
+      isPausing = true;
+      lastIndex = occasion.index;
+      return [
+        ...effects,
+        { type: 'setTimer', timer, ticksMin: ticks, ticksMax: ticks },
+        { type: 'ask', job: { type: 'signRequests', lie: card.id, drafts } },
+      ];
+    };
+  };
+  return { ...card, waitsFor: 'command', convictedBy: [], begin };
+}
+
+/** The first command of a person that these effects answer, if it executed after `lastIndex`. */
+function occasionIn(
+  effects: readonly Effect<unknown, unknown>[],
+  lastIndex: number,
+): Occasion | null {
+  for (const effect of effects) {
+    if (effect.type !== 'reply' || effect.reply.type !== 'done') continue;
+    const { to, reply } = effect;
+    const isOfLie = to.includes(`/${noncePrefix}`);
+    if (!isOfLie && reply.index > lastIndex) return { index: reply.index, writer: ownerOf(to) };
+  }
+  return null;
+}

@@ -1,0 +1,133 @@
+/**
+ * T10, for every protocol with a log: checks the rights of `protocols/shared/contract/rights.ts` from outside, by the
+ * commands that executed and their results.
+ *
+ * 1. No order takes effect unless the founder or f + 1 seats have sent it.
+ * 2. No member, and not all strangers together, add more to the store than one share.
+ * 3. A member with a grant always gets into the client table, and finds room in the store unless members have taken it.
+ *
+ * That no request executes twice is checked in `protocols/shared/checking/service-invariants.ts`.
+ */
+import type { Violation } from '#protocols/shared/checking/checker.ts';
+import type { Result } from '#protocols/shared/contract/client.ts';
+import {
+  executionOf,
+  isOrder,
+  type Order,
+  type StoreCommand,
+  type StoreWrite,
+} from '#protocols/shared/contract/commands.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
+import type { Effect } from '#protocols/shared/contract/replica.ts';
+import { strangers, type InitialRights, type Share } from '#protocols/shared/contract/rights.ts';
+
+type Effects = readonly Effect<unknown, unknown>[];
+
+/** What a member may fill if it is alone. While all members together hold less, none of them may be refused. */
+const memberBytesMax =
+  (limits.stateBytesMax -
+    limits.strangers.storeBytesMax -
+    limits.grantsMax * limits.storeBytesKept) *
+  limits.storeShareMax;
+
+export class RightsCheck {
+  readonly #rights: InitialRights;
+  readonly #granted: Set<MemberId>;
+  /** By order: the seats that have ever sent it. */
+  readonly #senders = new Map<string, Set<MemberId>>();
+  /** By key: its value, and the share of the last writer that made it larger. */
+  readonly #store = new Map<string, { readonly value: string; readonly share: Share }>();
+  readonly #bytes = new Map<Share, number>();
+  #checkedUpTo = 0;
+
+  constructor(rights: InitialRights) {
+    const { founder, seats, members } = rights;
+    this.#rights = rights;
+    this.#granted = new Set([...(founder ? [founder] : []), ...seats, ...members]);
+  }
+
+  /** Takes the effects of each step of each honest replica, and judges the first execution at each index. */
+  check(effects: Effects): Violation | null {
+    let repeats: ReadonlySet<number> | undefined;
+    for (const effect of effects) {
+      if (effect.type !== 'apply' || effect.index <= this.#checkedUpTo) continue;
+      const { index, command, writer, result } = effect;
+      this.#checkedUpTo = index;
+      repeats ??= repeatsIn(effects);
+      if (!command || !writer || repeats.has(index)) continue;
+      const problem = isOrder(command)
+        ? this.#problemOfOrder(command, writer, result)
+        : this.#problemOfWrite(command, writer, result);
+      if (problem) return { id: 'T10', text: `at ${index}, ${problem}` };
+    }
+    return null;
+  }
+
+  #problemOfOrder(order: Order, writer: MemberId, result: Result): string | null {
+    const { founder, seats } = this.#rights;
+    const name = order.op === 'stop' ? 'stop' : `${order.op} ${order.member}`;
+    const senders = this.#senders.get(name) ?? new Set();
+    if (seats.includes(writer)) this.#senders.set(name, senders.add(writer));
+    if (!result.ok) return null;
+    if (order.op !== 'stop') {
+      const isGrant = order.op === 'grant';
+      if (this.#granted.has(order.member) === isGrant) return null;
+      if (isGrant) this.#granted.add(order.member);
+      else this.#granted.delete(order.member);
+    }
+    if (writer === founder || senders.size > faultsTolerated(seats.length)) return null;
+    return `“${name}” took effect, sent by ${writer} and ${senders.size} seats in all`;
+  }
+
+  #problemOfWrite(command: StoreCommand, writer: MemberId, result: Result): string | null {
+    const share = this.#granted.has(writer) ? writer : strangers;
+    const { writes } = executionOf(command, (key) => this.#store.get(key)?.value ?? null);
+    if (!result.ok) {
+      const isForOthers =
+        result.error === 'too-many-clients' ||
+        (result.error === 'state-full' && this.#membersHaveRoomFor(writes));
+      return isForOthers && share !== strangers
+        ? `${writer} has a grant, and was refused: ${result.error}`
+        : null;
+    }
+    for (const write of writes) this.#write(write, share);
+    const bytes = this.#bytes.get(share) ?? 0;
+    const bytesMax = share === strangers ? limits.strangers.storeBytesMax : memberBytesMax;
+    return bytes > bytesMax ? `the share of ${share} has grown to ${bytes} bytes` : null;
+  }
+
+  #membersHaveRoomFor(writes: readonly StoreWrite[]): boolean {
+    let bytes = writes.reduce((sum, { key, value }) => sum + bytesOf(key, value), 0);
+    for (const [share, held] of this.#bytes) if (share !== strangers) bytes += held;
+    return bytes <= memberBytesMax;
+  }
+
+  #write({ key, value }: StoreWrite, writer: Share): void {
+    const old = this.#store.get(key);
+    if (old) this.#count(old.share, -bytesOf(key, old.value));
+    if (value === null) return void this.#store.delete(key);
+    const share = old && value.length <= old.value.length ? old.share : writer;
+    this.#store.set(key, { value, share });
+    this.#count(share, bytesOf(key, value));
+  }
+
+  #count(share: Share, bytes: number): void {
+    this.#bytes.set(share, (this.#bytes.get(share) ?? 0) + bytes);
+  }
+}
+
+const bytesOf = (key: string, value: string | null): number =>
+  value === null ? 0 : 2 * (key.length + value.length);
+
+/** The indices at which a request only got the outcome of its earlier execution. */
+function repeatsIn(effects: Effects): ReadonlySet<number> {
+  const indices = new Set<number>();
+  for (const effect of effects) {
+    if (effect.type !== 'note') continue;
+    const note = effect.note as { readonly note: string; readonly index: number };
+    if (note.note === 'repeated') indices.add(note.index);
+  }
+  return indices;
+}

@@ -3,6 +3,7 @@
  * name proves nothing: it only makes *People* ask the facilitator, whose order then passes on the name and the score.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { graphemesOf, nameSkeletonsOf, parseName } from '#signaling/rules/names.ts';
 
 const numbered = /^(.+) \((\d{1,2})\)$/su;
@@ -16,9 +17,18 @@ export function nextDeviceName(name: string): string {
   return letters.join('').trimEnd() + suffix;
 }
 
+/** By name. *People* asks again whenever somebody comes, and a hall has a thousand names. */
+const knownFamilies = new BoundedMap<string, string>(8_000);
+
 /** The same text for all devices of one name. */
-const familyOf = (name: string): string =>
-  nameSkeletonsOf(nextDeviceName(name.replace(numbered, '$1')))[0] ?? '';
+function familyOf(name: string): string {
+  const family =
+    knownFamilies.get(name) ??
+    nameSkeletonsOf(nextDeviceName(name.replace(numbered, '$1')))[0] ??
+    '';
+  knownFamilies.set(name, family);
+  return family;
+}
 
 export interface NamedPerson {
   readonly id: MemberId;
@@ -40,14 +50,17 @@ export interface ReturningMember {
 export function findReturningMembers(people: readonly NamedPerson[]): readonly ReturningMember[] {
   const families = new Map<string, NamedPerson[]>();
   for (const person of people) {
-    const family = familyOf(person.name);
-    families.set(family, [...(families.get(family) ?? []), person]);
+    const key = familyOf(person.name);
+    const family = families.get(key) ?? [];
+    family.push(person);
+    families.set(key, family);
   }
-  return [...families.values()].flatMap((family) =>
-    family.flatMap(({ id, name, present }) => {
-      const others = family.filter((other) => other.id !== id && !numbered.test(other.name));
-      const was = others.findLast((other) => numbered.test(name) || !other.present);
+  return [...families.values()].flatMap((family) => {
+    const firstDevices = family.filter(({ name }) => !numbered.test(name));
+    const absent = firstDevices.findLast(({ present }) => !present);
+    return family.flatMap(({ id, name, present }) => {
+      const was = numbered.test(name) ? firstDevices.at(-1) : absent;
       return present && was ? { id, was: was.id } : [];
-    }),
-  );
+    });
+  });
 }

@@ -34,6 +34,7 @@ const protocol = () =>
 
 const screensHelp =
   'also draws the room on every tab; by default only the replicas work, as in hidden tabs';
+const attacksHelp = 'some of writes,statuses,churn,pairing,excess,hellos,garbage (default: all)';
 const sizesHelp =
   'room sizes, if the protocol allows them (default: 3,5 for Raft, and 4 for the others)';
 
@@ -63,9 +64,14 @@ const benchmarks = () => [
     .action(running((run) => run.measureMesh)),
 
   benchmark('hall', 'A lecture with scripted guests in the hall', {
-    exitStatus: { ...measured, 1: 'a lecture of up to 300 people has missed an aim' },
+    details:
+      'With --hostile, it measures each attack for ten seconds, while the honest guests vote or write. keysPercent is what the attack adds to the processor time of the wall’s main thread, in percent of that time.',
+    exitStatus: { ...measured, 1: 'the lecture has missed an aim' },
   })
     .addOption(integerOption('--people <count>', 'people in all', [1, 1e5]).default(300))
+    .addOption(integerOption('--hostile <count>', 'keys of a script, beside them', [1, 1_499]))
+    .addOption(listOption('--attack <names>', attacksHelp))
+    .option('--hostile-first', 'the keys enter before the honest guests')
     .addOption(ms())
     .addOption(repeat())
     .option('--screens', screensHelp)

@@ -2,12 +2,15 @@
 import { BadArgumentsError, printLine, showProgress, printWarning } from '#cli/command-support.ts';
 import { parseIntegerOption, parseChoiceOption } from '#cli/options.ts';
 import { protocols, type ProtocolName } from '#protocols/registry.ts';
+import { signalingLimits } from '#signaling/rules/messages.ts';
 import { ServerProcess } from '../../setup/server-process.ts';
 import { demoButtons } from '../../e2e/helpers/demo.ts';
 import { benchDemo } from './demo.ts';
 import { benchFirstScreen } from './first-screen.ts';
 import { connectBaseline } from './baseline.ts';
 import { benchHall, hallPeopleMin, missedTargets } from './hall/bench-hall.ts';
+import { attackNames } from './hall/attacks.ts';
+import { benchHostileKeys, missedHostileTargets } from './hall/bench-hostile.ts';
 import { benchHomePage } from './home.ts';
 import { hotStuffBenchmark } from './hotstuff.ts';
 import { benchLongSimulation } from './long-simulation.ts';
@@ -113,11 +116,37 @@ export async function* measureMesh(
   }
 }
 
-export async function* measureHall(
-  url: string,
-  options: Repeated & { people: number; ms: number; screens?: boolean },
-) {
-  const { ms, repeat, screens = false } = options;
+interface HallOptions extends Repeated {
+  readonly people: number;
+  readonly ms: number;
+  readonly screens?: boolean;
+  readonly hostile?: number;
+  readonly attack?: readonly string[];
+  readonly hostileFirst?: boolean;
+}
+
+async function measureHostileKeys(url: string, keys: number, options: HallOptions) {
+  const { people: n, attack = attackNames, hostileFirst: areKeysFirst = false } = options;
+  const chosen = attack.map((name) => parseChoiceOption('--attack', name, attackNames));
+  const attacks = attackNames.filter((name) => chosen.includes(name));
+  if (n + keys > signalingLimits.hallGuestsMax)
+    throw new BadArgumentsError(`A hall holds ${signalingLimits.hallGuestsMax} people and keys.`);
+  showProgress(`a lecture of ${n} guests and ${keys} hostile keys`);
+  const row = await benchHostileKeys(url, n, {
+    keys,
+    attacks,
+    areKeysFirst,
+    onProgress: printWarning,
+  });
+  return { of: 'hostile hall', n, row };
+}
+
+export async function* measureHall(url: string, options: HallOptions) {
+  const { ms, repeat, hostile, screens = false } = options;
+  if (hostile !== undefined) {
+    yield await measureHostileKeys(url, hostile, options);
+    return;
+  }
   const n = parseIntegerOption('--people', `${options.people}`, hallPeopleMin, 1e5);
   showProgress(`a lecture of ${n} people`);
   yield {
@@ -189,7 +218,10 @@ export async function runBenchmark<Options extends object>(
     await server.stop();
   }
   if (isJson) printLine(JSON.stringify(results.map(({ row, ...what }) => ({ ...what, ...row }))));
-  const missed = results.flatMap(({ of, n, row }) => (of === 'hall' ? missedTargets(n, row) : []));
+  const missed = results.flatMap(({ of, n, row }) => {
+    if (of === 'hostile hall') return missedHostileTargets(row);
+    return of === 'hall' ? missedTargets(n, row) : [];
+  });
   for (const aim of missed) printWarning(`Missed: ${aim}`);
   return missed.length > 0 ? 1 : 0;
 }

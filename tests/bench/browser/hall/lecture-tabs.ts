@@ -42,6 +42,7 @@ export async function openLectureTabs(url: string): Promise<LectureTabs> {
   const wall = await openPage(laptop, `${url}/#/rooms`);
   await wall.setViewportSize({ width: 1920, height: 1080 });
   await wall.evaluate(() => synod.startRoom('Lecturer'));
+  await wall.waitForFunction(() => synod.screen?.session.roomConfig);
   await wall.evaluate(() => synod.screens.chooseSeat(false));
   await wall.evaluate(() => synod.screen?.facilitatorActions.keepWriting(false));
   const names = await wall.evaluate(() => {

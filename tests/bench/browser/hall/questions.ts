@@ -1,7 +1,6 @@
 /** Asks the hall the questions of an agenda: how soon each arrives, and whether every vote counts. */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
-import { isSame } from '#protocols/shared/kit/same.ts';
 import type { Agenda } from '#features/workshop/lessons/agenda.ts';
 import { median, type ResultRow } from '../commit-benchmark.ts';
 import { setupTimeoutMs, type LectureTabs } from './lecture-tabs.ts';
@@ -19,7 +18,7 @@ export interface Audience {
 }
 
 const answers = ['One of them', 'Two of them', 'Three of them', 'All five'];
-const textOf = (index: number): string =>
+export const textOf = (index: number): string =>
   `Question ${index + 1}: how many of five replicas must have a write before it is committed?`;
 const leaversMax = 30;
 const awayMs = 2_000;
@@ -32,7 +31,7 @@ export async function pollUntil(isSo: () => boolean): Promise<boolean> {
   return isSo();
 }
 
-function agendaOf(length: number): Agenda {
+export function agendaOf(length: number): Agenda {
   const question = {
     type: 'question',
     answers,
@@ -55,7 +54,7 @@ function watchFor(text: string): void {
 }
 
 /** The ms from the lecturer's command until each guest has the question, shortest first. */
-async function ask(
+export async function ask(
   { wall }: LectureTabs,
   { scripts, phones }: Audience,
   agenda: Agenda,
@@ -103,9 +102,7 @@ async function vote({ wall, pages }: LectureTabs, { scripts, phones }: Audience,
     voteByScripts(scripts, text),
     ...phones.map((page) => page.getByText(first).click()),
   ]);
-  const isConfirmed = ({ state }: ScriptedGuest): boolean =>
-    state !== null && state.sent !== null && isSame(state.sent, state.own.vote);
-  await pollUntil(() => scripts.every(isConfirmed));
+  await pollUntil(() => scripts.every(({ isVoteConfirmed }) => isVoteConfirmed));
   const confirmedMs = performance.now() - startedAt;
   for (const page of pages) {
     await page.waitForFunction((text) => synod.screen?.lessons.view?.question?.text === text, text);

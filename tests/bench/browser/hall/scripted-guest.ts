@@ -1,4 +1,6 @@
 /** Scripted guests of a hall. Each has the product's own client and `HallGuest`, over a real socket. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
 import { HallGuest, type HallGuestState } from '#runtime/hall/guest.ts';
 import type { HallStore } from '#runtime/hall/connection.ts';
 import { PlainClock } from '#runtime/tab/clock.ts';
@@ -38,9 +40,18 @@ export class ScriptedGuest {
     return new ScriptedGuest(room, name, await openScriptedConnection(name, room));
   }
 
+  get id(): MemberId {
+    return this.scripted.identity.id;
+  }
+
   /** `null` while it is away. */
   get state(): HallGuestState<HallView> | null {
     return this.#guest?.state ?? null;
+  }
+
+  get isVoteConfirmed(): boolean {
+    const { state } = this;
+    return state !== null && state.sent !== null && isSame(state.sent, state.own.vote);
   }
 
   /** Enters, or comes back as after a reload: with its key and its stored records. */

@@ -37,15 +37,18 @@ export const signalingRates = {
    * flooder with many rooms.
    */
   bytesPerAddress: { burst: 144 * 1_048_576, perSecond: 8 * 1_048_576 },
-  /** What the guests in the halls of one address send. A full hall votes twice a second. Stops a hall of flooders. */
+  /** What the guests in the halls of one address send. A full hall votes at once. Stops a hall of flooders. */
   bytesOfGuestsPerAddress: { burst: 16 * 1_048_576, perSecond: 2 * 1_048_576 },
   /**
    * Of a socket's share of an empty budget (budgets.ts), in ms: it saves up the last minute that it has not used. At the
    * smallest share, that pays for a signed policy.
    */
   savedShareMs: { burst: 60_000, perSecond: 1_000 },
-  /** Frames of one guest in the hall: a greeting, votes, a hand and writes. More are dropped. */
-  framesPerGuest: { burst: 40, perSecond: 2 },
+  /**
+   * Frames of one guest in the hall: a greeting, votes, a hand and writes. More are dropped. A browser spends 60 µs on
+   * each frame before its page sees it, so a full hall at this rate takes a twentieth of the facilitator's thread.
+   */
+  framesPerGuest: { burst: 10, perSecond: 0.5 },
   /** What the facilitators send to the whole hall, counted once. Stops a room that is opened to multiply bytes. */
   bytesToEachGuest: { burst: 256 * 1_024, perSecond: 16 * 1_024 },
   /** About what one processor handles in small frames. */

@@ -80,6 +80,30 @@ test('a guest enters the hall, gets a seat, goes back, writes, and gets a seat f
     { ...alone, bots: 2, fillsSeats: true },
   ));
 
+test('the switch for the hall’s writes holds through a reload of the wall', () =>
+  inLobby(
+    async (room, [ana]) => {
+      const link = await openHall(room);
+      void room.facilitatorActions.start();
+      await expectOnScreens(room, [ana], epochOn, 1);
+      const ben = await enter(room, 'Ben', link);
+      const writingOn = ({ guest }: Person) => guest?.state.isHostReachable && guest.state.writing;
+      void room.facilitatorActions.allowHallWrites(false);
+      await expectOnScreens(room, [ben], writingOn, 'off');
+
+      ana.tab.reload();
+      await room.pass(10_000);
+      await expectOnScreens(room, [ana], ({ view }) => view?.hall.mayWrite, false);
+      expect(await writeFromHall(room, ben, 'lunch')).toBe(
+        'Not sent. The lecturer has switched off writing for the hall.',
+      );
+      void room.facilitatorActions.allowHallWrites(true);
+      await expectOnScreens(room, [ben], writingOn, 'open');
+      expect(await writeFromHall(room, ben, 'tea')).toMatch(/^Acknowledged\./);
+    },
+    { ...alone, bots: 3 },
+  ));
+
 test('a latecomer votes from the hall, keeps the vote through a reload, and sees the result', () =>
   inLobby(async (room, [ana]) => {
     const link = await openHall(room);

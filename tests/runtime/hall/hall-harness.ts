@@ -1,9 +1,10 @@
 /** A hall in one process, with a manual clock. Its server enforces no door, and can drop, repeat and forge frames. */
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { memberIdOf } from '#protocols/shared/contract/keys.ts';
 import { initialOpenDoor, signDelegation, signPolicy } from '#signaling/rules/signed-policy.ts';
 import type { Door, SignedPolicy } from '#signaling/rules/signed-policy.ts';
-import { hallBroadcastId } from '#signaling/rules/messages.ts';
+import { hallBroadcastId, type PresentMember } from '#signaling/rules/messages.ts';
 import { HallGuest } from '#runtime/hall/guest.ts';
 import { HallHost, type HallHostEvent } from '#runtime/hall/host.ts';
 import type { HallConnection, HallConnectionEvent, HallStore } from '#runtime/hall/connection.ts';
@@ -72,8 +73,16 @@ export class HallHarness {
     return (this.policy = await signPolicy(terms, signer));
   }
 
-  /** A facilitator's page. Another one with the same identity is its reload. */
-  async host(identity = this.founder, policy = () => this.policy): Promise<HarnessHost> {
+  /**
+   * A facilitator's page. Another one with the same identity is its reload.
+   *
+   * @param early the guests whom the server names before the page has read its disk
+   */
+  async host(
+    identity = this.founder,
+    policy = () => this.policy,
+    early: readonly MemberId[] = [],
+  ): Promise<HarnessHost> {
     const { id } = identity;
     const signer = await createIdentitySigner(browserThreadPlatform, identity);
     const hall = new HallHost({
@@ -91,13 +100,17 @@ export class HallHarness {
         isBlank: () => false,
         hasLessons: () => false,
         writing: () => 'open',
+        emptyEpoch: () => 1,
         submit: (put, writer) => host.puts.push({ ...put, writer }) - 1,
       },
     });
     const host: HarnessHost = { id, hall, events: [], puts: [], rank: 1 };
     hall.listen((event) => host.events.push(event));
-    await hall.begin();
     const came = [...this.#guests.values()].map((guest) => this.#announced(guest));
+    const begun = hall.begin();
+    if (early.length > 0)
+      this.emit(id, { type: 'hall', came: came.filter((one) => early.includes(one.id)), left: [] });
+    await begun;
     this.emit(id, { type: 'hall', came, left: [] });
     return host;
   }
@@ -126,6 +139,12 @@ export class HallHarness {
     const connection = this.#connection(identity.id);
     this.#enter(name, identity);
     return { identity, connection };
+  }
+
+  /** What the server would say of a guest who never speaks. It costs no key pair. */
+  bareKey(name: string): PresentMember {
+    const key = browserThreadPlatform.randomBytes(32);
+    return { id: memberIdOf(key), publicKey: bytesToHex(key), name };
   }
 
   emit(to: MemberId, event: HallConnectionEvent): void {

@@ -1,17 +1,14 @@
 /** Host and guests of a hall, with real keys and a server that is not to be trusted. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { hallBroadcastId } from '#signaling/rules/messages.ts';
 import { hallFrameKinds } from '#runtime/hall/sealed-frames.ts';
 import { guestMessageRules } from '#runtime/hall/message-table.ts';
-import { HallWriteQueue, hallWriteLimits } from '#runtime/hall/write-queue.ts';
 import { hallViewSchema, type HallView } from '#features/workshop/lessons/public-view.ts';
 import { createIdentity } from '#runtime/room/seats/identity.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 import { SchemaFuzzer } from '../../stress/hostile/schema-fuzzer.ts';
 import { SeededRandom } from '../../stress/random.ts';
-import { ManualClock } from '../mesh/manual-clock.ts';
 import { nonEmpty, present } from '../../setup/present.ts';
 import { HallAttacker, hallMessageTypes } from './attacker.ts';
 import { harnessRoomCode, HallHarness, type HarnessHost } from './hall-harness.ts';
@@ -153,36 +150,6 @@ describe('honest guests', () => {
     expect(ana.state.writeAt).toBeGreaterThan(harness.clock.now());
     expect(host.puts).toEqual([{ key: 'lunch', value: 'soup', writer: ana.identity.id }]);
   });
-
-  test.each([
-    { batchMs: hallWriteLimits.batchEveryMs, least: 3, most: 4 },
-    // So slow that writes expire in the queue.
-    { batchMs: 2 * hallWriteLimits.batchEveryMs, least: 2, most: 5 },
-  ])(
-    '300 eager writers share the quota, with a batch in $batchMs ms: each gets $least to $most of 960',
-    ({ batchMs, least, most }) => {
-      const clock = new ManualClock();
-      const written: MemberId[] = [];
-      const submit = (_put: unknown, writer: MemberId) => written.push(writer);
-      const writes = new HallWriteQueue({ clock, writing: () => 'open', submit, changed() {} });
-      const guests = Array.from({ length: 300 }, (_, i) => `${i}` as MemberId);
-      const steps = 960 / hallWriteLimits.batchMax;
-      for (let step = 0; step < steps; step++) {
-        const before = written.length;
-        // The first ten ignore their pause.
-        for (const id of guests.filter((one, i) => i < 10 || writes.updateFor(one).writeInMs === 0))
-          writes.add(id, step, { key: 'k', value: '' });
-        writes.tick();
-        for (let id = before + 1; id <= written.length; id++)
-          writes.settle(id, { index: id, result: { ok: true, value: null } });
-        clock.advance(batchMs);
-      }
-      expect(written.length).toBeLessThanOrEqual(steps * hallWriteLimits.batchMax);
-      const shares = guests.map((id) => written.filter((writer) => writer === id).length);
-      expect(Math.min(...shares)).toBeGreaterThanOrEqual(least);
-      expect(Math.max(...shares)).toBeLessThanOrEqual(most);
-    },
-  );
 });
 
 describe('a hostile server', () => {

@@ -3,9 +3,10 @@
  * hostile ones send every row of the hall's table.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { signalingRates } from '#signaling/rules/token-bucket.ts';
 import { hallBroadcastId } from '#signaling/rules/messages.ts';
 import { HallGuest } from '#runtime/hall/guest.ts';
-import { guestMessageRules, guestRefusalRate } from '#runtime/hall/message-table.ts';
+import { guestMessageRules } from '#runtime/hall/message-table.ts';
 import { hallWriteLimits } from '#runtime/hall/write-queue.ts';
 import { PlainClock } from '#runtime/tab/clock.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
@@ -25,8 +26,8 @@ import type { StressReport } from '../stress-report.ts';
 import { sleep, pollUntil } from '../tab.ts';
 import type { HostileRoom, MemberTab } from './room.ts';
 
-/** A third of the rows are refused, so this stays within the budget for refusals. */
-const turnMs = 500 / guestRefusalRate.perSecond;
+/** The server passes on no more. A third of the rows are refused, which is within the host's budget for refusals. */
+const turnMs = 1_000 / signalingRates.framesPerGuest.perSecond;
 /** The share of the run after which the hostile guest floods. */
 const floodAt = 0.75;
 const floodFrames = 400;

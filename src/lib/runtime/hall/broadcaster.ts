@@ -85,6 +85,11 @@ export class HallBroadcaster {
     return { key: this.#key, since: this.#last?.count ?? 0 };
   }
 
+  /** Of the frame that {@link repeat} sends. */
+  get stateBytes(): number {
+    return this.#lastFrame?.length ?? 0;
+  }
+
   /** Calls `send` with the frame of the newest state, as soon as it is signed. */
   repeat(send: (frame: Frame) => void): void {
     void this.#sending.then(() => this.#lastFrame && send(this.#lastFrame));

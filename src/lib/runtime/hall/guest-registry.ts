@@ -12,7 +12,7 @@ import type { Clock } from '#runtime/tab/clock.ts';
 import type { OwnAudienceVotes } from './content.ts';
 import type { HallStore } from './connection.ts';
 import type { RollCallReceipt } from './roll-call.ts';
-import type { GuestCipher } from './sealed-frames.ts';
+import { isGuestHello, type GuestCipher } from './sealed-frames.ts';
 import { guestMessageRules, guestMutedMs, guestRefusalRate } from './message-table.ts';
 
 /** One guest of the hall. */
@@ -45,10 +45,23 @@ const storedSchema = v.array(
 const floodingMs = 300_000;
 /** A thousand arrivals cause few writes. */
 const storeEveryMs = 2_000;
+/** Screens get a new list at most this often, in ms for each full hundred of guests: drawing it takes time for each. */
+const listMsPerHundred = 150;
+/** Frames of one guest that wait unopened: a write between two statuses. */
+const inboxMax = 3;
 
 /** A guest with its cipher and its rate limits. They belong to the key, so a new connection does not refill them. */
 export class GuestSession {
   person: HallPerson;
+  /** How many guests came before it, as of the last {@link GuestRegistry.listed}. */
+  place = 0;
+  /** Whether {@link GuestRegistry.listed} has it. Before that, the room has no name for it. */
+  isListed = false;
+  /** Its frames that wait for the budget, oldest first. */
+  readonly inbox: Uint8Array[] = [];
+  /** Whether its next turn sends it an `update`, and the newest state. */
+  isUpdateDue = false;
+  isStateDue = false;
   /** `null` until the server has announced the guest to this page. */
   publicKey: Uint8Array | null = null;
   secret: Promise<Uint8Array | null> | null = null;
@@ -73,6 +86,17 @@ export class GuestSession {
   constructor(id: MemberId, name: string, since: number) {
     const unknown = { hasSpoken: false, isWatching: false, handSince: null, isFlooding: false };
     this.person = { id, name, since, isPresent: false, hasMissedCall: false, ...unknown };
+  }
+
+  get hasWork(): boolean {
+    return this.inbox.length > 0 || this.isUpdateDue || this.isStateDue;
+  }
+
+  /** The newest frame always stays, because a status says everything. A `hello` that the guest has given up goes. */
+  receive(frame: Uint8Array): void {
+    const last = this.inbox.at(-1);
+    if (last && (this.inbox.length >= inboxMax || isGuestHello(last))) this.inbox.pop();
+    this.inbox.push(frame);
   }
 
   /** Whether a message of this type and size is within its rule. If so, it counts. */
@@ -103,9 +127,12 @@ export interface GuestRegistryOptions {
 export class GuestRegistry {
   readonly #options: GuestRegistryOptions;
   /** Earliest first. */
-  readonly #all = new Map<MemberId, GuestSession>();
+  #all = new Map<MemberId, GuestSession>();
   #people: readonly HallPerson[] | null = [];
-  #named: readonly HallPerson[] | null = null;
+  #listed: readonly HallPerson[] = [];
+  #named: readonly HallPerson[] = [];
+  #hasPresenceChanged = false;
+  #listedAt = -Infinity;
   #present = 0;
   #stored: { people: readonly HallPerson[]; at: number } = { people: [], at: -Infinity };
 
@@ -118,9 +145,16 @@ export class GuestRegistry {
     return (this.#people ??= Array.from(this.#all.values(), ({ person }) => person));
   }
 
-  /** The same people. It stays the same array until somebody comes or goes. */
+  /** The same for screens. In a full hall it is up to three seconds old, however often keys change or come and go. */
+  get listed(): readonly HallPerson[] {
+    this.#listIfDue();
+    return this.#listed;
+  }
+
+  /** The people of {@link listed}. It stays the same array until somebody comes or goes. */
   get named(): readonly NamedGuest[] {
-    return (this.#named ??= this.people);
+    this.#listIfDue();
+    return this.#named;
   }
 
   get(id: MemberId): GuestSession | undefined {
@@ -139,6 +173,7 @@ export class GuestRegistry {
       this.#all.get(member) ?? new GuestSession(member, name, this.#options.clock.wallClock());
     const fits = guest.person.isPresent || this.#present < signalingLimits.hallGuestsMax;
     if (member !== id || !fits) return null;
+    if (!this.#all.has(member)) guest.place = this.#all.size;
     this.#all.set(member, guest);
     guest.publicKey = key;
     this.update(guest, { isPresent: true });
@@ -162,7 +197,7 @@ export class GuestRegistry {
       return;
     guest.person = { ...before, ...changes };
     this.#present += Number(guest.person.isPresent) - Number(before.isPresent);
-    if (guest.person.isPresent !== before.isPresent) this.#named = null;
+    if (guest.person.isPresent !== before.isPresent) this.#hasPresenceChanged = true;
     this.#people = null;
   }
 
@@ -174,7 +209,11 @@ export class GuestRegistry {
       this.#all.set(id, guest);
       this.update(guest, { since, handSince, hasSpoken: true });
     }
-    this.#named = null;
+    // The server may have announced guests meanwhile, in the order of their last connections.
+    this.#all = new Map([...this.#all].sort(([, a], [, b]) => a.person.since - b.person.since));
+    this.#people = null;
+    this.#hasPresenceChanged = true;
+    this.#list();
   }
 
   /** Marks those who flood, and stores the list. To be called several times a second. */
@@ -192,6 +231,23 @@ export class GuestRegistry {
       .filter((person) => this.#mayBePerson(person))
       .map(({ id, name, since, handSince }) => [id, name, since, handSince]);
     void this.#options.store.put(this.#key, rows);
+  }
+
+  #listIfDue(): void {
+    if (this.#people === this.#listed) return;
+    const pauseMs = Math.floor(this.#all.size / 100) * listMsPerHundred;
+    if (this.#options.clock.now() - this.#listedAt >= pauseMs) this.#list();
+  }
+
+  #list(): void {
+    this.#listed = this.people;
+    this.#listedAt = this.#options.clock.now();
+    if (this.#hasPresenceChanged) this.#named = this.#listed;
+    this.#hasPresenceChanged = false;
+    for (const [place, guest] of [...this.#all.values()].entries()) {
+      guest.place = place;
+      guest.isListed = true;
+    }
   }
 
   get #key(): string {

@@ -107,13 +107,13 @@ const storedSchema = v.strictObject({
 /** All in ms. */
 const tickMs = 500;
 /** How often a guest asks while its vote is not counted or its write has no outcome, and how often otherwise. */
-const retryMs = 2_000;
+const retryMs = 3_000;
 const refreshMs = 30_000;
 /** A write that the host has not acknowledged by then may have been lost, or its answer. */
 const writeMsMax = 35_000;
 const writesMax = 5;
-/** Presses that come faster are sent as one, so that a nervous thumb stays within the rate limit. */
-const statusRate = { burst: 10, everyMs: 600 };
+/** Presses that come faster are sent as one, so that a nervous thumb stays within what the server passes on. */
+const statusRate = { burst: 4, everyMs: 3_000 };
 
 export class HallGuest<View extends HallContent = HallContent> {
   readonly id: MemberId;
@@ -294,7 +294,7 @@ export class HallGuest<View extends HallContent = HallContent> {
     const { own, writes, writeAt } = this.#state;
     const now = this.#options.clock.now();
     this.#change({
-      name,
+      name: name || this.#state.name,
       own: votes ?? own,
       writeAt: writeInMs > 0 ? now + writeInMs : Math.min(writeAt, now),
       writes: writes.map((one) => (one.id === write?.id ? { ...one, ...write } : one)),

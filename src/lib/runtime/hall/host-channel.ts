@@ -37,7 +37,10 @@ import {
 import { hostMessageRules, hostSilenceMs } from './message-table.ts';
 import type { Cryptography } from '#runtime/host/crypto/cryptography.ts';
 
-/** Without an answer for this long, in ms, a guest shakes hands again. A busy host gets twice the time at each try. */
+/**
+ * In ms: a `hello` without an answer is repeated after the first, and a busy host gets twice the time at each try. A guest
+ * whose message has no answer after the second shakes hands again. It may only have waited for the host's budget.
+ */
 const answerMs = 3_000;
 const answerMsMax = 12_000;
 /** Frames that wait for their turn. More are a flood. */
@@ -138,7 +141,7 @@ export class HostChannel {
     const { connection, clock } = this.#options;
     const now = clock.now();
     if (this.#hello && now - this.#hello.at < this.#timeoutMs) return;
-    const isUnanswered = now - this.#askedAt >= this.#timeoutMs;
+    const isUnanswered = now - this.#askedAt >= answerMsMax;
     const to = this.#betterHost(now) ?? (isUnanswered ? this.#host?.id : null);
     if (this.#hello) this.#timeoutMs = Math.min(answerMsMax, 2 * this.#timeoutMs);
     this.#hello = null;

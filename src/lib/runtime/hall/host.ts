@@ -36,6 +36,8 @@ import {
   type NamedGuest,
   type GuestSession,
 } from './guest-registry.ts';
+import { HallStoreSpace } from './store-space.ts';
+import { HallWorkBudget, hallWorkCosts } from './work-budget.ts';
 import { HallWriteQueue } from './write-queue.ts';
 import type { Cryptography } from '#runtime/host/crypto/cryptography.ts';
 
@@ -54,6 +56,8 @@ export interface HostedRoom {
   hasLessons(): boolean;
   /** Whether the cluster takes writes, apart from lessons. */
   writing(): Exclude<HallWriteAvailability, 'lesson'>;
+  /** The number of the running epoch if it started with an empty store; otherwise `null`. */
+  emptyEpoch(): number | null;
   /** Sends the put to the cluster. Returns the id that {@link HallHost.settle} will get. */
   submit(put: HallPut, writer: MemberId): number;
 }
@@ -69,7 +73,7 @@ export interface HallHostOptions {
 }
 
 export type HallHostEvent =
-  /** {@link HallHost.guests} or {@link HallHost.isHost} has changed. At most a few times a second. */
+  /** {@link HallHost.listed} or {@link HallHost.isHost} has changed. At most a few times a second. */
   | { readonly type: 'changed' }
   /** A guest has opened its channel to this host, or has opened it again. */
   | { readonly type: 'welcomed'; readonly from: MemberId }
@@ -83,14 +87,14 @@ export type HallHostEvent =
 const tickMs = 250;
 /** A guest who lacks the newest state gets it at most this often, in ms: a small frame must not cause many large ones. */
 const repeatEveryMs = 2_000;
-/** Messages to single guests in one task: a thousand new scores must not stall the wall. */
-const updatesPerTask = 40;
 
 export class HallHost {
   readonly #options: HallHostOptions;
   readonly #agree: KeyAgreement;
   readonly #registry: GuestRegistry;
+  readonly #space: HallStoreSpace;
   readonly #writes: HallWriteQueue;
+  readonly #budget: HallWorkBudget<GuestSession>;
   readonly #listeners = new Set<(event: HallHostEvent) => void>();
   readonly #stops: (() => void)[];
   /** `null` unless this tab is the host. */
@@ -103,8 +107,6 @@ export class HallHost {
   #checked: SignedPolicy | null = null;
   /** The guests who got the hall key. */
   readonly #keyHolders = new Set<MemberId>();
-  /** The guests whose `update` is to be sent. */
-  readonly #due = new Set<GuestSession>();
   #announced = { guests: [] as readonly HallPerson[], isHost: false };
   #timer: TimerHandle | null = null;
 
@@ -119,13 +121,17 @@ export class HallHost {
       hearsGuests: () => room.rank() !== null,
       isAdmitted: (id) => admissionOf(room.policy(), id) === 'admitted',
     });
+    this.#space = new HallStoreSpace(store, room.code);
     this.#writes = new HallWriteQueue({
       clock,
+      space: this.#space,
+      placeOf: (guest) => this.#registry.get(guest)?.place ?? Number.MAX_SAFE_INTEGER,
       writing: () => this.#writing,
       submit: (put, writer) => room.submit(put, writer),
       changed: (guest) => this.#scheduleUpdate(this.#registry.get(guest)),
     });
-    this.#announced.guests = this.guests;
+    this.#budget = new HallWorkBudget(clock, (guest) => this.#serve(guest));
+    this.#announced.guests = this.listed;
     this.#stops = [
       connection.on((event) => this.#onConnectionEvent(event)),
       connection.onHallFrame((from, frame) => this.#onFrame(from, frame)),
@@ -134,13 +140,14 @@ export class HallHost {
 
   /** Loads the guests that this tab knew before a reload. */
   async begin(): Promise<void> {
-    await this.#registry.load();
+    await Promise.all([this.#registry.load(), this.#space.load()]);
     if (this.guests.length > 0) this.#tick();
   }
 
   close(): void {
     for (const stop of this.#stops) stop();
     if (this.#timer !== null) this.#options.clock.clear(this.#timer);
+    this.#budget.close();
     this.#resign();
   }
 
@@ -154,9 +161,19 @@ export class HallHost {
     return this.#registry.people;
   }
 
+  /** The same for screens. In a large hall, it follows {@link guests} only every few seconds. */
+  get listed(): readonly HallPerson[] {
+    return this.#registry.listed;
+  }
+
   /** For the room's table of names, which need not be made again for each raised hand. */
   get named(): readonly NamedGuest[] {
     return this.#registry.named;
+  }
+
+  /** Whether `id` is a guest and no screen. It may have left since it voted. */
+  mayVote(id: MemberId): boolean {
+    return this.#registry.get(id)?.person.isWatching === false;
   }
 
   /** Returns a function that stops listening. */
@@ -242,7 +259,7 @@ export class HallHost {
       for (const { id } of this.guests) this.#registry.leave(id);
     } else if (event.type === 'hall') {
       for (const id of event.left) this.#registry.leave(id as MemberId);
-      for (const guest of event.came) this.#repeatState(this.#registry.add(guest));
+      for (const guest of event.came) this.#scheduleState(this.#registry.add(guest));
       if (this.#timer === null) this.#tick();
     }
   }
@@ -255,15 +272,17 @@ export class HallHost {
     this.#registry.tick();
     this.#announce();
     this.#publish();
+    const emptyEpoch = room.emptyEpoch();
+    if (emptyEpoch !== null) this.#space.noteEmptyEpoch(emptyEpoch);
     this.#writes.tick();
+    this.#space.save();
     for (const guest of this.#registry.all()) {
-      if (guest.isWelcomed && guest.sentName !== room.nameOf(guest.person.id))
-        this.#scheduleUpdate(guest);
+      if (guest.isWelcomed && guest.sentName !== this.#nameOf(guest)) this.#scheduleUpdate(guest);
     }
   }
 
   #announce(): void {
-    const { guests, isHost } = this;
+    const { listed: guests, isHost } = this;
     if (guests === this.#announced.guests && isHost === this.#announced.isHost) return;
     this.#announced = { guests, isHost };
     this.#emit({ type: 'changed' });
@@ -321,27 +340,59 @@ export class HallHost {
     }
   }
 
-  #repeatState(guest: GuestSession | null): void {
-    const { clock, connection } = this.#options;
-    if (!guest || clock.now() - guest.repeatedAt < repeatEveryMs) return;
-    guest.repeatedAt = clock.now();
-    this.#broadcaster?.repeat((frame) => connection.relay(guest.person.id, frame));
+  #scheduleState(guest: GuestSession | null): void {
+    const now = this.#options.clock.now();
+    if (!guest || !this.#broadcaster || now - guest.repeatedAt < repeatEveryMs) return;
+    guest.repeatedAt = now;
+    guest.isStateDue = true;
+    this.#budget.request(guest);
   }
 
   #isAdmitted({ person }: GuestSession): boolean {
     return admissionOf(this.#options.room.policy(), person.id) === 'admitted';
   }
 
+  /** Opens nothing: a frame waits for the budget, and the next ones may replace it. */
   #onFrame(from: MemberId, frame: Uint8Array): void {
     const guest = this.#registry.get(from);
     const now = this.#options.clock.now();
-    if (!guest?.person.isPresent || now < guest.mutedUntil || !this.#isAdmitted(guest)) return;
+    if (!guest?.person.isPresent || now < guest.mutedUntil) return;
     const type = isGuestHello(frame) ? 'hello' : 'sealed';
-    if (!guest.allows(type, frame.length, now)) return guest.refuse(now);
-    if (type === 'hello') return void this.#welcome(guest, frame);
-    if (frame[0] !== hallFrameKinds.sealed) return guest.refuse(now);
+    if (!guest.allows(type, frame.length, now) || frame[0] !== hallFrameKinds[type])
+      return guest.refuse(now);
+    guest.receive(frame);
+    this.#budget.request(guest);
+  }
+
+  /** One turn of a guest: one of its frames, and what is due to it. Returns the cost. */
+  #serve(guest: GuestSession): number {
+    const frame = guest.inbox.shift();
+    let cost = frame ? this.#handle(guest, frame) : 0;
+    if (guest.isStateDue && guest.person.isPresent) cost += this.#sendState(guest);
+    if (guest.isUpdateDue) cost += this.#sendUpdate(guest);
+    guest.isStateDue = false;
+    guest.isUpdateDue = false;
+    return cost;
+  }
+
+  /** A vote counts although its guest has left while it waited. Returns the cost. */
+  #handle(guest: GuestSession, frame: Uint8Array): number {
+    const { id, isPresent } = guest.person;
+    if (this.#registry.get(id) !== guest || !this.#isAdmitted(guest)) return 0;
+    if (!isGuestHello(frame)) {
+      this.#open(guest, frame);
+      return hallWorkCosts.frame;
+    }
+    if (!isPresent) return 0;
+    const cost = 2 * hallWorkCosts.frame + (guest.secret ? 0 : hallWorkCosts.keyAgreement);
+    void this.#welcome(guest, frame);
+    return cost;
+  }
+
+  #open(guest: GuestSession, frame: Uint8Array): void {
     // It may be meant for an earlier page of this tab.
     if (!guest.seal) return;
+    const now = this.#options.clock.now();
     const plain = guest.seal.open(frame);
     const parsed = plain && parseJsonBytes(plain);
     const message = parsed?.ok ? validateWithSchema(hallGuestMessageSchema, parsed.value) : null;
@@ -393,35 +444,45 @@ export class HallHost {
       guest.isWelcomed = true;
       this.#emit({ type: 'welcomed', from });
     }
-    if (state < (this.#broadcaster?.ticket.since ?? 0)) this.#repeatState(guest);
+    if (state < (this.#broadcaster?.ticket.since ?? 0)) this.#scheduleState(guest);
     if (vote && !isWatching) this.#emit({ type: 'vote', from, vote });
   }
 
   #scheduleUpdate(guest: GuestSession | undefined): void {
     if (!guest?.isWelcomed || !guest.person.isPresent) return;
-    if (this.#due.size === 0) this.#options.clock.setTimeout(() => this.#sendDueUpdates(), 0);
-    this.#due.add(guest);
+    guest.isUpdateDue = true;
+    this.#budget.request(guest);
   }
 
-  #sendDueUpdates(): void {
-    const { clock, connection, room } = this.#options;
-    for (const guest of [...this.#due].slice(0, updatesPerTask)) {
-      this.#due.delete(guest);
-      const { person, seal, votes, loweredHand, receipt, pairing } = guest;
-      guest.pairing = null;
-      const name = (guest.sentName = room.nameOf(person.id));
-      const update: HallGuestUpdate = {
-        type: 'update',
-        name,
-        votes,
-        loweredHand,
-        receipt,
-        pairing,
-        ...this.#writes.updateFor(person.id),
-      };
-      if (seal) connection.relay(person.id, seal.seal(bytesOfJson(update)));
-    }
-    if (this.#due.size > 0) clock.setTimeout(() => this.#sendDueUpdates(), 1);
+  #sendUpdate(guest: GuestSession): number {
+    const { person, seal, votes, loweredHand, receipt, pairing } = guest;
+    if (!seal) return 0;
+    guest.pairing = null;
+    guest.sentName = this.#nameOf(guest);
+    const update: HallGuestUpdate = {
+      type: 'update',
+      name: guest.sentName,
+      votes,
+      loweredHand,
+      receipt,
+      pairing,
+      ...this.#writes.updateFor(person.id),
+    };
+    this.#options.connection.relay(person.id, seal.seal(bytesOfJson(update)));
+    return hallWorkCosts.frame;
+  }
+
+  #sendState({ person }: GuestSession): number {
+    const broadcaster = this.#broadcaster;
+    if (!broadcaster) return 0;
+    broadcaster.repeat((frame) => this.#options.connection.relay(person.id, frame));
+    const kibibytes = Math.floor(broadcaster.stateBytes / 1_024);
+    return hallWorkCosts.frame + kibibytes * hallWorkCosts.stateKiB;
+  }
+
+  #nameOf(guest: GuestSession): string {
+    const name = this.#options.room.nameOf(guest.person.id);
+    return guest.isListed ? name : '';
   }
 
   #emit(event: HallHostEvent): void {

@@ -11,7 +11,10 @@ export interface HallMessageRule {
   readonly rate: { readonly burst: number; readonly perSecond: number };
 }
 
-/** From a guest to the host. `hello` begins the handshake, and `sealed` is the frame around each of the others. */
+/**
+ * From a guest to the host. `hello` begins the handshake, and `sealed` is the frame around each of the others. The server
+ * passes on fewer frames than this (`framesPerGuest`), and work-budget.ts limits what all guests cost together.
+ */
 export const guestMessageRules: Readonly<
   Record<HallGuestMessage['type'] | 'hello' | 'sealed', HallMessageRule>
 > = {
@@ -38,7 +41,7 @@ export const hostMessageRules: Readonly<
  * What the host drops or refuses of one guest. A guest who uses this up is muted for {@link guestMutedMs}. An honest
  * guest causes a few when its host changes.
  */
-export const guestRefusalRate = { burst: 30, perSecond: 0.5 } as const;
+export const guestRefusalRate = { burst: 10, perSecond: 0.2 } as const;
 export const guestMutedMs = 60_000;
 
 /** The host broadcasts at least this often, in ms, and a guest gives it up after {@link hostSilenceMs}. */

@@ -61,18 +61,21 @@ export type HallGuestMessage = Of<typeof hallGuestMessageSchema>;
 
 // From the host to one guest.
 
-/** `open`, or why the hall cannot write now. During a `lesson`, writes would falsify its result. */
-const writingSchema = v.picklist(['open', 'no cluster', 'lesson', 'frozen']);
+/** `open`, or why the hall cannot write now. During a `lesson`, writes would falsify its result. `off`: by a facilitator. */
+const writingSchema = v.picklist(['open', 'no cluster', 'lesson', 'frozen', 'off']);
 export type HallWriteAvailability = Of<typeof writingSchema>;
 
 const outcomeSchema = v.variant('type', [
   v.strictObject({ type: v.literal('waiting') }),
   /** The cluster's own answer, and the write's place in its log. */
   v.strictObject({ type: v.literal('answered'), index: integerSchema, result: resultSchema }),
-  /** It was not sent to the cluster. `quota`: the guest's own is used up. `busy`: too many others wait. */
+  /**
+   * It was not sent to the cluster. `quota`: the guest's own is used up. `busy`: too many others wait. `full`: the hall's
+   * part of the store has no room for it.
+   */
   v.strictObject({
     type: v.literal('refused'),
-    why: v.picklist(['no cluster', 'lesson', 'frozen', 'quota', 'busy']),
+    why: v.picklist(['no cluster', 'lesson', 'frozen', 'off', 'quota', 'busy', 'full']),
   }),
   /** No answer came. The write may have executed, or may still execute. */
   v.strictObject({ type: v.literal('unknown') }),
@@ -82,7 +85,7 @@ export type HallWriteOutcome = Of<typeof outcomeSchema>;
 /** All that the host has for this guest alone. */
 export const hallGuestUpdateSchema = v.strictObject({
   type: v.literal('update'),
-  /** As all screens show it. */
+  /** As all screens show it; empty until they do. */
   name: displayNameSchema,
   /** `null`: this host has not got them yet. */
   votes: v.nullable(ownAudienceVotesSchema),

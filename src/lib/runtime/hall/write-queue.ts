@@ -11,13 +11,14 @@ import type {
   HallWriteOutcome,
   HallWriteAvailability,
 } from './messages.ts';
+import type { HallStoreSpace, SpaceUser } from './store-space.ts';
 
 export const hallWriteLimits = {
   batchMax: 8,
   batchEveryMs: 2_000,
-  /** Ten seconds of writes. Beyond that, only a guest whose turn has come gets in. */
+  /** Ten seconds of writes. Beyond that, a guest gets in only if its turn has come, or if few of them are by earlier guests. */
   queueMax: 40,
-  /** A guest's pause after a write. It grows when many write: see {@link HallWriteQueue}. */
+  /** A guest's pause after a write. It grows when many write: see {@link pauseAmong}. */
   pauseMsMin: 5_000,
   /** After this long a write in the queue is refused, and the outcome of one in the cluster is unknown. */
   timeoutMs: 15_000,
@@ -29,6 +30,9 @@ const activeMs = 30_000;
 
 export interface HallWriteQueueOptions {
   readonly clock: Pick<Clock, 'now'>;
+  readonly space: Pick<HallStoreSpace, 'hasRoom' | 'take'>;
+  /** How many guests came before this one. */
+  readonly placeOf: (guest: MemberId) => number;
   readonly writing: () => HallWriteAvailability;
   /** Sends the put to the cluster, and returns the id of its answer. */
   readonly submit: (put: HallPut, writer: MemberId) => number;
@@ -37,7 +41,7 @@ export interface HallWriteQueueOptions {
 }
 
 interface GuestWrite {
-  readonly guest: MemberId;
+  readonly guest: SpaceUser;
   readonly id: number;
   readonly put: HallPut;
   /** When it came, and later when it was submitted. */
@@ -53,8 +57,9 @@ interface Writer {
 }
 
 /**
- * With n writers, each pauses as long as n writes take. So a script gets no more than a person. A guest who finds the
- * hall too busy gets a turn, and then goes before all who began to wait later. So nobody is refused for ever.
+ * Half of each batch goes to the guests who came earliest, and only earlier writers make a guest pause for long. So a
+ * script takes little from those who were there before it. The other half goes to those who have waited longest: a guest
+ * who finds the hall too busy gets a turn, and then goes before all who began to wait later. So nobody is refused for ever.
  */
 export class HallWriteQueue {
   readonly #options: HallWriteQueueOptions;
@@ -82,13 +87,15 @@ export class HallWriteQueue {
     const now = this.#options.clock.now();
     const known = this.#writers.get(guest);
     if (known?.last.id === id || known?.last.outcome.type === 'waiting') return;
-    const why = this.#refusal(known, now);
+    const user = { id: guest, place: this.#options.placeOf(guest) };
+    const why = this.#refusal(user, put, now);
     const outcome: HallWriteOutcome = why ? { type: 'refused', why } : { type: 'waiting' };
-    const last = { guest, id, put, at: now, outcome };
+    const last = { guest: user, id, put, at: now, outcome };
     const writer = { pausedUntil: now, waitsSince: null, ...known, last };
     this.#writers.set(guest, writer);
     if (why === 'busy') this.#reserveTurn(writer, now);
-    if (why === null) this.#enqueue(writer, now);
+    if (why !== null) return;
+    this.#enqueue(writer, now);
     this.tick();
   }
 
@@ -109,49 +116,70 @@ export class HallWriteQueue {
 
   /** Drops what a removed guest has in the queue. */
   forget(guest: MemberId): void {
-    this.#queue = this.#queue.filter((write) => write.guest !== guest);
+    this.#queue = this.#queue.filter((write) => write.guest.id !== guest);
     this.#writers.delete(guest);
   }
 
   /** Submits the next batch if it is due. To be called several times a second. */
   tick(): void {
-    const { clock, writing, submit } = this.#options;
+    const { clock, writing, space, submit } = this.#options;
     const now = clock.now();
     this.#expire(now, writing());
     const isDue =
       this.#submitted.size === 0 && now - this.#submittedAt >= hallWriteLimits.batchEveryMs;
-    for (const write of isDue ? this.#queue.splice(0, hallWriteLimits.batchMax) : []) {
-      this.#submittedAt = write.at = now;
+    for (const write of isDue ? this.#takeBatch() : []) {
       this.#writerOf(write).waitsSince = null;
-      this.#submitted.set(submit(write.put, write.guest), write);
+      if (!space.hasRoom(write.guest, write.put)) {
+        this.#end(write, { type: 'refused', why: 'full' });
+        continue;
+      }
+      space.take(write.guest, write.put);
+      this.#submittedAt = write.at = now;
+      this.#submitted.set(submit(write.put, write.guest.id), write);
     }
   }
 
-  #refusal(writer: Writer | undefined, now: number): Refusal | null {
+  #takeBatch(): GuestWrite[] {
+    const { batchMax } = hallWriteLimits;
+    const earliest = this.#queue
+      .toSorted((a, b) => a.guest.place - b.guest.place)
+      .slice(0, batchMax / 2);
+    const batch = [...new Set([...earliest, ...this.#queue])].slice(0, batchMax);
+    const taken = this.#queue.filter((write) => batch.includes(write));
+    this.#queue = this.#queue.filter((write) => !batch.includes(write));
+    return taken;
+  }
+
+  #refusal(guest: SpaceUser, put: HallPut, now: number): Refusal | null {
+    const { queueMax } = hallWriteLimits;
+    const writer = this.#writers.get(guest.id);
     const writing = this.#options.writing();
     if (writing !== 'open') return writing;
     if (writer && now < writer.pausedUntil) return 'quota';
+    if (!this.#options.space.hasRoom(guest, put)) return 'full';
     const hasTurn = writer !== undefined && writer.waitsSince !== null;
-    return hasTurn || this.#queue.length < hallWriteLimits.queueMax ? null : 'busy';
+    const earlier = this.#queue.filter((write) => write.guest.place < guest.place);
+    return hasTurn || this.#queue.length < queueMax || earlier.length < queueMax / 2
+      ? null
+      : 'busy';
   }
 
   #enqueue(writer: Writer, now: number): void {
-    writer.pausedUntil =
-      now + Math.max(hallWriteLimits.pauseMsMin, this.#writers.size * msPerWrite);
+    const pauseMs = pauseAmong([...this.#writers.values()], writer);
+    writer.pausedUntil = now + Math.max(hallWriteLimits.pauseMsMin, pauseMs);
     const since = (write: GuestWrite): number => this.#writerOf(write).waitsSince ?? write.at;
     this.#queue = [...this.#queue, writer.last].toSorted((a, b) => since(a) - since(b));
   }
 
-  /** The guest pauses for as long as one write of each who waits takes. */
   #reserveTurn(writer: Writer, now: number): void {
     writer.waitsSince ??= writer.last.at;
     const waiting = [...this.#writers.values()].filter(({ waitsSince }) => waitsSince !== null);
-    writer.pausedUntil = now + waiting.length * msPerWrite;
+    writer.pausedUntil = now + pauseAmong(waiting, writer);
   }
 
   /** A guest counts as a writer for longer than its write can be in the queue. */
   #writerOf({ guest }: GuestWrite): Writer {
-    return this.#writers.get(guest) as Writer;
+    return this.#writers.get(guest.id) as Writer;
   }
 
   #expire(now: number, writing: HallWriteAvailability): void {
@@ -173,8 +201,14 @@ export class HallWriteQueue {
 
   #end(write: GuestWrite, outcome: HallWriteOutcome): void {
     write.outcome = outcome;
-    this.#options.changed(write.guest);
+    this.#options.changed(write.guest.id);
   }
+}
+
+/** In ms: as long as one write of each of `writers` takes, but at most one batch for each who came before `writer`. */
+function pauseAmong(writers: readonly Writer[], writer: Writer): number {
+  const earlier = writers.filter(({ last }) => last.guest.place < writer.last.guest.place);
+  return Math.min(writers.length * msPerWrite, earlier.length * hallWriteLimits.batchEveryMs);
 }
 
 type Refusal = Extract<HallWriteOutcome, { type: 'refused' }>['why'];

@@ -328,7 +328,7 @@ export class WorkshopController {
 
   /** Bots and screens have no vote. */
   onVote(from: MemberId, vote: AudienceVote): void {
-    if (this.#voters.has(from) || this.#hallVoters.includes(from)) this.#runner?.onVote(from, vote);
+    if (this.#voters.has(from) || this.#handle.hall.mayVote(from)) this.#runner?.onVote(from, vote);
   }
 
   tick(ms: number): void {

@@ -109,6 +109,11 @@ export class Facilitator {
     return this.#update(() => ({ keepWriting }));
   }
 
+  /** Whether the guests of the hall may write. If not, their writes that wait are refused. */
+  allowHallWrites(hallWrites: boolean): Promise<void> {
+    return this.#update(() => ({ hallWrites }));
+  }
+
   /** Whether the room is recorded. If not, all tabs delete what they have. */
   record(recorded: boolean): Promise<void> {
     return this.#update(() => ({ recorded }));

@@ -106,6 +106,8 @@ const roomConfigEntries = {
   lies: v.boolean(),
   /** Whether the replicas' clients write by themselves, outside lessons and activities. */
   keepWriting: v.boolean(),
+  /** Whether the guests of the hall may write to the cluster. */
+  hallWrites: v.boolean(),
   /** Whether the tabs record what their replicas do. */
   recorded: v.boolean(),
   /**
@@ -178,6 +180,7 @@ export function initialRoomConfig(room: string): RoomConfig {
     partition: null,
     lies: true,
     keepWriting: true,
+    hallWrites: true,
     recorded: true,
     presenter: null,
     activities: {},

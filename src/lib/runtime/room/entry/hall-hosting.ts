@@ -1,7 +1,7 @@
 /** Runs the hall (lib/runtime/hall) in a member's tab: who hosts it, its names, and its writes to the cluster. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { lowerStoredHand } from '#runtime/hall/guest.ts';
-import { HallHost } from '#runtime/hall/host.ts';
+import { HallHost, type HostedRoom } from '#runtime/hall/host.ts';
 import type { HallConnection } from '#runtime/hall/connection.ts';
 import type { HallPut } from '#runtime/hall/messages.ts';
 import type { ProxyLog } from '../moderation/proxy-log.ts';
@@ -34,7 +34,8 @@ export function createHallHost(
       nameOf: (id) => moderation.nameOf(id),
       isBlank: () => moderation.rules.blank,
       hasLessons: () => session.presenter !== null,
-      writing: () => (!session.run ? 'no cluster' : session.freeze.frozen ? 'frozen' : 'open'),
+      writing: () => writingIn(session),
+      emptyEpoch: () => (session.run?.genesis.carried === null ? session.run.genesis.epoch : null),
       submit: (put, writer) => {
         proxyLog.note([put.key, put.value], writer);
         return submit(session, put, writer);
@@ -48,9 +49,10 @@ export function createHallHost(
     const answer = session.pairing.answer(event.from, event.code);
     if (answer) hall.answerPairing(event.from, answer);
   });
-  hall.listen(() => {
-    if (hall.guests.length > guests) session.writer.idle.note();
-    guests = hall.guests.length;
+  hall.listen(({ type }) => {
+    if (type !== 'changed') return;
+    if (hall.listed.length > guests) session.writer.idle.note();
+    guests = hall.listed.length;
   });
   session.listen((event) => {
     if (event.type === 'settled') hall.settle(event.id, event);
@@ -75,6 +77,12 @@ export const firstFacilitatorOf = (session: RoomSession): MemberId | null =>
 /** `null`: another tab is the host. */
 const rankOf = (session: RoomSession): number | null =>
   firstFacilitatorOf(session) === session.id ? ranksOf(session).indexOf(session.id) : null;
+
+function writingIn({ roomConfig, run, freeze }: RoomSession): ReturnType<HostedRoom['writing']> {
+  if (roomConfig?.hallWrites === false) return 'off';
+  if (!run) return 'no cluster';
+  return freeze.frozen ? 'frozen' : 'open';
+}
 
 function submit(session: RoomSession, put: HallPut, writer: MemberId): number {
   const { id, run, moderation } = session;

@@ -26,6 +26,8 @@ export interface HallStatus {
   readonly fixedBecause: string | null;
   /** Whether a lesson decides who has a seat. */
   readonly isInLesson: boolean;
+  /** Whether the facilitators let the hall write to the cluster. */
+  readonly mayWrite: boolean;
   /** The people who are in the hall now, without screens. */
   readonly count: number;
   /** Those who have raised a hand, the earliest first. */
@@ -41,11 +43,11 @@ const lists = new WeakMap<object, { sources: readonly unknown[]; listed: Listed 
 
 function listOf({ session, hall }: RoomHandle): Listed {
   const { names, rules } = session.moderation;
-  const sources = [hall.guests, names];
+  const sources = [hall.listed, names];
   const known = lists.get(session);
   if (known?.sources.every((source, i) => source === sources[i])) return known.listed;
   const renamed = new Set(rules.given.map(({ id }) => id));
-  const inHall = hall.guests.filter(({ id, isPresent }) => {
+  const inHall = hall.listed.filter(({ id, isPresent }) => {
     return !rules.removed.has(id) && (isPresent || !session.members.get(id)?.present);
   });
   const people = inHall.filter(({ isPresent, isWatching }) => isPresent && !isWatching);
@@ -72,13 +74,14 @@ function listOf({ session, hall }: RoomHandle): Listed {
 }
 
 export function hallStatusOf(handle: RoomHandle): HallStatus {
-  const { door, presenter } = handle.session;
+  const { door, presenter, roomConfig } = handle.session;
   const listed = listOf(handle);
   return {
     ...listed,
     isOpen: door.hall !== undefined,
     fixedBecause: whyFixed(handle, listed),
     isInLesson: presenter !== null,
+    mayWrite: roomConfig?.hallWrites ?? true,
   };
 }
 

@@ -69,6 +69,8 @@ export interface FacilitatorActions extends ModerationActions, SeatingActions {
   allowLies(allowed: boolean): Promise<void>;
   /** Whether the room writes by itself. */
   keepWriting(isOn: boolean): Promise<void>;
+  /** Whether the guests of the hall may write to the cluster. */
+  allowHallWrites(allowed: boolean): Promise<void>;
   /** Whether the room is recorded. */
   record(recorded: boolean): Promise<void>;
   remove(member: MemberId): Promise<void>;
@@ -148,6 +150,7 @@ export function facilitatorActionsOf(
     dropRemovedSeats: () => starter.dropRemovedSeats(),
     allowLies: (allowed) => facilitator.allowLies(allowed),
     keepWriting: (isOn) => beforeStart(facilitator.keepWriting(isOn)),
+    allowHallWrites: (allowed) => facilitator.allowHallWrites(allowed),
     record: (recorded) => facilitator.record(recorded),
     delegate: (member) => facilitator.delegate(member),
     withdraw: (deputy) => facilitator.withdraw(deputy),

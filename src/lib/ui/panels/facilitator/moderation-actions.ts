@@ -61,16 +61,16 @@ export function moderationActionsOf({ facilitator, session, hall }: RoomHandle):
     restoreName: (member) => facilitator.moderate(renameMember(member, null)),
     passOn: (was, member) =>
       facilitator.moderate(transferName(was, member, moderation.nameOf(was))),
-    returners: () =>
-      moderation.returners(session.facilitators).map(({ id, was }) => ({
+    returners() {
+      const inHall = new Set(hall.listed.flatMap(({ id, isPresent }) => (isPresent ? id : [])));
+      return moderation.returners(session.facilitators).map(({ id, was }) => ({
         id,
         was,
         name: moderation.nameOf(id),
         nameBefore: moderation.nameOf(was),
-        isStillHere:
-          Boolean(members.get(was)?.present) ||
-          hall.guests.some((guest) => guest.id === was && guest.isPresent),
-      })),
+        isStillHere: Boolean(members.get(was)?.present) || inHall.has(was),
+      }));
+    },
     drawNames(drawn) {
       const people = members.present().map(({ id }) => id);
       return facilitator.moderate(drawn ? assignRandomNames(people) : () => ({ drawn: null }));

@@ -48,6 +48,14 @@
       <Text value="{hall.count} here, {pluralize(hall.hands.length, 'hand')} raised" />
     </span>
   </h3>
+  <label class="checkable">
+    <input
+      type="checkbox"
+      checked={hall.mayWrite}
+      onchange={() => actions.allowHallWrites(!hall.mayWrite)}
+    />
+    Let the hall write to the cluster
+  </label>
   {#if hall.isInLesson}
     <p class="small soft">Each lesson gives out the seats. Raised hands count there.</p>
   {:else if maySeat && served.length > 0}

@@ -47,12 +47,14 @@ export const writesClosedLabels: Readonly<Record<Exclude<HallWriteAvailability, 
     'no cluster': 'No cluster runs yet.',
     lesson: 'Writing pauses while a lesson runs, because it would change the result.',
     frozen: 'The lecturer has frozen the room.',
+    off: 'The lecturer has switched off writing for the hall.',
   };
 
 const refusalLabels = {
   ...writesClosedLabels,
   quota: 'You wrote a moment ago.',
   busy: 'Too many others are writing. Try again soon.',
+  full: 'The hall’s part of the store is full. The lecturer can start an empty cluster.',
 } as const;
 
 export function describeHallWrite(

@@ -1,0 +1,114 @@
+/**
+ * The hall's part of the replicated store. The hall writes through the host's client, so its keys count against the
+ * host's own share (protocols/shared/contract/rights.ts). The host lets it use a third of that, and keeps the rest.
+ */
+import * as v from 'valibot';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { HallStore } from './connection.ts';
+import { hallLimits, type HallPut } from './messages.ts';
+
+/** In bytes as the store counts them: two for each UTF-16 code unit of a key and its value. */
+export const hallSpaceLimits = {
+  /** For all guests. A script can use it up. */
+  commonBytes: 32_768,
+  /** After that, each of the earliest guests still has room for one write of the largest size. */
+  ownersMax: 400,
+  ownBytes: 2 * (hallLimits.keyCharactersMax + hallLimits.valueCharactersMax),
+  /** A key counts at least this much, so that the list of keys stays short. */
+  keyBytesMin: 32,
+} as const;
+
+const storedSchema = v.strictObject({
+  epoch: v.nullable(integerSchema),
+  common: integerSchema,
+  keys: v.array(v.strictTuple([v.string(), integerSchema])),
+  owners: v.array(v.strictTuple([replicaIdSchema, integerSchema])),
+});
+
+export interface SpaceUser {
+  readonly id: MemberId;
+  /** How many guests came before it. */
+  readonly place: number;
+}
+
+/** It counts each key with its longest value, and does not learn of deletions. So it never counts too little. */
+export class HallStoreSpace {
+  readonly #disk: HallStore;
+  readonly #recordKey: string;
+  /** The last epoch that started with an empty store. */
+  #epoch: number | null = null;
+  #commonUsed = 0;
+  /** Bytes by key, and bytes of their own room by guest. */
+  #keys = new Map<string, number>();
+  #owners = new Map<MemberId, number>();
+  #isSaved = true;
+
+  /** @param code that of the room */
+  constructor(disk: HallStore, code: string) {
+    this.#disk = disk;
+    this.#recordKey = `hall-space/${code}`;
+  }
+
+  async load(): Promise<void> {
+    const stored = v.safeParse(storedSchema, (await this.#disk.get(this.#recordKey)).value);
+    if (!stored.success) return;
+    const { epoch, common, keys, owners } = stored.output;
+    this.#epoch = epoch;
+    this.#commonUsed = common;
+    this.#keys = new Map(keys);
+    this.#owners = new Map(owners);
+  }
+
+  /** Does nothing if nothing has changed. */
+  save(): void {
+    if (this.#isSaved) return;
+    this.#isSaved = true;
+    void this.#disk.put(this.#recordKey, {
+      epoch: this.#epoch,
+      common: this.#commonUsed,
+      keys: [...this.#keys],
+      owners: [...this.#owners],
+    });
+  }
+
+  /** The running epoch has this number, and started with an empty store. */
+  noteEmptyEpoch(epoch: number): void {
+    if (epoch === this.#epoch) return;
+    if (this.#keys.size > 0) this.#isSaved = false;
+    this.#epoch = epoch;
+    this.#commonUsed = 0;
+    this.#keys.clear();
+    this.#owners.clear();
+  }
+
+  hasRoom(guest: SpaceUser, put: HallPut): boolean {
+    const growth = this.#growthOf(put);
+    return this.#fitsCommon(growth) || this.#fitsOwn(guest, growth);
+  }
+
+  /** Counts a put for which it {@link hasRoom}. */
+  take({ id }: SpaceUser, put: HallPut): void {
+    const growth = this.#growthOf(put);
+    if (growth === 0) return;
+    if (this.#fitsCommon(growth)) this.#commonUsed += growth;
+    else this.#owners.set(id, (this.#owners.get(id) ?? 0) + growth);
+    this.#keys.set(put.key, (this.#keys.get(put.key) ?? 0) + growth);
+    this.#isSaved = false;
+  }
+
+  #growthOf({ key, value }: HallPut): number {
+    const bytes = Math.max(hallSpaceLimits.keyBytesMin, 2 * (key.length + value.length));
+    return Math.max(0, bytes - (this.#keys.get(key) ?? 0));
+  }
+
+  #fitsCommon(growth: number): boolean {
+    return this.#commonUsed + growth <= hallSpaceLimits.commonBytes;
+  }
+
+  #fitsOwn({ id, place }: SpaceUser, growth: number): boolean {
+    const { ownersMax, ownBytes } = hallSpaceLimits;
+    const isOwner = this.#owners.has(id) || (place < ownersMax && this.#owners.size < ownersMax);
+    return isOwner && (this.#owners.get(id) ?? 0) + growth <= ownBytes;
+  }
+}

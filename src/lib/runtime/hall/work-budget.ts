@@ -1,0 +1,112 @@
+/**
+ * One budget for all that the host does for single guests, so that any number of keys cost the wall a fixed part of its
+ * thread. Guests with work wait for a turn. Half of the budget goes to guests who are within their own share, the
+ * earliest first: later keys take nothing from them. The rest goes round: nobody waits for ever behind earlier keys.
+ */
+import { signalingLimits } from '#signaling/rules/messages.ts';
+import {
+  createTokenBucket,
+  spendWithDebt,
+  type TokenBucket,
+} from '#signaling/rules/token-bucket.ts';
+import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
+
+/** What work costs. One unit is about 60 µs on a slow laptop. */
+export const hallWorkCosts = {
+  /** To open a frame and act on it, or to seal and send one. */
+  frame: 1,
+  /** Once for each key. */
+  keyAgreement: 6,
+  /** For each KiB of a state that goes to one guest. */
+  stateKiB: 1,
+} as const;
+
+/** Units for the whole hall. With the burst, a full hall votes at once. */
+export const hallWorkRate = { burst: 4_000, perSecond: 1_000 } as const;
+
+/** One guest's share: an equal part of half the rate. With the burst, it enters and votes a few times. */
+const shareRate = {
+  burst: 24,
+  perSecond: hallWorkRate.perSecond / 2 / signalingLimits.hallGuestsMax,
+} as const;
+
+/** One task does at most so many units, and the next one begins so many ms later. So the wall draws in between. */
+const taskUnitsMax = 200;
+const taskEveryMs = 50;
+
+export interface BudgetedGuest {
+  /** Lower for a guest who came earlier. */
+  readonly place: number;
+  readonly hasWork: boolean;
+}
+
+export class HallWorkBudget<Guest extends BudgetedGuest> {
+  readonly #clock: Clock;
+  readonly #serve: (guest: Guest) => number;
+  readonly #total: TokenBucket;
+  readonly #shares = new WeakMap<Guest, TokenBucket>();
+  /** The guest who has waited longest comes first. */
+  readonly #waiting = new Set<Guest>();
+  #timer: TimerHandle | null = null;
+  #ranAt = -Infinity;
+
+  /** @param serve does one turn of a guest's work, and returns its cost in units */
+  constructor(clock: Clock, serve: (guest: Guest) => number) {
+    this.#clock = clock;
+    this.#serve = serve;
+    this.#total = createTokenBucket(hallWorkRate, clock.now());
+  }
+
+  /** Gives `guest` turns until it has no work left, in later tasks. */
+  request(guest: Guest): void {
+    this.#waiting.add(guest);
+    this.#schedule();
+  }
+
+  close(): void {
+    this.#waiting.clear();
+    if (this.#timer !== null) this.#clock.clear(this.#timer);
+  }
+
+  #schedule(): void {
+    if (this.#timer !== null) return;
+    const waitMs = Math.max(0, this.#ranAt + taskEveryMs - this.#clock.now());
+    this.#timer = this.#clock.setTimeout(() => this.#run(), waitMs);
+  }
+
+  #run(): void {
+    const now = this.#clock.now();
+    this.#timer = null;
+    this.#ranAt = now;
+    spendWithDebt(this.#total, hallWorkRate, now, 0);
+    const allowed = Math.min(taskUnitsMax, this.#total.tokens);
+    let spent = 0;
+    const withinShare = [...this.#waiting].filter((guest) => this.#charge(guest, now, 0));
+    for (const guest of withinShare.sort((a, b) => a.place - b.place)) {
+      if (spent >= allowed / 2) break;
+      const cost = this.#turn(guest);
+      this.#charge(guest, now, cost);
+      spent += cost;
+    }
+    for (const guest of [...this.#waiting]) {
+      if (spent >= allowed) break;
+      spent += this.#turn(guest);
+    }
+    spendWithDebt(this.#total, hallWorkRate, now, spent);
+    if (this.#waiting.size > 0) this.#schedule();
+  }
+
+  #turn(guest: Guest): number {
+    const cost = this.#serve(guest);
+    this.#waiting.delete(guest);
+    if (guest.hasWork) this.#waiting.add(guest);
+    return cost;
+  }
+
+  /** Takes `cost` from the guest's share. Returns whether the guest is still within it. */
+  #charge(guest: Guest, now: number, cost: number): boolean {
+    const share = this.#shares.get(guest) ?? createTokenBucket(shareRate, now);
+    this.#shares.set(guest, share);
+    return spendWithDebt(share, shareRate, now, cost) === 0;
+  }
+}

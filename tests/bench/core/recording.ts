@@ -10,7 +10,7 @@ import {
   type BenchOptions,
   type ResultRow,
 } from './measure.ts';
-import { serviceForLoad } from './closed-loop.ts';
+import { Service } from '#protocols/shared/contract/service.ts';
 
 export async function* measureRecording(options: BenchOptions): AsyncGenerator<ResultRow> {
   for (const protocol of ['raft', 'pbft', 'hotstuff'] as const) {
@@ -18,9 +18,9 @@ export async function* measureRecording(options: BenchOptions): AsyncGenerator<R
     options.progress(`${protocol}, simulating the steps`);
     const harness = harnessOf(protocol);
     const lives = [1, 2, 3, 4].flatMap((seed) => recordIncarnations(harness, seed));
-    const all = lives.map(({ createArgs, text }) => ({
-      createArgs,
-      steps: recordedStepsOf({ createArgs, text }),
+    const all = lives.map((life) => ({
+      ...life,
+      steps: recordedStepsOf(life),
     }));
     const count = all.reduce((sum, { steps }) => sum + steps.length, 0);
     let bytes = 0;
@@ -28,10 +28,10 @@ export async function* measureRecording(options: BenchOptions): AsyncGenerator<R
     const cost = (recorded: boolean) => async (): Promise<number> => {
       bytes = 0;
       const run = (): void => {
-        for (const { createArgs, steps } of all) {
+        for (const { createArgs, rights, steps } of all) {
           const [context, snapshots] = createArgs;
           const recorder = new ReplicaRecorder(browserThreadPlatform.clock, 0);
-          const core = harness.create({ ...context, service: serviceForLoad() }, snapshots);
+          const core = harness.create({ ...context, service: new Service(rights) }, snapshots);
           const replica = recorded ? recorder.over(core) : core;
           for (const { event } of steps) {
             replica.step(event);

@@ -44,7 +44,7 @@ describe('[MP7] execution', () => {
   });
 
   test('[MP15] the end of the epoch is noted with its index', () => {
-    const stop = { taker: 0, requests: [request(1, { op: 'stop', successor: 'next' }, c(7))] };
+    const stop = { taker: 0, requests: [request(9, { op: 'stop', successor: 'next' }, c(0))] };
     const bench = new PaxosTestBench(paxos);
     const { notes } = bench.receive(0, decided(vote(1, 3, X), vote(2, 3, stop)));
     expect(notes).toEqual([{ note: 'epochEnded', index: 2, digest: bench.service.digest() }]);

@@ -211,7 +211,7 @@ test('[MP15] nothing executes after a stop', () => {
   const command = { op: 'stop', successor: 'next' } as const;
   cluster.step(0, {
     type: 'request',
-    requests: [{ client: c(1), seq: 1, ackedBelow: 1, command }],
+    requests: [{ client: c(0), seq: 9, ackedBelow: 1, command }],
   });
   cluster.write(0, 'x');
   cluster.deliverAll();

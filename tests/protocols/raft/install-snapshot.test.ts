@@ -209,7 +209,7 @@ describe('leader', () => {
   /** Leads term 2 with a log that begins at 5, a snapshot of 6, and a last index of 8. */
   function leader(): RaftTestBench {
     const bench = new RaftTestBench({ rules: compacting(rules, { every: 6, kept: 1 }) });
-    bench.service.execute(request(1, put('long', 'v'.repeat(16_000)), c(1)), 1);
+    bench.service.execute(request(1, put('long', 'v'.repeat(14_000)), c(1)), 1);
     bench.receive(eva, append(1, [0, 0], [1, 1, 1, 1, 1, 1, 1], 6));
     bench.lead();
     expect(bench.state.log.baseIndex).toBe(5);

@@ -131,7 +131,7 @@ describe('index', () => {
   test('after a stop no value is read: the next epoch may have a newer one', () => {
     const bench = leaderBench();
     bench.service.execute(
-      { client: c(5), seq: 1, ackedBelow: 1, command: { op: 'stop', successor: 'x' } },
+      { client: c(0), seq: 9, ackedBelow: 1, command: { op: 'stop', successor: 'x' } },
       3,
     );
     sendQueries(bench, readQuery(1, 'index'));

@@ -102,7 +102,7 @@ describe.each(bySuiteSize<readonly ProtocolName[]>({ quick: ['pbft'], full: prot
       const recorder = new ReplicaRecorder(browserThreadPlatform.clock, 0);
       const core = harnessOf(name).protocol.create({
         ...incarnation.createArgs[0],
-        service: new Service(),
+        service: new Service(incarnation.rights),
       });
       for (const { event } of recordedStepsOf(incarnation)) recorder.over(core).step(event);
       const text = recorder.flushLine();
@@ -124,7 +124,10 @@ describe.each(bySuiteSize<readonly ProtocolName[]>({ quick: ['pbft'], full: prot
     ): number[] {
       return incarnations.map((incarnation, i) => {
         const [context] = incarnation.createArgs;
-        const core = bug.create({ ...context, service: new Service() }, { every: 0, kept: 0 });
+        const core = bug.create(
+          { ...context, service: new Service(incarnation.rights) },
+          { every: 0, kept: 0 },
+        );
         const differs = ({ event, effects }: ReturnType<typeof recordedStepsOf>[number]): boolean =>
           JSON.stringify(core.step(event)) !== JSON.stringify(effects);
         return present(steps[i]).findIndex(differs) + 1;
@@ -197,7 +200,7 @@ async function lyingLife(
 ): Promise<string> {
   const [context] = incarnation.createArgs;
   const create = (): AnyReplica =>
-    harnessOf(protocol).protocol.create({ ...context, service: new Service() });
+    harnessOf(protocol).protocol.create({ ...context, service: new Service(incarnation.rights) });
   const recorder = new ReplicaRecorder(browserThreadPlatform.clock);
   const core = new SwitchableReplica(create(), (behaviours) => recorder.lies(behaviours));
   const replica = recorder.over(core);

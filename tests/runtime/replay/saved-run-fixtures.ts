@@ -15,7 +15,7 @@ import {
   type RecordedIncarnation,
   type RecordedRunOptions,
 } from '../../protocols/fixtures/recordings.ts';
-import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
+import { memberOfClient } from '#runtime/simulator/client-members.ts';
 
 export const testCodeVersion = '0123456789abcdef';
 export const testSavedRunHeader: SavedRunHeader = {
@@ -37,7 +37,7 @@ function dealFor(n: number): NonNullable<Genesis['deal']> {
 
 export function genesisOf(
   protocol: ProtocolName,
-  { createArgs: [context] }: RecordedIncarnation,
+  { createArgs: [context], rights }: RecordedIncarnation,
 ): Genesis {
   return {
     version: 1,
@@ -52,8 +52,8 @@ export function genesisOf(
       name: `Replica ${i}`,
     })),
     ...(protocols[protocol].isDealt && { deal: dealFor(context.voters.length) }),
-    founder: replicaIdOfNumber(0),
-    members: [],
+    founder: memberOfClient(0),
+    members: rights.members,
     carried: null,
     bug: null,
     switches: [...(context.switches ?? [])],

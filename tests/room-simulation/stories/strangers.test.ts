@@ -4,7 +4,7 @@ import { whoseValueWinsLesson } from '#features/workshop/lessons/content/crashes
 import { callMsMax } from '#runtime/room/entry/promote-guests.ts';
 import { fullMeshMembersMax } from '#runtime/room/relays/relay-manager.ts';
 import { present } from '../../setup/present.ts';
-import { bySuiteSize, isFullSize } from '../../setup/suite-size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 import { testIdentity } from '../../signaling/test-identity.ts';
 import type { Person } from '../person.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
@@ -84,7 +84,6 @@ test('a hand between two crowds of keys gets a seat, and so does the next one am
     for (const hands of [keys.slice(0, -8), [ben], keys.slice(-8)]) await raiseHands(room, hands);
     expect((await play(room)).people).toEqual(['Ben', 'Cleo']);
     expect(sessionOf(room.founder).roomConfig?.relayed).toBe(false);
-    if (!isFullSize) return;
 
     const fresh = await enterWithKeys(room, 'Fresh', many);
     for (const key of fresh) key.connection.on(({ type }) => type === 'joined' && key.leave());

@@ -79,7 +79,8 @@ test('keys with raised hands keep nobody from a seat, and the next lesson does n
 
 test('a hand between two crowds of keys gets a seat, and so does the next one among fresh keys that leave when called', () =>
   inHall(async (room) => {
-    const [ben, cleo] = [await enterHall(room), await enterHall(room)];
+    const ben = await enterHall(room);
+    const cleo = await enterHall(room);
     const keys = await enterWithKeys(room, 'Key', many + 8);
     for (const hands of [keys.slice(0, -8), [ben], keys.slice(-8)]) await raiseHands(room, hands);
     expect((await play(room)).people).toEqual(['Ben', 'Cleo']);
@@ -98,7 +99,8 @@ test('a hand between two crowds of keys gets a seat, and so does the next one am
 
 test('a slow phone keeps its turn, and a substitute who was not needed keeps its hand up', () =>
   inHall(async (room, wall) => {
-    const [ben, cleo] = [await enterHall(room), await enterHall(room)];
+    const ben = await enterHall(room);
+    const cleo = await enterHall(room);
     for (const person of [ben, cleo]) await raiseHands(room, [person]);
     const { hands } = viewOf(wall).hall;
     ben.device.sleep();

@@ -1,15 +1,15 @@
 /** Whom a room calls when a script with a thousand keys stands in the line. */
 import { expect, test } from 'vitest';
-import { chooseSubstitutes, type WaitingGuest } from '#runtime/room/entry/substitutes.ts';
+import { chooseSubstitutes, type UncalledGuest } from '#runtime/room/entry/substitutes.ts';
 import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
 
 const ben = replicaIdOfNumber(5_000);
-type Moments = Pick<WaitingGuest, 'since' | 'handSince'>;
+type Moments = Pick<UncalledGuest, 'since' | 'handSince'>;
 
 /** The substitutes for three seats, in the order of a line that has Ben and a thousand keys. */
 function call(
   keyAt: (i: number) => Moments,
-  his: Moments & Partial<WaitingGuest>,
+  his: Moments & Partial<UncalledGuest>,
   silentShare = 0,
 ) {
   const keys = Array.from({ length: 1_000 }, (_, i) => ({ id: replicaIdOfNumber(i), ...keyAt(i) }));

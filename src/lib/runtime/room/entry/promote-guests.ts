@@ -7,7 +7,7 @@ import { fullMeshMembersMax } from '../relays/relay-manager.ts';
 import type { RoomSession } from '../session.ts';
 import { hasProvedKeyOverLink } from './guest-list.ts';
 import type { RoomHandle } from './room-entry.ts';
-import { chooseSubstitutes, type WaitingGuest } from './substitutes.ts';
+import { chooseSubstitutes, type UncalledGuest } from './substitutes.ts';
 
 type Handle = Pick<RoomHandle, 'session' | 'door' | 'hall'>;
 
@@ -77,7 +77,7 @@ export async function promoteGuests(handle: Handle, call: SeatCall): Promise<rea
     if (freeSeats <= 0) continue;
     const uncalled = line.filter((id) => !called.includes(id) && !members.includes(id));
     const count = Math.min(guestsPerSeat * freeSeats, Math.max(freeSeats, freeLinksOf(session)));
-    const waiting = waitingGuestsOf(handle, uncalled);
+    const waiting = uncalledGuestsOf(handle, uncalled);
     const substitutes = chooseSubstitutes({ waiting, freeSeats, count, silentShare });
     called.push(...substitutes);
     await door.bringIn(substitutes);
@@ -94,7 +94,7 @@ export async function promoteGuests(handle: Handle, call: SeatCall): Promise<rea
 const freeLinksOf = ({ facilitators, door }: RoomSession): number =>
   fullMeshMembersMax - new Set([...facilitators, ...(door.hall?.members ?? [])]).size;
 
-function waitingGuestsOf({ hall, door }: Handle, ids: readonly MemberId[]): WaitingGuest[] {
+function uncalledGuestsOf({ hall, door }: Handle, ids: readonly MemberId[]): UncalledGuest[] {
   const linked = new Set(door.guests.flatMap(({ id, hasLinked }) => (hasLinked ? id : [])));
   const guests = new Map(hall.guests.map((guest) => [guest.id, guest]));
   return ids.flatMap((id) => {

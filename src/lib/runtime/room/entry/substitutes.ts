@@ -8,14 +8,14 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { HallPerson } from '#runtime/hall/host.ts';
 
-export interface WaitingGuest extends Pick<HallPerson, 'id' | 'since' | 'handSince'> {
+export interface UncalledGuest extends Pick<HallPerson, 'id' | 'since' | 'handSince'> {
   /** Whether it has made a link in this room before. */
   readonly hasLinked: boolean;
 }
 
 export interface SubstituteRequest {
   /** The guests who have not been called, in the order of the line. */
-  readonly waiting: readonly WaitingGuest[];
+  readonly waiting: readonly UncalledGuest[];
   readonly freeSeats: number;
   /** How many guests to call at most. */
   readonly count: number;
@@ -31,10 +31,10 @@ const countNear = (moment: number, moments: readonly number[]): number =>
   moments.reduce((sum, other) => sum + 1 / (1 + ((other - moment) / sameMomentMs) ** 2), 0);
 
 /** The keys of a script come together, and raise their hands together. People do both at moments of their own. */
-function leastCrowdedFirst(guests: readonly WaitingGuest[]): readonly WaitingGuest[] {
+function leastCrowdedFirst(guests: readonly UncalledGuest[]): readonly UncalledGuest[] {
   const arrivals = guests.map(({ since }) => since);
   const hands = guests.map(({ since, handSince }) => handSince ?? since);
-  const crowdOf = ({ since, handSince }: WaitingGuest): number =>
+  const crowdOf = ({ since, handSince }: UncalledGuest): number =>
     countNear(since, arrivals) * countNear(handSince ?? since, hands);
   return guests
     .map((guest) => ({ guest, crowd: crowdOf(guest) }))
@@ -43,7 +43,7 @@ function leastCrowdedFirst(guests: readonly WaitingGuest[]): readonly WaitingGue
 }
 
 /** For each free seat, the next in line and one who has linked before. Then those who are least like a script. */
-function callingOrderOf(guests: readonly WaitingGuest[], freeSeats: number): readonly MemberId[] {
+function callingOrderOf(guests: readonly UncalledGuest[], freeSeats: number): readonly MemberId[] {
   const order = [
     ...guests.slice(0, freeSeats),
     ...guests.filter(({ hasLinked }) => hasLinked).slice(0, freeSeats),

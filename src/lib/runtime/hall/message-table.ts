@@ -23,7 +23,7 @@ export const guestMessageRules: Readonly<
   status: { kB: 0.2, rate: { burst: 30, perSecond: 2 } },
   write: { kB: 0.8, rate: { burst: 10, perSecond: 1 } },
   rollCall: { kB: 0.1, rate: { burst: 10, perSecond: 1 } },
-  // A device repeats it every 2.5 s.
+  // A device repeats it every 3 s.
   pair: { kB: 0.1, rate: { burst: 3, perSecond: 0.5 } },
 };
 

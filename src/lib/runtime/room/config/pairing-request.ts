@@ -6,7 +6,7 @@ import { roomCodeSchema } from '#signaling/rules/messages.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
 
 /** A device repeats its request this often, in ms, also while it shows its number. So it learns when the code ends. */
-export const pairingRepeatMs = 2_500;
+export const pairingRepeatMs = 3_000;
 /** After this long without a word from the other, in ms, each side gives the other up. */
 export const pairingSilenceMsMax = 30_000;
 

@@ -21,7 +21,7 @@ const boardOf = (tab: StressTab) =>
 const print = (tab: StressTab): Promise<void> =>
   tab.inPage(({ synod }) => {
     const printClient = synod.screen?.activities.printer.instance?.printClient;
-    if (printClient && printClient.phase !== 'waiting' && printClient.phase !== 'printing')
+    if (printClient && !['waiting', 'printing', 'renewing'].includes(printClient.phase))
       printClient.perform({ type: 'print' });
   });
 

@@ -7,7 +7,10 @@ import { quietWorld } from '#protocols/shared/checking/schedule.ts';
 import { lockStateOf, printerLockKey } from '#features/printer/program/lock-encoding.ts';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import type { ClientCall } from '#runtime/simulator/clients.ts';
-import { SimulatedPrinting } from '#features/printer/simulation/simulated-printing.ts';
+import {
+  SimulatedPrinting,
+  simulatedTimeToLiveOf,
+} from '#features/printer/simulation/simulated-printing.ts';
 import { Simulation } from '#runtime/simulator/simulation.ts';
 import type { BenchOptions, ResultRow } from './measure.ts';
 
@@ -47,7 +50,10 @@ async function run(protocol: ProtocolName, nodes: number, room: 'idle' | 'printi
       printClient.perform({ type: 'print' });
     }
   }
-  return { calls: clients.history.filter(({ result }) => result?.ok), ttl: printing?.ttl ?? 0 };
+  return {
+    calls: clients.history.filter(({ result }) => result?.ok),
+    ttl: simulatedTimeToLiveOf(simulation).short,
+  };
 }
 
 /** From the sending of each release to the answer of the next take. */
@@ -59,7 +65,8 @@ function handovers(calls: readonly ClientCall[]): readonly number[] {
   );
   return changes.flatMap(({ state, calledAt }, i) => {
     const take = changes[i + 1];
-    return state.type === 'free' && take ? take.answeredAt - calledAt : [];
+    // The text with token 0 is no release: the printer has created the key.
+    return state.type === 'free' && state.token > 0 && take ? take.answeredAt - calledAt : [];
   });
 }
 

@@ -1,5 +1,6 @@
 /** Two quiet simulated clusters with four phones, under their checker. Ana and Cleo are in one bank, Ben and Dan in the other. */
 import { quietWorld } from '#protocols/shared/checking/schedule.ts';
+import type { ProfileName } from '#protocols/shared/contract/timing.ts';
 import type { BankRules } from '#features/banks/program/rules.ts';
 import type { TellerStep } from '#features/banks/program/teller.ts';
 import {
@@ -25,6 +26,7 @@ export const [ana, ben, cleo, dan] = [0, 1, 2, 3] as const;
 export interface BanksFixtureOptions
   extends Partial<BankSwitches>, Pick<SimulatedBanksOptions, 'delaysOf'> {
   readonly protocols?: readonly [ProtocolName, ProtocolName];
+  readonly pace?: ProfileName;
   readonly rules?: BankRules;
 }
 
@@ -32,13 +34,14 @@ export class BanksFixture extends BanksWithChecker {
   /** Both banks have a leader by the end of this. */
   constructor({
     protocols = ['raft', 'raft'],
+    pace = 'wifi',
     rules,
     delaysOf,
     ...switches
   }: BanksFixtureOptions = {}) {
     const clusterOf = (bank: BankIndex) => {
       const nodes = protocols[bank] === 'raft' ? 3 : 4;
-      const world = { ...quietWorld, pace: 'wifi', seed: 1 + bank, nodes, clients: 2 } as const;
+      const world = { ...quietWorld, pace, seed: 1 + bank, nodes, clients: 2 } as const;
       return clusterWithoutFaults(new Simulation({ harness: harnessOf(protocols[bank]), world }));
     };
     super([clusterOf(0), clusterOf(1)], {

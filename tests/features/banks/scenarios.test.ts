@@ -28,6 +28,18 @@ test('[SHS2] a bank that loses its leader in the middle causes a pause, and no a
   expect(fixture.violated()).toEqual([]);
 });
 
+test.each([0, 1] as const)(
+  '[SHS2, SH12] at the pace Lecture, a waiting payer aborts nothing while bank %i elects',
+  (bank) => {
+    const fixture = new BanksFixture({ pace: 'lecture' });
+    fixture.payUntil(ana, ben, 'secondHold');
+    fixture.phone(cleo).pay(ana);
+    fixture.until(() => fixture.phone(cleo).transfer?.progress?.isBlocked === true);
+    fixture.banks.inject(bank, crash(fixture.banks.simulationOf(bank).leader()));
+    expect([fixture.finish(ana).outcome, fixture.finish(cleo).outcome]).toEqual(['paid', 'paid']);
+  },
+);
+
 test('[SHS3] while one bank has no quorum, the other bank’s own transfers go on', () => {
   const fixture = new BanksFixture();
   for (const machine of [0, 1]) fixture.banks.inject(1, crash(machine));

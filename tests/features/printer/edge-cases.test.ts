@@ -8,7 +8,11 @@ import {
 } from '#features/printer/program/page-program.ts';
 import { lockRules } from '#features/printer/program/rules.ts';
 import { SessionSweeperProgram } from '#features/printer/program/sessions.ts';
-import { printerLockKey } from '#features/printer/program/lock-encoding.ts';
+import {
+  encodeFreeLock,
+  encodeHeldLock,
+  printerLockKey,
+} from '#features/printer/program/lock-encoding.ts';
 import type { ProgramEvent } from '#protocols/shared/programs/program.ts';
 import { PrinterFixture } from './printer-fixture.ts';
 
@@ -17,10 +21,13 @@ const observed = (text: string) =>
 const answer = (id: number, result: Result) => ({ type: 'answer', id, result }) as const;
 
 const holder = '00000000.a';
+const ttl = () => ({ short: 10_000, full: 10_000 });
+const textOf = (token: number, beat: number): string =>
+  encodeHeldLock({ holder, token, beat, ttl: 10_000 });
 
 /** A program whose take of `free 7` is in flight since 0. */
 function taking() {
-  const program = new PrintPageProgram({ key: 'k', holder, ttl: 10_000, rules: lockRules });
+  const program = new PrintPageProgram({ key: 'k', holder, ttl, rules: lockRules });
   const at = (now: number, event: ProgramEvent<PrintPageProgramInput>) =>
     program.step(event, { now, timeOfDay: 0, random: 0 });
   at(0, observed('free 7'));
@@ -34,20 +41,25 @@ test('[LK4] a take that was refused, and executed later, gives a lease from its 
   at(1_100, { type: 'timer', timer: 'lock' });
   // A copy of the take executes just after this read. So a waiter may take over at 11,200.
   at(6_000, answer(2, { ok: true, value: 'free 7' }));
-  at(6_100, answer(3, { ok: false, error: 'cas-mismatch', value: `${holder} 8 0` }));
-  expect(program.lock.leaseAt(6_100)).toEqual({ token: 8, until: 8_000 });
+  at(6_100, answer(3, { ok: false, error: 'cas-mismatch', value: textOf(8, 0) }));
+  expect(program.lock.leaseAt(6_100)).toEqual({ token: 8, from: 0, until: 8_000 });
 });
 
 test('[LKI6] a late answer does not make the sweeper forget a session that came back meanwhile', () => {
-  const sweeper = new SessionSweeperProgram(10_000);
-  sweeper.step(observed('00000000.a 1 5'));
-  sweeper.step({ type: 'timer', timer: 'k' });
-  sweeper.step(observed('00000000.a 2 0'));
-  expect(sweeper.step(answer(1, { ok: true, value: 'free 1' }))).toMatchObject([
+  const sweeper = new SessionSweeperProgram(ttl);
+  const expire = () => sweeper.step({ type: 'timer', timer: 'k' });
+  sweeper.step(observed(textOf(1, 5)));
+  expire();
+  sweeper.step(answer(1, { ok: true, value: textOf(1, 5) }));
+  expect(expire()).toMatchObject([{ command: { value: encodeFreeLock(1) } }]);
+  sweeper.step(observed(textOf(2, 0)));
+  expect(sweeper.step(answer(2, { ok: true, value: encodeFreeLock(1) }))).toMatchObject([
     { type: 'setTimer' },
   ]);
-  expect(sweeper.step({ type: 'timer', timer: 'k' })).toMatchObject([
-    { command: { expected: '00000000.a 2 0', value: 'free 2' } },
+  expire();
+  sweeper.step(answer(3, { ok: true, value: textOf(2, 0) }));
+  expect(expire()).toMatchObject([
+    { command: { expected: textOf(2, 0), value: encodeFreeLock(2) } },
   ]);
 });
 
@@ -71,8 +83,8 @@ test('[LK14] a device whose answers come too late for a lease lets the next one 
 
 test('[LK14] after one late answer, a renewal still begins the page', () => {
   const { program, at } = taking();
-  at(9_000, answer(1, { ok: true, value: `${holder} 8 0` }));
-  at(9_100, answer(2, { ok: true, value: `${holder} 8 1` }));
+  at(9_000, answer(1, { ok: true, value: textOf(8, 0) }));
+  at(9_100, answer(2, { ok: true, value: textOf(8, 1) }));
   expect(program.phase).toBe('printing');
 });
 

@@ -24,7 +24,7 @@ function printingDevice(
 ): PrintingDevice {
   return {
     self: r(person),
-    ttl: 4_000,
+    ttl: () => ({ short: 4_000, full: 8_000 }),
     rules: lockRules,
     now: () => world.queue.now,
     random: () => world.random.next() / 2 ** 32,

@@ -6,7 +6,7 @@ const eventsHelp = 'events of one run, before it is healed';
 export const fuzzPrinterCommand = () =>
   defineSubcommand('fuzz-printer', {
     summary: 'Simulates printing under a lock, with random faults',
-    details: "It checks LKI1 to LKI6, and the protocol's own invariants.",
+    details: "It checks LKI1 to LKI8, and the protocol's own invariants.",
     example: 'npm run lab -- fuzz-printer --protocol pbft --seeds 1..80',
     exitStatus: {
       0: 'no invariant was violated; with --bugs, every bug was found',

@@ -6,7 +6,7 @@ import { harnessOf, logProtocols } from '../../protocols/fixtures/harnesses.ts';
 import { isFullSize, bySuiteSize } from '../../setup/suite-size.ts';
 
 test.each(bySuiteSize({ quick: ['raft'] as const, full: logProtocols }))(
-  '[LKI1 to LKI6] hold under %s with all faults',
+  '[LKI1 to LKI8] hold under %s with all faults',
   (protocol) => {
     const harness = harnessOf(protocol);
     const outcomes = bySuiteSize({ quick: [1], full: [1, 2, 3] }).map((seed) =>
@@ -33,7 +33,8 @@ const firstSeeds: Readonly<Record<string, number>> = {
 
 if (isFullSize) {
   test.each(printingBugs)('random faults find $name by $breaks', (bug) => {
-    const options = { harness: harnessOf('raft'), nodes: 4, eventsMax: 10_000, bug };
+    const { protocol, nodes } = bug.cluster ?? ({ protocol: 'raft', nodes: 4 } as const);
+    const options = { harness: harnessOf(protocol), nodes, eventsMax: 10_000, bug };
     let seed = firstSeeds[bug.name] ?? 1;
     while (seed < 100 && runPrinterFuzz({ ...options, seed }).violation?.id !== bug.breaks) seed++;
     expect(seed).toBeLessThan(100);

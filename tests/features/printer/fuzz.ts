@@ -51,8 +51,11 @@ ${takeovers.length} runs recovered; there a waiter had the lock after at most ${
 }
 
 /** Returns whether it was found. */
-function findBug(plan: Plan, bug: PrintingBug): boolean {
-  for (const [seed, { violation }] of runs({ ...plan, bug })) {
+async function findBug(plan: Plan, bug: PrintingBug): Promise<boolean> {
+  const { cluster } = bug;
+  const harness = cluster ? await protocolNamed(cluster.protocol).harness() : plan.harness;
+  const nodes = cluster?.nodes ?? plan.nodes;
+  for (const [seed, { violation }] of runs({ ...plan, harness, nodes, bug })) {
     if (violation?.id !== bug.breaks) continue;
     printLines(`${bug.name.padEnd(22)} seed ${seed}: ${violation.id}: ${violation.text}`);
     return true;
@@ -73,5 +76,7 @@ export async function fuzzPrinter(options: FuzzOptions): Promise<number> {
     eventsMax: options.events,
   };
   if (!options.bugs) return check(plan);
-  return printingBugs.filter((bug) => !findBug(plan, bug)).length > 0 ? 1 : 0;
+  const found: boolean[] = [];
+  for (const bug of printingBugs) found.push(await findBug(plan, bug));
+  return found.includes(false) ? 1 : 0;
 }

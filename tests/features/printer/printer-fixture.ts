@@ -25,7 +25,7 @@ export interface PrinterFixtureOptions extends Partial<PrinterSwitches> {
   /** By default, one for each replica. */
   readonly people?: number;
   readonly bug?: PrintingBug;
-  /** By default, T of the timing profile. */
+  /** T, and the short time too. By default, those of the cluster. */
   readonly ttl?: number;
 }
 
@@ -47,7 +47,7 @@ export class PrinterFixture {
     this.printing = createPrintingWithChecker(this.simulation, {
       people,
       switches: { guard, waitsAtRandom },
-      ...(options.ttl && { ttl: options.ttl }),
+      ...(options.ttl && { ttl: { short: options.ttl, full: options.ttl } }),
       ...bug?.options(this.simulation, () => this.printing),
     }).printing;
     this.simulation.start();

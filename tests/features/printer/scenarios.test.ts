@@ -1,6 +1,6 @@
 /** The scenarios of the lock. LKS6 and LKS7 are about Raft's own clocks: see simulator/clocks.test.ts. */
 import { describe, expect, test } from 'vitest';
-import { printerLockKey } from '#features/printer/program/lock-encoding.ts';
+import { lockStateOf, printerLockKey } from '#features/printer/program/lock-encoding.ts';
 import { logProtocols } from '../../protocols/fixtures/harnesses.ts';
 import { r } from '../../protocols/fixtures/ids.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
@@ -8,12 +8,20 @@ import { PrinterFixture } from './printer-fixture.ts';
 
 const slow = { rate: 0.01, offsetMs: 0 } as const;
 
+const takesIn = ({ simulation }: PrinterFixture) =>
+  simulation.clients.history.filter(
+    ({ command }) => command.op === 'cas' && lockStateOf(command.value).type === 'held',
+  );
+
 test('[LKS1] five take a free lock at once: one token, four mismatches', () => {
   const fixture = new PrinterFixture({ waitsAtRandom: false, world: { nodes: 5 } });
   fixture.print(0, 1, 2, 3, 4);
   fixture.pass(500);
-  const takes = fixture.simulation.clients.history.filter(({ command }) => command.op === 'cas');
-  expect(takes.map(({ result }) => result?.ok).sort()).toEqual([false, false, false, false, true]);
+  expect(
+    takesIn(fixture)
+      .map(({ result }) => result?.ok)
+      .sort(),
+  ).toEqual([false, false, false, false, true]);
   expect(fixture.printing.printClients.flatMap(({ token }) => token ?? [])).toEqual([1]);
 });
 
@@ -21,8 +29,7 @@ test('[LK8] with the random wait, the others hear of the winner before they ask'
   const fixture = new PrinterFixture({ world: { nodes: 5 } });
   fixture.print(0, 1, 2, 3, 4);
   fixture.pass(2_000);
-  const takes = fixture.simulation.clients.history.filter(({ command }) => command.op === 'cas');
-  expect(takes.length).toBeLessThan(3);
+  expect(takesIn(fixture).length).toBeLessThan(3);
   expect(fixture.lockAt(0)).toMatchObject({ type: 'held', token: 1 });
 });
 

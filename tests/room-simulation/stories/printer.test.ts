@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { WatchEvent } from '#protocols/shared/programs/watch.ts';
 import type { PrinterGuard } from '#features/printer/device/messages.ts';
 import { printerActivity } from '#features/printer/activity.ts';
+import { encodeFreeLock, lockTokenOf } from '#features/printer/program/lock-encoding.ts';
 import { openPrinter } from '#features/printer/ui/controller.ts';
 import { printerRoomView } from '#features/printer/ui/room-view.ts';
 import {
@@ -127,7 +128,7 @@ test('[LK7, LK11] tickets and watches go on in an epoch that carries its data, a
       await expectOnScreens(room, room.people, ({ view }) => view?.header.epoch, epoch);
       print(ben);
       await expectOnScreens(room, [ana], lastPageOn, pageOf(ben, ticket));
-      await expectOnScreens(room, [cleo], watchedLock, `free ${ticket}`);
+      await expectOnScreens(room, [cleo], watchedLock, encodeFreeLock(ticket));
     };
     await startPrinter(room, 'fencing');
     await expectTicket(1);
@@ -137,6 +138,24 @@ test('[LK7, LK11] tickets and watches go on in an epoch that carries its data, a
     await expectTicket(1);
     expect(paperOn(ana)).toBe('3 pages, 0 mixed.');
   }));
+
+test('[LK7, LKI7] a page and all sessions go on in an epoch with another T, which all screens then show', () =>
+  inRoom(
+    async (room, [ana, ben]) => {
+      const ttlOn = (one: Person) => printerOn(one).printClient?.ttl;
+      await startPrinter(room, 'fencing');
+      await expectOnScreens(room, room.people, ttlOn, { short: 12_000, full: 12_000 });
+      print(ben);
+      await waitForClientText(room, ben, 'Line 1 of 5');
+      await startNextEpoch(room, { protocol: 'hotstuff' });
+      await expectOnScreens(room, room.people, ttlOn, { short: 12_000, full: 15_000 });
+      await expectOnScreens(room, [ana], lastPageOn, pageOf(ben, 1));
+      await room.pass(20_000);
+      const { values } = printClientOf(ana).lockView.watch;
+      expect([...values.values()].map(lockTokenOf)).toEqual([1, 1, 1, 1, 1]);
+    },
+    { people: plainDevices(4) },
+  ));
 
 test('[LK13] a console sends a huge token: the room sees who it was, and prints on', () =>
   inRoom(async (room, [ana, ben, cleo]) => {

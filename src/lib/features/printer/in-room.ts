@@ -4,7 +4,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { hasLog } from '#protocols/shared/contract/protocol.ts';
 import { printerActivity } from './activity.ts';
 import { lockRules } from './program/rules.ts';
-import { timeToLiveOf } from './program/lock-encoding.ts';
+import { timeToLiveOf, type TimeToLive } from './program/time-to-live.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { PrintClient } from './device/print-client.ts';
 import { printerTickMs, lockWatchKeyPrefixes, type PrintingDevice } from './device/device.ts';
@@ -42,7 +42,6 @@ const storedStateSchema = v.pipe(
 interface Components {
   readonly printClient: PrintClient;
   readonly printServer: PrintServer | null;
-  readonly ttl: number;
   run: EpochRun;
 }
 
@@ -56,6 +55,8 @@ export class RoomPrinterDriver {
   readonly #channel: ActivityChannel<PrintingMessage>;
   readonly #stop: readonly (() => void)[];
   #components: Components | null = null;
+  /** Of the last epoch with a log. No program runs before the first. */
+  #ttl: TimeToLive = { short: 0, full: 0 };
   #timer: TimerHandle;
   #receivedAt: number;
   #lastBroadcast: { readonly paper: PrinterStatusBoard['paper']; readonly at: number } | null =
@@ -114,32 +115,28 @@ export class RoomPrinterDriver {
     else if (from === tab) this.#onBoard(message.board);
   }
 
-  /** Programs go on in an epoch with the same store and the same T (LK7). */
+  /** Programs go on in an epoch with the same store (LK7). */
   #enter(run: EpochRun): void {
-    if (!hasLog(protocolNamed(run.genesis.protocol))) {
+    const protocol = protocolNamed(run.genesis.protocol);
+    if (!hasLog(protocol)) {
       this.board = null;
       return this.#closeComponents();
     }
     const components = this.#components;
-    const ttl = timeToLiveOf(run.setting.timing);
-    if (
-      components &&
-      components.ttl === ttl &&
-      continuesEpoch(run.genesis, components.run.genesis)
-    ) {
+    this.#ttl = timeToLiveOf(protocol, run.setting);
+    if (components && continuesEpoch(run.genesis, components.run.genesis)) {
       components.run = run;
       components.printClient.lockView.onEpoch();
       components.printServer?.lockView.onEpoch();
     } else {
       this.#closeComponents();
       this.#receivedAt = this.#session.options.clock.now();
-      const device = this.#device(ttl);
+      const device = this.#device();
       const printServer =
         this.#config.tab === device.self ? new PrintServer(device, this.#storage()) : null;
       this.#components = {
         printClient: new PrintClient(device, (request) => this.#send(request)),
         printServer,
-        ttl,
         run,
       };
     }
@@ -186,11 +183,11 @@ export class RoomPrinterDriver {
     this.#onChange();
   }
 
-  #device(ttl: number): PrintingDevice {
+  #device(): PrintingDevice {
     const session = this.#session;
     return {
       self: session.id,
-      ttl,
+      ttl: () => this.#ttl,
       rules: lockRules,
       now: () => session.options.clock.wallClock(),
       random: session.options.platform.random,

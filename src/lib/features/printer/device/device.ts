@@ -1,8 +1,8 @@
 /** What a print client and the print server need of the tab or the simulated device that they run on. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { LockRules } from '#features/printer/program/rules.ts';
 import { printerLockKey, sessionKeyPrefix } from '#features/printer/program/lock-encoding.ts';
+import type { TimeToLive } from '#features/printer/program/time-to-live.ts';
 import type { Program } from '#protocols/shared/programs/program.ts';
 import type { ProgramRunner } from '#runtime/host/program-runner.ts';
 import type { PrinterSwitches } from './messages.ts';
@@ -15,9 +15,9 @@ export const lockWatchKeyPrefixes: readonly string[] = [printerLockKey, sessionK
 
 export interface PrintingDevice {
   readonly self: MemberId;
-  /** T. */
-  readonly ttl: Ticks;
   readonly rules: LockRules;
+  /** In the present epoch. */
+  readonly ttl: () => TimeToLive;
   /** True ms. They must also rise from one page load to the next. */
   now(): number;
   /** Uniform in [0, 1). */

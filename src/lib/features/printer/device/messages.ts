@@ -5,6 +5,7 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Frozen } from '#protocols/shared/contract/summary.ts';
 import type { ActivityMessage } from '#runtime/room/activity.ts';
 import { allowedSenders } from '#runtime/room/guard/message-rule.ts';
+import { ttlMsMax } from '#features/printer/program/lock-encoding.ts';
 import { linesPerPage, paperLinesMax } from '#features/printer/program/paper.ts';
 
 export const printingLimits = {
@@ -12,8 +13,6 @@ export const printingLimits = {
   believersMax: 6,
   spansMax: 4,
   barMs: 40_000,
-  /** The longest wait that a request can name. */
-  waitsMsMax: 99_000,
 } as const;
 
 const list = <S extends v.GenericSchema>(item: S, lengthMax: number) =>
@@ -50,7 +49,7 @@ const printRequestSchema = v.strictObject({
   /** Whether its sender believes that it holds the lock. */
   believes: v.boolean(),
   /** Only while it waits: in how many ms it takes the lock, unless that is renewed (LK5). */
-  waitsMs: v.exactOptional(v.pipe(integerSchema, v.maxValue(printingLimits.waitsMsMax))),
+  waitsMs: v.exactOptional(v.pipe(integerSchema, v.maxValue(ttlMsMax))),
   /** Its newest lines. A phone that wakes has no link at first, so it repeats them; `serial` rises with each line. */
   lines: list(v.strictObject({ serial: integerSchema, ...lineEntries }), linesPerPage),
 });

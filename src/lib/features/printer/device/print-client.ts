@@ -14,17 +14,14 @@ import {
   lockStateOf,
   printerLockKey,
   sessionKey,
+  ttlMsMax,
   type LockState,
 } from '#features/printer/program/lock-encoding.ts';
+import type { TimeToLive } from '#features/printer/program/time-to-live.ts';
 import type { WatchEvent, WatchUpdate } from '#protocols/shared/programs/watch.ts';
 import type { ProgramRunner } from '#runtime/host/program-runner.ts';
 import type { PrintingDevice } from './device.ts';
-import {
-  printingLimits,
-  type PrintClientCommand,
-  type PrinterStatusBoard,
-  type PrintRequest,
-} from './messages.ts';
+import { type PrintClientCommand, type PrinterStatusBoard, type PrintRequest } from './messages.ts';
 import { LockView } from './lock-view.ts';
 
 /** A request goes out again after this many ms, and so many times after the last change. */
@@ -39,6 +36,9 @@ export interface PrintClientView {
   readonly line: PageLine;
   /** What is left of the lease, from 1 to 0, by the device's clock. */
   readonly leaseLeft: number;
+  readonly ttl: TimeToLive;
+  /** The key for which the store has no room; `null` if there is none. Its program goes on trying (LK17). */
+  readonly lacksRoomFor: 'lock' | 'session' | null;
   /** `set`: it will stop the program before a line. `asleep`: it has. */
   readonly sleepState: 'off' | 'set' | 'asleep';
   /** Whether the whole device is paused. */
@@ -59,7 +59,10 @@ export class PrintClient {
   readonly #send: (request: PrintRequest) => void;
   readonly #page: PrintPageProgram;
   readonly #runner: ProgramRunner<PrintPageProgramInput, PrintPageProgramOutput>;
-  #session: ProgramRunner<KeyObservation, never> | null = null;
+  #session: {
+    readonly program: SessionProgram;
+    readonly runner: ProgramRunner<KeyObservation, never>;
+  } | null = null;
   #wantsSession = false;
   #sleepState: 'off' | 'set' | 'wakes on next page' = 'off';
   #recentEvents: readonly WatchEvent[] = [];
@@ -76,8 +79,8 @@ export class PrintClient {
     this.#send = send;
     this.#page = new PrintPageProgram(this.#lockConfig(printerLockKey));
     this.#runner = device.run(this.#page, (output) => this.#onOutput(output));
-    this.lockView = new LockView(device, device.ttl / 10, (observed) =>
-      (observed.key === printerLockKey ? this.#runner : this.#session)?.input(observed),
+    this.lockView = new LockView(device, device.ttl().short / 10, (observed) =>
+      (observed.key === printerLockKey ? this.#runner : this.#session?.runner)?.input(observed),
     );
     this.#updateKeys();
   }
@@ -95,13 +98,15 @@ export class PrintClient {
     const { now, isStopped, condition } = this.#runner;
     const { phase, line, lock } = this.#page;
     const { lockView } = this;
-    const leftTicks = (lock.leaseAt(now)?.until ?? now) - now;
+    const lease = lock.leaseAt(now);
     const observed = lockView.isPolling && phase !== 'waiting' ? null : lock.observed;
     const set = this.#sleepState === 'off' ? 'off' : 'set';
     return {
       phase,
       line,
-      leaseLeft: leftTicks / (0.8 * this.#device.ttl),
+      leaseLeft: lease ? (lease.until - now) / (lease.until - lease.from) : 0,
+      ttl: this.#device.ttl(),
+      lacksRoomFor: this.#lacksRoomFor,
       sleepState: isStopped ? 'asleep' : set,
       isPaused: condition.isPaused,
       lock: observed && { state: lockStateOf(observed.text), unchangedMs: now - observed.since },
@@ -172,7 +177,7 @@ export class PrintClient {
   /** Ends its programs without notifying anybody, as closing the tab does. */
   close(): void {
     this.#runner.end();
-    this.#session?.end();
+    this.#session?.runner.end();
     this.lockView.close();
   }
 
@@ -181,13 +186,18 @@ export class PrintClient {
     return this.phase === 'waiting' && !this.#runner.condition.isPaused;
   }
 
+  get #lacksRoomFor(): PrintClientView['lacksRoomFor'] {
+    if (this.#page.lock.lacksRoom) return 'lock';
+    return this.#session?.program.lacksRoom ? 'session' : null;
+  }
+
   /** In true ms. */
   get #waitsMs(): number {
-    const { observed } = this.#page.lock;
-    if (!observed || lockStateOf(observed.text).type === 'free') return 0;
+    const { observed, patience } = this.#page.lock;
+    if (!observed) return 0;
     const { now, condition } = this.#runner;
-    const left = (observed.since + this.#device.ttl - now) / condition.rate;
-    return Math.round(Math.min(printingLimits.waitsMsMax, Math.max(0, left)));
+    const left = (observed.since + patience - now) / condition.rate;
+    return Math.round(Math.min(ttlMsMax, Math.max(0, left)));
   }
 
   #lockConfig(key: string): LockConfig {
@@ -205,13 +215,11 @@ export class PrintClient {
   /** Only a seat has a session. Nobody would read the renewals of another device. */
   #updateSession(): void {
     if (this.lockView.isPolling) {
-      this.#session?.end();
+      this.#session?.runner.end();
       this.#session = null;
-    } else if (this.#wantsSession) {
-      this.#session ??= this.#device.run(
-        new SessionProgram(this.#lockConfig(sessionKey(this.#device.self))),
-        () => undefined,
-      );
+    } else if (this.#wantsSession && !this.#session) {
+      const program = new SessionProgram(this.#lockConfig(sessionKey(this.#device.self)));
+      this.#session = { program, runner: this.#device.run(program, () => undefined) };
     }
   }
 

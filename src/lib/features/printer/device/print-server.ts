@@ -3,6 +3,7 @@ import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Frozen } from '#protocols/shared/contract/summary.ts';
+import { CreateLockProgram } from '#features/printer/program/create-lock.ts';
 import type { KeyObservation } from '#features/printer/program/lock.ts';
 import {
   applyLineToPrinter,
@@ -15,7 +16,7 @@ import { LockBeliefTracker } from './belief-tracker.ts';
 import type { PrintingDevice } from './device.ts';
 import { printerPaperSchema, type PrinterStatusBoard, type PrintRequest } from './messages.ts';
 import { LockView } from './lock-view.ts';
-import { readLock, FencingTokenCheck, type SuspectFencingToken } from './token-check.ts';
+import { FencingTokenCheck, type SuspectFencingToken } from './token-check.ts';
 import { LockWaiterTracker } from './waiter-tracker.ts';
 
 /** More than a room has members. */
@@ -57,7 +58,7 @@ export class PrintServer {
   readonly #waiters = new LockWaiterTracker();
   /** Oldest first. */
   #ignored: readonly { member: MemberId; token: number; until: number }[] = [];
-  #reader: ReturnType<typeof readLock> | null = null;
+  #reader: ProgramRunner<never, string | null> | null = null;
   #state: PrintServerState;
 
   constructor(device: PrintingDevice, storage: PrintServerStorage) {
@@ -75,7 +76,7 @@ export class PrintServer {
             lastEpoch: epoch,
           };
     this.#sweeper = device.run(new SessionSweeperProgram(device.ttl), () => undefined);
-    this.lockView = new LockView(device, device.ttl / 4, (observed) =>
+    this.lockView = new LockView(device, device.ttl().short / 4, (observed) =>
       this.#sweeper.input(observed),
     );
     this.#check = new FencingTokenCheck(device, (suspect) => this.#onFalseToken(suspect));
@@ -136,7 +137,12 @@ export class PrintServer {
 
   /** LK11: through the log, so that no line with a higher token can have been printed before. */
   #readHighest(): void {
-    this.#reader = readLock(this.#device, (text) => this.#saveHighest(lockTokenOf(text)));
+    const device = this.#device;
+    const reader = device.run(new CreateLockProgram(device.ttl().short / 10), (text) => {
+      reader.end();
+      this.#saveHighest(lockTokenOf(text));
+    });
+    this.#reader = reader;
   }
 
   /** LK13. */

@@ -15,11 +15,11 @@ export interface SuspectFencingToken {
 }
 
 /** Reads the lock once, through the log. The read begins now, and is repeated until it has an answer. */
-export function readLock(
+function readLock(
   device: PrintingDevice,
   onText: (text: string | null) => void,
 ): ProgramRunner<readonly string[], Polled> {
-  const reader = device.run(new PollProgram(device.ttl / 10), ({ value }) => {
+  const reader = device.run(new PollProgram(device.ttl().short / 10), ({ value }) => {
     reader.end();
     onText(value);
   });

@@ -1,7 +1,6 @@
-/** The keys of locks and sessions, their texts, and their time to live. */
+/** The keys of locks and sessions, and their texts. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
-import type { Timing } from '#protocols/shared/contract/timing.ts';
 
 export const printerLockKey = 'printer';
 export const sessionKeyPrefix = 'here/';
@@ -10,10 +9,6 @@ export const sessionKeyPrefix = 'here/';
 const memberTagOf = (member: MemberId): string => member.slice(-8);
 export const sessionKey = (member: MemberId): string => sessionKeyPrefix + memberTagOf(member);
 
-/** T: 10 s, and never less than four retries of a client. */
-export const timeToLiveOf = ({ clientRetryTicks }: Timing): Ticks =>
-  Math.max(10_000, 4 * clientRetryTicks);
-
 /** One run of a program: its member's tag, and a random number. `random` is in [0, 1). */
 export const lockHolderIdOf = (member: MemberId, random: number): string =>
   `${memberTagOf(member)}.${Math.floor(random * 36 ** 6).toString(36)}`;
@@ -21,11 +16,13 @@ export const lockHolderIdOf = (member: MemberId, random: number): string =>
 export const isLockHolderOf = (member: MemberId, holder: string): boolean =>
   holder.startsWith(`${memberTagOf(member)}.`);
 
-/** `holder token beat`. The token counts the takes of this key, and the beat counts the renewals of this take. */
+/** `holder token beat ttl`. The token counts the takes of this key, and the beat counts the renewals of this take. */
 export interface HeldLock {
   readonly holder: string;
   readonly token: number;
   readonly beat: number;
+  /** How long others must see this text before they take over (LK15). Whole ms, at most {@link ttlMsMax}. */
+  readonly ttl: Ticks;
 }
 
 export type LockState =
@@ -38,18 +35,27 @@ export type LockState =
 /** The highest token that a text can have. Only a text that a person has written leads there; 1 follows it. */
 export const lockTokenMax = 999_999_999_999;
 
-export const encodeHeldLock = ({ holder, token, beat }: HeldLock): string =>
-  `${holder} ${token} ${beat}`;
-export const encodeFreeLock = (token: number): string => `free ${token}`;
+/** More than T is under any protocol and pace. */
+export const ttlMsMax = 99_999_999;
+
+/** LK17: all texts are padded to the longest one, so that only the first write of a key needs room in the store. */
+const textLength = 50;
+
+export const encodeHeldLock = ({ holder, token, beat, ttl }: HeldLock): string =>
+  `${holder} ${token} ${beat} ${ttl}`.padEnd(textLength);
+export const encodeFreeLock = (token: number): string => `free ${token}`.padEnd(textLength);
+
+const freePattern = /^free (\d{1,12}) *$/;
+const heldPattern = /^(\w{8}\.\w{1,6}) (\d{1,12}) (\d{1,12}) (\d{1,8}) *$/;
 
 /** @param text `null` for an absent key */
 export function lockStateOf(text: string | null): LockState {
   if (text === null) return { type: 'free', token: 0 };
-  const [, freed] = /^free (\d{1,12})$/.exec(text) ?? [];
+  const [, freed] = freePattern.exec(text) ?? [];
   if (freed) return { type: 'free', token: Number(freed) };
-  const [, holder, token, beat] = /^(\w{8}\.\w{1,6}) (\d{1,12}) (\d{1,12})$/.exec(text) ?? [];
+  const [, holder, token, beat, ttl] = heldPattern.exec(text) ?? [];
   if (!holder) return { type: 'foreign' };
-  return { type: 'held', holder, token: Number(token), beat: Number(beat) };
+  return { type: 'held', holder, token: Number(token), beat: Number(beat), ttl: Number(ttl) };
 }
 
 /** 0 for a foreign text. */

@@ -1,6 +1,6 @@
 /**
- * A lock with a time to live, as a part of a program: LK1 to LK8, and LK14. Kubernetes elects its controllers this way
- * (`client-go/tools/leaderelection`). In etcd and ZooKeeper the leader ends a lease; here the waiter does.
+ * A lock with a time to live, as a part of a program: LK1 to LK8, LK14 and LK15. Kubernetes elects its controllers this
+ * way (`client-go/tools/leaderelection`). In etcd and ZooKeeper the leader ends a lease; here the waiter does.
  */
 import type { Result } from '#protocols/shared/contract/client.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
@@ -19,13 +19,14 @@ import {
   lockTokenMax,
   type HeldLock,
 } from './lock-encoding.ts';
+import type { TimeToLive } from './time-to-live.ts';
 
 export interface LockConfig {
   readonly key: string;
   /** See `lockHolderIdOf`. */
   readonly holder: string;
-  /** T. */
-  readonly ttl: Ticks;
+  /** It changes only with an epoch. */
+  readonly ttl: () => TimeToLive;
   readonly rules: LockRules;
 }
 
@@ -34,6 +35,12 @@ export interface KeyObservation {
   readonly type: 'observed';
   readonly key: string;
   readonly text: string | null;
+}
+
+interface Lease {
+  readonly token: number;
+  readonly from: Ticks;
+  readonly until: Ticks;
 }
 
 /** A take or a renewal. */
@@ -51,6 +58,8 @@ export class LeaseLock {
   isWanted = false;
   /** Whether it waits a random time before a take (LK8). */
   waitsAtRandom = false;
+  /** Whether its last write was refused because the store had no room for the key (LK17). */
+  lacksRoom = false;
   readonly #config: LockConfig;
   #observed: LockObservation | null = null;
   /** The highest token in any text so far. A person may have deleted or overwritten that text. */
@@ -59,9 +68,12 @@ export class LeaseLock {
   #own: (Claim & { readonly until: Ticks }) | null = null;
   /** Its last claim that no answer has shown. It may still execute: a copy can, even after a refusal. */
   #claim: Claim | null = null;
-  /** The id of its one command in flight (LK3). */
-  #inFlight: number | null = null;
+  /** Its one command in flight (LK3). */
+  #inFlight: { readonly id: number; readonly sentAt: Ticks; readonly isRead: boolean } | null =
+    null;
   #sent = 0;
+  /** LK15: whether its last answer took longer than the time between two renewals. */
+  #isClusterSlow = false;
   /** When it must read the key, because it does not know what became of a command. */
   #readsAt: Ticks | null = null;
   /** When an answer last showed the text of the key. */
@@ -80,10 +92,25 @@ export class LeaseLock {
     return this.#observed;
   }
 
-  /** LK4: its token, and until when it holds the lock by its own clock; `null` if it does not at `now`. */
-  leaseAt(now: Ticks): { readonly token: number; readonly until: Ticks } | null {
+  /** LK4: its token, and from when until when its lease runs by its own clock; `null` if none does at `now`. */
+  leaseAt(now: Ticks): Lease | null {
     const own = this.#own;
-    return own && now < own.until ? { token: own.held.token, until: own.until } : null;
+    if (!own || now >= own.until) return null;
+    return { token: own.held.token, from: own.sentAt, until: own.until };
+  }
+
+  /** The token of its take, until an answer shows that the lock has passed on. This alone allows no line. */
+  get lastToken(): number | null {
+    return this.#own?.held.token ?? null;
+  }
+
+  /** LK5, LK15: how long it must see the present text before it takes the lock. No text can ask for more than T. */
+  get patience(): Ticks {
+    const state = lockStateOf(this.#observed?.text ?? null);
+    const { short, full } = this.#config.ttl();
+    if (state.type === 'free') return 0;
+    if (this.#isClusterSlow) return full;
+    return state.type === 'held' ? Math.min(state.ttl, full) : short;
   }
 
   /** LK14: whether it has the key, but the answers come too late for a lease. An election can delay one answer. */
@@ -93,7 +120,13 @@ export class LeaseLock {
 
   /** Takes in an event of its program. {@link step} must follow. */
   onEvent(event: ProgramEvent<unknown>, now: Ticks): void {
-    if (event.type === 'answer' && event.id === this.#inFlight) this.#onAnswer(event.result, now);
+    const sent = this.#inFlight;
+    if (event.type === 'answer' && event.id === sent?.id) {
+      const { result } = event;
+      this.#isClusterSlow = now - sent.sentAt > this.#config.ttl().short / 4;
+      if (!sent.isRead) this.lacksRoom = !result.ok && result.error === 'state-full';
+      this.#onAnswer(result, now);
+    }
     if (event.type === 'epoch') this.#enterEpoch(event, now);
   }
 
@@ -107,6 +140,7 @@ export class LeaseLock {
     if (!this.isWanted) {
       this.#draw = null;
       this.#lateClaims = 0;
+      this.lacksRoom = false;
     }
     if (this.#inFlight !== null) return [];
     const next = this.#next(moment);
@@ -118,13 +152,14 @@ export class LeaseLock {
     }
     // LK6: others may take the lock long before the answer to a release is back.
     if (this.#own && !this.isWanted) this.#own = { ...this.#own, until: moment.now };
-    this.#inFlight = ++this.#sent;
-    return [{ type: 'send', id: this.#inFlight, command: next.command }];
+    this.#inFlight = { id: ++this.#sent, sentAt: moment.now, isRead: next.command.op === 'get' };
+    return [{ type: 'send', id: this.#inFlight.id, command: next.command }];
   }
 
   /** The next command, and its time. */
   #next(moment: Moment): { at: Ticks; command: ProgramCommand; claims?: HeldLock } | null {
-    const { key, holder, ttl, rules } = this.#config;
+    const { key, holder, rules } = this.#config;
+    const { short, full } = this.#config.ttl();
     const read = { op: 'get', key } as const;
     const own = this.#own;
     const observed = this.#observed;
@@ -132,44 +167,46 @@ export class LeaseLock {
     if (own && !this.isWanted)
       return { at: moment.now, command: rules.releaseCommand(key, own.held) };
     if (own) {
-      const claims = rules.renewed(own.held);
+      // LK15: it never shrinks, because the old lease runs on until the answer is back.
+      const ttl = Math.max(own.held.ttl, this.#isClusterSlow ? full : short);
+      const claims = { ...rules.renewed(own.held), ttl };
       const value = encodeHeldLock(claims);
       const command = { op: 'cas', key, expected: encodeHeldLock(own.held), value } as const;
-      return { at: own.sentAt + ttl / 4, command, claims };
+      return { at: own.sentAt + short / 4, command, claims };
     }
     if (!this.isWanted) return null;
     if (!observed) return { at: moment.now, command: read };
-    const state = lockStateOf(observed.text);
-    // A holder renews twice in T/2. So it is gone, or the watch is silent and the lock may be free by now.
-    const recheckAt = observed.since + ttl / 2;
-    if (state.type !== 'free' && this.#confirmedAt < recheckAt)
-      return { at: recheckAt, command: read };
-    const claims = { holder, token: (this.#highest % lockTokenMax) + 1, beat: 0 };
-    const expiresAt = state.type === 'free' ? observed.since : observed.since + ttl;
-    const at = this.#afterRandomWait(observed, Math.max(expiresAt, moment.now), moment.random);
+    const { patience } = this;
+    // A holder renews twice in this time. So it is gone, or the cluster is slow, or the watch is silent.
+    const recheckAt = observed.since + short / 2;
+    if (patience > 0 && this.#confirmedAt < recheckAt) return { at: recheckAt, command: read };
+    const claims = { holder, token: (this.#highest % lockTokenMax) + 1, beat: 0, ttl: short };
+    const expiresAt = observed.since + patience;
+    const drawn = this.#afterRandomWait(observed, Math.max(expiresAt, moment.now), moment.random);
+    // Its patience may have grown since the draw.
+    const at = Math.max(expiresAt, drawn);
     return { at, command: rules.takeCommand(key, observed.text, claims), claims };
   }
 
   /** LK8: without this, all waiters ask at once, and all but one in vain. */
   #afterRandomWait(observed: LockObservation, from: Ticks, random: number): Ticks {
-    const { ttl } = this.#config;
     if (this.#draw?.for !== observed) {
-      this.#draw = { for: observed, endsAt: from + (this.waitsAtRandom ? (random * ttl) / 10 : 0) };
+      const ticks = this.waitsAtRandom ? (random * this.#config.ttl().short) / 10 : 0;
+      this.#draw = { for: observed, endsAt: from + ticks };
     }
     return this.#draw.endsAt;
   }
 
   /** An answer shows the text of the key after the command: also a mismatch does (LK7). */
   #onAnswer(result: Result, now: Ticks): void {
-    const { ttl, rules } = this.#config;
     this.#inFlight = null;
     if (!result.ok && result.error !== 'cas-mismatch') {
-      this.#readsAt = now + ttl / 10;
+      this.#readsAt = now + this.#config.ttl().short / 10;
       return;
     }
     const claim = this.#claim;
     if (claim && result.value === encodeHeldLock(claim.held)) {
-      this.#own = { ...claim, until: rules.leaseEnd({ ...claim, answeredAt: now }, ttl) };
+      this.#own = { ...claim, until: this.#leaseEndOf(claim, now) };
       this.#claim = null;
       this.#lateClaims = this.leaseAt(now) ? 0 : this.#lateClaims + 1;
     } else if (this.#own && result.value !== encodeHeldLock(this.#own.held)) this.#own = null;
@@ -178,9 +215,16 @@ export class LeaseLock {
     this.#observe(result.value, now);
   }
 
-  /** LK7: an epoch that carries its data carries the lock. */
+  #leaseEndOf({ held, sentAt }: Claim, answeredAt: Ticks): Ticks {
+    const { ttl, rules } = this.#config;
+    return rules.leaseEnd({ sentAt, answeredAt }, Math.min(held.ttl, ttl().full));
+  }
+
+  /** LK7: an epoch that carries its data carries the lock. Its T may be shorter. */
   #enterEpoch({ isEmpty }: { readonly isEmpty: boolean }, now: Ticks): void {
-    if (this.#inFlight !== null || this.#own) this.#readsAt = now;
+    const own = this.#own;
+    if (own) this.#own = { ...own, until: Math.min(own.until, this.#leaseEndOf(own, now)) };
+    if (this.#inFlight !== null || own) this.#readsAt = now;
     this.#inFlight = null;
     if (!isEmpty) return;
     this.#observed = null;
@@ -190,6 +234,7 @@ export class LeaseLock {
   }
 
   #observe(text: string | null, now: Ticks): void {
+    if (text !== this.#observed?.text) this.lacksRoom = false;
     this.#observed = this.#config.rules.observe(this.#observed, text, now);
     this.#highest = Math.max(this.#highest % lockTokenMax, lockTokenOf(text));
   }

@@ -12,18 +12,24 @@ import type {
 import { LeaseLock, type KeyObservation, type LockConfig } from './lock.ts';
 import { linesPerPage, type PageLine } from './paper.ts';
 
-/** How long it takes to prepare a line: well within the fifth of T by which a lease ends early. */
+/** How long it takes to prepare a line: well within the fifth of its time to live by which a lease ends early. */
 const ticksPerLineOf = (ttl: Ticks): Ticks => Math.min(1_000, ttl / 10);
 
 export type PrintPageProgramInput =
   /** Has no effect while a page is under way. */
   | { readonly type: 'print'; readonly isLocked: boolean; readonly waitsAtRandom: boolean }
-  /** Stops waiting for the lock. */
+  /** Stops waiting for the lock, or for its renewal. */
   | { readonly type: 'cancel' }
   | KeyObservation;
 
-/** `lost`: a check has found the lease over, and the page stays unfinished. With line 0, it never began (LK14). */
-export type PrintJobPhase = 'idle' | 'waiting' | 'printing' | 'done' | 'lost';
+/**
+ * `renewing`: a check has found the lease over, and the page waits for a renewal (LK16). `lost`: none came, and the page
+ * stays unfinished. With line 0, it never began (LK14).
+ */
+export type PrintJobPhase = 'idle' | 'waiting' | 'printing' | 'renewing' | 'done' | 'lost';
+
+export const isPageUnderWay = (phase: PrintJobPhase): boolean =>
+  phase === 'waiting' || phase === 'printing' || phase === 'renewing';
 
 export type PrintPageProgramOutput =
   | ({ readonly type: 'line' } & PageLine)
@@ -42,12 +48,16 @@ export class PrintPageProgram implements Program<PrintPageProgramInput, PrintPag
 
   constructor(config: LockConfig) {
     this.lock = new LeaseLock(config);
-    this.#lineTicks = ticksPerLineOf(config.ttl);
+    this.#lineTicks = ticksPerLineOf(config.ttl().short);
   }
 
   step(event: ProgramEvent<PrintPageProgramInput>, moment: Moment): Effects {
     this.lock.onEvent(event, moment.now);
-    const effects = [...this.#handleEvent(event, moment.now), ...this.#begin(moment.now)];
+    const effects = [
+      ...this.#handleEvent(event, moment.now),
+      ...this.#begin(moment.now),
+      ...this.#resume(moment.now),
+    ];
     return [...effects, ...this.lock.step(moment)];
   }
 
@@ -57,8 +67,9 @@ export class PrintPageProgram implements Program<PrintPageProgramInput, PrintPag
     if (event.type !== 'input') return [];
     const { input } = event;
     if (input.type === 'observed') this.lock.onWatched(input.text, now);
-    if (input.type === 'cancel' && this.phase === 'waiting') return this.#become('idle');
-    if (input.type !== 'print' || this.phase === 'waiting' || this.phase === 'printing') return [];
+    const isWaiting = this.phase === 'waiting' || this.phase === 'renewing';
+    if (input.type === 'cancel' && isWaiting) return this.#become('idle');
+    if (input.type !== 'print' || isPageUnderWay(this.phase)) return [];
     if (!input.isLocked) return [...this.#become('printing'), this.#prepare(1, 0)];
     this.lock.isWanted = true;
     this.lock.waitsAtRandom = input.waitsAtRandom;
@@ -73,6 +84,15 @@ export class PrintPageProgram implements Program<PrintPageProgramInput, PrintPag
     if (!this.lock.isTooSlow) return [];
     this.line = noLine;
     return this.#become('lost');
+  }
+
+  /** LK16: a renewal with the same token proves that nobody else has had the lock meanwhile. */
+  #resume(now: Ticks): Effects {
+    if (this.phase !== 'renewing') return [];
+    const { number, token } = this.line;
+    if (this.lock.lastToken !== token || this.lock.isTooSlow) return this.#become('lost');
+    if (!this.lock.leaseAt(now)) return [];
+    return [...this.#become('printing'), this.#prepare(number + 1, token)];
   }
 
   #prepare(number: number, token: number): Effects[number] {
@@ -91,13 +111,13 @@ export class PrintPageProgram implements Program<PrintPageProgramInput, PrintPag
   #check(now: Ticks): Effects {
     const { number, token } = this.line;
     if (number === linesPerPage) return this.#become('done');
-    if (token > 0 && this.lock.leaseAt(now)?.token !== token) return this.#become('lost');
+    if (token > 0 && this.lock.leaseAt(now)?.token !== token) return this.#become('renewing');
     return [this.#prepare(number + 1, token)];
   }
 
   #become(phase: PrintJobPhase): Effects {
     this.phase = phase;
-    if (phase !== 'waiting' && phase !== 'printing') this.lock.isWanted = false;
+    if (!isPageUnderWay(phase)) this.lock.isWanted = false;
     return [{ type: 'output', output: { type: 'phase', phase } }];
   }
 }

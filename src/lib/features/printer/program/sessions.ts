@@ -2,7 +2,7 @@
  * A session is a lock that nobody else wants: its device renews it while it is awake, and a sweeper frees it after T.
  * That is ZooKeeper's ephemeral node, and Consul's list of healthy services.
  */
-import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import type { Result } from '#protocols/shared/contract/client.ts';
 import type {
   Moment,
   Program,
@@ -11,14 +11,22 @@ import type {
 } from '#protocols/shared/programs/program.ts';
 import { LeaseLock, type KeyObservation, type LockConfig } from './lock.ts';
 import { encodeFreeLock, lockStateOf, lockTokenOf } from './lock-encoding.ts';
+import type { TimeToLive } from './time-to-live.ts';
 
 /** Keeps its key held. If the key was freed during a sleep, it takes it again, with a higher token. */
 export class SessionProgram implements Program<KeyObservation, never> {
   readonly #lock: LeaseLock;
 
   constructor(config: LockConfig) {
-    this.#lock = new LeaseLock(config);
+    // The sweeper always waits for T, so a shorter time would only cause more renewals.
+    const ttl = (): TimeToLive => ({ short: config.ttl().full, full: config.ttl().full });
+    this.#lock = new LeaseLock({ ...config, ttl });
     this.#lock.isWanted = true;
+  }
+
+  /** Whether the store has no room for its key. It goes on trying. */
+  get lacksRoom(): boolean {
+    return this.#lock.lacksRoom;
   }
 
   step(event: ProgramEvent<KeyObservation>, moment: Moment): readonly ProgramEffect<never>[] {
@@ -28,15 +36,24 @@ export class SessionProgram implements Program<KeyObservation, never> {
   }
 }
 
-/** Frees each key that it is shown, once its text has not changed for T. Each key has a timer with its name. */
+/** A key as the sweeper knows it. `isConfirmed`: a read through the log has shown this text once more. */
+interface SweptKey {
+  readonly text: string | null;
+  readonly isConfirmed: boolean;
+}
+
+/**
+ * Frees each key that it is shown, once its text has not changed for T. After T/2 it reads the key, and its clock stops
+ * until the answer (LK18). Each key has a timer with its name.
+ */
 export class SessionSweeperProgram implements Program<KeyObservation, never> {
-  readonly #ttl: Ticks;
-  readonly #texts = new Map<string, string | null>();
-  /** The commands in flight, by their ids. */
-  readonly #inFlight = new Map<number, { key: string; expected: string | null }>();
+  readonly #ttl: () => TimeToLive;
+  readonly #keys = new Map<string, SweptKey>();
+  /** The commands in flight, by their ids, with what it knew when it sent them. */
+  readonly #inFlight = new Map<number, { key: string; known: SweptKey }>();
   #sent = 0;
 
-  constructor(ttl: Ticks) {
+  constructor(ttl: () => TimeToLive) {
     this.#ttl = ttl;
   }
 
@@ -46,41 +63,47 @@ export class SessionSweeperProgram implements Program<KeyObservation, never> {
         return [];
       case 'input': {
         const { key, text } = event.input;
-        return this.#texts.get(key) === text ? [] : [this.#wait(key, text)];
+        if (this.#keys.get(key)?.text === text) return [];
+        return [this.#wait(key, { text, isConfirmed: false })];
       }
       case 'timer':
-        return this.#free(event.timer);
-      case 'answer': {
-        const { id, result } = event;
-        const sent = this.#inFlight.get(id);
-        if (!sent) return [];
-        this.#inFlight.delete(id);
-        const observed = this.#texts.get(sent.key) ?? null;
-        // What it was shown meanwhile may be newer than the answer, and is not shown again.
-        const isNewer =
-          (result.ok || result.error === 'cas-mismatch') && observed === sent.expected;
-        return [this.#wait(sent.key, isNewer ? result.value : observed)];
-      }
+        return this.#readOrFree(event.timer);
+      case 'answer':
+        return this.#onAnswer(event.id, event.result);
       case 'epoch':
         this.#inFlight.clear();
-        return [...this.#texts].map(([key, text]) => this.#wait(key, event.isEmpty ? null : text));
+        return [...this.#keys].map(([key, { text }]) =>
+          this.#wait(key, { text: event.isEmpty ? null : text, isConfirmed: false }),
+        );
     }
   }
 
-  #wait(key: string, text: string | null): ProgramEffect<never> {
-    this.#texts.set(key, text);
-    return lockStateOf(text).type === 'free'
+  #onAnswer(id: number, result: Result): readonly ProgramEffect<never>[] {
+    const sent = this.#inFlight.get(id);
+    const known = sent && this.#keys.get(sent.key);
+    if (!sent || !known) return [];
+    this.#inFlight.delete(id);
+    // What it was shown meanwhile may be newer than the answer, and is not shown again.
+    const isNewer = (result.ok || result.error === 'cas-mismatch') && known === sent.known;
+    const text = isNewer ? result.value : known.text;
+    return [this.#wait(sent.key, { text, isConfirmed: isNewer && text === known.text })];
+  }
+
+  #wait(key: string, known: SweptKey): ProgramEffect<never> {
+    this.#keys.set(key, known);
+    return lockStateOf(known.text).type === 'free'
       ? { type: 'clearTimer', timer: key }
-      : { type: 'setTimer', timer: key, ticks: this.#ttl };
+      : { type: 'setTimer', timer: key, ticks: this.#ttl().full / 2 };
   }
 
   /** The `cas` checks again, so an old observation frees no session that lives (WT5). */
-  #free(key: string): readonly ProgramEffect<never>[] {
-    if ([...this.#inFlight.values()].some((sent) => sent.key === key)) return [];
-    const expected = this.#texts.get(key) ?? null;
+  #readOrFree(key: string): readonly ProgramEffect<never>[] {
+    const known = this.#keys.get(key);
+    if (!known || [...this.#inFlight.values()].some((sent) => sent.key === key)) return [];
     const id = ++this.#sent;
-    this.#inFlight.set(id, { key, expected });
-    const value = encodeFreeLock(lockTokenOf(expected));
-    return [{ type: 'send', id, command: { op: 'cas', key, expected, value } }];
+    this.#inFlight.set(id, { key, known });
+    if (!known.isConfirmed) return [{ type: 'send', id, command: { op: 'get', key } }];
+    const value = encodeFreeLock(lockTokenOf(known.text));
+    return [{ type: 'send', id, command: { op: 'cas', key, expected: known.text, value } }];
   }
 }

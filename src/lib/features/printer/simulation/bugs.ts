@@ -1,14 +1,21 @@
-/** All planted bugs of the printer: those of the lock's rules, and two in how the parts are put together. */
+/** All planted bugs of the printer: those of the lock's rules, and three in how the parts are put together. */
 import { lockRules } from '#features/printer/program/rules.ts';
 import { lockBugs } from '#features/printer/program/testing/bugs.ts';
 import { printerLockKey, lockTokenOf } from '#features/printer/program/lock-encoding.ts';
+import type { ProtocolName } from '#protocols/registry.ts';
 import type { Simulation } from '#runtime/simulator/simulation.ts';
-import type { SimulatedPrintingOptions, SimulatedPrinting } from './simulated-printing.ts';
+import {
+  simulatedTimeToLiveOf,
+  type SimulatedPrintingOptions,
+  type SimulatedPrinting,
+} from './simulated-printing.ts';
 
 export interface PrintingBug {
   readonly name: string;
   /** The invariant that finds it. */
   readonly breaks: string;
+  /** Set if it does no harm in most clusters: one in which it does. */
+  readonly cluster?: { readonly protocol: ProtocolName; readonly nodes: number };
   /** `printing` exists by the first event. */
   options(
     simulation: Simulation,
@@ -59,8 +66,20 @@ const watchByGet: PrintingBug = {
   },
 };
 
+/** The time to live follows from the pace alone. */
+const ttlIgnoresProtocol: PrintingBug = {
+  name: 'ttl-ignores-protocol',
+  breaks: 'LKI7',
+  cluster: { protocol: 'hotstuff', nodes: 10 },
+  options(simulation) {
+    const { short } = simulatedTimeToLiveOf(simulation);
+    return { ttl: { short, full: short } };
+  },
+};
+
 export const printingBugs: readonly PrintingBug[] = [
   ...lockBugs.map(({ name, breaks, rules }) => ({ name, breaks, options: () => ({ rules }) })),
   printerAsks,
   watchByGet,
+  ttlIgnoresProtocol,
 ];

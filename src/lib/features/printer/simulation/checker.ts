@@ -1,4 +1,7 @@
-/** Checks LKI1, LKI2, LKI3, LKI5 and LK10 from outside, by the true clock. `fuzz-run.ts` checks LKI4 and LKI6. */
+/**
+ * Checks LKI1, LKI2, LKI3, LKI5 and LK10 from outside, by the true clock. `fuzz-run.ts` checks LKI4 and LKI6, and
+ * `lone-holder.ts` LKI7 and LKI8.
+ */
 import { isOrder } from '#protocols/shared/contract/commands.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { KeyValueStore } from '#protocols/shared/contract/state-machine.ts';

@@ -1,7 +1,7 @@
 /**
  * One seed of the printer under all faults: those of `npm run synod -- simulate` with its liars and tactics, bad disks and clocks,
  * freezes, people who print, fall asleep and reload, requests that are late or lost, and a printer that loses its state.
- * Afterwards it heals all, for LKI4 and LKI6.
+ * Afterwards it heals all, for LKI4 and LKI6. A second cluster has only faults that must do no harm, for LKI7 and LKI8.
  */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
@@ -17,6 +17,7 @@ import type { Simulation } from '#runtime/simulator/simulation.ts';
 import type { PrintingBug } from './bugs.ts';
 import { createPrintingWithChecker, type PrintingWithChecker } from './printing-with-checker.ts';
 import { leaseClockDriftMax, type PrintingChecker } from './checker.ts';
+import { drawToleratedFaults, runLoneHolder } from './lone-holder.ts';
 import type { SimulatedPrinting } from './simulated-printing.ts';
 
 export interface PrinterFuzzOptions {
@@ -54,7 +55,10 @@ export function runPrinterFuzz(options: PrinterFuzzOptions): PrinterFuzzOutcome 
   const takeoverTtls = violation ? null : fuzzRun.healAndMeasureTakeover();
   if (takeoverTtls !== null) fuzzRun.checkAtRest();
   return {
-    violation: violation ?? fuzzRun.simulation.monitor.violation,
+    violation:
+      violation ??
+      fuzzRun.simulation.monitor.violation ??
+      runLoneHolder(harness, drawToleratedFaults(harness, nodes, seed), options.bug).violation,
     events,
     counts,
     takeoverTtls,
@@ -74,11 +78,12 @@ class PrinterFuzzRun implements PrintingWithChecker {
     this.#random = new SeededRandom(seed, 'storm');
     this.#hasSessions = !bug;
     const planted = bug?.options(simulation, () => this.printing);
+    // The shortest time that the rules allow, so that the short faults of a run outlast it.
+    const short = 4 * simulation.timing.clientRetryTicks;
     const { printing, checker } = createPrintingWithChecker(simulation, {
       people: nodes + 1,
       switches: { guard: 'fencing', waitsAtRandom: this.#random.chance(500) },
-      // The shortest T that the rules allow, so that the short faults of a run outlast it.
-      ttl: 4 * simulation.timing.clientRetryTicks,
+      ttl: { short, full: this.#random.pick([short, 2 * short]) },
       ...planted,
       // Whatever a bug does with a request, any time may pass between that and the printing.
       transmit: (person, request, deliver) => {

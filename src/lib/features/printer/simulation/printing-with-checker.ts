@@ -1,8 +1,11 @@
 /** Print clients and a print server under their checker. A violation ends the run, like one of the protocol. */
-import { timeToLiveOf } from '#features/printer/program/lock-encoding.ts';
 import type { Simulation } from '#runtime/simulator/simulation.ts';
 import { PrintingChecker } from './checker.ts';
-import { SimulatedPrinting, type SimulatedPrintingOptions } from './simulated-printing.ts';
+import {
+  SimulatedPrinting,
+  simulatedTimeToLiveOf,
+  type SimulatedPrintingOptions,
+} from './simulated-printing.ts';
 
 export interface PrintingWithChecker {
   readonly printing: SimulatedPrinting;
@@ -13,7 +16,8 @@ export function createPrintingWithChecker(
   simulation: Simulation,
   options: SimulatedPrintingOptions,
 ): PrintingWithChecker {
-  const checker = new PrintingChecker(simulation, options.ttl ?? timeToLiveOf(simulation.timing));
+  const ttl = options.ttl ?? simulatedTimeToLiveOf(simulation);
+  const checker = new PrintingChecker(simulation, ttl.full);
   // The first update of a watch comes while the clients are made, and is empty.
   let made: SimulatedPrinting | null = null;
   made = new SimulatedPrinting(simulation, {

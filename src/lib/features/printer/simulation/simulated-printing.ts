@@ -2,7 +2,7 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { lockRules, type LockRules } from '#features/printer/program/rules.ts';
-import { timeToLiveOf } from '#features/printer/program/lock-encoding.ts';
+import { timeToLiveOf, type TimeToLive } from '#features/printer/program/time-to-live.ts';
 import { ChangeFeed, type WatchEvent, type WatchUpdate } from '#protocols/shared/programs/watch.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import { PrintClient } from '#features/printer/device/print-client.ts';
@@ -24,8 +24,8 @@ export interface SimulatedPrintingOptions {
   /** Person i has client i, and the replica of machine i if there is one. The printer has the world's last client. */
   readonly people: number;
   readonly switches: PrinterSwitches;
-  /** By default, T of the world's timing profile. */
-  readonly ttl?: Ticks;
+  /** By default, that of the cluster. */
+  readonly ttl?: TimeToLive;
   readonly rules?: LockRules;
   /** Replaces the transport from a print client to the server. `deliver` hands a request over. */
   readonly transmit?: (
@@ -41,7 +41,14 @@ export interface SimulatedPrintingOptions {
   readonly onWatched?: (person: number, events: readonly WatchEvent[]) => void;
 }
 
+export function simulatedTimeToLiveOf({ options, machines, timing }: Simulation): TimeToLive {
+  const voters = machines.map(({ self }) => self);
+  const { switches } = options.world;
+  return timeToLiveOf(options.harness.protocol, { voters, timing, switches });
+}
+
 export class SimulatedPrinting {
+  /** T. */
   readonly ttl: Ticks;
   switches: PrinterSwitches;
   /** By person. */
@@ -49,6 +56,7 @@ export class SimulatedPrinting {
   printServer: PrintServer;
   readonly #simulation: Simulation;
   readonly #options: SimulatedPrintingOptions;
+  readonly #timeToLive: TimeToLive;
   readonly #random: SeededRandom;
   readonly #seats: readonly MemberId[];
   /** By machine: the feed of its current incarnation, and the index that this incarnation has committed. */
@@ -58,12 +66,13 @@ export class SimulatedPrinting {
 
   /** It must be made before the cluster has executed a command, and {@link onEvent} must get the cluster's trace. */
   constructor(simulation: Simulation, options: SimulatedPrintingOptions) {
-    const { machines, timing } = simulation;
+    const { machines } = simulation;
     this.#simulation = simulation;
     this.#options = options;
     this.#random = new SeededRandom(simulation.options.world.seed, 'printing');
     this.#seats = machines.map(({ self }) => self);
-    this.ttl = options.ttl ?? timeToLiveOf(timing);
+    this.#timeToLive = options.ttl ?? simulatedTimeToLiveOf(simulation);
+    this.ttl = this.#timeToLive.full;
     this.switches = options.switches;
     this.printClients = Array.from({ length: options.people }, (_, person) =>
       this.#newPrintClient(person),
@@ -160,7 +169,7 @@ export class SimulatedPrinting {
     const { onAnswer } = this.#options;
     return {
       self: simulation.idOf(client),
-      ttl: this.ttl,
+      ttl: () => this.#timeToLive,
       rules: this.#options.rules ?? lockRules,
       now: () => simulation.queue.now,
       random: () => this.#random.next() / 2 ** 32,

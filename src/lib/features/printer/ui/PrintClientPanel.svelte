@@ -11,7 +11,9 @@
   import { formatClockRate } from '#ui/cluster/model/seat-text.ts';
   import SessionList from './SessionList.svelte';
   import {
+    describeLackOfRoom,
     describePrintClient,
+    describeTimeToLive,
     describeWatchEvent,
     type PrintClientActions,
     type PrinterUsers,
@@ -29,6 +31,8 @@
   const { printClient, people, rate, actions, children }: Props = $props();
   const { phase, sleepState, leaseLeft, watch } = $derived(printClient);
   const [headline, detail] = $derived(describePrintClient(printClient, people));
+  const lackOfRoom = $derived(describeLackOfRoom(printClient));
+  const isWaiting = $derived(phase === 'waiting' || phase === 'renewing');
   const isBusy = $derived(phase === 'printing' || sleepState === 'asleep' || printClient.isPaused);
   const sleepLabels = $derived({
     off: `Fall asleep ${phase === 'printing' ? 'before the next line' : 'during my page'}`,
@@ -43,7 +47,7 @@
   }
 
   function onPrint() {
-    if (!isBusy) actions.perform({ type: phase === 'waiting' ? 'cancel' : 'print' });
+    if (!isBusy) actions.perform({ type: isWaiting ? 'cancel' : 'print' });
   }
 </script>
 
@@ -69,17 +73,18 @@
   <!-- It stays in its place, so that neither a thumb nor the keyboard loses it. -->
   <button
     class="print"
-    class:primary={!isBusy && phase !== 'waiting'}
+    class:primary={!isBusy && !isWaiting}
     class:soft={isBusy}
     type="button"
     aria-disabled={isBusy}
     onclick={onPrint}
   >
-    <Text value={phase === 'waiting' ? 'Stop waiting' : 'Print my page'} />
+    <Text value={isWaiting ? 'Stop waiting' : 'Print my page'} />
   </button>
   <button class="lever" class:primary={sleepState === 'asleep'} type="button" onclick={toggleSleep}>
     <Icon name={sleepState === 'off' ? 'pause' : 'play'} /><Text value={sleepLabels[sleepState]} />
   </button>
+  {#if lackOfRoom}<p class="tone-fail small" role="alert"><Text value={lackOfRoom} /></p>{/if}
   <Disclosure
     title="More"
     chosen={rate === 1 ? 'clock, changes' : `your clock runs at ${formatClockRate(rate)}`}
@@ -94,6 +99,7 @@
       />
     </div>
     {@render children?.()}
+    <p class="soft small number"><Explained text={describeTimeToLive(printClient.ttl)} /></p>
     {#if watch}
       <div class="stack small">
         <p class="soft">

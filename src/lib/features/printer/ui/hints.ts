@@ -1,4 +1,5 @@
 /** What a person who plays alone can do next, to see a mixed page and then a refused line. */
+import { isPageUnderWay } from '#features/printer/program/page-program.ts';
 import type { PrintClientView } from '#features/printer/device/print-client.ts';
 import type { PrinterStatusBoard, PrinterGuard } from '#features/printer/device/messages.ts';
 
@@ -18,13 +19,13 @@ export function nextPrinterHint({ guard, board, printClients }: Situation): stri
     if (lines.some(({ token }) => token > line.token)) {
       return `The lock has passed on, and ${name} does not know it. Choose ${name}, and press “Wake up”.`;
     }
-    return others.some(({ phase }) => phase === 'waiting' || phase === 'printing')
+    return others.some(({ phase }) => isPageUnderWay(phase))
       ? `Let ${name} sleep until the next page begins.`
       : `${name} sleeps with the lock. Choose ${others[0]?.name}, and press “Print my page”.`;
   }
   const tired = printClients.find(({ sleepState }) => sleepState === 'set');
   if (tired) {
-    return tired.phase === 'waiting' || tired.phase === 'printing'
+    return isPageUnderWay(tired.phase)
       ? `${tired.name} will fall asleep in the middle of the page.`
       : `Now press “Print my page” on the phone of ${tired.name}.`;
   }

@@ -98,6 +98,11 @@ export function describePrintClient(
       return [ticket, `Line ${line.number} of ${linesPerPage}`];
     case 'waiting':
       return ['You wait for the printer', describeLock(printClient, people)];
+    case 'renewing':
+      return [
+        'You wait for a renewal',
+        `Your lease ran out after line ${line.number}. If nobody has taken the lock, your page goes on.`,
+      ];
     case 'lost':
       return [
         'Your lease has ended',
@@ -110,6 +115,19 @@ export function describePrintClient(
     case 'idle':
       return ['One printer for all', describeLock(printClient, people)];
   }
+}
+
+/** Empty if the store has room for the keys of this print client. */
+export function describeLackOfRoom({ lacksRoomFor }: PrintClientView): string {
+  if (!lacksRoomFor) return '';
+  const key = lacksRoomFor === 'lock' ? 'the lock' : 'your session';
+  return `The store has no room for ${key}. Delete a key that you have written, and your program goes on.`;
+}
+
+export function describeTimeToLive({ short, full }: PrintClientView['ttl']): string {
+  const [soon, late] = [short, full].map((ms) => `${Math.round(ms / 1_000)}\u00a0s`);
+  if (soon === late) return `Without a renewal, a lock or a session ends after ${late}.`;
+  return `Without a renewal, a lock ends after ${soon}, or after ${late} if the cluster is slow. A session ends after ${late}.`;
 }
 
 /** A value is never shown as it is, because anybody can write any text into a key. */

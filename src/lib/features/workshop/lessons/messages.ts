@@ -288,7 +288,7 @@ const replicaSchema = v.strictObject({
   /** Only in a cluster with a printer. `sessions`: how many its watch shows. */
   printClient: v.exactOptional(
     v.strictObject({
-      phase: v.picklist(['idle', 'waiting', 'printing', 'done', 'lost']),
+      phase: v.picklist(['idle', 'waiting', 'printing', 'renewing', 'done', 'lost']),
       line: count,
       isAsleep: v.boolean(),
       sessions: count,

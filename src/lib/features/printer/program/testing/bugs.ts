@@ -1,7 +1,7 @@
 /** Classic mistakes in a lock. Each replaces one rule. */
 import type { ProgramCommand } from '#protocols/shared/programs/program.ts';
 import { lockRules, type LockRules } from '../rules.ts';
-import { encodeHeldLock } from '../lock-encoding.ts';
+import { encodeFreeLock, encodeHeldLock } from '../lock-encoding.ts';
 
 export interface LockBug {
   readonly name: string;
@@ -26,6 +26,14 @@ export const lockBugs: readonly LockBug[] = [
     takeCommand: (key, _, held) => forbidden({ op: 'put', key, value: encodeHeldLock(held) }),
   }),
   bug('release-deletes', 'LKI1', { releaseCommand: (key) => forbidden({ op: 'delete', key }) }),
+  bug('release-shrinks-text', 'LKI8', {
+    releaseCommand: (key, held) => ({
+      op: 'cas',
+      key,
+      expected: encodeHeldLock(held),
+      value: encodeFreeLock(held.token).trim(),
+    }),
+  }),
   bug('same-beat', 'LKI2', { renewed: (held) => held }),
   bug('wait-never-restarts', 'LKI2', {
     observe: (before, text, now) =>

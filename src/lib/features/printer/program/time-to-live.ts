@@ -1,0 +1,57 @@
+/** How long the lock and the sessions last without a renewal. It follows from the genesis, so all devices agree on it. */
+import { ticksOfSilence } from '#protocols/shared/client/core.ts';
+import type { Outage } from '#protocols/shared/contract/outage.ts';
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import type { Timing } from '#protocols/shared/contract/timing.ts';
+import type { AnyOutline } from '#protocols/registry.ts';
+
+export interface TimeToLive {
+  /** Of a lock whose holder gets its answers promptly (LK15): 10 s, and never less than four retries of a client. */
+  readonly short: Ticks;
+  /** T: of a session, and of a lock whose holder gets its answers late. At least `short`. */
+  readonly full: Ticks;
+}
+
+type Cluster = Pick<Outage, 'voters' | 'timing' | 'switches'>;
+
+/** A lease of 0.8 T must outlast the wait for its own answer. So must the 0.75 T after a session's renewal is due. */
+const waitsPerTtl = 1.5;
+
+/** The messages in a row that one command takes. HoneyBadger needs the most: about this many, if it must wait for a batch. */
+const flightsPerCommand = 24;
+
+export function timeToLiveOf(protocol: AnyOutline, cluster: Cluster): TimeToLive {
+  const short = Math.max(10_000, 4 * cluster.timing.clientRetryTicks);
+  const seconds = Math.ceil((waitsPerTtl * longestWaitOf(protocol, cluster)) / 1_000);
+  return { short, full: Math.max(short, 1_000 * seconds) };
+}
+
+/** How long a command takes if as many replicas are down as the protocol tolerates, and in the worst places. */
+function longestWaitOf(protocol: AnyOutline, cluster: Cluster): Ticks {
+  const { voters, timing, switches } = cluster;
+  const down = voters.length - protocol.quorum(voters.length, switches);
+  // A client that hears nothing asks the next replica. If replicas may lie, it asks all of them at once.
+  const askedInVain = protocol.repliesNeeded(voters.length, switches) > 1 ? 1 : down;
+  const leaderWaits = worstOutagesOf(cluster, down).map(
+    (outage) => protocol.waitTicks?.(outage) ?? timing.electionTicksMax,
+  );
+  return (
+    askedInVain * silenceOf(timing) +
+    Math.max(...leaderWaits) +
+    flightsPerCommand * timing.flightTicks
+  );
+}
+
+const silenceOf = ({ clientRetryTicks, flightTicks }: Timing): Ticks =>
+  ticksOfSilence({ retryTicks: clientRetryTicks, flightTicks });
+
+/**
+ * The leader is down, and so are the replicas after it, or every second or third of them. Gaps are worse for a protocol
+ * that needs two or three living leaders in a row.
+ */
+function worstOutagesOf({ voters, timing, switches }: Cluster, down: number): Outage[] {
+  return [1, 2, 3].map((step) => {
+    const absent = new Set(voters.filter((_, place) => place % step === 0).slice(0, down));
+    return { voters, absent, leader: voters[0] ?? null, timing, switches };
+  });
+}

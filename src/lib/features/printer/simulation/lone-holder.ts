@@ -1,0 +1,189 @@
+/** LKI7 and LKI8: everybody is awake, and one person at a time prints. Neither tolerated crashes nor a full store harm them. */
+import type { Violation } from '#protocols/shared/checking/checker.ts';
+import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
+import { quietWorld } from '#protocols/shared/checking/schedule.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import { votersMinOf, withSwitch } from '#protocols/shared/contract/switches.ts';
+import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
+import type { PrintClient } from '#features/printer/device/print-client.ts';
+import { lockStateOf, sessionKeyPrefix } from '#features/printer/program/lock-encoding.ts';
+import { isPageUnderWay } from '#features/printer/program/page-program.ts';
+import { SeededRandom } from '#runtime/simulator/random.ts';
+import { Simulation } from '#runtime/simulator/simulation.ts';
+import type { PrintingBug } from './bugs.ts';
+import { SimulatedPrinting } from './simulated-printing.ts';
+
+export interface ToleratedFaults {
+  readonly seed: number;
+  readonly nodes: number;
+  readonly pace: PaceChoice;
+  readonly switches: readonly string[];
+  /** The machines that crash, all at once. A quorum must be left. Their people stay awake. */
+  readonly crashed: readonly number[];
+  /** In ms after the first person has pressed *Print*. */
+  readonly crashesAfter: Ticks;
+  /** Who prints, one after the other. */
+  readonly people: readonly number[];
+  /** Whether these people first write all that the store takes from them. */
+  readonly fillsStore: boolean;
+}
+
+export interface LoneHolderOutcome {
+  readonly violation: Violation | null;
+  /** The longest wait of a command of a lock or a session, in T. */
+  readonly longestWaitTtls: number;
+}
+
+/** Half of the seeds have as many crashes as the protocol tolerates. The others have a full store. */
+export function drawToleratedFaults(
+  { protocol }: AnyHarness,
+  nodes: number,
+  seed: number,
+): ToleratedFaults {
+  const random = new SeededRandom(seed, 'tolerated');
+  const switches = random
+    .shuffle(protocol.switches)
+    .filter(({ name }) => votersMinOf(protocol, [name]) <= nodes)
+    .reduce<string[]>(
+      (on, { name }) => withSwitch(on, name, random.chance(333), protocol.switches),
+      [],
+    );
+  const machines = Array.from({ length: nodes }, (_, machine) => machine);
+  const fillsStore = random.chance(500);
+  const down = fillsStore ? 0 : nodes - protocol.quorum(nodes, switches);
+  const first = random.pick(machines);
+  const inTurn = machines.map((i) => (first + i) % nodes);
+  return {
+    seed,
+    nodes,
+    pace: random.pick(['lecture', 'wifi', 'fast'] as const),
+    switches,
+    crashed: (random.chance(333) ? inTurn : random.shuffle(machines)).slice(0, down),
+    crashesAfter: random.between(0, 6_000),
+    people: [random.pick(machines), random.pick(machines)],
+    fillsStore,
+  };
+}
+
+export function runLoneHolder(
+  harness: AnyHarness,
+  faults: ToleratedFaults,
+  bug?: PrintingBug | null,
+): LoneHolderOutcome {
+  const run = new LoneHolderRun(harness, faults, bug);
+  const text = run.play();
+  const id = faults.fillsStore ? 'LKI8' : 'LKI7';
+  return {
+    violation: text === null ? null : { id, text: `${text}, with ${JSON.stringify(faults)}` },
+    longestWaitTtls: run.longestWaitTtls,
+  };
+}
+
+/** `client` writes ever shorter values, until the store refuses even a key of one character. It needs a quorum. */
+export function fillStore(simulation: Simulation, client: number): void {
+  const { clients } = simulation;
+  const fits = (characters: number): boolean => {
+    const key = String.fromCharCode(0x100 + clients.history.length);
+    clients.ask(client, { op: 'put', key, value: 'x'.repeat(characters - 1) });
+    const call = clients.history.at(-1);
+    while (call?.result === null) simulation.runNext();
+    return call?.result?.ok === true;
+  };
+  for (
+    let length: number = limits.valueCharactersMax;
+    length >= 1;
+    length = Math.floor(length / 2)
+  ) {
+    while (fits(length));
+  }
+}
+
+/** How long it waits for anything, in T. No rule bounds an election that is drawn by lot. */
+const patienceTtls = 20;
+
+class LoneHolderRun {
+  readonly #simulation: Simulation;
+  readonly #printing: SimulatedPrinting;
+  readonly #faults: ToleratedFaults;
+
+  constructor(harness: AnyHarness, faults: ToleratedFaults, bug?: PrintingBug | null) {
+    const { seed, nodes, pace } = faults;
+    const network = { ...quietWorld.network, delayMin: 10, delayMean: 2 };
+    const switches = [...faults.switches];
+    this.#faults = faults;
+    this.#simulation = new Simulation({
+      harness,
+      world: { ...quietWorld, seed, nodes, clients: nodes + 1, pace, switches, network },
+      checkers: 'off',
+      trace: (event) => this.#printing.onEvent(event),
+    });
+    this.#printing = new SimulatedPrinting(this.#simulation, {
+      people: nodes,
+      switches: { guard: 'fencing', waitsAtRandom: true },
+      ...bug?.options(this.#simulation, () => this.#printing),
+    });
+  }
+
+  get longestWaitTtls(): number {
+    const { clients, queue } = this.#simulation;
+    const longest = clients.history.reduce(
+      (most, { calledAt, answeredAt }) => Math.max(most, (answeredAt ?? queue.now) - calledAt),
+      0,
+    );
+    return longest / this.#printing.ttl;
+  }
+
+  /** Returns what went wrong; `null` if nothing did. */
+  play(): string | null {
+    const { nodes, people, fillsStore } = this.#faults;
+    const { printClients, printServer, ttl } = this.#printing;
+    this.#simulation.start();
+    for (const printClient of printClients) printClient.perform({ type: 'openSession' });
+    if (!this.#runUntil(() => printServer.lockView.here.length === nodes)) {
+      return 'not all sessions began';
+    }
+    for (const [page, person] of people.entries()) {
+      const printClient = printClients[person] as PrintClient;
+      if (fillsStore) fillStore(this.#simulation, person);
+      if (page === 0) this.#crashLater();
+      printClient.perform({ type: 'print' });
+      this.#runUntil(() => !isPageUnderWay(printClient.phase));
+      if (printClient.phase !== 'done')
+        return `the page of person ${person} is ${printClient.phase}`;
+      // The next person would be a waiter until the release is through.
+      this.#runUntil(() => printClient.view.lock?.state.type === 'free');
+    }
+    // In a full store, the beats must gain a digit.
+    this.#runUntil(() => false, (fillsStore ? 4 : 1.5) * ttl);
+    return this.#hasEndedSession() ? 'the session of a person who is awake has ended' : null;
+  }
+
+  #crashLater(): void {
+    const simulation = this.#simulation;
+    const { queue } = simulation;
+    queue.after(this.#faults.crashesAfter, () => {
+      for (const machine of this.#faults.crashed) {
+        simulation.inject({ type: 'crash', machine, write: 'lost', at: queue.now });
+      }
+      return true;
+    });
+  }
+
+  #hasEndedSession(): boolean {
+    return this.#simulation.clients.history.some(
+      ({ command, result }) =>
+        command.op === 'cas' &&
+        command.key.startsWith(sessionKeyPrefix) &&
+        lockStateOf(command.value).type === 'free' &&
+        result?.ok,
+    );
+  }
+
+  #runUntil(isReached: () => boolean, ticksMax = patienceTtls * this.#printing.ttl): boolean {
+    const simulation = this.#simulation;
+    const end = simulation.queue.now + ticksMax;
+    while (!isReached() && simulation.queue.next <= end) simulation.runNext();
+    return isReached();
+  }
+}

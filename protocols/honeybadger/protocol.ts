@@ -100,6 +100,8 @@ export const honeyBadger: Protocol<BadgerMessage, BadgerState, BadgerNote> = {
   votersMin: 4,
   votersMax: limits.votersMax,
   quorum: (n) => n - faultsTolerated(n),
+  // A command waits for the batch before its own. Each waits for the last of n agreements, whose rounds end by a coin.
+  unluckyTicks: ({ flightTicks }) => 100 * flightTicks,
   switches: [realCoins, inClear],
   repliesNeeded: (n) => faultsTolerated(n) + 1,
   reads: () => [],

@@ -11,7 +11,7 @@ import { logReads } from '#protocols/shared/log/messages.ts';
 import { paxosEvents, type PaxosNote } from './events.ts';
 import { codec, messageSchema, type PaxosMessage } from './messages.ts';
 import { createReplica } from './replica.ts';
-import { fastQuorum, type Setting } from './rules.ts';
+import { backOff, fastQuorum, type Setting } from './rules.ts';
 import { timers, type PaxosState } from './state.ts';
 import {
   detailSchema,
@@ -187,6 +187,8 @@ export const paxos = protocolOf(
     title: 'Paxos',
     terms: singleTerms,
     counts: singleCounts,
+    // A proposer may lose duels until its back-off has stopped growing (SP7).
+    unluckyTicks: ({ electionTicksMin }) => backOff(Infinity, electionTicksMin)[1],
     guide: async () => (await import('./guide.ts')).paxosGuide,
   },
   {

@@ -116,6 +116,11 @@ export interface ProtocolOutline<M, S, N> {
    * Absent: a missing leader is replaced within the longest election timeout.
    */
   waitTicks?(outage: Outage): Ticks;
+  /**
+   * Set if luck decides how long a command takes in a busy cluster, even without a fault: a time that few commands
+   * exceed. Absent: a command takes a fixed number of messages.
+   */
+  unluckyTicks?(timing: Timing): Ticks;
   /** Optimisations and other options that an epoch may turn on. */
   readonly switches: readonly Switch[];
   /** Whether its replicas add aggregate signature shares when the switches `on` are on; absent: they never do. */

@@ -100,6 +100,13 @@ test.each([
 );
 
 if (isFullSize) {
+  test('[LKI7] T allows for HoneyBadger’s coins at the pace Lecture', () => {
+    const crashes = { crashed: [0], crashesAfter: 2_086 };
+    const world = { seed: 3, nodes: 4, pace: 'lecture', switches: ['real-coins'] } as const;
+    const faults = { ...quiet, ...world, ...crashes, people: [1, 0] };
+    expect(runLoneHolder(harnessOf('honeybadger'), faults).violation).toBeNull();
+  });
+
   // Threshold cryptography and BLS only cost time here.
   const cheap = settings.filter(
     ([, [on]]) => on !== 'real-coins' && on !== 'aggregate-certificates',

@@ -188,6 +188,8 @@ describe('a phone that is locked while it prints', () => {
     print(ben);
     await waitForClientText(room, ben, 'You wait for the printer');
     await waitForClientText(room, ben, 'Your page is sent');
+    // His last line is still on its way to the printer.
+    await room.pass(500);
   }
 
   test.each([

@@ -1,8 +1,9 @@
 /** One tab's part in two banks: the hub, a phone, or only a screen. `features/banks/simulation` does the same alone. */
 import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { timingOf } from '#protocols/shared/contract/timing.ts';
 import { banksActivity } from './activity.ts';
-import { bankRules } from './program/rules.ts';
+import { bankRulesAt } from './program/rules.ts';
 import { bankOf } from './program/account-encoding.ts';
 import { initialBanksBoard } from './device/status-board.ts';
 import { banksReportTimeoutMs, banksTickMs, type BankingDevice } from './device/device.ts';
@@ -134,7 +135,8 @@ export class RoomBanksDriver {
     const session = this.#session;
     return {
       accounts: this.#config.people.length,
-      rules: bankRules,
+      // Both banks start at the pace of the big room.
+      rules: bankRulesAt(timingOf(this.#home.roomConfig?.profile ?? 'wifi')),
       now: () => session.options.clock.now(),
       random: session.options.platform.random,
       run: (program, owner) => runClientProgram(session, program, owner),

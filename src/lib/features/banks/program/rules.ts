@@ -1,5 +1,6 @@
 /** The rules on which the safety of transfers and audits rests. Corbett et al., *Spanner*, 2012, §3 and §4.1. */
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import { profiles, type Timing } from '#protocols/shared/contract/timing.ts';
 import type { ProgramCommand } from '#protocols/shared/programs/program.ts';
 import {
   newestVersionOf,
@@ -36,6 +37,9 @@ export interface BankRules {
   isUncertain(account: Account, timestamp: number): boolean;
 }
 
+/** At the pace Wi-Fi, this is enough for a teller's commands and a change of leader. */
+const tellerTicks = 10_000;
+
 export const bankRules: BankRules = {
   timestampFor: ({ afterHolds }, held) =>
     Math.max(afterHolds.latest, ...held.map((account) => newestVersionOf(account)[0] + 1)),
@@ -47,8 +51,14 @@ export const bankRules: BankRules = {
     value: encodeTransferRecord(wanted),
   }),
   standingDecision: (found) => (found?.state === 'open' ? null : found),
-  patience: (epsilonMs) => 2 * epsilonMs + 10_000,
+  patience: (epsilonMs) => 2 * epsilonMs + tellerTicks,
   mayAudit: ({ earliest }, timestamp) => earliest > timestamp,
   isUncertain: (account, timestamp) =>
     account.hold !== null && newestVersionOf(account)[0] < timestamp,
 };
+
+/** SH12: at a slower pace than Wi-Fi, helpers wait longer by the same factor as clients do. */
+export function bankRulesAt({ clientRetryTicks }: Timing): BankRules {
+  const slowdown = Math.max(1, clientRetryTicks / profiles.wifi.clientRetryTicks);
+  return { ...bankRules, patience: (epsilonMs) => 2 * epsilonMs + slowdown * tellerTicks };
+}

@@ -15,8 +15,6 @@ import {
 
 /** The pause between two reads of an undecided transfer. */
 const pollTicks = 400;
-/** SH12: a read and its pause use up at most this much patience. A slow bank makes the teller wait too. */
-const countedTicksMax = 2 * pollTicks;
 
 /**
  * SH10. Returns the decision that stands, which may be another's; `null` if the record is damaged.
@@ -82,16 +80,14 @@ function* awaitDecision(
   const payer = payerOf(transfer);
   if (payer >= ledger.accounts) return abort;
   const key = transferRecordKey(ledger.number, transfer);
-  let patience = ledger.rules.patience(ledger.epsilonMs);
-  let countedUntil = (yield* readCurrentMoment()).now;
+  const patientUntil = (yield* readCurrentMoment()).now + ledger.rules.patience(ledger.epsilonMs);
   for (;;) {
     const record =
       decodeTransferRecord((yield* sendToBank(bankOf(payer), { op: 'get', key })).value) ?? abort;
     if (record.state !== 'open') return record;
-    const { now } = yield* readCurrentMoment();
-    patience -= Math.min(now - countedUntil, countedTicksMax);
-    countedUntil = now;
-    const decision = patience <= 0 && (yield* decideTransfer(ledger, transfer, abort));
+    const decision =
+      (yield* readCurrentMoment()).now >= patientUntil &&
+      (yield* decideTransfer(ledger, transfer, abort));
     if (decision) return decision;
     yield* sleep(pollTicks);
   }

@@ -1,7 +1,7 @@
 /** Simulated banks under their checker, for random runs and for written schedules. */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import { auditorCoroutine, type AuditResult } from '#features/banks/program/auditor.ts';
-import { bankRules } from '#features/banks/program/rules.ts';
+import { bankRulesAt } from '#features/banks/program/rules.ts';
 import {
   accountKey,
   decodeAccount,
@@ -82,7 +82,7 @@ export class BanksWithChecker {
     const isIdle = (): boolean => phones.every(({ transfer }) => transfer?.runner.hasEnded ?? true);
     if (!this.banks.runUntil(isIdle, 6 * calmTicks)) this.#stuck = 'a teller';
     for (const phone of phones) phone.walkAway();
-    const { rules = bankRules, game } = this.#options;
+    const { rules = bankRulesAt(this.banks.simulationOf(0).timing), game } = this.#options;
     const { epsilonMs } = game.switches;
     // The audit that is under way may have passed an account before a late copy of its hold came.
     const audits = this.banks.hub.board.audits.count + 2;

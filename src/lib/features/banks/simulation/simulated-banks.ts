@@ -1,7 +1,7 @@
 /** Two simulated clusters on one clock, with a phone for each account and the hub between them. */
 import type { ScriptAction } from '#protocols/shared/checking/schedule.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
-import { bankRules, type BankRules } from '#features/banks/program/rules.ts';
+import { bankRulesAt, type BankRules } from '#features/banks/program/rules.ts';
 import type { TransferProgress } from '#features/banks/program/teller.ts';
 import { bankOf, type BankIndex } from '#features/banks/program/account-encoding.ts';
 import { banksTickMs, type BankingDevice } from '#features/banks/device/device.ts';
@@ -140,7 +140,7 @@ export class SimulatedBanks {
   }
 
   #device(bank: BankIndex, client: number): BankingDevice {
-    const { accounts, rules = bankRules } = this.#options;
+    const { accounts, rules = bankRulesAt(this.simulationOf(bank).timing) } = this.#options;
     return {
       accounts,
       rules,

@@ -60,7 +60,7 @@ const texts: Readonly<Record<BankSceneName, (participants: ParticipantNames) => 
   tellerAlone: ([first, payee, second]) =>
     `The teller alone decides. ${first} pays ${payee}, and walks away after both holds. Then ${second} tries to pay ${payee}.`,
   withRecord: ([first, payee, second]) =>
-    `Now the decision is a record in the bank’s log, and after 10 s a helper may abort it. ${first} walks away again, and ${second} tries to pay ${payee}.`,
+    `Now the decision is a record in the bank’s log, and after a timeout a helper may abort it. ${first} walks away again, and ${second} tries to pay ${payee}.`,
   walkVerdict: () =>
     'Two-phase commit blocks when its decision lives in one place: nobody else knows whether the teller has said “paid”. With the decision in a replicated log, anybody can finish the transfer.',
   orderQuestion: ([first, , second]) =>

@@ -113,9 +113,9 @@ export class LeaseLock {
     return state.type === 'held' ? Math.min(state.ttl, full) : short;
   }
 
-  /** LK14: whether it has the key, but the answers come too late for a lease. An election can delay one answer. */
+  /** LK14: whether it has the key, but the answers come too late for a lease. A sleep or an election can delay one or two. */
   get isTooSlow(): boolean {
-    return this.#own !== null && this.#lateClaims >= 2;
+    return this.#own !== null && this.#lateClaims >= 3;
   }
 
   /** Takes in an event of its program. {@link step} must follow. */

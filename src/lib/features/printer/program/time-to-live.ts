@@ -17,7 +17,7 @@ type Cluster = Pick<Outage, 'voters' | 'timing' | 'switches'>;
 /** A lease of 0.8 T must outlast the wait for its own answer. So must the 0.75 T after a session's renewal is due. */
 const waitsPerTtl = 1.5;
 
-/** The messages in a row that one command takes. HoneyBadger needs the most: about this many, if it must wait for a batch. */
+/** The messages in a row that one command takes. Basic HotStuff needs nearly so many, if a block is under way. */
 const flightsPerCommand = 24;
 
 export function timeToLiveOf(protocol: AnyOutline, cluster: Cluster): TimeToLive {
@@ -38,7 +38,8 @@ function longestWaitOf(protocol: AnyOutline, cluster: Cluster): Ticks {
   return (
     askedInVain * silenceOf(timing) +
     Math.max(...leaderWaits) +
-    flightsPerCommand * timing.flightTicks
+    flightsPerCommand * timing.flightTicks +
+    (protocol.unluckyTicks?.(timing) ?? 0)
   );
 }
 

@@ -27,7 +27,7 @@ test('[LK17] the shortest and the longest text have one length', () => {
 });
 
 test('[LKI8] people who have filled the store print, also the first page, and keep their sessions', () => {
-  const { violation } = runLoneHolder(harnessOf('raft'), {
+  const outcome = runLoneHolder(harnessOf('raft'), {
     seed: 1,
     nodes: 3,
     pace: 'wifi',
@@ -37,7 +37,7 @@ test('[LKI8] people who have filled the store print, also the first page, and ke
     people: [0, 1],
     fillsStore: true,
   });
-  expect(violation).toBeNull();
+  expect(outcome).toMatchObject({ violation: null, pages: 2 });
 });
 
 test.each([

@@ -6,7 +6,7 @@ import { timingOf, tripMsMax, type PaceChoice } from '#protocols/shared/contract
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import { ttlMsMax } from '#features/printer/program/lock-encoding.ts';
 import { timeToLiveOf } from '#features/printer/program/time-to-live.ts';
-import { runLoneHolder } from '#features/printer/simulation/lone-holder.ts';
+import { runLoneHolder, type ToleratedFaults } from '#features/printer/simulation/lone-holder.ts';
 import { describeTimeToLive } from '#features/printer/ui/view.ts';
 import { whoHasThePrinterLesson } from '#features/workshop/lessons/content/practice/who-has-the-printer.ts';
 import { whoIsHereLesson } from '#features/workshop/lessons/content/practice/who-is-here.ts';
@@ -84,6 +84,11 @@ test('a phone names both times if they differ', () => {
   );
 });
 
+function expectNoHarm(name: ProtocolName, faults: ToleratedFaults): void {
+  const outcome = runLoneHolder(harnessOf(name), faults);
+  expect(outcome).toMatchObject({ violation: null, pages: faults.people.length });
+}
+
 const quiet = { seed: 1, pace: 'wifi', switches: [], crashesAfter: 0, fillsStore: false } as const;
 
 test.each([
@@ -95,7 +100,11 @@ test.each([
   '[LKI7] %s with %i replicas loses nothing while %j are down',
   (name, nodes, crashed) => {
     const faults = { ...quiet, nodes, crashed, people: [0, 1, 2] };
-    expect(runLoneHolder(harnessOf(name), faults).violation).toBeNull();
+    const { violation, pages, longestWaitTtls } = runLoneHolder(harnessOf(name), faults);
+    expect([violation, pages]).toEqual([null, 3]);
+    // The crashes have made commands wait, and T has allowed for it.
+    expect(longestWaitTtls).toBeGreaterThan(0.25);
+    expect(longestWaitTtls).toBeLessThan(0.75);
   },
 );
 
@@ -104,7 +113,7 @@ if (isFullSize) {
     const crashes = { crashed: [0], crashesAfter: 2_086 };
     const world = { seed: 3, nodes: 4, pace: 'lecture', switches: ['real-coins'] } as const;
     const faults = { ...quiet, ...world, ...crashes, people: [1, 0] };
-    expect(runLoneHolder(harnessOf('honeybadger'), faults).violation).toBeNull();
+    expectNoHarm('honeybadger', faults);
   });
 
   // Threshold cryptography and BLS only cost time here.
@@ -121,7 +130,7 @@ if (isFullSize) {
       ] as const) {
         const crashes = { crashed: order.slice(0, down), crashesAfter: 2_000 };
         const faults = { ...quiet, ...crashes, nodes: 7, pace, switches, people: [5, 0] };
-        expect(runLoneHolder(harnessOf(name), faults).violation).toBeNull();
+        expectNoHarm(name, faults);
       }
     },
   );

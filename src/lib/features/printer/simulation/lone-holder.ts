@@ -31,7 +31,9 @@ export interface ToleratedFaults {
 
 export interface LoneHolderOutcome {
   readonly violation: Violation | null;
-  /** The longest wait of a command of a lock or a session, in T. */
+  /** How many pages the printer has begun. */
+  readonly pages: number;
+  /** The longest wait of a command, in T. */
   readonly longestWaitTtls: number;
 }
 
@@ -76,6 +78,7 @@ export function runLoneHolder(
   const id = faults.fillsStore ? 'LKI8' : 'LKI7';
   return {
     violation: text === null ? null : { id, text: `${text}, with ${JSON.stringify(faults)}` },
+    pages: run.pages,
     longestWaitTtls: run.longestWaitTtls,
   };
 }
@@ -123,6 +126,10 @@ class LoneHolderRun {
       switches: { guard: 'fencing', waitsAtRandom: true },
       ...bug?.options(this.#simulation, () => this.#printing),
     });
+  }
+
+  get pages(): number {
+    return this.#printing.printServer.board.paper.pages;
   }
 
   get longestWaitTtls(): number {

@@ -7,7 +7,7 @@ import * as v from 'valibot';
 import { nullable, textBlock } from '#protocols/shared/kit/encoding/binary-blocks.ts';
 import type { Codec } from '#protocols/shared/kit/encoding/binary.ts';
 import type { Result } from './client.ts';
-import { isMemberId, type MemberId } from './ids.ts';
+import { type MemberId, memberPattern } from './ids.ts';
 import { limits } from './limits.ts';
 
 /** An operation of the replicated key-value store. */
@@ -106,7 +106,10 @@ const oldValueField: CommandField<string | null> = {
 
 const memberField: CommandField<MemberId> = {
   holds: 'member',
-  schema: v.custom<MemberId>((x) => typeof x === 'string' && isMemberId(x)),
+  schema: v.pipe(v.string(), v.regex(memberPattern)) as v.GenericSchema as v.GenericSchema<
+    unknown,
+    MemberId
+  >,
   codec: textBlock as Codec<MemberId>,
   label: 'Member',
   fromText: (text) => text as MemberId,

@@ -10,7 +10,7 @@ export type ReplicaId = MemberId;
 /** `<member>/<8 hex digits>`: one client session of a member. A reload starts a new session. */
 export type ClientId = Brand<string, 'ClientId'>;
 
-const memberPattern = /^[0-9a-f]{32}$/;
+export const memberPattern = /^[0-9a-f]{32}$/;
 const clientPattern = /^[0-9a-f]{32}\/[0-9a-f]{8}$/;
 
 export const isMemberId = (text: string): text is MemberId => memberPattern.test(text);

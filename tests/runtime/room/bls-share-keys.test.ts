@@ -36,7 +36,6 @@ import { founderOf } from '#signaling/rules/signed-policy.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 import { storedFormats } from '#runtime/version/formats.ts';
 import { signInitialConfig } from './sign-initial-config.ts';
-import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
 
 const room = 'K7PQ2X';
 const names = ['Ana', 'Ben', 'Cleo', 'Dan'];
@@ -73,7 +72,7 @@ function genesisWith(change: Partial<ShareKey> = {}, rest: Partial<Genesis> = {}
       name: at(names, i),
       shareKey: { ...at(shareKeys, i), ...(i === 3 ? change : {}) },
     })),
-    founder: replicaIdOfNumber(0),
+    founder: at(members, 0).id,
     members: [],
     carried: null,
     createdAt: 1,

@@ -20,7 +20,6 @@ import { type Genesis, genesisSchema } from '#runtime/room/epoch/genesis.ts';
 import { type TestKeys, newTestKeys } from '../mesh/test-member.ts';
 import { signInitialConfig } from './sign-initial-config.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
-import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
 
 const { randomBytes } = browserThreadPlatform;
 
@@ -47,7 +46,7 @@ function nextOf(seats: readonly TestKeys[], change: Partial<Genesis> = {}): Next
     profile: 'wifi',
     roster,
     ...thresholdKeysFor(change.protocol ?? 'raft', roster, randomBytes),
-    founder: replicaIdOfNumber(0),
+    founder: ana.id,
     members: [],
     carried: null,
     bug: null,
@@ -104,5 +103,6 @@ test('a draft that would not hold as a genesis is refused', async () => {
   expect(await problemOf(nextOf([ana, ben]))).toBeNull();
   expect(await problemOf(nextOf([ana], { epoch: 1 }))).toContain('does not follow');
   expect(await problemOf(nextOf([ana], { room: 'AAAAAA' }))).toContain('does not follow');
+  expect(await problemOf(nextOf([ana], { founder: ben.id }))).toContain('does not follow');
   expect(await problemOf(nextOf([{ ...ben, id: cleo.id }]))).toContain('roster whose ids');
 });

@@ -53,7 +53,7 @@ const inboxMax = 3;
 /** A guest with its cipher and its rate limits. They belong to the key, so a new connection does not refill them. */
 export class GuestSession {
   person: HallPerson;
-  /** How many guests came before it, as of the last {@link GuestRegistry.listed}. */
+  /** How many guests came before it and are not removed, as of the last {@link GuestRegistry.listed}. */
   place = 0;
   /** Whether {@link GuestRegistry.listed} has it. Before that, the room has no name for it. */
   isListed = false;
@@ -244,9 +244,11 @@ export class GuestRegistry {
     this.#listedAt = this.#options.clock.now();
     if (this.#hasPresenceChanged) this.#named = this.#listed;
     this.#hasPresenceChanged = false;
-    for (const [place, guest] of [...this.#all.values()].entries()) {
+    let place = 0;
+    for (const guest of this.#all.values()) {
       guest.place = place;
       guest.isListed = true;
+      if (this.#options.isAdmitted(guest.person.id)) place++;
     }
   }
 

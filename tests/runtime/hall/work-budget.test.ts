@@ -62,11 +62,11 @@ describe('the budget', () => {
 
   // In the first seconds, the keys still have the bursts of their shares.
   test.each([
-    { keys: 'after', afterMs: 2_000, mostMs: 1_300, student: (i: number) => i },
-    { keys: 'after', afterMs: 30_000, mostMs: 1_300, student: (i: number) => i },
-    { keys: 'among', afterMs: 2_000, mostMs: 6_000, student: (i: number) => 300 + 4 * i },
-    { keys: 'before', afterMs: 2_000, mostMs: 6_000, student: (i: number) => 1_500 + i },
-    { keys: 'before', afterMs: 30_000, mostMs: 6_000, student: (i: number) => 1_500 + i },
+    { keys: 'after', afterMs: 2_000, mostMs: 1_600, student: (i: number) => i },
+    { keys: 'after', afterMs: 30_000, mostMs: 1_600, student: (i: number) => i },
+    { keys: 'among', afterMs: 2_000, mostMs: 8_000, student: (i: number) => 300 + 4 * i },
+    { keys: 'before', afterMs: 2_000, mostMs: 8_000, student: (i: number) => 1_500 + i },
+    { keys: 'before', afterMs: 30_000, mostMs: 8_000, student: (i: number) => 1_500 + i },
   ])(
     '[T5] 1,200 keys came $keys 300 students, and have flooded for $afterMs ms: all votes are in after $mostMs ms',
     ({ afterMs, mostMs, student }) => {

@@ -46,7 +46,7 @@ const floodingMs = 300_000;
 /** A thousand arrivals cause few writes. */
 const storeEveryMs = 2_000;
 /** Screens get a new list at most this often, in ms for each full hundred of guests: drawing it takes time for each. */
-const listMsPerHundred = 150;
+const listMsPerHundred = 250;
 /** Frames of one guest that wait unopened: a write between two statuses. */
 const inboxMax = 3;
 
@@ -145,7 +145,7 @@ export class GuestRegistry {
     return (this.#people ??= Array.from(this.#all.values(), ({ person }) => person));
   }
 
-  /** The same for screens. In a full hall it is up to three seconds old, however often keys change or come and go. */
+  /** The same for screens. In a full hall it is up to five seconds old, however often keys change or come and go. */
   get listed(): readonly HallPerson[] {
     this.#listIfDue();
     return this.#listed;

@@ -11,7 +11,7 @@ import {
 } from '#signaling/rules/token-bucket.ts';
 import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
 
-/** What work costs. One unit is about 60 µs on a slow laptop. */
+/** What work costs. One unit is about 80 µs on a slow laptop. */
 export const hallWorkCosts = {
   /** To open a frame and act on it, or to seal and send one. */
   frame: 1,
@@ -22,7 +22,7 @@ export const hallWorkCosts = {
 } as const;
 
 /** Units for the whole hall. With the burst, a full hall votes at once. */
-export const hallWorkRate = { burst: 4_000, perSecond: 1_000 } as const;
+export const hallWorkRate = { burst: 3_000, perSecond: 800 } as const;
 
 /** One guest's share: an equal part of half the rate. With the burst, it enters and votes a few times. */
 const shareRate = {

@@ -75,7 +75,7 @@ class Students {
   async vote(): Promise<ResultRow> {
     const { lecture, scripts } = this;
     const index = this.#asked++;
-    await ask(lecture, { scripts, phones: [] }, agendaOf(index + 1), index);
+    const arrivals = await ask(lecture, { scripts, phones: [] }, agendaOf(index + 1), index);
     const startedAt = performance.now();
     for (const script of scripts) script.vote(textOf(index), 2);
     await pollUntil(() => scripts.every(({ isVoteConfirmed }) => isVoteConfirmed));
@@ -86,7 +86,12 @@ class Students {
     );
     const answers = new Map(ballots);
     const votesCounted = scripts.filter(({ id }) => answers.get(id) === 2).length;
-    return { votesCounted, votesLost: scripts.length - votesCounted, allConfirmedMs };
+    return {
+      votesCounted,
+      votesLost: scripts.length - votesCounted,
+      reachesAllMs: Math.max(...arrivals),
+      allConfirmedMs,
+    };
   }
 
   /** A few who have not written yet write once, the latest guests first. */

@@ -20,6 +20,7 @@ const guests = Array.from({ length: 1_000 }, (_, place): HallGuestView => ({
 const hands = [idOf(900), idOf(20)];
 const hall: HallStatus = {
   isOpen: true,
+  mayWrite: true,
   fixedBecause: null,
   isInLesson: false,
   count: 999,

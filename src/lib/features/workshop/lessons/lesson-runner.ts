@@ -180,8 +180,9 @@ export class LessonRunner {
     const voteState = voteStateOf(run);
     const { ask } = lessonStepOf(lesson, run);
     if (run.phase !== 'ask' || !ask || !voteState || vote.turn !== voteRoundOf(voteState)) return;
-    if (vote.answer < answerChoicesOf(lesson, run, ask).answers.length)
-      this.#box.ballots.cast(from, vote, (id) => this.#getInput().voters.has(id));
+    if (vote.answer >= answerChoicesOf(lesson, run, ask).answers.length) return;
+    const { voters } = this.#getInput();
+    this.#box.ballots.cast(from, vote, (id) => voters.has(id));
   }
 
   /** The open vote closes in `lessonTimeoutsMs.vote`. Nothing makes a countdown longer, but a freeze. */

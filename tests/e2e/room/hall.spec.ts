@@ -130,9 +130,9 @@ test(
     await expectAccessible(wall);
     await tap(wall, 'Keep these 0, remove all others');
 
-    await expect(ben.getByText(/tell the lecturer your number: \d{4}/)).toBeVisible();
+    const number = await ben.locator('[data-guest-number]').innerText();
     await openPeople(wall);
-    await wall.getByLabel(/removed back in/).fill('ben');
+    await wall.getByLabel(/removed. Find one/).fill(number);
     await expectAccessible(wall);
     await press(wall.getByRole('button', { name: /back in$/ }));
     await tap(wall, 'Start a roll call');

@@ -151,11 +151,7 @@ test('a guest with a typed address outlasts the server, and a screen that watche
     const wall = inviteAs(room, 'Wall', link.replace('/r/', '/watch/'));
     await expectOnScreens(room, [ben, wall], ({ guest }) => guest?.state.people, 1);
     const troubleOn = (person: Person) =>
-      connectionProblemText(
-        present(person.tab.app).signaling,
-        guestOf(person).state,
-        guestOf(person).id,
-      );
+      connectionProblemText(present(person.tab.app).signaling, guestOf(person).state);
 
     room.world.server.stop('killed');
     const notConnected = 'This device is not connected to the room. It tries again by itself.';

@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Agenda } from '#features/workshop/lessons/agenda.ts';
-import { connectionProblemText } from '#features/workshop/ui/hall/hall-text.ts';
 import { csvByPerson } from '#features/workshop/ui/results/csv.ts';
 import { rollCallLimits } from '#runtime/room/roll-call/tally.ts';
+import { applicantNumberOf } from '#ui/cluster/status/signaling-view.ts';
 import { present } from '../../setup/present.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
 import { testIdentity } from '../../signaling/test-identity.ts';
@@ -202,7 +202,8 @@ test('[T7] a roll call from the remote outlasts a reload of the wall, keeps thos
     await openHall(room);
     const remote = await pairRemote(room);
     const keys = [...(await enterWithKeys(room, 'RUDE', 2))];
-    const [cleo, dan] = [await enterHall(room), await enterHall(room)];
+    const cleo = await enterHall(room);
+    const dan = await enterHall(room);
     const student = { guest: guestOf(cleo) };
     keys.push(...(await enterWithKeys(room, 'RUDER', 1)));
     await startQuiz(room);
@@ -236,9 +237,8 @@ test('[T7] a roll call from the remote outlasts a reload of the wall, keeps thos
     });
     expect(student.guest.state).toMatchObject({ name: 'Cleo', rollCall: null, own: { score: 1 } });
     dan.comeBack();
-    const told = () =>
-      connectionProblemText(present(dan.tab.app).signaling, guestOf(dan).state, guestOf(dan).id);
-    const number = await waitFor(room, 30_000, () => /your number: (\d{4})/.exec(told())?.[1]);
+    await expectWithin(room, 30_000, () => dan.tab.app?.signaling.state, 'waiting');
+    const number = applicantNumberOf(guestOf(dan).id);
     expect(viewOf(wall).door).toMatchObject({ entry: 'approval', waiting: [], removedCount: 4 });
     const found = room.facilitatorActions.findRemoved(number);
     expect(found).toEqual([{ id: guestOf(dan).id, name: 'Da…', number }]);

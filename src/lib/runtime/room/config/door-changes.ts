@@ -85,7 +85,10 @@ export function withManyRemoved(
   return withMembersRemoved(withoutPlaces(withAllowListOnly(door, listed), ids), members, listed);
 }
 
-/** Removes everybody but the facilitators and `staying`, also keys that this tab has never heard of. */
+/**
+ * Removes everybody but the facilitators and `staying`, also keys that this tab has never heard of. A locked door changes
+ * to approval too, so that a person who was left out can wait there.
+ */
 export function withOthersRemoved(
   door: Door,
   staying: readonly MemberId[],
@@ -94,6 +97,7 @@ export function withOthersRemoved(
   const members = [...new Set([...listed, ...(door.hall?.members ?? [])])];
   const others = without(members, staying);
   const lists = {
+    entry: 'approval' as const,
     admitted: without(members, others),
     admittedGuests: packShortIds(without(staying, members)),
   };

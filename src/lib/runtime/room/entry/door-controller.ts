@@ -31,7 +31,6 @@ import type { Facilitator } from '../config/facilitator.ts';
 import type { NameRecord } from '../moderation/name-table.ts';
 import type { RoomSession } from '../session.ts';
 import { GuestList, type ListedGuest } from './guest-list.ts';
-import { firstFacilitatorOf } from './hall-hosting.ts';
 import { RemovalLog } from './removal-log.ts';
 import type { SignalingClient, SignalingEvent } from './signaling-client.ts';
 
@@ -215,11 +214,13 @@ export class DoorController {
     this.#sendPolicy();
   }
 
-  /** Under `allowListOnly`, one facilitator's tab lists the newcomers at an open door. They push nobody off the list. */
+  /**
+   * Under `allowListOnly`, the founder's tab lists the newcomers at an open door. They push nobody off the list. A deputy
+   * who came later would take removed keys for newcomers.
+   */
   #admitNewcomers(): void {
-    const { door, id } = this.#session;
-    if (door.entry !== 'open' || !door.allowListOnly) return;
-    if (firstFacilitatorOf(this.#session) !== id) return;
+    const { door, id, founder } = this.#session;
+    if (door.entry !== 'open' || !door.allowListOnly || id !== founder) return;
     const places = door.hall ? Infinity : policyLimits.admittedMax - door.admitted.length;
     const newcomers = this.waiting.slice(0, places).map((guest) => guest.id as MemberId);
     if (newcomers.length > 0) void this.admit(newcomers);

@@ -65,7 +65,9 @@
   />
   <p class="small soft"><Text value={entries[chosen]?.why} /></p>
   {#if door.entry === 'open' && door.isAllowListOnly}
-    <p class="small soft">Your tab lets newcomers in after a moment, and keeps the removed out.</p>
+    <p class="small soft">
+      The device that opened the room lets newcomers in, and keeps the removed out.
+    </p>
   {/if}
 
   {#if door.waiting.length > 0}

@@ -19,13 +19,13 @@
 {#if door.lastRemoved.length > 0}
   <p class="with-button" role="status">
     <span>
-      <Text value="The last removal took {pluralize(door.lastRemoved.length, 'guest')}." />
+      <Text value="Last removal: {pluralize(door.lastRemoved.length, 'guest')}." />
     </span>
     <button type="button" onclick={() => actions.admit(door.lastRemoved)}>Undo</button>
   </p>
 {/if}
 <label for="door-removed">
-  <Text value="Let one of {door.removedCount} removed back in, with name and score" />
+  <Text value="{door.removedCount} removed. Find one, to let them back in with their score" />
 </label>
 <input
   id="door-removed"

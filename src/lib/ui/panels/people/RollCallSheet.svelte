@@ -62,6 +62,7 @@
   .wall {
     place-content: safe center;
     justify-items: center;
+    gap: 0.6em;
     overflow-y: auto;
     font-size: clamp(1rem, 2.2vw, 2.5rem);
     text-align: center;
@@ -72,6 +73,7 @@
   }
 
   .wall .row {
+    gap: 0.6em;
     justify-content: center;
   }
 

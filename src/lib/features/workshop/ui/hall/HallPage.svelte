@@ -19,6 +19,7 @@
   import { addVerbatimName } from '#ui/base/translation/verbatim.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import HallCluster from './HallCluster.svelte';
+  import HallKeptOut from './HallKeptOut.svelte';
   import HallWelcome from './HallWelcome.svelte';
   import HallWriteForm from './HallWriteForm.svelte';
   import { raiseHandLabels, hallCountText, connectionProblemText } from './hall-text.ts';
@@ -49,7 +50,7 @@
 
   /** A connection is often back at once, and the host needs a moment to greet a guest. In ms. */
   const troubleAfterMs = 2_000;
-  const trouble = $derived(connectionProblemText(signaling, guestState, guest.id));
+  const trouble = $derived(connectionProblemText(signaling, guestState));
   const isTroubled = $derived(trouble !== '');
   let hasLasted = $state(false);
   $effect(() => {
@@ -128,6 +129,15 @@
 
 {#if isWall && guestState.isBlank}
   <BlankWall onShow={null} />
+{:else if signaling.state === 'waiting'}
+  <SlideLayout {isWall} {notes}>
+    {#snippet head()}<h1>You are not in the room any more</h1>{/snippet}
+    <HallKeptOut id={guest.id} />
+    {#snippet caption()}<p>Keep this page open. It goes on by itself.</p>{/snippet}
+    {#snippet foot()}<button class="quiet leave" type="button" onclick={onLeave}>
+        Leave
+      </button>{/snippet}
+  </SlideLayout>
 {:else if view}
   <LessonSlide
     {view}

@@ -1,5 +1,4 @@
 /** The sentences of a guest's screen in the hall. */
-import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { HallGuestState, HallWrite } from '#runtime/hall/guest.ts';
 import type {
   HallCluster,
@@ -8,14 +7,9 @@ import type {
 } from '#runtime/hall/messages.ts';
 import type { SignalingState } from '#runtime/room/entry/signaling-client.ts';
 import { describeCommandError } from '#ui/cluster/model/events/command-error-text.ts';
-import { applicantNumberOf } from '#ui/cluster/status/signaling-view.ts';
 
 /** What keeps this guest from the room, and what happens next; empty if nothing does. */
-export function connectionProblemText(
-  signaling: SignalingState,
-  state: HallGuestState,
-  id: MemberId,
-): string {
+export function connectionProblemText(signaling: SignalingState, state: HallGuestState): string {
   switch (signaling.state) {
     case 'connected':
       if (state.isHostReachable) return '';
@@ -23,7 +17,7 @@ export function connectionProblemText(
     case 'refused':
       return signaling.why;
     case 'waiting':
-      return `You are not on the lecturer’s list any more. To come back with your score, tell the lecturer your number: ${applicantNumberOf(id)}. Keep this page open.`;
+      return 'Wait until the lecturer lets you in again.';
     case 'other version':
       return 'The room runs another version of Synod.';
     default:

@@ -10,6 +10,7 @@
  *    have sent it that one of them is honest. The seats thus stand in for an absent founder, and for deputies.
  */
 import * as v from 'valibot';
+import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { replicaIdSchema } from './client.ts';
 import type { Order } from './commands.ts';
 import type { MemberId, ReplicaId } from './ids.ts';
@@ -20,8 +21,6 @@ export const strangers = 'strangers';
 
 /** Whose part of a resource a request uses. */
 export type Share = MemberId | typeof strangers;
-
-export const shareSchema = v.union([v.literal(strangers), replicaIdSchema]);
 
 const idsSchema = (max: number) => v.pipe(v.array(replicaIdSchema), v.maxLength(max));
 
@@ -110,7 +109,7 @@ export class Rights {
       return true;
     }
     own?.add(subject);
-    if (own && own.size > subjectsPerSeatMax) own.delete(own.values().next().value as Subject);
+    if (own) evictOldest(own, subjectsPerSeatMax);
     const all = [...this.#waiting.values()];
     const seats = all.filter((subjects) => subjects.has(subject)).length;
     if (sender !== this.#founder && seats < this.#seatsNeeded) return false;

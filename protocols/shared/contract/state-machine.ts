@@ -3,11 +3,11 @@
  * the share (`rights.ts`) of the last writer that made it larger, so nobody can fill the store for the others.
  */
 import * as v from 'valibot';
-import { integerSchema, type Result } from './client.ts';
+import { integerSchema, replicaIdSchema, type Result } from './client.ts';
 import { executionOf, type StoreCommand, type StoreWrite } from './commands.ts';
 import { DigestedMap, sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { limits } from './limits.ts';
-import { type Share, shareSchema, strangers } from './rights.ts';
+import { type Share, strangers } from './rights.ts';
 
 /** An entry counts at least two bytes. */
 const entriesMax = limits.stateBytesMax / 2;
@@ -25,7 +25,10 @@ export const storeSnapshotSchema = v.strictObject({
     v.maxLength(entriesMax),
   ),
   /** Each share that holds something, once. */
-  shares: v.pipe(v.array(shareSchema), v.maxLength(entriesMax)),
+  shares: v.pipe(
+    v.array(v.union([v.literal(strangers), replicaIdSchema])),
+    v.maxLength(entriesMax),
+  ),
   /** For each pair of `store`, the place of its share in `shares`. */
   holders: v.pipe(v.array(integerSchema), v.maxLength(entriesMax)),
 });

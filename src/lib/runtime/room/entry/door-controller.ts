@@ -55,7 +55,7 @@ export class DoorController {
   readonly #session: RoomSession;
   readonly #facilitator: Facilitator;
   readonly #signaling: DoorSignaling;
-  readonly #hall: Pick<HallHost, 'guests'>;
+  readonly #hall: Pick<HallHost, 'guests' | 'listed'>;
   readonly #list: GuestList;
   readonly #removals: RemovalLog;
   readonly #waiting = new Map<string, DoorApplicant>();
@@ -68,7 +68,7 @@ export class DoorController {
     session: RoomSession,
     facilitator: Facilitator,
     signaling: DoorSignaling,
-    hall: Pick<HallHost, 'guests'>,
+    hall: Pick<HallHost, 'guests' | 'listed'>,
   ) {
     this.#hall = hall;
     this.#session = session;
@@ -193,7 +193,10 @@ export class DoorController {
     removing: readonly MemberId[] = [],
   ): Promise<void> {
     const listed = this.#listed();
-    const inHall = this.#hall.guests.map(({ id }) => id);
+    // Keys that came after the list on the screen was made must not stay through a removal that was chosen from it.
+    const inHall = (removing.length > 1 ? this.#hall.listed : this.#hall.guests).map(
+      ({ id }) => id,
+    );
     const removedNow = new Set(removing);
     return this.#facilitator.changeDoor((door) => {
       const changed = change(door, listed);
@@ -210,7 +213,7 @@ export class DoorController {
   }
 
   #onRoomConfig(): void {
-    if (this.#session.isFacilitator) this.#removals.update();
+    if (this.#session.isFacilitator) this.#removals.update(this.#hall.guests.map(({ id }) => id));
     this.#sendPolicy();
   }
 

@@ -41,10 +41,15 @@ export class RemovalLog {
     this.#last = stored.output.last;
   }
 
-  /** To be called with each room config, whichever facilitator has signed it. */
-  update(): void {
+  /**
+   * To be called with each room config, whichever facilitator has signed it.
+   *
+   * @param inHall all guests of the hall: the table of names may lack the newest
+   */
+  update(inHall: readonly MemberId[]): void {
     const { moderation, options, door } = this.#session;
-    const added = [...moderation.rules.removed].filter((id) => !this.#all.has(id));
+    const known = new Set([...moderation.rules.removed, ...inHall]);
+    const added = [...known].filter((id) => !this.#all.has(id) && moderation.isRemoved(id));
     const kept = [...this.#all].filter((id) => moderation.isRemoved(id));
     if (added.length === 0 && kept.length === this.#all.size) return;
     const all = [...kept, ...added].slice(-keysMax);

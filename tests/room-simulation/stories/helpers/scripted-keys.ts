@@ -1,7 +1,7 @@
 /** A script with many keys. Each speaks the protocol of the hall, and never makes a link. */
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { hallContentSchemas } from '#features/workshop/lessons/public-view.ts';
+import { hallContentSchemas, type HallView } from '#features/workshop/lessons/public-view.ts';
 import { HallGuest } from '#runtime/hall/guest.ts';
 import { SignalingClient } from '#runtime/room/entry/signaling-client.ts';
 import { signalingOverWebSocket } from '#runtime/room/entry/signaling-connection.ts';
@@ -13,7 +13,7 @@ import { waitFor } from './story.ts';
 
 export interface ScriptedKey {
   readonly id: MemberId;
-  readonly guest: HallGuest;
+  readonly guest: HallGuest<HallView>;
   /** If the key is called, it stays on this connection, as a member without links. */
   readonly connection: SignalingClient;
   leave(): void;

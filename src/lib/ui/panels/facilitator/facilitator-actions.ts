@@ -5,13 +5,12 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
 import type { RoomProtocolName } from '#protocols/registry.ts';
-import type { Door } from '#signaling/rules/signed-policy.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { GroupMember } from '#runtime/room/epoch/group-split.ts';
 import { seatTransferRequest, type SeatTransfer } from '#ui/panels/bots/bot-seats.ts';
-import { findRemovedGuests, type RemovedGuest } from '#ui/panels/people/door-view.ts';
 import { hallStatusOf } from '#ui/cluster/status/hall-status.ts';
+import { type DoorActions, doorActionsOf } from './door-actions.ts';
 import { type ModerationActions, moderationActionsOf } from './moderation-actions.ts';
 import {
   plannedVoters,
@@ -23,7 +22,7 @@ import { type EpochChoice, seatPlanOf } from '#ui/panels/epoch/epoch-choice.ts';
 import { type ClusterChange, ClusterStarter } from './cluster-starter.ts';
 
 /** Each action resolves when its change is written. A failure is shown on the screen. */
-export interface FacilitatorActions extends ModerationActions, SeatingActions {
+export interface FacilitatorActions extends DoorActions, ModerationActions, SeatingActions {
   chooseProtocol(protocol: RoomProtocolName): Promise<void>;
   /** One of the protocol's switches, by its name. */
   turnSwitch(name: string, on: boolean): Promise<void>;
@@ -50,19 +49,6 @@ export interface FacilitatorActions extends ModerationActions, SeatingActions {
   /** Cuts all links between the two sides. `null` joins them again; the faults that people have set stay. */
   partition(sides: PartitionSides | null): Promise<void>;
   healAll(): Promise<void>;
-  setEntry(entry: Door['entry']): Promise<void>;
-  /** Approves guests who wait, or undoes their removal. */
-  admit(guests: readonly MemberId[]): Promise<void>;
-  /** Removes many guests. Newcomers then need approval. */
-  removeAll(guests: readonly MemberId[]): Promise<void>;
-  /** The removed people who have exactly this name or number. */
-  findRemoved(query: string): readonly RemovedGuest[];
-  /** The wall shows a fresh code, and all other screens ask for it. Does nothing while a roll call runs. */
-  startRollCall(): Promise<void>;
-  /** Removes all who have not answered. Newcomers then need approval. */
-  finishRollCall(): Promise<void>;
-  /** Removes nobody. */
-  cancelRollCall(): Promise<void>;
   /** If removed people have seats, the next epoch goes without them. It starts empty if the others are no quorum. */
   dropRemovedSeats(): Promise<void>;
   /** Whether people may have their own replicas lie. */
@@ -122,6 +108,7 @@ export function facilitatorActionsOf(
   }
 
   return {
+    ...doorActionsOf(handle),
     ...moderationActionsOf(handle),
     ...seatingActionsOf(handle),
     remove,
@@ -140,13 +127,6 @@ export function facilitatorActionsOf(
     playByHand: () => facilitator.playByHand(),
     partition: (sides) => facilitator.partition(sides),
     healAll: () => facilitator.healAll(),
-    setEntry: (entry) => door.setEntry(entry),
-    admit: (guests) => door.admit(guests),
-    removeAll: (guests) => door.removeAll(guests),
-    findRemoved: (query) => findRemovedGuests(handle, query),
-    startRollCall: () => handle.rollCall.start(),
-    finishRollCall: () => handle.rollCall.finish(),
-    cancelRollCall: () => handle.rollCall.cancel(),
     dropRemovedSeats: () => starter.dropRemovedSeats(),
     allowLies: (allowed) => facilitator.allowLies(allowed),
     keepWriting: (isOn) => beforeStart(facilitator.keepWriting(isOn)),

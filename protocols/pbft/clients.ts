@@ -22,9 +22,11 @@ export function onRequest(pbft: Pbft, messages: readonly ClientMessage[]): void 
   if (!leads(pbft.state)) forward(pbft, fresh);
 }
 
-/** P14: this replica also waits for the requests of a proposed batch, whoever sent them to the primary. */
-export function waitForBatch(pbft: Pbft, batch: Batch): void {
-  const { requests, queue } = pbft.state;
+/** P14: this replica also waits for the requests of a batch proposed for slot `n`, whoever sent them to the primary. */
+export function waitForBatch(pbft: Pbft, n: number, batch: Batch): void {
+  const { requests, queue, executed } = pbft.state;
+  // A new view proposes executed slots again. A request that the client table refused there has no outcome (T10).
+  if (n <= executed) return;
   const { service } = pbft.context;
   for (const request of batch) {
     queue.delete(request);

@@ -109,7 +109,7 @@ export function onPrePrepare(pbft: Pbft, statement: Signed<PrePrepare>, batch: B
     pbft.effects.push({ type: 'persist', writes: [prePrepareWrite(statement)] });
     sendPrepare(pbft, statement.body);
   }
-  waitForBatch(pbft, batch);
+  waitForBatch(pbft, n, batch);
   advance(pbft, slot);
 }
 
@@ -189,7 +189,7 @@ export function onBatch(pbft: Pbft, n: number, batch: Batch): void {
   keepBatch(pbft, slot, digest, batch);
   const { prePrepare } = slot;
   if (prePrepare?.body.digest === digest && state.active) {
-    waitForBatch(pbft, batch);
+    waitForBatch(pbft, n, batch);
     if (prePrepare.signer !== state.self) sendPrepare(pbft, prePrepare.body);
     advance(pbft, slot);
   }

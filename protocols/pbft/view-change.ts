@@ -244,7 +244,7 @@ function prepareAgain(pbft: Pbft, prePrepare: Signed<PrePrepare>): void {
     effects.push({ type: 'send', to: othersThan(state), message });
     return;
   }
-  waitForBatch(pbft, batch);
+  waitForBatch(pbft, n, batch);
   sendPrepare(pbft, prePrepare.body);
   advance(pbft, slot);
 }
@@ -259,10 +259,11 @@ export function fetchMissing({ state, effects }: Pbft): void {
   }
 }
 
-/** Requests that are in no slot: the new primary queues them, backups forward them to it. */
+/** Requests that are in no open slot: the new primary queues them, backups forward them to it. */
 export function requeueRequests(pbft: Pbft): void {
   const { state } = pbft;
-  const free = [...state.requests.inTurn(state.slots.values().map(proposedIn))];
+  const open = state.slots.values().filter(({ n }) => n > state.executed);
+  const free = [...state.requests.inTurn(open.map(proposedIn))];
   state.queue = new RequestPool();
   if (!leads(state)) return forward(pbft, free);
   for (const request of free) state.queue.add(request, pbft.context.service);

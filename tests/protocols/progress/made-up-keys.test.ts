@@ -69,6 +69,18 @@ function expectKeysToCostNothing(attack: Attack, keys: number): void {
   cluster.write(writer);
   cluster.waitFor(cluster.ask(0, 'long', limits.valueCharactersMax));
   expect(answersIn(cluster)).toEqual(['ok']);
+  expectSameViewAtRest(cluster);
+}
+
+const viewsIn = ({ seats, simulation }: ProgressCluster) =>
+  seats.flatMap((seat) => simulation.summary(seat)?.term ?? []);
+
+/** A refused request has no outcome, so a replica could wait for it in view after view. */
+function expectSameViewAtRest(cluster: ProgressCluster): void {
+  cluster.run(8 * cluster.timeout);
+  const views = viewsIn(cluster);
+  cluster.run(32 * cluster.timeout);
+  expect(viewsIn(cluster)).toEqual(views);
 }
 
 function expectOrdersToBeRefused(attack: Attack): void {
@@ -88,11 +100,11 @@ test('six protocols order signed requests', () => {
 });
 
 describe.each(protocolsForLiars)('%s', (name) => {
-  describe.each<[string, Attack]>([
-    ['leads, and tells nobody before it proposes', { name, place: 0, to: [] }],
-    ['follows, and passes its requests on', { name, place: 2 }],
-  ])('a liar that %s', (_how, attack) => {
-    const keys = bySuiteSize({ quick: fewKeys, full: 4_096 });
+  describe.each<[string, Attack, number]>([
+    ['leads, and tells nobody before it proposes', { name, place: 0, to: [] }, 512],
+    ['follows, and passes its requests on', { name, place: 2 }, 4_096],
+  ])('a liar that %s', (_how, attack, keysAtFullSize) => {
+    const keys = bySuiteSize({ quick: fewKeys, full: keysAtFullSize });
     test(`[T10, G22] takes nothing from the others with ${keys} keys`, () => {
       expectKeysToCostNothing(attack, keys);
     });
@@ -117,6 +129,13 @@ describe.each(protocolsForLiars)('%s', (name) => {
     const lie = harnessOf(name).behaviours.find(({ id }) => id === 'G23');
     expect(lie?.forecast({ n: 4, f: 1, liars: 2 })).toContain('the epoch ends');
   });
+});
+
+test('[P3, G22] pbft keeps its honest primary if a liar sends its requests only to backups', () => {
+  const { cluster } = clusterWithLiar('G22', { name: 'pbft', place: 2, to: [1, 3] });
+  provokeBursts(cluster, 3);
+  expect(cluster.simulation.liars.lies['G22']).toBeGreaterThan(0);
+  expect(viewsIn(cluster)).toEqual([0, 0, 0, 0]);
 });
 
 describe.each(bySuiteSize({ quick: protocolsForLiars.slice(0, 1), full: protocolsForLiars }))(

@@ -12,7 +12,8 @@ import type {
   ReadMode,
   Result,
 } from '#protocols/shared/contract/client.ts';
-import type { Command } from '#protocols/shared/contract/commands.ts';
+import { isOrder, type Command } from '#protocols/shared/contract/commands.ts';
+import { Answers, type ReplyResult } from './answers.ts';
 import { Directory } from './directory.ts';
 import { addTo, isForAll, newPending, type Pending } from './pending.ts';
 import type { ClientId, ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -55,6 +56,9 @@ export interface HistoryEntry {
 /** Timer periods per retry time. A refused request is retried after one period, since nobody is working on it. */
 export const timersPerRetry = 8;
 
+/** How often a latecomer repeats a command that strangers have left no place for. Its grant is usually on its way. */
+export const retriesForGrant = 4;
+
 type Patience = Pick<ClientOptions, 'retryTicks' | 'flightTicks'>;
 
 /**
@@ -71,6 +75,15 @@ export function ticksOfSilence(patience: Patience): Ticks {
 }
 
 const bytesOf = ({ request }: Pending): number => requestBytes(request);
+
+/** Whether the command stays unanswered after this certain `reply`, so that the timer repeats it (T10). */
+function waitsForGrant(pending: Pending<ClientRequest>, { index, result }: ReplyResult): boolean {
+  if (result.ok || result.error !== 'too-many-clients' || isOrder(pending.request.command))
+    return false;
+  pending.turnedAwayAt.add(index);
+  pending.answers = new Answers();
+  return pending.turnedAwayAt.size <= retriesForGrant;
+}
 
 export class Client {
   readonly #options: ClientOptions;
@@ -241,9 +254,9 @@ export class Client {
   }
 
   /** Whether the request may wait in vain where it is. */
-  #isDoubtful({ request, sentTo, age, isWithAll }: Pending): boolean {
+  #isDoubtful({ request, sentTo, age, isWithAll, turnedAwayAt }: Pending): boolean {
     const { own, backupsWatchRequests } = this.#options;
-    if (age === 0 || isWithAll || isForAll(request)) return false;
+    if (age === 0 || isWithAll || turnedAwayAt.size > 0 || isForAll(request)) return false;
     // The tab's own replica is up, and keeps the request for the next leader. Only as the leader it may be the problem.
     return sentTo !== own || this.#directory.leader === own || backupsWatchRequests;
   }
@@ -260,7 +273,7 @@ export class Client {
     const { request, answers } = pending;
     const { repliesNeeded: needed, quorum } = this.#options;
     const certainty = answers.add(from, reply, { replies: needed, quorum });
-    if (certainty === null) return;
+    if (certainty === null || waitsForGrant(pending, reply)) return;
     this.#pending.delete(seq);
     this.#highestIndex = Math.max(this.#highestIndex, index);
     const query = this.#ordered.get(seq);

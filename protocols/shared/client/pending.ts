@@ -19,7 +19,9 @@ export interface Pending<R extends ClientMessage = ClientMessage> {
   redirected: boolean;
   /** It was sent to all replicas. */
   isWithAll: boolean;
-  readonly answers: Answers;
+  answers: Answers;
+  /** The indices at which the client table had no place for it. */
+  readonly turnedAwayAt: Set<number>;
 }
 
 export function newPending<R extends ClientMessage>(request: R, sentTo: ReplicaId): Pending<R> {
@@ -31,6 +33,7 @@ export function newPending<R extends ClientMessage>(request: R, sentTo: ReplicaI
     redirected: false,
     isWithAll: false,
     answers: new Answers(),
+    turnedAwayAt: new Set(),
   };
 }
 

@@ -80,7 +80,7 @@ describe('after the healing, while clients write', () => {
     const refusing = changed((replica, event) =>
       replica.step(event).map((effect) => {
         if (effect.type !== 'reply' || effect.reply.type !== 'done') return effect;
-        const result = { ok: false, error: 'too-many-clients', value: null } as const;
+        const result = { ok: false, error: 'too-many-in-flight', value: null } as const;
         return { ...effect, reply: { ...effect.reply, result } };
       }),
     );

@@ -1,6 +1,11 @@
 /** The pure client: batches, retries, hints, and missing answers. */
 import { describe, expect, test } from 'vitest';
-import { Client, type ClientOptions, timersPerRetry } from '#protocols/shared/client/core.ts';
+import {
+  Client,
+  type ClientOptions,
+  retriesForGrant,
+  timersPerRetry,
+} from '#protocols/shared/client/core.ts';
 import {
   isQuery,
   type ClientEffect,
@@ -472,4 +477,29 @@ test('a request goes round all replicas again and again, also if only its own on
   timers(it, 5 * timersPerRetry);
   const later = sends(timers(it, 5 * timersPerRetry)).map(([to]) => to);
   expect(new Set(later)).toEqual(new Set(roster(5)));
+});
+
+describe('[T10] a command that finds no place in the client table', () => {
+  const noPlace: Result = { ok: false, error: 'too-many-clients', value: null };
+  /** What the client settles when all four replicas answer. */
+  const answeredByAll = (it: Client, reply: ClientReply): number[] =>
+    settled(roster(4).flatMap((replica) => it.onReply(replica, [reply])));
+
+  test('is sent again after the retry time, unchanged, and executes once its grant has come', () => {
+    const it = client(2, 4);
+    const [request] = requestsOf(it.submit([put('x', '1')]));
+    expect(answeredByAll(it, done(1, noPlace))).toEqual([]);
+    expect(sends(timers(it, timersPerRetry - 1))).toEqual([]);
+    expect(requestsOf(timers(it, 1))).toEqual(roster(4).map(() => request));
+    expect(answeredByAll(it, done(1, ok('1'), 20))).toEqual([1]);
+  });
+
+  test('is reported as refused if no grant comes', () => {
+    const it = client(2, 4);
+    it.submit([put('x', '1')]);
+    for (let index = 1; index <= retriesForGrant; index++) {
+      expect(answeredByAll(it, done(1, noPlace, index))).toEqual([]);
+    }
+    expect(answeredByAll(it, done(1, noPlace, 20))).toEqual([1]);
+  });
 });

@@ -10,7 +10,7 @@ import type { ProtocolName } from '#protocols/registry.ts';
 import type { AppliedEntry } from '#runtime/simulator/checks/invariant-monitor.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
 import { harnessOf, logProtocols } from '../fixtures/harnesses.ts';
-import { ProgressCluster, range } from './cluster.ts';
+import { ProgressCluster } from './cluster.ts';
 
 const protocolsForLiars = logProtocols.filter((name) => harnessOf(name).protocol.signed);
 
@@ -36,7 +36,7 @@ function clusterWithLiar(what: string, { name, switches = [], place = 0, to = nu
 
 /** Somebody writes, and the liar follows each write with a burst. */
 function provokeBursts(cluster: ProgressCluster, bursts: number): void {
-  for (const _ of range(bursts)) {
+  for (let i = 0; i < bursts; i++) {
     cluster.write(writer);
     cluster.run(cluster.timeout);
   }

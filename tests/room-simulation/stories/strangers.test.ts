@@ -4,7 +4,7 @@ import { whoseValueWinsLesson } from '#features/workshop/lessons/content/crashes
 import { callMsMax } from '#runtime/room/entry/promote-guests.ts';
 import { fullMeshMembersMax } from '#runtime/room/relays/relay-manager.ts';
 import { present } from '../../setup/present.ts';
-import { bySuiteSize } from '../../setup/suite-size.ts';
+import { bySuiteSize, isFullSize } from '../../setup/suite-size.ts';
 import { testIdentity } from '../../signaling/test-identity.ts';
 import type { Person } from '../person.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
@@ -77,25 +77,28 @@ test('keys with raised hands keep nobody from a seat, and the next lesson does n
     expect(ms).toBeLessThan(1_000);
   }));
 
-test('a hand between two crowds of keys gets a seat, and so does the next one among fresh keys that leave when called', () =>
-  inHall(async (room) => {
-    const ben = await enterHall(room);
-    const cleo = await enterHall(room);
-    const keys = await enterWithKeys(room, 'Key', many + 8);
-    for (const hands of [keys.slice(0, -8), [ben], keys.slice(-8)]) await raiseHands(room, hands);
-    expect((await play(room)).people).toEqual(['Ben', 'Cleo']);
-    expect(sessionOf(room.founder).roomConfig?.relayed).toBe(false);
+// It takes seconds, because it needs two crowds that are larger than a call.
+if (isFullSize) {
+  test('a hand between two crowds of keys gets a seat, and so does the next one among fresh keys that leave when called', () =>
+    inHall(async (room) => {
+      const ben = await enterHall(room);
+      const cleo = await enterHall(room);
+      const keys = await enterWithKeys(room, 'Key', many + 8);
+      for (const hands of [keys.slice(0, -8), [ben], keys.slice(-8)]) await raiseHands(room, hands);
+      expect((await play(room)).people).toEqual(['Ben', 'Cleo']);
+      expect(sessionOf(room.founder).roomConfig?.relayed).toBe(false);
 
-    const fresh = await enterWithKeys(room, 'Fresh', many);
-    for (const key of fresh) key.connection.on(({ type }) => type === 'joined' && key.leave());
-    const dan = await enterHall(room);
-    for (const hands of [[...keys, ...fresh], [dan]]) await raiseHands(room, hands);
-    const names = [ben, cleo, dan].map(({ name }) => name);
-    expect([(await play(room)).people.toSorted(), membersOf(room).toSorted()]).toEqual([
-      names,
-      names,
-    ]);
-  }));
+      const fresh = await enterWithKeys(room, 'Fresh', many);
+      for (const key of fresh) key.connection.on(({ type }) => type === 'joined' && key.leave());
+      const dan = await enterHall(room);
+      for (const hands of [[...keys, ...fresh], [dan]]) await raiseHands(room, hands);
+      const names = [ben, cleo, dan].map(({ name }) => name);
+      expect([(await play(room)).people.toSorted(), membersOf(room).toSorted()]).toEqual([
+        names,
+        names,
+      ]);
+    }));
+}
 
 test('a slow phone keeps its turn, and a substitute who was not needed keeps its hand up', () =>
   inHall(async (room, wall) => {

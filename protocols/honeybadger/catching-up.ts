@@ -20,9 +20,9 @@ const periodsFollowed = 2;
 export function sendExecuted(badger: Badger, to: ReplicaId, status: Status): void {
   const { past, executed, followers } = badger.state;
   if (status.executed >= executed) return;
-  // A replica that needs a state asks one other replica for it (HBR11).
+  // A replica that needs a state fetches it with the slot layer (HBR11).
   if (past.every(({ start }) => status.executed < start.n)) return;
-  onFetchDecided(badger, to, status);
+  onFetchDecided(badger, to, { stable: status.stable, executed: status.executed, last: executed });
   if (executed <= status.stable + limits.slotsPerAnswerMax) followers.set(to, periodsFollowed);
 }
 
@@ -30,7 +30,7 @@ export function sendExecuted(badger: Badger, to: ReplicaId, status: Status): voi
 export function sendToFollowers(badger: Badger): void {
   const before = badger.state.executed - 1;
   for (const id of badger.state.followers.keys()) {
-    onFetchDecided(badger, id, { stable: before, executed: before });
+    onFetchDecided(badger, id, { stable: before, executed: before, last: before + 1 });
   }
 }
 

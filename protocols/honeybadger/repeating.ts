@@ -9,7 +9,7 @@ import { repeatStatements } from '#protocols/shared/kit/agreement/agreement.ts';
 import { mayAnswer, periodOf } from '#protocols/shared/kit/answers.ts';
 import { awaitsCheckpoint, checkpointsAbove } from '#protocols/shared/slots/checkpoints.ts';
 import { othersThan } from '#protocols/shared/slots/state.ts';
-import { catchUp } from '#protocols/shared/slots/transfer.ts';
+import { catchUp, helperIfLagging, transferProgress } from '#protocols/shared/slots/transfer.ts';
 import { advanceBroadcast, giveBatch, repeatVotes } from './broadcast.ts';
 import { sendExecuted } from './catching-up.ts';
 import { instanceOf, type Position, positionOf, type Status } from './messages.ts';
@@ -51,11 +51,16 @@ function shortenTimer(state: BadgerState): void {
   state.progressAtTimer = null;
 }
 
-/** Asks the others to repeat their messages if nothing has moved since the timer was set. Our addition (HBR12). */
+/**
+ * Asks the others to repeat their messages if nothing has moved since the timer was set, or one of them if too little
+ * has moved (K23). Our addition (HBR12).
+ */
 export function onRepeatTimeout(badger: Badger): void {
   const { state } = badger;
   if (state.progressAtTimer !== progressOf(state)) {
     state.askedAt = null;
+    const helper = helperIfLagging(state, [...state.missed.values()]);
+    if (helper) sendStatus(badger, [helper], 'tell');
     return shortenTimer(state);
   }
   state.progressAtTimer = null;
@@ -181,10 +186,10 @@ function laggards(state: BadgerState): ReplicaId[] {
 
 /** A text that changes with each step of this replica's own work. A liar's messages alone do not change it for long. */
 function progressOf(state: BadgerState): string {
-  const { executed, stable, requests, transfer, slots } = state;
+  const { executed, stable, requests, slots } = state;
   const steps = slots.get(executed + 1)?.proposals.map((proposal) => {
     const { echoed, readied, delivered, agreement, opened } = proposal;
     return [echoed, readied, delivered, opened].filter(Boolean).length + agreement.said.length;
   });
-  return [executed, stable.n, requests.size > 0, transfer?.incoming?.missing, steps].join(' ');
+  return [transferProgress(state), stable.n, requests.size > 0, steps].join(' ');
 }

@@ -15,12 +15,13 @@ import {
   repeatStatements,
 } from '#protocols/shared/kit/agreement/agreement.ts';
 import { answersTimer } from '#protocols/shared/kit/answers.ts';
+import { fetchTimer } from '#protocols/shared/kit/helper-turns.ts';
 import { bytesOfBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import type { CiphertextLabel } from '#protocols/shared/kit/signatures/threshold.ts';
 import { takeRequests } from '#protocols/shared/slots/clients.ts';
 import { onSlotMessage, resumeSigning } from '#protocols/shared/slots/replica.ts';
 import { type Ordering, othersThan, stopSigning } from '#protocols/shared/slots/state.ts';
-import { updateTransfer } from '#protocols/shared/slots/transfer.ts';
+import { onFetchTimeout, updateTransfer } from '#protocols/shared/slots/transfer.ts';
 import { onBroadcast, onFetchBatch, repeatVotes } from './broadcast.ts';
 import { forgetExecuted, inParts, onExecuted, onPeriodEnd } from './catching-up.ts';
 import { noAgreementsWrite, recover, slotPrefixes } from './durable.ts';
@@ -157,6 +158,7 @@ function handle(badger: Badger, event: Event<BadgerMessage>): void {
       return onAnswer(badger, event.answer);
     case 'timeout':
       if (event.timer === answersTimer) onPeriodEnd(badger.state);
+      if (event.timer === fetchTimer) onFetchTimeout(badger);
       if (event.timer === pauseTimer) onPauseTimeout(badger);
       if (event.timer === repeatTimer) onRepeatTimeout(badger);
       return;
@@ -176,6 +178,7 @@ function onWake(badger: Badger): void {
   onPeriodEnd(state);
   state.pauses.clear();
   sendStatus(badger, othersThan(state), 'ask');
+  onFetchTimeout(badger);
 }
 
 /**

@@ -1,15 +1,21 @@
 /** How a replica that fell behind catches up: by the blocks that it lacks, or by a whole state. */
 import { hasHadEnough, mayAnswer, sendAnswer } from '#protocols/shared/kit/answers.ts';
 import { listBytesMax } from '#protocols/shared/kit/requests/batches.ts';
+import { givePieces, type Pieces } from '#protocols/shared/kit/certified-state.ts';
 import {
-  beginDownload,
-  downloaded,
-  firstWanted,
-  givePieces,
-  nextWanted,
-  type Pieces,
+  admitOffer,
+  askAfterTimeout,
+  downloadProgress,
+  dropDownloadsUpTo,
+  fastestSource,
+  hasGiven,
+  isFetching,
+  noDownloads,
+  type PieceQuestion,
+  takeOffer,
   takePiece,
-} from '#protocols/shared/kit/certified-state.ts';
+} from '#protocols/shared/kit/downloads.ts';
+import { armFetch, disarmFetch } from '#protocols/shared/kit/helper-turns.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { statementBytesMax, bytesOfBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
@@ -25,20 +31,22 @@ import type {
   Block,
 } from './messages.ts';
 import { addBlock, isOfPhase, onCertified } from './ordering.ts';
-import { armFetch, disarmFetch } from './pacemaker.ts';
 import { type Snapshot, parseState } from './setting.ts';
 import {
   type HotStuff,
   send,
   note,
-  type IncomingState,
+  type Fetching,
   findHelper,
   type StableCheckpoint,
   findHead,
   missingIn,
+  nextHelper,
+  type OfferedCheckpoint,
+  othersThan,
 } from './state.ts';
 
-// If a replica's missing blocks are deleted, it fetches a state in pieces (C15; `kit/certified-state.ts`).
+// If a replica's missing blocks are deleted, it fetches a state in pieces from all (C15; `kit/downloads.ts`).
 
 /**
  * Offers a state instead of the deleted blocks above height `above`. The state is kept long enough to be fetched:
@@ -54,8 +62,8 @@ function offerStable(hotStuff: HotStuff, to: ReplicaId, above: number): void {
 }
 
 /**
- * Begins to fetch the state that the helper offers, if a quorum voted for it and it is ahead of this replica. Our
- * addition: the paper deletes no blocks (C15).
+ * Asks for the list of pieces of the state that `from` offers, if a quorum voted for it and it is ahead of this replica.
+ * Our addition: the paper deletes no blocks (C15).
  */
 export function onStable(
   hotStuff: HotStuff,
@@ -63,28 +71,24 @@ export function onStable(
   { block, certificate }: Extract<HotStuffMessage, { type: 'STABLE' }>,
 ): void {
   const { state, rules } = hotStuff;
-  const { fetching, helper, incoming, committed } = state;
+  const { fetching, committed } = state;
   const { checkpoint } = block;
-  if (!fetching || from !== helper) return;
+  if (!fetching || !othersThan(state).includes(from)) return;
   if (!checkpoint) return;
   const { height } = checkpoint;
-  if (height <= Math.max(committed.height, incoming?.height ?? 0)) return;
+  if (height <= committed.height || !admitOffer(fetching.downloads, from, height)) return;
   const isProven =
     certificate.block === digestOf(block, state.setting) &&
     isOfPhase(hotStuff, certificate, rules.phases[0]);
   if (!isProven) return note(hotStuff, { note: 'stateRefused', height, from });
-  // A liar that offers one state after another would keep this replica from ever finishing one.
-  if (incoming?.isOfHelper) return onFetchTimeout(hotStuff);
-  state.incoming = { ...checkpoint, block, certificate, download: null, isOfHelper: true };
-  note(hotStuff, { note: 'stateFetched', height, from });
-  askForState(hotStuff, state.incoming);
+  fetching.offers.set(from, { ...checkpoint, block, certificate });
+  send(hotStuff, [from], { type: 'FETCH-STATE', height, pieces: [] });
 }
 
-/** Asks for the first missing pieces, or for the list of pieces if that is missing. */
-function askForState(hotStuff: HotStuff, { height, download }: IncomingState): void {
-  const pieces = download ? firstWanted(download) : [];
-  send(hotStuff, [hotStuff.state.helper], { type: 'FETCH-STATE', height, pieces });
-  armFetch(hotStuff);
+function askForPieces(hotStuff: HotStuff, questions: readonly PieceQuestion[]): void {
+  for (const { to, checkpoint, pieces } of questions) {
+    send(hotStuff, [to], { type: 'FETCH-STATE', height: checkpoint, pieces });
+  }
 }
 
 /**
@@ -112,57 +116,76 @@ export function onFetchState(
 }
 
 /**
- * Keeps the list of a state's pieces, and asks for the first ones. Any replica may send the list: it must have the
- * digest that a quorum vouched for. Our addition (C15).
+ * Fetches the state that `from` has offered, if this list of its pieces has the digest that a quorum vouched for. Our
+ * addition (C15).
  */
 export function onStatePieces(
   hotStuff: HotStuff,
   from: ReplicaId,
-  { height, pieces }: StatePieces,
+  { height, pieces: pieceDigests }: StatePieces,
 ): void {
-  const { incoming, stable } = hotStuff.state;
-  if (incoming?.height !== height || incoming.download) return;
-  if (!hotStuff.rules.isVouchedFor(pieces, incoming)) {
+  const { state, rules } = hotStuff;
+  const { fetching, committed, stable } = state;
+  const proof = fetching?.offers.get(from);
+  if (!fetching || proof?.height !== height) return;
+  fetching.offers.delete(from);
+  if (height <= committed.height) return;
+  if (!rules.isVouchedFor(pieceDigests, proof)) {
     return note(hotStuff, { note: 'stateRefused', height, from });
   }
-  incoming.download = beginDownload(pieces, [stable?.snapshot]);
-  askForState(hotStuff, incoming);
+  const { downloads } = fetching;
+  if (!isFetching(downloads, height)) note(hotStuff, { note: 'stateFetched', height, from });
+  const offer = { checkpoint: height, proof, pieceDigests };
+  const own = stable?.snapshot ?? null;
+  askForPieces(hotStuff, takeOffer(downloads, { from, offer, others: othersThan(state), own }));
 }
 
 /**
- * Keeps a piece of the state, and asks for the next one or installs the whole. Any replica may send a piece: the digest
- * shows whether it is right. Our addition (C15).
+ * Keeps a piece of a state, and asks for more or installs the whole. The digest shows whether the piece is right. Our
+ * addition (C15).
  */
-export function onStateData(hotStuff: HotStuff, from: ReplicaId, message: StateData): void {
-  const { incoming, helper } = hotStuff.state;
-  const { height } = message;
-  if (incoming?.height !== height || !incoming.download) return;
-  const result = takePiece(incoming.download, message, hotStuff.rules);
-  if (result === 'false') note(hotStuff, { note: 'stateRefused', height, from });
-  if (result !== 'taken') return;
-  const whole = downloaded(incoming.download);
-  if (whole) return install(hotStuff, incoming, whole);
-  const pieces = nextWanted(incoming.download);
-  if (pieces.length > 0) send(hotStuff, [helper], { type: 'FETCH-STATE', height, pieces });
-  armFetch(hotStuff);
+export function onStateData(
+  hotStuff: HotStuff,
+  from: ReplicaId,
+  { height, piece, data }: StateData,
+): void {
+  const { state, rules } = hotStuff;
+  const { fetching } = state;
+  if (!fetching) return;
+  const { downloads } = fetching;
+  const outcome = takePiece(downloads, { from, checkpoint: height, piece, data }, rules);
+  switch (outcome.type) {
+    case 'false':
+      return note(hotStuff, { note: 'stateRefused', height, from });
+    case 'incomplete':
+      return askForPieces(hotStuff, outcome.questions);
+    case 'whole':
+      state.helper = fastestSource(downloads, state.setting.voters) ?? state.helper;
+      dropDownloadsUpTo(downloads, height);
+      install(hotStuff, outcome.proof, outcome.state, from);
+      fetching.failures = 0;
+      beginTurn(hotStuff, fetching, findHelper(state));
+      return askForBlocks(hotStuff, fetching, state.committed.height);
+  }
 }
 
 /**
  * Installs everything in one step, on the disk too. After an earlier crash the old state is intact, and fetching starts
  * again.
  */
-function install(hotStuff: HotStuff, incoming: IncomingState, whole: Pieces): void {
-  const { state, effects } = hotStuff;
-  const { height, block, certificate, digest } = incoming;
-  state.incoming = null;
-  state.fetching = null;
+function install(
+  hotStuff: HotStuff,
+  offer: OfferedCheckpoint,
+  whole: Pieces,
+  from: ReplicaId,
+): void {
+  const { height, digest } = offer;
   const snapshot = { height, digest, ...whole };
-  if (height <= state.committed.height) return;
   if (!restoreState(hotStuff, snapshot)) return;
-  const stable: StableCheckpoint = { height, digest, block, certificate, snapshot };
+  const stable: StableCheckpoint = { ...offer, snapshot };
   makeStable(hotStuff, stable);
-  effects.push({ type: 'persist', writes: installWrites(stable) });
-  note(hotStuff, { note: 'stateInstalled', height, from: state.helper });
+  hotStuff.effects.push({ type: 'persist', writes: installWrites(stable) });
+  note(hotStuff, { note: 'stateInstalled', height, from });
 }
 
 /** Continues from `snapshot`, whose block becomes the lowest one kept. `false` if no replica can have written it. */
@@ -202,45 +225,67 @@ export function restoreState(hotStuff: HotStuff, snapshot: Snapshot): boolean {
  */
 export function updateFetch(hotStuff: HotStuff): void {
   const { state } = hotStuff;
-  if (missingIn(state) && state.stopped === null) {
-    if (!state.fetching) askForBlocks(hotStuff, state.committed.height);
+  const { fetching, committed } = state;
+  const missing = state.stopped === null ? missingIn(state) : null;
+  if (!missing) {
+    if (fetching) disarmFetch(hotStuff);
+    state.fetching = null;
     return;
   }
-  if (state.fetching) disarmFetch(hotStuff);
-  state.fetching = null;
-  state.incoming = null;
+  if (fetching) return dropDownloadsUpTo(fetching.downloads, committed.height);
+  state.fetching = {
+    block: missing.block,
+    above: committed.height,
+    failures: 0,
+    stage: 'asked',
+    piecesAtTurn: 0,
+    offers: new Map(),
+    downloads: noDownloads(),
+  };
+  beginTurn(hotStuff, state.fetching, findHelper(state));
+  askForBlocks(hotStuff, state.fetching, committed.height);
 }
 
-/** @param failures consecutive requests before this one without a useful answer */
-function askForBlocks(hotStuff: HotStuff, above: number, failures = 0): void {
+function beginTurn(hotStuff: HotStuff, fetching: Fetching, helper: ReplicaId): void {
+  const { state } = hotStuff;
+  state.helper = helper;
+  fetching.stage = 'asked';
+  fetching.piecesAtTurn = downloadProgress(fetching.downloads, state.setting.voters);
+  armFetch(hotStuff, fetching.failures);
+}
+
+/** Also asks while a state is being fetched: perhaps only a liar has that state, and the others have the blocks. */
+function askForBlocks(hotStuff: HotStuff, fetching: Fetching, above: number): void {
   const { state } = hotStuff;
   const missing = missingIn(state);
   if (!missing) return;
   const { block } = missing;
-  findHelper(state, missing, failures > 0);
-  state.fetching = { block, above, failures };
+  fetching.block = block;
+  fetching.above = above;
+  state.helper = findHelper(state);
+  if (hasGiven(fetching.downloads, state.helper)) return;
   note(hotStuff, { note: 'blocksFetched', from: state.helper, height: above });
   send(hotStuff, [state.helper], { type: 'FETCH', block, above });
-  armFetch(hotStuff);
 }
 
 /**
- * Asks another replica, since no useful answer came. The missing block may be on another branch, so each further
- * failure asks from a lower height. Our addition (C13).
+ * Ends the helper's turn, and asks silent sources of a state again. The missing block may be on another branch, so each
+ * further failure asks from a lower height. Our addition (C13, K23).
  */
 export function onFetchTimeout(hotStuff: HotStuff): void {
   const { state } = hotStuff;
-  const { incoming, fetching, committed } = state;
+  const { fetching, committed } = state;
   if (!fetching) return;
-  if (incoming) {
-    fetching.failures++;
-    incoming.isOfHelper = false;
-    findHelper(state, incoming.certificate, true);
-    return askForState(hotStuff, incoming);
+  askForPieces(hotStuff, askAfterTimeout(fetching.downloads));
+  if (fetching.stage === 'answered') {
+    fetching.stage = 'ending';
+    return armFetch(hotStuff, fetching.failures);
   }
-  const { above, failures } = fetching;
-  const lower = above - Math.floor(2 ** (failures - 1));
-  askForBlocks(hotStuff, Math.max(committed.height, lower), failures + 1);
+  const lower = fetching.above - Math.floor(2 ** (fetching.failures - 1));
+  const pieces = downloadProgress(fetching.downloads, state.setting.voters);
+  if (pieces <= fetching.piecesAtTurn) fetching.failures++;
+  beginTurn(hotStuff, fetching, nextHelper(state));
+  askForBlocks(hotStuff, fetching, Math.max(committed.height, lower));
 }
 
 /**
@@ -262,7 +307,7 @@ export function onFetch(
   // There is room for one block at least, since none has a larger batch than `batchSchema` lets through.
   let bytes = limits.votersMax * statementBytesMax;
   for (const { digest, block } of branch) {
-    bytes += bytesOfBatch(block.batch) + saidIn(block.justify).length * statementBytesMax;
+    bytes += bytesOfBlock(block);
     const isFull = blocks.length >= limits.blocksPerMessageMax || bytes > listBytesMax;
     if (isFull || !mayAnswer(hotStuff, from, digest)) {
       lastQC = block.justify;
@@ -272,6 +317,11 @@ export function onFetch(
   }
   if (blocks.length === 0) return;
   sendAnswer<HotStuffMessage>(hotStuff, from, { type: 'BLOCKS', blocks, lastQC });
+}
+
+/** An upper bound for its size in a message. */
+function bytesOfBlock({ batch, justify }: Block): number {
+  return bytesOfBatch(batch) + saidIn(justify).length * statementBytesMax;
 }
 
 /** The blocks above `height` up to `tip`, lowest first, as far as they are kept. */
@@ -295,10 +345,11 @@ export function onBlocks(
 ): void {
   const { state, rules } = hotStuff;
   const { fetching } = state;
-  if (!fetching || state.incoming) return;
+  if (!fetching) return;
   const isProof = (qc: Certificate | null, digest: string): boolean =>
     qc?.block === digest && isOfPhase(hotStuff, qc, rules.phases[0]);
   let last: Node | null = null;
+  const added: Block[] = [];
   for (const [i, block] of blocks.entries()) {
     const digest = digestOf(block, state.setting);
     const parent = state.nodes.get(block.justify.block);
@@ -306,9 +357,22 @@ export function onBlocks(
     if (block.height !== parent.height + 1 || block.view <= parent.view) break;
     const certificate = blocks[i + 1]?.justify ?? lastQC;
     if (digest !== fetching.block && !isProof(certificate, digest)) break;
+    if (!state.nodes.has(digest)) added.push(block);
     last = addBlock(hotStuff, block, { parent, digest });
   }
   if (!last) return note(hotStuff, { note: 'blocksRefused', from });
   // The blocks of a late answer are here already.
-  if (last.height > fetching.above) askForBlocks(hotStuff, last.height);
+  if (last.height <= fetching.above || !missingIn(state)) return;
+  if (added.length > 0) fetching.failures = 0;
+  if (last.digest === fetching.block || isFullAnswer(added)) {
+    if (fetching.stage === 'ending') beginTurn(hotStuff, fetching, nextHelper(state));
+    else fetching.stage = 'answered';
+  }
+  askForBlocks(hotStuff, fetching, last.height);
+}
+
+/** Whether these blocks fill most of a message. With less, a helper does not prolong its turn. */
+function isFullAnswer(blocks: readonly Block[]): boolean {
+  const bytes = blocks.reduce((sum, block) => sum + bytesOfBlock(block), 0);
+  return blocks.length >= limits.blocksPerMessageMax || bytes > listBytesMax / 2;
 }

@@ -144,7 +144,7 @@ const events = {
   stateFetched: event(
     'plain',
     { height: number, from: replica },
-    '{who} is far behind and fetches the state at height {height} from {from}',
+    '{who} is far behind and fetches the state at height {height}, which {from} offers',
     { rule: 'C15' },
   ),
   stateRefused: event(
@@ -156,7 +156,7 @@ const events = {
   stateInstalled: event(
     'plain',
     { height: number, from: replica },
-    '{who} installs the state at height {height}, sent by {from}',
+    '{who} installs the state at height {height}, with the last piece from {from}',
     { rule: 'C15' },
   ),
   requestsRefused: event(

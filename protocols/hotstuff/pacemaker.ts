@@ -1,7 +1,7 @@
 /** When views begin and end. */
 import { answersTimer, mayAnswer } from '#protocols/shared/kit/answers.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { patienceAfter } from '#protocols/shared/kit/certified-state.ts';
+import { fetchTimer } from '#protocols/shared/kit/helper-turns.ts';
 import type { Outage } from '#protocols/shared/contract/outage.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
@@ -26,8 +26,8 @@ import {
 export const timers = {
   /** Runs while something is to be committed. When it expires, the view is given up (C21). */
   view: 'view',
-  /** A block was asked for, and another replica is asked if it does not come (C13). */
-  fetch: 'fetch',
+  /** Runs while a block is missing. When it expires, the next replica is asked (C13, K23). */
+  fetch: fetchTimer,
   /** Runs while nothing is to be committed. Then replicas that may have missed commits are asked where they are. */
   laggards: 'laggards',
   /** Answers to others are counted until it expires (K11). */
@@ -114,17 +114,6 @@ export function updateLaggardTimer({ state, effects, context }: HotStuff): void 
 function laggards({ self, setting, positions }: HotStuffState): ReplicaId[] {
   const heard = positions.get(self) ?? 0;
   return setting.voters.filter((id) => (positions.get(id) ?? 0) < heard);
-}
-
-/** Starts the wait for blocks or pieces. It grows after f + 1 questions without a useful answer (C13). */
-export function armFetch({ state, effects, context }: HotStuff): void {
-  const patience = patienceAfter(state.fetching?.failures ?? 0, state.setting.voters);
-  const ticks = Math.ceil(context.timing.electionTicksMin / 2) * patience;
-  effects.push({ type: 'setTimer', timer: timers.fetch, ticksMin: ticks, ticksMax: ticks });
-}
-
-export function disarmFetch({ effects }: HotStuff): void {
-  effects.push({ type: 'cancelTimer', timer: timers.fetch });
 }
 
 // How replicas enter a view and leave it together (C20 to C24).

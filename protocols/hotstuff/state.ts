@@ -1,7 +1,8 @@
 /** The state of one HotStuff replica: its blocks, its votes, and the requests that wait. */
 import type { Answered } from '#protocols/shared/kit/answers.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { Download } from '#protocols/shared/kit/certified-state.ts';
+import type { Downloads } from '#protocols/shared/kit/downloads.ts';
+import { helperAfter, type TurnStage } from '#protocols/shared/kit/helper-turns.ts';
 import { RequestPool } from '#protocols/shared/kit/requests/request-pool.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { Effect } from '#protocols/shared/contract/replica.ts';
@@ -37,21 +38,24 @@ export interface StableCheckpoint extends Checkpoint {
   readonly snapshot: Snapshot;
 }
 
-/** A state that is being fetched (C15). */
-export interface IncomingState extends Omit<StableCheckpoint, 'snapshot'> {
-  /** `null` until the list of its pieces has come. */
-  download: Download | null;
-  /** Whether {@link HotStuffState.helper} offered it. */
-  isOfHelper: boolean;
-}
+/** A checkpoint that another replica offers, with its proof (C15). */
+export type OfferedCheckpoint = Omit<StableCheckpoint, 'snapshot'>;
 
-interface Fetching {
-  /** Certified, but not here. */
-  readonly block: string;
+export interface Fetching {
+  /** The block of the open question: certified, but not here. */
+  block: string;
   /** The blocks above this height are requested. */
-  readonly above: number;
-  /** Requests without a useful answer: in a row for blocks, and in all for a state. */
+  above: number;
+  /** Turns that have brought nothing, since the last new block or state. */
   failures: number;
+  /** Of the turn of {@link HotStuffState.helper}. */
+  stage: TurnStage;
+  /** The `downloadProgress` when that turn began. */
+  piecesAtTurn: number;
+  /** Of each replica the last offer whose list of pieces has not come yet. */
+  readonly offers: Map<ReplicaId, OfferedCheckpoint>;
+  /** The states that are sent instead if the blocks are deleted (C15). */
+  readonly downloads: Downloads<OfferedCheckpoint>;
 }
 
 export interface HotStuffState {
@@ -102,8 +106,6 @@ export interface HotStuffState {
   readonly snapshots: Map<number, Snapshot>;
   /** Digests of the last own checkpoints, ascending: the blocks of others are checked against them. */
   readonly checkpoints: Map<number, string>;
-  /** The state that is being fetched; `null` unless `fetching` is set (C15). */
-  incoming: IncomingState | null;
   /** Commands executed so far. */
   index: number;
   /** The first proposal received in `view`, and whether the others were told of it (`showProposalIfOther`). */
@@ -139,9 +141,9 @@ export interface HotStuffState {
   timedView: number | null;
   /** Views that ended in timeouts since the last commit (C25). */
   fruitlessViews: number;
-  /** The request for blocks that is in flight (C13). */
+  /** `null` unless a certified block is missing (C13). */
   fetching: Fetching | null;
-  /** The replica that is asked for missing blocks and states: the last one that was useful. */
+  /** The replica that is asked for missing blocks, or was asked last (K23). */
   helper: ReplicaId;
   /** Recent answers to others (K11). */
   readonly answered: Answered;
@@ -183,7 +185,6 @@ export function initialState({ self }: ReplicaContext, setting: Setting): HotStu
     offered: null,
     snapshots: new Map(),
     checkpoints: new Map(),
-    incoming: null,
     index: 0,
     heard: null,
     suspended: null,
@@ -220,16 +221,20 @@ export function missingIn(state: Readonly<HotStuffState>): Certificate | null {
   return head ? null : highQC;
 }
 
-/**
- * Chooses a replica that voted for the missing block: if it is honest, it has the block. Prefers the current helper, or
- * the next one if that was asked in vain.
- */
-export function findHelper(state: HotStuffState, missing: Certificate, isInVain = false): void {
-  const { self, helper, setting } = state;
-  const signers = signersOf(missing, setting);
-  const first = setting.voters.indexOf(helper) + Number(isInVain);
-  const inTurn = [...setting.voters.slice(first), ...setting.voters.slice(0, first)];
-  state.helper = inTurn.find((id) => id !== self && signers.includes(id)) ?? helper;
+/** The other replicas that voted for the missing block: the honest ones have it. */
+function holdersIn(state: Readonly<HotStuffState>): ReplicaId[] {
+  const missing = missingIn(state);
+  return missing ? signersOf(missing, state.setting).filter((id) => id !== state.self) : [];
+}
+
+/** The holder of the missing block whose turn follows that of the helper. */
+export function nextHelper(state: Readonly<HotStuffState>): ReplicaId {
+  return helperAfter(state.helper, state.setting.voters, holdersIn(state));
+}
+
+/** The helper if it holds the missing block, otherwise the next one. */
+export function findHelper(state: Readonly<HotStuffState>): ReplicaId {
+  return holdersIn(state).includes(state.helper) ? state.helper : nextHelper(state);
 }
 
 /** The highest certificate that ended a view, `null` if there is none yet. */

@@ -3,7 +3,9 @@ import type { ClientRequest, SignedRequest } from '#protocols/shared/contract/cl
 import { absentInARow, type Outage } from '#protocols/shared/contract/outage.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { answersTimer } from '#protocols/shared/kit/answers.ts';
+import { fetchTimer } from '#protocols/shared/kit/helper-turns.ts';
 import { awaitsCheckpoint } from '#protocols/shared/slots/checkpoints.ts';
+import { transferProgress } from '#protocols/shared/slots/transfer.ts';
 import { primaryOf } from './setting.ts';
 import { type Pbft, type PbftState, slotsInOrder } from './state.ts';
 import { committedOutcome } from '#protocols/shared/slots/state.ts';
@@ -16,6 +18,8 @@ export const timers = {
   newView: 'new view',
   /** Something is outstanding. If there is no progress until the timer ends, this replica sends STATUS. */
   status: 'status',
+  /** A replica that is behind asks the next helper when it ends (K23). */
+  fetch: fetchTimer,
   /** Limits how often others are answered; the count restarts when the timer ends (K11). */
   answers: answersTimer,
 } as const;
@@ -135,13 +139,17 @@ export function laggards(state: PbftState): ReplicaId[] {
   });
 }
 
+/** The last slot of each other replica. One in a later view is ahead of every slot. */
+export function slotsReached({ positions, view }: PbftState): number[] {
+  return [...positions.values()].map((other) => (other.view > view ? Infinity : other.n));
+}
+
 /** A text that changes whenever this replica makes progress. */
 function progressOf(state: PbftState): string {
-  const { view, active, executed, stable, transfer } = state;
+  const { view, active, executed, stable } = state;
   const next = slotsInOrder(state).find(({ n }) => n > executed);
   let phase = 'empty';
   if (next?.prePrepare) phase = 'pre-prepared';
   if (next?.prepared?.prePrepare.body.view === view) phase = 'prepared';
-  const missing = transfer?.incoming?.missing ?? 0;
-  return `${view} ${active} ${executed} ${phase} ${stable.n} ${missing}`;
+  return `${view} ${active} ${phase} ${stable.n} ${transferProgress(state)}`;
 }

@@ -14,7 +14,13 @@ import {
 } from '#protocols/shared/slots/replica.ts';
 import { statementBytesMax } from '#protocols/shared/slots/setting.ts';
 import { type Ordering, othersThan, stopSigning } from '#protocols/shared/slots/state.ts';
-import { catchUp, updateTransfer } from '#protocols/shared/slots/transfer.ts';
+import {
+  catchUp,
+  helperIfLagging,
+  isFarBehind,
+  onFetchTimeout,
+  updateTransfer,
+} from '#protocols/shared/slots/transfer.ts';
 import { executeReady, onDecided } from './execution.ts';
 import {
   batchOf,
@@ -52,6 +58,7 @@ import {
   endStatusPeriod,
   disarmNewView,
   disarmRequest,
+  slotsReached,
   updateRequestTimer,
   updateStatusTimer,
   timers,
@@ -173,6 +180,8 @@ function onTimeout(pbft: Pbft, timer: string): void {
       return onNewViewTimeout(pbft);
     case timers.status:
       return onStatusTimeout(pbft);
+    case timers.fetch:
+      return onFetchTimeout(pbft);
     case timers.answers:
       return pbft.state.answered.clear();
   }
@@ -346,16 +355,21 @@ function onWake(pbft: Pbft): void {
     armNewView(pbft);
   }
   askForNews(pbft);
+  onFetchTimeout(pbft);
   if (state.active) requeueRequests(pbft);
 }
 
 /**
  * If nothing has moved since the timer was set, asks the others for what this replica lacks, or tells those that are
- * behind. Our addition: the paper leaves retransmission out.
+ * behind. If too little has moved, asks one of them (K23). Our addition: the paper leaves retransmission out.
  */
 function onStatusTimeout(pbft: Pbft): void {
   const { state, effects } = pbft;
-  if (!endStatusPeriod(pbft)) return;
+  if (!endStatusPeriod(pbft)) {
+    const helper = helperIfLagging(state, slotsReached(state));
+    if (helper) effects.push({ type: 'send', to: [helper], message: statusOf(state, 'ask') });
+    return;
+  }
   if (!needsHelp(state)) {
     effects.push({ type: 'send', to: laggards(state), message: statusOf(state, 'ask') });
     return;
@@ -402,6 +416,7 @@ function onStatus(pbft: Pbft, from: ReplicaId, status: Status): void {
   if (!status.reply) send(statusOf(state, 'reply'));
   sendView(pbft, status, send);
   for (const message of checkpointsAbove(state, status.stable)) send(message);
+  if (isFarBehind(status.executed, state)) return;
   let bytes = 0;
   for (const slot of slotsInOrder(state)) {
     if (slot.n <= status.executed) continue;

@@ -11,7 +11,12 @@ import { awaitsCheckpoint, checkpointsAbove } from '#protocols/shared/slots/chec
 import { forwardTo } from '#protocols/shared/kit/requests/signed-requests.ts';
 import { weakQuorumOf } from '#protocols/shared/slots/setting.ts';
 import { othersThan } from '#protocols/shared/slots/state.ts';
-import { catchUp } from '#protocols/shared/slots/transfer.ts';
+import {
+  catchUp,
+  helperIfLagging,
+  isFarBehind,
+  transferProgress,
+} from '#protocols/shared/slots/transfer.ts';
 import type { OfRound, Status } from './messages.ts';
 import { hasBegun, steps, waitingRequests } from './rounds.ts';
 import { type Height, send, stepOf, type Tendermint, type TendermintState } from './state.ts';
@@ -61,8 +66,9 @@ function laggards(state: TendermintState): ReplicaId[] {
 }
 
 /** A text that changes whenever this replica makes progress. */
-function progressOf({ current, stable, transfer }: TendermintState): string {
-  return `${current.n} ${current.round} ${stepOf(current)} ${stable.n} ${transfer?.incoming?.missing}`;
+function progressOf(state: TendermintState): string {
+  const { current, stable } = state;
+  return `${current.n} ${current.round} ${stepOf(current)} ${stable.n} ${transferProgress(state)}`;
 }
 
 /** Called after every step: starts the status timer if something is outstanding. */
@@ -81,7 +87,7 @@ export function updateStatusTimer(tm: Tendermint): void {
 
 /**
  * If nothing has moved since the timer was set, asks the others for what this replica lacks, or tells those that are
- * behind. Our addition, in place of the paper's gossip (TM14).
+ * behind. If too little has moved, asks one of them (K23). Our addition, in place of the paper's gossip (TM14).
  */
 export function onStatusTimeout(tm: Tendermint): void {
   const { state } = tm;
@@ -92,6 +98,8 @@ export function onStatusTimeout(tm: Tendermint): void {
   state.askedBelow = 0;
   if (hasProgressed || (!isStuck && behind.length === 0)) {
     state.idleTimeouts = 0;
+    const helper = helperIfLagging(state, [...state.positions.values()]);
+    if (helper) sendStatus(tm, [helper], 'ask');
     return;
   }
 
@@ -136,7 +144,7 @@ export function onStatus(tm: Tendermint, from: ReplicaId, status: Status): void 
   if (!mayAnswer(tm, from, `status ${current.n}`, limits.statusesAnsweredMax)) return;
 
   for (const message of checkpointsAbove(state, status.stable)) send(tm, [from], message);
-  sendDecisions(tm, from, status.height);
+  if (!isFarBehind(status.height - 1, state)) sendDecisions(tm, from, status.height);
   if (status.height === current.n) {
     relay(tm, from, status);
   } else if (status.height < current.n) {

@@ -5,6 +5,7 @@ import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { DurableState, Event, Replica } from '#protocols/shared/contract/replica.ts';
 import { answersTimer } from '#protocols/shared/kit/answers.ts';
 import { damage } from '#protocols/shared/kit/damage.ts';
+import { fetchTimer } from '#protocols/shared/kit/helper-turns.ts';
 import { bytesOfBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { noteReached } from '#protocols/shared/slots/checkpoints.ts';
 import { forwardTo } from '#protocols/shared/kit/requests/signed-requests.ts';
@@ -17,7 +18,7 @@ import {
 } from '#protocols/shared/slots/replica.ts';
 import { statementBytesMax } from '#protocols/shared/slots/setting.ts';
 import { type Ordering, othersThan, stopSigning } from '#protocols/shared/slots/state.ts';
-import { updateTransfer } from '#protocols/shared/slots/transfer.ts';
+import { onFetchTimeout, updateTransfer } from '#protocols/shared/slots/transfer.ts';
 import {
   fetchMissing,
   notePosition,
@@ -153,6 +154,8 @@ function onTimeout(tm: Tendermint, timer: string): void {
       return onStepTimeout(tm, timer);
     case statusTimer:
       return onStatusTimeout(tm);
+    case fetchTimer:
+      return onFetchTimeout(tm);
     case answersTimer:
       return tm.state.answered.clear();
   }
@@ -202,6 +205,7 @@ function onWake(tm: Tendermint): void {
   tm.state.progressAtTimer = null;
   tm.state.answered.clear();
   sendAgain(tm);
+  onFetchTimeout(tm);
 }
 
 /** TM18: repeats its statements of the round, unchanged, and asks for what it has missed. */

@@ -259,7 +259,8 @@ class LocalInvariants {
       [requests.size, limits.requestsWaitingMax, 'requests'],
       [height - (offered?.height ?? height), limits.blocksPerCheckpoint, 'blocks for others'],
       [state.snapshots.size, 2, 'snapshots'],
-      [state.incoming?.download?.pieces.length ?? 0, limits.statePiecesMax, 'pieces'],
+      [state.fetching?.offers.size ?? 0, setting.voters.length, 'offers'],
+      [state.fetching?.downloads.sources.size ?? 0, setting.voters.length, 'downloads'],
     ];
     for (const [count, max, what] of kept) {
       if (count > max) found.push({ id: 'K11', text: `${self} keeps ${count} ${what}` });

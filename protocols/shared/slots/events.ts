@@ -38,7 +38,7 @@ export const slotEvents = ({ title, slot, checkpoints, transfer }: Words) => ({
   stateFetched: event(
     'plain',
     { n: number, from: replica },
-    `{who} is far behind and fetches the state after ${slot} {n} from {from}`,
+    `{who} is far behind and fetches the state after ${slot} {n}, which {from} offers`,
     { rule: transfer },
   ),
   stateRefused: event(
@@ -51,7 +51,7 @@ export const slotEvents = ({ title, slot, checkpoints, transfer }: Words) => ({
   stateInstalled: event(
     'plain',
     { n: number, from: optional(replica, null) },
-    `{who} goes on from the state after ${slot} {n}, sent by {from}`,
+    `{who} goes on from the state after ${slot} {n}, with the last piece from {from}`,
     { rule: transfer },
   ),
   requestsRefused: event(

@@ -36,11 +36,15 @@ export type SlotMessage =
   | Fetch
   | StateData;
 
-/** Asks for the decisions after `executed`, with the proofs of the checkpoints above `stable`; or for a state if they are deleted. */
+/**
+ * Asks for the decisions after `executed` and up to `last`, with the proofs of the checkpoints above `stable`; or for a
+ * state if they are deleted.
+ */
 export interface FetchDecided {
   readonly type: 'FETCH-DECIDED';
   readonly stable: number;
   readonly executed: number;
+  readonly last: number;
 }
 
 /** Asks for pieces of the state at checkpoint `n`, by their index. */
@@ -82,6 +86,7 @@ export const slotSchemas = [
     type: v.literal('FETCH-DECIDED'),
     stable: integerSchema,
     executed: integerSchema,
+    last: integerSchema,
   }),
   v.strictObject({
     type: v.literal('FETCH'),

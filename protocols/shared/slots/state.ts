@@ -5,8 +5,10 @@ import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { Effect } from '#protocols/shared/contract/replica.ts';
 import type { RequestOutcome } from '#protocols/shared/contract/sessions.ts';
 import type { Answered } from '#protocols/shared/kit/answers.ts';
-import type { Download, Pieces } from '#protocols/shared/kit/certified-state.ts';
+import type { Pieces } from '#protocols/shared/kit/certified-state.ts';
 import { NumberTable } from '#protocols/shared/kit/collections/number-table.ts';
+import type { Downloads } from '#protocols/shared/kit/downloads.ts';
+import { helperAfter, type TurnStage } from '#protocols/shared/kit/helper-turns.ts';
 import { RequestPool } from '#protocols/shared/kit/requests/request-pool.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { stoppedWrite } from './durable.ts';
@@ -51,26 +53,20 @@ export interface Stretch<D> {
   bytes: number;
 }
 
-/** A transfer from other replicas to this one. It asks one of them at a time. */
+/** A transfer from other replicas to this one. */
 export interface StateTransfer {
-  replier: ReplicaId;
-  /** It sent something useful since it was last asked after a silence. */
-  helped: boolean;
-  /** Timeouts since then. */
-  silences: number;
-  /** How many repliers this replica has given up. */
+  /** Of the turn of {@link SlotState.helper}. */
+  stage: TurnStage;
+  /** The `transferProgress` when the timer was set. */
+  progressAtTimer: string;
+  /** The number of turns that ended with a whole timeout without progress. */
   inVain: number;
-  /** The value of h when decisions were last asked for. Received decisions increase h. */
-  askedAt: number;
-  /** The state that is sent instead if the decisions are deleted. */
-  incoming: IncomingState | null;
-}
-
-/** The state of a proven checkpoint that is being fetched. */
-export interface IncomingState extends Download {
-  readonly proof: CheckpointProof;
-  /** Whether the current replier offered it. */
-  isOfReplier: boolean;
+  /** The number of slots that a question asks for. */
+  slotsAsked: number;
+  /** The open question is answered once this slot is executed. */
+  awaited: number;
+  /** The states that are sent instead if the decisions are deleted. */
+  readonly downloads: Downloads<CheckpointProof>;
 }
 
 /** @typeParam D the protocol's message that tells another replica the decision of a slot, or a list of them */
@@ -102,6 +98,10 @@ export interface SlotState<D = unknown> {
   /** A proven checkpoint above `executed`: this replica is behind (P12). */
   proven: CheckpointProof | null;
   transfer: StateTransfer | null;
+  /** The replica whose turn it is to be asked for decisions (K23). */
+  helper: ReplicaId;
+  /** The slot that f + 1 others had reached at the last call of `helperIfLagging`. */
+  due: number;
 
   /** Known requests that have not executed, with a share for each member (P3, K11). */
   readonly requests: RequestPool;
@@ -161,6 +161,8 @@ export function initialSlotState<D>(self: ReplicaId, setting: SlotSetting): Slot
     checkpoints: new Map(),
     proven: null,
     transfer: null,
+    helper: helperAfter(self, setting.voters, setting.voters),
+    due: 0,
     requests: new RequestPool(),
     answered: new Map(),
   };

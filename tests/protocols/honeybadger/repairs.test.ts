@@ -102,7 +102,7 @@ describe('[HBR12] the timer', () => {
   test('[HBR11] turns to the next replica for a state', () => {
     const bench = new BadgerTestBench();
     expect(sentLines(bench.receive(3, proofOf(8, 'a'.repeat(64))))).toEqual(['FETCH-DECIDED 1']);
-    expect(sentLines(bench.timeout('repeat'))).toEqual(['STATUS 123', 'FETCH-DECIDED 2']);
+    expect(sentLines(bench.timeout('fetch'))).toEqual(['FETCH-DECIDED 2']);
   });
 
   test.each<[string, (bench: BadgerTestBench, place: number) => unknown, object]>([
@@ -349,7 +349,7 @@ describe('[HBR14] a replica that helps', () => {
     const bench = new BadgerTestBench({ checkpointEvery: 2, disk: before.disk });
     expect(sentLines(bench.receive(3, statusMessage({ executed: 1 })))).toEqual(['STABLE 3']);
     expect(slotsTold(bench.receive(2, statusMessage({ stable: 2, executed: 2 })))).toEqual([3]);
-    const question = { type: 'FETCH-DECIDED', stable: 0, executed: 1 } as const;
+    const question = { type: 'FETCH-DECIDED', stable: 0, executed: 1, last: 64 } as const;
     expect(sentLines(bench.receive(3, question))).toEqual(['STATE 3']);
   });
 

@@ -79,7 +79,7 @@ export class BadgerTestBench extends ReplicaTestBench<BadgerMessage, BadgerState
     return from.flatMap((by) => this.receive(by, messageOf(by)));
   }
 
-  timeout(timer: 'repeat' | 'answers' | 'pause'): Effects {
+  timeout(timer: 'repeat' | 'fetch' | 'answers' | 'pause'): Effects {
     return this.step({ type: 'timeout', timer });
   }
 

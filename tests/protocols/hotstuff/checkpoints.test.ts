@@ -188,7 +188,7 @@ describe('[C15] a state for a replica that is far behind', () => {
     const { bench } = behind();
     bench.receive(proof, bench.state.helper);
     const { height, snapshot } = stable;
-    if (listed) bench.receive({ type: 'STATE', height, pieces: snapshot.pieceDigests });
+    if (listed) bench.receive({ type: 'STATE', height, pieces: snapshot.pieceDigests }, r(0));
     return bench;
   }
 
@@ -211,9 +211,9 @@ describe('[C15] a state for a replica that is far behind', () => {
     const { bench, asks } = behind();
     served(bench, giver, asks, 'DATA');
     giver.timeout('answers');
-    expect(bench.state.incoming?.download?.missing).toBe(stable.snapshot.pieces.length - 1);
+    expect(bench.state.fetching?.downloads.sources.get(r(0))?.given).toBe(1);
     const again = newBench(r(3), bench.disk);
-    expect(again.state).toMatchObject({ index: 0, stable: null, incoming: null });
+    expect(again.state).toMatchObject({ index: 0, stable: null });
     served(again, giver, [...again.startEffects, ...again.propose(last)]);
     expect(again.service.digest()).toBe(giver.service.digest());
   });
@@ -235,7 +235,7 @@ describe('[C15] a state for a replica that is far behind', () => {
     expect(noteEffectsOf(effects)).toContainEqual(
       expect.objectContaining({ note: 'stateRefused' }),
     );
-    expect(bench.state.incoming).toBeNull();
+    expect(sentOfType(effects, 'FETCH-STATE')).toEqual([]);
   });
 
   test('is not requested if no block is missing, or if the state is older', () => {
@@ -253,46 +253,36 @@ describe('[C15] a state for a replica that is far behind', () => {
 
   test('with a false list is refused, and another replica is asked after a timeout', () => {
     const bench = promised(false);
-    const effects = bench.receive({ type: 'STATE', height: stable.height, pieces: [] });
+    const effects = bench.receive({ type: 'STATE', height: stable.height, pieces: [] }, r(0));
     expect(noteEffectsOf(effects)).toContainEqual(
       expect.objectContaining({ note: 'stateRefused' }),
     );
     expect(sentOfType(effects, 'FETCH-STATE')).toEqual([]);
-    const [asked] = sentOfType(bench.timeout('fetch'), 'FETCH-STATE');
+    const [asked] = sentOfType(bench.timeout('fetch'), 'FETCH');
     expect(asked?.to).toEqual([r(1)]);
-    expect(bench.state.incoming?.download).toBeNull();
   });
 
-  test('with a false piece is refused, and another replica is asked for the rest', () => {
+  test('with a false piece is refused, and the others are asked for the rest', () => {
     const bench = promised(true);
-    const { height, snapshot } = stable;
-    bench.receive({ type: 'DATA', height, piece: 0, data: snapshot.pieces[0] ?? '' });
-    const effects = bench.receive({ type: 'DATA', height, piece: 1, data: 'nothing' });
-    expect(noteEffectsOf(effects)).toContainEqual(
-      expect.objectContaining({ note: 'stateRefused' }),
-    );
-    expect(sentOfType(effects, 'FETCH-STATE')).toEqual([]);
-    const [asked] = sentOfType(bench.timeout('fetch'), 'FETCH-STATE');
-    expect(asked?.to).toEqual([r(1)]);
-    expect(asked?.pieces).toEqual([1, 2, 3, 4, 5, 6, 7, 8]);
+    const { height } = stable;
+    const effects = bench.receive({ type: 'DATA', height, piece: 0, data: 'nothing' }, r(0));
+    expect(noteEffectsOf(effects)).toEqual([{ note: 'stateRefused', height, from: r(0) }]);
+    const asked = [1, 2].flatMap(() => sentOfType(bench.timeout('fetch'), 'FETCH-STATE'));
+    expect(asked.flatMap(({ to }) => to)).toEqual([r(1), r(2)]);
     expect(bench.state.index).toBe(0);
   });
 
-  test('is requested from another replica if nothing comes', () => {
+  test('is requested again from all if nothing comes', () => {
     const bench = promised(true);
-    const asked = [1, 2, 3].flatMap(() => sentOfType(bench.timeout('fetch'), 'FETCH-STATE'));
+    const asked = [1, 2].flatMap(() => sentOfType(bench.timeout('fetch'), 'FETCH-STATE'));
     expect(new Set(asked.flatMap(({ to }) => to)).size).toBe(3);
   });
 
-  test('is replaced by a later one that another replica has', () => {
+  test('gives way to a later one if the others have only that', () => {
     const bench = promised(true);
     const later = grown(60).giver;
-    const [shown] = sentOfType(
-      later.receive({ type: 'FETCH-STATE', height: 36, pieces: [3] }, r(3)),
-      'STABLE',
-    );
-    bench.timeout('fetch');
-    bench.receive(shown as HotStuffMessage, bench.state.helper);
-    expect(bench.state.incoming).toMatchObject({ height: 52, download: null });
+    const asks = [1, 2].flatMap(() => bench.timeout('fetch'));
+    served(bench, later, asks);
+    expect(bench.state.stable?.height).toBeGreaterThanOrEqual(52);
   });
 });

@@ -69,6 +69,33 @@ describe('[C13] a replica that lacks a certified block', () => {
     expect(bench.receive(part)).toEqual([]);
   });
 
+  test('[K23] asks the next signer at the timeout, although single blocks have come', () => {
+    const bench = benchMissingBlock(block4);
+    expect(timerLines('fetch', bench.receive(answering([block1], block1)))).toEqual([]);
+    expect(sentOfType(bench.timeout('fetch'), 'FETCH')).toMatchObject([{ to: [r(1)], above: 1 }]);
+  });
+
+  test('[K23] lets a signer that has filled a message finish its open question, and no more', () => {
+    const full = limits.blocksPerMessageMax;
+    const blocks = chain(...Array.from({ length: 2 * full + 1 }, (_, i) => i + 1));
+    const part = (first: number) =>
+      answering(blocks.slice(first, first + full), blocks[first + full - 1]);
+    const bench = benchMissingBlock(blocks.at(-1) as Block);
+    bench.receive(part(0));
+    expect(sentOfType(bench.timeout('fetch'), 'FETCH')).toEqual([]);
+    expect(sentOfType(bench.receive(part(full)), 'FETCH')).toMatchObject([{ to: [r(1)] }]);
+  });
+
+  test('[K23] asks from ever lower heights, although a liar repeats blocks that are here', () => {
+    const blocks = chain(1, 3, 5, 7, 9, 11, 13);
+    const bench = benchMissingBlock(blocks[6] as Block);
+    const heights = [1, 2, 3, 4].flatMap(() => {
+      bench.receive(answering(blocks.slice(0, 5), blocks[4]));
+      return sentOfType(bench.timeout('fetch'), 'FETCH').map(({ above }) => above);
+    });
+    expect(heights).toEqual([5, 4, 3, 1]);
+  });
+
   test('[K13] asks the next signer after a sleep', () => {
     expect(sendLines(benchMissingBlock(block1).step({ type: 'wake', elapsedTicks: 1 }))).toContain(
       'FETCH to 1',
@@ -195,21 +222,18 @@ describe('[C15] a state', () => {
     return bench;
   }
 
-  test('that the helper offers is asked for: first its list, then eight pieces, then one for each that comes', () => {
+  test('that is offered is asked for: first its list, then different pieces of all others', () => {
     const bench = behind();
-    expect(noteLines(bench.receive(offerOf(stable), r(0)))).toEqual([
-      'stateFetched from=0 height=12',
+    expect(sentOfType(bench.receive(offerOf(stable), r(1)), 'FETCH-STATE')).toMatchObject([
+      { to: [r(1)], height, pieces: [] },
     ]);
-    const effects = [list, ...snapshot.pieces.slice(1).map((_, i) => piece(i))].flatMap((message) =>
-      bench.receive(message, r(1)),
-    );
-    const rest = [...snapshot.pieces.keys()].slice(8).map((i) => [i]);
-    expect(sentOfType(effects, 'FETCH-STATE').map(({ pieces }) => pieces)).toEqual([
-      [0, 1, 2, 3, 4, 5, 6, 7],
-      ...rest,
+    const effects = bench.receive(list, r(1));
+    expect(noteLines(effects)).toEqual(['stateFetched from=1 height=12']);
+    expect(sentOfType(effects, 'FETCH-STATE')).toMatchObject([
+      { to: [r(1)], height, pieces: [0, 1] },
+      { to: [r(0)], height, pieces: [2, 3] },
+      { to: [r(2)], height, pieces: [4, 5] },
     ]);
-    expect(new Set(sendLines(effects))).toEqual(new Set(['FETCH-STATE to 0']));
-    expect(timerLines('fetch', effects)).toHaveLength(snapshot.pieces.length);
   });
 
   test('is installed with its last piece: service, chain, pool and disk at once', () => {
@@ -217,16 +241,15 @@ describe('[C15] a state', () => {
     bench.request(3, 50);
     bench.receive(answering(blocks.slice(0, 1), blocks[0]));
     for (const message of [offerOf(stable), list]) bench.receive(message, r(0));
-    const effects = snapshot.pieces.flatMap((_, i) => bench.receive(piece(i)));
+    const effects = snapshot.pieces.flatMap((_, i) => bench.receive(piece(i), r(i === 0 ? 1 : 2)));
     expect(noteLines(effects)).toEqual([
-      'stateInstalled from=0 height=12',
-      'blocksFetched from=0 height=12',
+      'stateInstalled from=2 height=12',
+      'blocksFetched from=2 height=12',
     ]);
     expect(effects).toContainEqual({ type: 'restore', index: 12 });
     expect(bench.state).toMatchObject({
       index: 12,
       stable,
-      incoming: null,
       committed: { digest: digestOf(blocks[11] as Block) },
     });
     expect([
@@ -238,7 +261,7 @@ describe('[C15] a state', () => {
   });
 
   test.each<[string, HotStuffMessage[], HotStuffMessage, number]>([
-    ['an offer of another replica than the helper', [], offerOf(stable), 1],
+    ['an offer of a replica that is no voter', [], offerOf(stable), 9],
     [
       'an offer without a checkpoint',
       [],
@@ -246,7 +269,9 @@ describe('[C15] a state', () => {
       0,
     ],
     ['the same offer again', [offerOf(stable)], offerOf(stable), 0],
-    ['an earlier offer', [offerOf(later)], offerOf(stable), 0],
+    ['a second offer before the timeout', [offerOf(stable)], offerOf(later), 0],
+    ['the offer of a state that it is asked for', [offerOf(stable), list], offerOf(stable), 1],
+    ['the list of a state that another offered', [offerOf(stable)], list, 1],
     ['a list that nobody offered', [], list, 0],
     ['the list of another height', [offerOf(stable)], { ...list, height: 16 }, 0],
     ['a second list', [offerOf(stable), list], list, 0],
@@ -254,19 +279,17 @@ describe('[C15] a state', () => {
     ['a piece before the list', [offerOf(stable)], piece(0), 0],
     ['a piece of another height', [offerOf(stable), list], { ...piece(0), height: 16 }, 0],
     ['a piece that is here already', [offerOf(stable), list, piece(0)], piece(0), 0],
-    [
-      'blocks while a state is being fetched',
-      [offerOf(stable)],
-      answering(blocks.slice(0, 1), blocks[0]),
-      0,
-    ],
   ])('ignores %s', (_what, before, message, from) => {
     expect(after(...before).receive(message, r(from))).toEqual([]);
   });
 
-  test('is not replaced by a second offer of the same helper: the next replica is asked', () => {
-    const effects = after(offerOf(stable)).receive(offerOf(later), r(0));
-    expect(sentOfType(effects, 'FETCH-STATE')).toMatchObject([{ to: [r(1)], height }]);
+  test('[K23] does not end the turns: a signer that has given no piece is asked for blocks', () => {
+    const bench = after(offerOf(stable), list);
+    bench.receive(piece(2), r(1));
+    const asked = [1, 2].map(() => sentOfType(bench.timeout('fetch'), 'FETCH'));
+    expect(asked).toMatchObject([[], [{ to: [r(2)] }]]);
+    bench.receive(answering(blocks.slice(0, 1), blocks[0]));
+    expect(bench.state.nodes.size).toBe(2);
   });
 
   test('is waited for longer after f + 1 replicas were asked in vain, so that a slow link gets it too', () => {
@@ -283,7 +306,7 @@ describe('[C15] a state', () => {
     const bench = after(offerOf(stable));
     const rival = blockOf(30, null);
     benchMissingBlock(rival, bench).propose(rival);
-    expect(bench.state.incoming).toBeNull();
+    expect(bench.state.fetching).toBeNull();
   });
 
   test('is offered if the blocks are deleted; [K11] offer, list and pieces come once in a period', () => {

@@ -37,7 +37,7 @@ function brought(bench: PbftTestBench, question: PbftMessage, times = 1, by = 3)
 
 test.each<[string, PbftMessage, number]>([
   ['a STATUS', status, limits.statusesAnsweredMax],
-  ['a FETCH-DECIDED', { type: 'FETCH-DECIDED', stable: 0, executed: 0 }, 1],
+  ['a FETCH-DECIDED', { type: 'FETCH-DECIDED', stable: 0, executed: 0, last: 64 }, 1],
   ['a FETCH of a piece', { type: 'FETCH', n: 2, pieces: [0, 0, 0] }, 1],
   ['a FETCH of a deleted state', { type: 'FETCH', n: 1, pieces: [0] }, 1],
   ['a FETCH-BATCH', { type: 'FETCH-BATCH', n: 3, digest: digestOf(batch(3)) }, 1],

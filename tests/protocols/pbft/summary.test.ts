@@ -239,7 +239,7 @@ test.each<[PbftMessage, number | null, string, boolean, string]>([
   [{ type: 'BATCH', n: 1, batch: [] }, null, 'request', true, 'help'],
   [{ type: 'FETCH-BATCH', n: 1, digest: unknownDigest }, null, 'request', false, 'help'],
   [{ type: 'STABLE', checkpoints: [] }, null, 'request', true, 'help'],
-  [{ type: 'FETCH-DECIDED', stable: 0, executed: 0 }, null, 'request', false, 'help'],
+  [{ type: 'FETCH-DECIDED', stable: 0, executed: 0, last: 1 }, null, 'request', false, 'help'],
   [{ type: 'FETCH', n: 1, pieces: [] }, null, 'request', false, 'help'],
   [{ type: 'STATE', checkpoints: [], pieces: [] }, null, 'request', true, 'help'],
   [{ type: 'DATA', n: 1, piece: 0, data: '' }, null, 'request', true, 'help'],

@@ -187,7 +187,7 @@ describe('a replica asks', () => {
     expect(
       asked(bench.receive(0, { type: 'STABLE', checkpoints: stableCheckpoints(16) })),
     ).toMatchObject([{ to: [0] }]);
-    expect(asked(bench.expire('status'))).toMatchObject([{ to: [1] }]);
+    expect(asked(bench.expire('fetch'))).toMatchObject([{ to: [1] }]);
   });
 
   test('for decisions as soon as a checkpoint far ahead is proven', () => {
@@ -261,9 +261,9 @@ describe('a replica that is asked', () => {
     expect([bench.state.decisions.keys(), sentLines(bench.receive(1, emptyStatusMessage))]).toEqual(
       [[17], ['STABLE', 'DECISION']],
     );
-    expect(sentLines(bench.receive(2, { type: 'FETCH-DECIDED', stable: 0, executed: 15 }))).toEqual(
-      ['DECISION', 'STABLE', 'DECISION'],
-    );
+    expect(
+      sentLines(bench.receive(2, { type: 'FETCH-DECIDED', stable: 0, executed: 15, last: 64 })),
+    ).toEqual(['DECISION', 'STABLE', 'DECISION']);
   });
 
   test('[K11] counts the precommits too when it keeps old decisions for others', () => {

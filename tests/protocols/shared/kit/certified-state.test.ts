@@ -1,29 +1,10 @@
-/** The pieces of a certified state, and the limit on what one replica gives another. */
+/** The limit on the pieces of a certified state that one replica gives another. */
 import { expect, test } from 'vitest';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Effect } from '#protocols/shared/contract/replica.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
-import {
-  beginDownload,
-  downloaded,
-  firstWanted,
-  givePieces,
-  isPiece,
-  takePiece,
-  withDigests,
-} from '#protocols/shared/kit/certified-state.ts';
+import { givePieces } from '#protocols/shared/kit/certified-state.ts';
 import { r, roster } from '../../fixtures/ids.ts';
-
-test('a download needs no piece that another state has, whole or in part, at any place', () => {
-  const wanted = withDigests(['a', 'b', 'c', 'd']);
-  const unfinished = beginDownload(withDigests(['a', 'd']).pieceDigests, []);
-  takePiece(unfinished, { piece: 1, data: 'd' }, { isPiece });
-  const download = beginDownload(wanted.pieceDigests, [withDigests(['b']), null, unfinished]);
-  expect([firstWanted(download), downloaded(download)]).toEqual([[0, 2], null]);
-  takePiece(download, { piece: 0, data: 'a' }, { isPiece });
-  takePiece(download, { piece: 2, data: 'c' }, { isPiece });
-  expect(downloaded(download)).toEqual(wanted);
-});
 
 test('[K11] different questions bring each asker a limited number of bytes in a period', () => {
   const effects: Effect<string, never>[] = [];

@@ -4,8 +4,9 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import { takeRequests } from '#protocols/shared/slots/clients.ts';
 import { executedAbove, historyOf } from '#protocols/shared/slots/execution.ts';
 import type { SlotMessage } from '#protocols/shared/slots/messages.ts';
-import { catchUp } from '#protocols/shared/slots/transfer.ts';
-import { diskKeysOf, noteLines, sendLines } from '../../fixtures/format-effects.ts';
+import { catchUp, helperIfLagging, onFetchTimeout } from '#protocols/shared/slots/transfer.ts';
+import { diskKeysOf, noteLines, sendLines, timerLines } from '../../fixtures/format-effects.ts';
+import { r } from '../../fixtures/ids.ts';
 import { batch } from '../../pbft/statements.ts';
 import { type Effects, SlotTestBench, messagesIn, stableMessage } from './test-bench.ts';
 
@@ -44,63 +45,116 @@ function fetching(layer = new SlotTestBench()): SlotTestBench {
   return layer;
 }
 
-const silence = (layer: SlotTestBench): Effects => layer.step(catchUp);
+const timeout = (layer: SlotTestBench): Effects => layer.step(onFetchTimeout);
+
+/** Executes up to slot `last`, and returns the questions for decisions: `2 up to 64` asks replica 2. */
+function questionsUntil(layer: SlotTestBench, last: number): string[] {
+  const effects: Effects = [];
+  while (layer.state.executed < last) {
+    effects.push(...layer.decide([]));
+    if (layer.state.executed % 2 === 0) effects.push(...layer.signed([0, 2], layer.state.executed));
+  }
+  return questionsIn(effects);
+}
+
+function questionsIn(effects: Effects): string[] {
+  return effects.flatMap((effect) =>
+    effect.type === 'send' && effect.message.type === 'FETCH-DECIDED'
+      ? `${sendLines([effect])[0]?.at(-1)} up to ${effect.message.last}`
+      : [],
+  );
+}
+
+function farBehind(): SlotTestBench {
+  const layer = new SlotTestBench();
+  layer.receive(0, stableMessage(2_000));
+  return layer;
+}
 
 describe('a replica that is behind', () => {
   test('asks the next replica for the decisions after its own, once, when it is sent a proof', () => {
     const layer = new SlotTestBench().goOn(3);
     const effects = layer.receive(0, stableMessage(6));
     expect(sendLines(effects)).toEqual(['FETCH-DECIDED to 2']);
-    expect(messagesIn(effects)).toMatchObject([{ stable: 2, executed: 3 }]);
+    expect(messagesIn(effects)).toMatchObject([{ stable: 2, executed: 3, last: 67 }]);
     expect(layer.receive(0, stableMessage(8))).toEqual([]);
   });
 
   test('asks by itself only if it kept no votes for the proven slot, and never without a proof', () => {
-    expect(silence(new SlotTestBench())).toEqual([]);
+    expect(new SlotTestBench().step(catchUp)).toEqual([]);
     expect(sendLines(new SlotTestBench().signed([0, 2, 3], 36))).toEqual([]);
     expect(sendLines(new SlotTestBench().signed([0, 2, 3], 38))).toEqual(['FETCH-DECIDED to 2']);
   });
 
   test('asks the others in turn, and waits twice as long after every f + 1, up to four times', () => {
     const layer = behind();
-    const asked = Array.from({ length: 18 }, () => sendLines(silence(layer))[0]?.at(-1) ?? '.');
-    expect(asked.join('')).toBe('30.2.3...0...2...3');
+    const effects = [1, 2, 3, 4, 5, 6].flatMap(() => timeout(layer));
+    expect(sendLines(effects).map((line) => line.at(-1))).toEqual(['3', '0', '2', '3', '0', '2']);
+    expect(timerLines('fetch', effects)).toEqual(['150', '300', '300', '600', '600', '600']);
   });
 
-  test('asks on whenever h moves, and asks a replier that helped once more after a silence', () => {
-    const layer = behind();
-    layer.decide();
-    layer.decide();
-    expect(messagesIn(layer.signed([0, 2], 2))).toEqual([
-      { type: 'FETCH-DECIDED', stable: 2, executed: 2 },
-    ]);
-    expect([1, 2].flatMap(() => sendLines(silence(layer)))).toEqual([
-      'FETCH-DECIDED to 2',
-      'FETCH-DECIDED to 3',
-    ]);
+  test('asks the same helper for twice as many slots after each full answer, up to a limit', () => {
+    expect(questionsUntil(farBehind(), 448)).toEqual(['2 up to 192', '2 up to 446', '2 up to 700']);
+  });
+
+  test('[K23] asks the next helper for half as many after a part of an answer, and waits no longer', () => {
+    const layer = farBehind();
+    const effects = [1, 2, 3].flatMap((n) => {
+      questionsUntil(layer, n);
+      return timeout(layer);
+    });
+    expect(questionsIn(effects)).toEqual(['3 up to 33', '0 up to 18', '2 up to 19']);
+    expect(timerLines('fetch', effects)).toEqual(['150', '150', '150']);
+  });
+
+  test('[K23] lets a helper that has answered in full finish its open question, and no more', () => {
+    const finishing = farBehind();
+    const stalling = farBehind();
+    for (const layer of [finishing, stalling]) {
+      questionsUntil(layer, 64);
+      expect(questionsIn(timeout(layer))).toEqual([]);
+    }
+    expect(questionsUntil(finishing, 192)).toEqual(['3 up to 446']);
+    expect(questionsIn(timeout(stalling))).toEqual(['3 up to 128']);
   });
 
   test('ends the transfer when it has reached the proven checkpoint', () => {
     const layer = new SlotTestBench();
     layer.receive(0, stableMessage(2, new SlotTestBench().goOn(2).state.stable.digest));
     expect(layer.goOn(3).state.transfer).toBeNull();
+    expect(timeout(layer)).toEqual([]);
+  });
+
+  test('[K23] names the next helper while it lacks what f + 1 others had at the last timeout', () => {
+    const layer = new SlotTestBench().goOn(3);
+    const helperAt = (...positions: number[]) => helperIfLagging(layer.state, positions);
+    const oneIsAhead = [helperAt(90, 3, 3), helperAt(90, 3, 3)];
+    const twoAreAhead = [helperAt(90, 4, 3), helperAt(90, 5, 3), helperAt(90, 5, 3)];
+    expect([...oneIsAhead, ...twoAreAhead]).toEqual([null, null, null, r(3), r(0)]);
+    layer.goOn(5);
+    expect(helperAt(90, 9, 9)).toBeNull();
+  });
+
+  test('[K23] names no helper during a transfer, unless the others are far beyond its proof', () => {
+    const { state } = behind();
+    const helpers = [24, 24, 25, 25].map((n) => helperIfLagging(state, [n, n, n]));
+    expect(helpers).toEqual([null, null, null, r(3)]);
   });
 });
 
 describe('an offered state', () => {
-  test('is asked for, eight pieces at a time', () => {
-    const effects = behind().receive(2, offerOf(giver));
-    expect(noteLines(effects)).toEqual(['stateFetched from=2 n=10']);
-    expect(messagesIn(effects)).toEqual([
-      { type: 'FETCH', n: 10, pieces: [0, 1, 2, 3, 4, 5, 6, 7] },
-    ]);
+  test.each([2, 3])('of replica %i is asked of all others', (from) => {
+    const effects = behind().receive(from, offerOf(giver));
+    expect(noteLines(effects)).toEqual([`stateFetched from=${from} n=10`]);
+    expect(sendLines(effects).toSorted()).toEqual(['FETCH to 0', 'FETCH to 2', 'FETCH to 3']);
+    expect(messagesIn(effects)[0]).toEqual({ type: 'FETCH', n: 10, pieces: [0, 1] });
   });
 
   test.each<[string, () => SlotTestBench, number]>([
     ['nobody was asked', () => new SlotTestBench(), 2],
-    ['another replica was asked', behind, 3],
+    ['its sender is no voter', behind, 9],
     ['it has executed that slot', () => behind(giverAt(10)), 2],
-    ['it is being fetched', fetching, 2],
+    ['it is being fetched', fetching, 3],
   ])('is ignored if %s', (_what, made, from) => {
     expect(made().receive(from, offerOf(giver))).toEqual([]);
   });
@@ -108,83 +162,64 @@ describe('an offered state', () => {
   test.each([
     ['without a quorum', { checkpoints: offerOf(giver).checkpoints.slice(1) }, 0],
     ['with another list of pieces', { pieces: offerOf(later).pieces }, 10],
-  ])('is refused %s, and the next replica is asked', (_what, change, n) => {
-    const effects = behind().receive(2, { ...offerOf(giver), ...change });
+  ])('is refused %s, and the next replica is asked if the helper sent it', (_what, change, n) => {
+    const layer = behind();
+    const effects = [0, 2].flatMap((from) => layer.receive(from, { ...offerOf(giver), ...change }));
     expect([noteLines(effects), sendLines(effects)]).toEqual([
-      [`stateRefused from=2 n=${n}`],
+      [`stateRefused from=0 n=${n}`, `stateRefused from=2 n=${n}`],
       ['FETCH-DECIDED to 3'],
     ]);
   });
 
-  test('is replaced by the offer of the next replier, but not by a second one of the same', () => {
+  test('is fetched beside another one; [K11] a second offer of the same replica is ignored', () => {
     const layer = fetching();
-    layer.receive(2, piece(1));
-    const effects = layer.receive(2, offerOf(later));
-    expect([noteLines(effects), sendLines(effects)]).toEqual([[], ['FETCH to 3']]);
-    expect(noteLines(layer.receive(3, offerOf(later)))).toEqual(['stateFetched from=3 n=12']);
+    expect(layer.receive(2, offerOf(later))).toEqual([]);
+    const effects = layer.receive(3, offerOf(later));
+    expect([noteLines(effects), sendLines(effects)]).toEqual([
+      ['stateFetched from=3 n=12'],
+      ['FETCH to 3'],
+    ]);
+    expect(sendLines(layer.receive(2, piece(0)))).toEqual(['FETCH to 2']);
+  });
+
+  test('[K23] does not end the turns: a helper that has given no piece is asked for decisions', () => {
+    const layer = fetching();
+    layer.receive(3, piece(4));
+    expect([1, 2].map(() => questionsIn(timeout(layer)))).toEqual([[], ['0 up to 16']]);
   });
 
   test('is dropped once decisions have brought the replica that far', () => {
     const layer = fetching().goOn(9);
-    expect(layer.state.transfer?.incoming?.proof.n).toBe(10);
+    expect(layer.state.transfer?.downloads.sources.size).toBe(3);
     layer.decide();
-    expect(layer.state.transfer?.incoming).toBeNull();
+    expect(layer.state.transfer?.downloads.sources.size).toBe(0);
   });
 });
 
 describe('a piece', () => {
-  test('of any replica is kept, and the replier is asked for one more while there are any', () => {
+  test('of another state is ignored, and so is any while no state is being fetched', () => {
+    expect(fetching().receive(2, { ...piece(1), n: 12 })).toEqual([]);
+    expect(new SlotTestBench().receive(2, piece(0))).toEqual([]);
+    expect(behind().receive(2, piece(0))).toEqual([]);
+  });
+
+  test('that is false is refused, and its sender is asked for no more', () => {
     const layer = fetching();
-    const effects = [...pieces.keys()].slice(0, -1).flatMap((i) => layer.receive(3, piece(i)));
-    expect(new Set(sendLines(effects))).toEqual(new Set(['FETCH to 2']));
-    expect(messagesIn(effects)).toMatchObject(
-      [...pieces.keys()].slice(8).map((i) => ({ pieces: [i] })),
-    );
+    const effects = [piece(0, 'lie'), piece(1)].flatMap((message) => layer.receive(2, message));
+    expect([noteLines(effects), sendLines(effects)]).toEqual([['stateRefused from=2 n=10'], []]);
   });
 
-  test.each<[string, number, SlotMessage]>([
-    ['that is here already', 2, piece(0)],
-    ['beyond the list', 2, piece(99)],
-    ['of another state', 2, { ...piece(1), n: 12 }],
-    ['that is false, from a replica that was not asked', 3, piece(1, 'lie')],
-  ])('%s is ignored', (_what, from, message) => {
-    const layer = fetching();
-    layer.receive(2, piece(0));
-    expect(layer.receive(from, message)).toEqual([]);
-    expect(layer.state.transfer?.incoming?.missing).toBe(pieces.length - 1);
-  });
-
-  test('is ignored while no state is being fetched', () => {
-    expect([new SlotTestBench(), behind()].flatMap((layer) => layer.receive(2, piece(0)))).toEqual(
-      [],
-    );
-  });
-
-  test('that is false makes the replica ask the next one for the missing pieces', () => {
-    const layer = fetching();
-    layer.receive(2, piece(0));
-    const effects = layer.receive(2, piece(1, 'lie'));
-    expect([noteLines(effects), sendLines(effects)]).toEqual([
-      ['stateRefused from=2 n=10'],
-      ['FETCH to 3'],
-    ]);
-    expect(messagesIn(effects)).toMatchObject([{ pieces: [1, 2, 3, 4, 5, 6, 7, 8] }]);
-  });
-
-  test('shows that the replier helps, so it is asked once more after a silence', () => {
-    const layer = fetching();
-    layer.receive(2, piece(0));
-    expect([1, 2].flatMap(() => sendLines(silence(layer)))).toEqual(['FETCH to 2', 'FETCH to 3']);
-  });
-
-  test('that is the last installs the state, its history and h at once; the later decisions are asked for', () => {
+  test('that is the last installs the state, its history and h at once; the fastest source is asked for the later decisions', () => {
     const layer = fetching(new SlotTestBench().goOn(1));
     layer.step((core) => takeRequests(core, [...batch(5), ...batch(50)]));
-    for (let i = 1; i < pieces.length; i++) layer.receive(2, piece(i));
+    for (let i = 1; i < pieces.length; i++) layer.receive(0, piece(i));
     expect(layer.state.executed).toBe(1);
     const effects = layer.receive(3, piece(0));
     expect(noteLines(effects)).toEqual(['checkpointStable n=10', 'stateInstalled from=3 n=10']);
-    expect(messagesIn(effects)).toEqual([{ type: 'FETCH-DECIDED', stable: 10, executed: 10 }]);
+    expect(messagesIn(effects)).toEqual([
+      { type: 'FETCH-DECIDED', stable: 10, executed: 10, last: 74 },
+    ]);
+    expect(sendLines(effects)).toEqual(['FETCH-DECIDED to 0']);
     expect(layer.service.digest()).toBe(giver.service.digest());
     expect(executedAbove(layer.state, 0)).toEqual([
       { n: 10, digest: null, history: historyOf(giver.state) },
@@ -205,13 +240,17 @@ describe('a replica that helps', () => {
         m.type === 'STABLE' ? `proof${m.checkpoints[0]?.body.n}` : 'n' in m ? m.n : m.type,
       )
       .join(' ');
-  const asked = (layer: SlotTestBench, stable: number, executed: number): string =>
-    numbered(layer.receive(3, { type: 'FETCH-DECIDED', stable, executed }));
+  const asked = (layer: SlotTestBench, stable: number, executed: number, last = 999): string =>
+    numbered(layer.receive(3, { type: 'FETCH-DECIDED', stable, executed, last }));
 
   test('sends the decisions after those of the asker, each window with its proof; [K11] once in a period', () => {
     const layer = new SlotTestBench().goOn(9);
     expect(asked(layer, 2, 5)).toBe('proof4 6 proof6 7 8 proof8 9');
     expect(asked(layer, 0, 3)).toBe('proof2 4 5');
+  });
+
+  test('sends no decision after the last that is asked for', () => {
+    expect(asked(new SlotTestBench().goOn(9), 2, 3, 5)).toBe('4 proof4 5');
   });
 
   test('[K11] sends a limited number of decisions for one question', () => {
@@ -225,7 +264,7 @@ describe('a replica that helps', () => {
     layer.decisionBytes = 300_000;
     layer.goOn(10);
     expect(asked(layer, 4, 4)).toBe('5 6 proof6 7 8 proof8 9 10 proof10');
-    const effects = layer.receive(3, { type: 'FETCH-DECIDED', stable: 2, executed: 3 });
+    const effects = layer.receive(3, { type: 'FETCH-DECIDED', stable: 2, executed: 3, last: 9 });
     expect(messagesIn(effects)).toMatchObject([
       { type: 'STATE', checkpoints: { 0: { body: { n: 8 } } } },
     ]);

@@ -8,7 +8,7 @@ const repeatsMax = 20;
 
 export class RequestLoopCheck {
   readonly #names: ReadonlySet<string>;
-  /** By replica: how often it has repeated each question since its last timeout. */
+  /** By replica: how often it has asked the same replicas each question since its last timeout. */
   readonly #asked = new Map<ReplicaId, Map<string, number>>();
 
   /** @param names the names of messages that are questions */
@@ -29,8 +29,9 @@ export class RequestLoopCheck {
       const asked = this.#asked.get(self) ?? new Map<string, number>();
       this.#asked.set(self, asked);
       const question = JSON.stringify(effect.message);
-      const times = (asked.get(question) ?? 0) + 1;
-      asked.set(question, times);
+      const key = `${effect.to.join()} ${question}`;
+      const times = (asked.get(key) ?? 0) + 1;
+      asked.set(key, times);
       if (times > repeatsMax) {
         return { id: 'K11', text: `${self} asks the same again with each answer: ${question}` };
       }

@@ -119,7 +119,8 @@ const absences: Record<string, Absence> = {
 
 /**
  * The seconds until a replica that comes back is level: for three seconds in a row it has all that the others had a second
- * before, and needs no new state for that.
+ * before, and needs no new state for that. The others must commit meanwhile, but not in each second: if the slow replica
+ * leads, one view of basic HotStuff takes almost two.
  */
 function secondsUntilLevel(name: ProtocolName, absence: Absence): number {
   const { world, writesPerSecond, characters, secondsAway, delay, lossPerMille } = absence;
@@ -149,13 +150,20 @@ function secondsUntilLevel(name: ProtocolName, absence: Absence): number {
   cluster.delay(away, cluster.others(away), delay, lossPerMille);
   for (const other of cluster.others(away)) cluster.delay(other, [away], delay, lossPerMille);
   let levelSince = 0;
+  let committedThen = cluster.commitIndex(writer);
   for (let second = 1; second <= 20; second++) {
     const before = cluster.commitIndex(writer);
     restored.clear();
     writeForASecond();
-    const isLevel = cluster.commitIndex(away) >= before && cluster.commitIndex(writer) > before;
-    if (!isLevel || restored.has(cluster.simulation.idOf(away))) levelSince = second;
-    if (second === levelSince + 3) return levelSince;
+    const committed = cluster.commitIndex(writer);
+    const isBehind =
+      cluster.commitIndex(away) < before || restored.has(cluster.simulation.idOf(away));
+    const isDue = second === levelSince + 3;
+    if (isDue && !isBehind && committed > committedThen) return levelSince;
+    if (isBehind || isDue) {
+      levelSince = second;
+      committedThen = committed;
+    }
   }
   return Infinity;
 }

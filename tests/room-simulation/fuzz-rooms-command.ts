@@ -20,6 +20,7 @@ export const fuzzRoomsCommand = () =>
     .addOption(integerOption('--count <count>', countHelp, [1, 1e6]).default(20))
     .addOption(integerOption('--acts <count>', 'acts in each room', [0, 500]).default(16))
     .option('--protocol <name>', 'one protocol for all seeds')
+    .option('--script', 'every room has a guest with many keys (default: a third of them)')
     .addOption(jobsOption().default(availableParallelism(), 'one for each core'))
     .option('--no-shrink', 'prints failures as they were found')
     .option('--plan <text>', 'plays one plan, as a failure prints it')

@@ -19,6 +19,7 @@ interface FuzzRoomsOptions {
   readonly count: number;
   readonly acts: number;
   readonly protocol?: string;
+  readonly script?: boolean;
   readonly jobs: number;
   readonly shrink: boolean;
   readonly plan?: string;
@@ -69,13 +70,14 @@ export async function fuzzRooms(options: FuzzRoomsOptions): Promise<number> {
     options.protocol === undefined
       ? undefined
       : parseChoiceOption('--protocol', options.protocol, roomProtocolNames);
+  const room = { acts, protocol, hasScript: options.script };
   const narrate = verbose ? printLines : undefined;
   if (plan !== undefined) return reportRun(await playFuzzPlan(parseFuzzPlan(plan), narrate));
   if (!verbose) {
-    return playCampaign(seeds, options.jobs, { acts, protocol, shrinks: options.shrink });
+    return playCampaign(seeds, options.jobs, { ...room, shrinks: options.shrink });
   }
   if (seeds[0] !== seeds[1]) {
     throw new BadArgumentsError('--verbose needs --plan, or one seed such as --seeds 7.');
   }
-  return reportRun(await playFuzzSeed(seeds[0], { acts, protocol }, narrate));
+  return reportRun(await playFuzzSeed(seeds[0], room, narrate));
 }

@@ -9,6 +9,7 @@ import { isFullSize, bySuiteSize } from '../setup/suite-size.ts';
 import { fuzzActionNames } from './fuzzer/acts/index.ts';
 import { fuzzStepsOfSeed, parseFuzzPlan, protocolOfSeed, formatFuzzPlan } from './fuzzer/plan.ts';
 import { playFuzzPlan, playFuzzSeed } from './fuzzer/play-plan.ts';
+import { scriptSetupOfSeed, seedHasScript } from './fuzzer/script/script-setup.ts';
 import { shrinkPlan } from './fuzzer/shrink.ts';
 
 afterEach(() => vi.restoreAllMocks());
@@ -30,7 +31,7 @@ test('half of the seeds run Raft, PBFT and HotStuff, and the others the rest of 
 
 test('the seeds draw every act', () => {
   const drawn = Array.from({ length: 300 }, (_, seed) => {
-    const steps = fuzzStepsOfSeed(seed);
+    const steps = fuzzStepsOfSeed(seed, seedHasScript(seed) ? scriptSetupOfSeed(seed, 3) : null);
     return Array.from({ length: 16 }, () => steps.next().value.act);
   });
   expect(new Set(drawn.flat())).toEqual(new Set(fuzzActionNames));

@@ -1,6 +1,8 @@
 /** Somebody with one device in a simulated room, who does what the screen asks for. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { HallGuest } from '#runtime/hall/guest.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
+import { seatOfTab } from '#runtime/tab/storage/seat-index.ts';
 import { parseFounderId } from '#ui/base/addresses/addresses.ts';
 import type { HallView } from '#features/workshop/lessons/public-view.ts';
 import type { TabNavigationState } from '#app/shell/tab-navigation-state.ts';
@@ -13,6 +15,8 @@ import type { SimulatedWorld } from './world/world.ts';
 
 /** A person presses a button of a page that refuses them at most this often, in ms. */
 const retryMs = 3_000;
+
+const roomCodeIn = (address: string): string => /^#\/\w+\/(\w+)/.exec(address)?.[1] ?? '';
 
 export class Person {
   readonly name: string;
@@ -60,6 +64,12 @@ export class Person {
     return selected?.type === 'hall' ? selected.handle.guest : null;
   }
 
+  /** The id of this person's key in the room of the tab; `null` without a page or a key. */
+  get memberId(): MemberId | null {
+    const { screen, page, address } = this.tab;
+    return screen?.session.id ?? (page && seatOfTab(page.platform, roomCodeIn(address)));
+  }
+
   /** This person's session, then those of the bots in the tab. */
   get sessions(): readonly RoomSession[] {
     return this.tab.app?.screens.all.map(({ session }) => session) ?? [];
@@ -98,7 +108,7 @@ export class Person {
     const isAsked = place.at === 'name' || (place.at === 'notice' && place.notice !== 'waiting');
     if (!isAsked) return;
     if (place.at === 'notice' && place.notice !== 'seatOffers') this.#pressedAt = now;
-    const code = /^#\/\w+\/(\w+)/.exec(address)?.[1] ?? '';
+    const code = roomCodeIn(address);
     if (place.at === 'name') return void app.join(code, this.name);
     switch (place.notice) {
       case 'seatOffers':

@@ -98,15 +98,27 @@ export class SimulatedRoom {
     founder.link = this.#link;
     void this.facilitatorActions.keepWriting(keepWriting);
     if (!fillsSeats) void this.facilitatorActions.chooseSeats(1);
+    await this.gather(guests, bots);
+  }
+
+  /** Invites `guests` and adds `bots`, and waits until the founder has links with them. */
+  async gather(guests: RoomSetup['people'], bots: number): Promise<void> {
+    const linked = () =>
+      this.founder.view?.members.filter(({ hasLinked }) => hasLinked).length ?? 0;
+    const expected = Math.max(1, linked()) + guests.length + bots;
     for (const traits of guests) this.invite(traits);
     if (bots > 0) void this.facilitatorActions.addBots(bots);
-    const linked = () => founder.view?.members.filter(({ hasLinked }) => hasLinked).length;
-    await this.#expect('the links', () => linked() === this.people.length + bots);
+    await this.#expect('the links', () => linked() === expected);
   }
 
   /** Opens the room, and waits until its first epoch runs on all screens. */
   async start(setup: RoomSetup): Promise<void> {
     await this.open(setup);
+    await this.startEpoch(setup);
+  }
+
+  /** Presses *Start* in the lobby, and waits until the epoch runs on all screens. */
+  async startEpoch(setup: Pick<RoomSetup, 'protocol' | 'pace' | 'switches'>): Promise<void> {
     const { facilitatorActions } = this;
     void facilitatorActions.chooseProtocol(setup.protocol);
     void facilitatorActions.chooseProfile(setup.pace);

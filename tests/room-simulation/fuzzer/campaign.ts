@@ -2,7 +2,7 @@
 import { fuzzActionNames, type FuzzActionName } from './acts/index.ts';
 import { formatFuzzPlan } from './plan.ts';
 import { playFuzzSeed, type FuzzRunResult, type FuzzSeedOptions } from './play-plan.ts';
-import { rareStateNames, type RareState } from './rare-states.ts';
+import { screenStateNames, scriptStateNames, type RareState } from './rare-states.ts';
 import { shrinkPlan } from './shrink.ts';
 
 /** A smaller campaign may miss a rare state by chance. */
@@ -11,6 +11,8 @@ const seedsForCoverage = 300;
 export interface SeedOutcome extends Pick<FuzzRunResult, 'recovered' | 'digest'> {
   readonly seed: number;
   readonly protocol: string;
+  /** The number of the script's keys; `null` in a room without a script. */
+  readonly keys: number | null;
   readonly acts: readonly FuzzActionName[];
   readonly reached: readonly RareState[];
   /** The lines that explain a failure; `null` if the room has kept its promises. */
@@ -26,7 +28,9 @@ export async function seedOutcomeOf(seed: number, options: CampaignOptions): Pro
   const { recovered, digest, reached, plan } = run;
   const failure = run.failure && failureLines(options.shrinks ? await shrinkPlan(run) : run);
   const acts = happened.map(({ act }) => act);
-  return { seed, protocol: plan.setup.protocol, acts, reached, recovered, digest, failure };
+  const { protocol } = plan.setup;
+  const keys = plan.script?.keys ?? null;
+  return { seed, protocol, keys, acts, reached, recovered, digest, failure };
 }
 
 export function failureLines({ failure, plan }: FuzzRunResult): readonly string[] {
@@ -36,9 +40,10 @@ export function failureLines({ failure, plan }: FuzzRunResult): readonly string[
 
 const seconds = (ms: number): string => `${(ms / 1_000).toFixed(1)} s`;
 
-export function progressLine({ seed, protocol, digest, recovered }: SeedOutcome): string {
+export function progressLine({ seed, protocol, keys, digest, recovered }: SeedOutcome): string {
   const result = recovered ? `back after ${seconds(recovered.tookMs)}` : 'FAILED';
-  return `seed ${seed}, ${protocol}, run ${digest}: ${result}`;
+  const script = keys === null ? '' : `, a script with ${keys} keys`;
+  return `seed ${seed}, ${protocol}${script}, run ${digest}: ${result}`;
 }
 
 /** The report, and whether the campaign has passed. */
@@ -51,13 +56,15 @@ export function campaignReportOf(outcomes: readonly SeedOutcome[]) {
   const protocols = [...new Set(outcomes.map(({ protocol }) => protocol))].sort();
   const acts = counts(fuzzActionNames, (one) => one.acts);
   const states = [
-    ...counts(rareStateNames, (one) => one.reached),
+    ...counts(screenStateNames, (one) => one.reached),
     [
       'too few disks for a quorum',
       outcomes.filter(({ recovered }) => recovered?.hadNoQuorum).length,
     ] as const,
   ];
-  const missed = [...acts, ...states].flatMap(([name, runs]) => (runs === 0 ? name : []));
+  const scripts = outcomes.filter(({ keys }) => keys !== null).length;
+  const scriptStates = counts(scriptStateNames, (one) => one.reached);
+  const missed = [...acts, ...states, ...scriptStates].flatMap(([name, runs]) => (runs === 0 ? name : []));
   const failed = outcomes.filter(({ failure }) => failure).map(({ seed }) => seed);
   const times = outcomes.flatMap(({ recovered }) => recovered?.tookMs ?? []).sort((a, b) => a - b);
   const at = (share: number): string => seconds(times[Math.floor(share * (times.length - 1))] ?? 0);
@@ -68,6 +75,7 @@ export function campaignReportOf(outcomes: readonly SeedOutcome[]) {
     ),
     ...table('Runs that reached each act', acts),
     ...table('Runs that reached each rare state', states),
+    ...table(`Of ${scripts} runs with a script, those that reached each of its states`, scriptStates),
     '',
     `From the end of the faults to the last answer, in virtual time: median ${at(0.5)}, 99 % ${at(0.99)}, longest ${at(1)}.`,
     ...(missed.length > 0 ? [`No run reached: ${missed.join(', ')}.`] : []),

@@ -50,9 +50,9 @@ function readingsIn({ people }: SimulatedRoom): readonly Reading[] {
   });
 }
 
-const replicasOf = ({ people }: SimulatedRoom, cluster: string): readonly InspectedReplica[] =>
-  people
-    .flatMap(({ device }) => [...device.replicas].flatMap((replica) => replica.inspect() ?? []))
+const replicasOf = ({ world }: SimulatedRoom, cluster: string): readonly InspectedReplica[] =>
+  world.devices
+    .flatMap(({ replicas }) => [...replicas].flatMap((replica) => replica.inspect() ?? []))
     .filter((replica) => replica.cluster === cluster);
 
 /** Whether the core of `id` leads, and the cores of a quorum of its voters follow it in its term. */

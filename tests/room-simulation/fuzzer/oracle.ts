@@ -1,10 +1,13 @@
 /** What the fuzzer remembers of a run: what people were promised, and who has left the protocol's fault model. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { protocolNamed } from '#protocols/registry.ts';
+import { agreedEpochEndOf } from '#runtime/room/epoch/base-state.ts';
 import { genesisDigest, type Genesis } from '#runtime/room/epoch/genesis.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import { writtenKeyOf, RoomFailure, type SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
+import { ballotOn } from './script/question.ts';
+import type { Script } from './script/script.ts';
 
 /** Time for a screen to draw what an order has done, in ms. */
 const orderShownMs = 1_000;
@@ -14,6 +17,8 @@ export class FuzzOracle {
   isHarmed = false;
   /** The one member who may lie without harm. */
   liar: MemberId | null = null;
+  /** `null` in a room without one, and before its lobby. */
+  script: Script | null = null;
   readonly #room: SimulatedRoom;
   #keys = 0;
   /** By digest. */
@@ -23,6 +28,10 @@ export class FuzzOracle {
   readonly #acknowledged = new Map<string, Genesis>();
   /** By key: the epoch that ran in its writer's tab when the write was first shown. */
   readonly #sentIn = new Map<string, Genesis>();
+  /** By turn: the keys of the people who have chosen an answer. */
+  readonly #voters = new Map<number, Set<MemberId>>();
+  /** The epochs whose end a facilitator has ordered, by room and number. */
+  readonly #ordered = new Set<string>();
   #failed: string | null = null;
 
   constructor(room: SimulatedRoom) {
@@ -76,6 +85,15 @@ export class FuzzOracle {
         if (hosts) this.#noteWrite(key, outcome.type === 'answered' && outcome.result.ok, hosts);
       }
     }
+    if (!this.script) return;
+    this.script.look();
+    this.#noteVotes();
+    this.#checkEpochEnd();
+  }
+
+  /** How many keys of people have answered the round of this turn. Only in a room with a script. */
+  votersIn(turn: number): number {
+    return this.#voters.get(turn)?.size ?? 0;
   }
 
   /**
@@ -86,6 +104,28 @@ export class FuzzOracle {
     for (let earlier = this.#before(first); earlier; earlier = this.#before(first)) first = earlier;
     const isOwed = ({ room, epoch }: Genesis) => room === last.room && epoch >= first.epoch;
     return [...this.#acknowledged].flatMap(([key, genesis]) => (isOwed(genesis) ? key : []));
+  }
+
+  #noteVotes(): void {
+    for (const person of this.#room.people) {
+      const { turn, chosen = null } = ballotOn(person) ?? {};
+      if (turn === undefined || chosen === null || !person.memberId) continue;
+      this.#voters.set(turn, (this.#voters.get(turn) ?? new Set()).add(person.memberId));
+    }
+  }
+
+  /** The room replaces an epoch that has ended without an order, so no later check would notice. */
+  #checkEpochEnd(): void {
+    const sessions = this.#room.people.flatMap(({ screen }) => screen?.session ?? []);
+    for (const { roomConfig } of sessions) {
+      const { room, epoch = 0 } = roomConfig?.genesis?.genesis ?? {};
+      this.#ordered.add(`${room} ${roomConfig?.next ? epoch : epoch - 1}`);
+    }
+    for (const { run, ends, id } of this.isHarmed ? [] : sessions) {
+      if (!run || this.#ordered.has(`${run.genesis.room} ${run.genesis.epoch}`)) continue;
+      if (!agreedEpochEndOf(ends.reports, run, id)) continue;
+      throw new RoomFailure('epoch ended', `nobody has ordered the end of ${run.genesis.epoch}`);
+    }
   }
 
   #before({ carried }: Genesis): Genesis | undefined {

@@ -12,7 +12,8 @@ import { parseIntegerOption, parseChoiceOption } from '#cli/options.ts';
 import { personNames, type RoomSetup } from '../simulated-room.ts';
 import { defaultDeviceTraits, type DeviceTraits } from '../world/device.ts';
 import { randomDeviceTraits } from './acts/devices.ts';
-import { fuzzActionNames, fuzzActions, type FuzzActionName } from './acts/index.ts';
+import { fuzzActionNames, fuzzActions, scriptActionNames, type FuzzActionName } from './acts/index.ts';
+import { formatScriptSetup, parseScriptSetup, type ScriptSetup } from './script/script-setup.ts';
 
 const mainProtocols: readonly RoomProtocolName[] = ['raft', 'pbft', 'hotstuff'];
 const otherProtocols = roomProtocolNames.filter((name) => !mainProtocols.includes(name));
@@ -97,6 +98,8 @@ export interface FuzzPlan {
   readonly seed: number;
   readonly setup: RoomSetup;
   readonly steps: readonly FuzzStep[];
+  /** `null`: the room has only careless people. */
+  readonly script: ScriptSetup | null;
 }
 
 /** Odd seeds take Raft, PBFT and HotStuff in turn, and even seeds the rest of the registry. */
@@ -137,13 +140,50 @@ export function roomSetupOfSeed(seed: number, protocol = protocolOfSeed(seed)): 
   return { protocol, pace, switches, people, bots, keepWriting: random.chance(500) };
 }
 
+/** Beside a script, people do not lie: it alone uses what a protocol tolerates. */
+const lyingActs: readonly FuzzActionName[] = ['lie', 'lie as the leader', 'lying disk'];
+/** With these, people meet the script. */
+const actsBesideScript: readonly FuzzActionName[] = [
+  'latecomer',
+  'seat a guest',
+  'start a lesson',
+  'new epoch',
+  'delegate',
+  'reload',
+  'read the headlines',
+];
+
+const weighted = (names: readonly FuzzActionName[]): FuzzActionName[] =>
+  names.flatMap((name) => Array<FuzzActionName>(fuzzActions[name].weight).fill(name));
+
+/** Most scripts meet a hall in which somebody was before them. */
+function openingOf(random: SeededRandom, { opening = [] }: Theme): readonly FuzzActionName[] {
+  const opensHall = !opening.includes('hall') && random.chance(700);
+  const attacks = ['script lies', 'script fills the store'] as const;
+  return [
+    ...(opensHall ? (['hall', 'latecomer'] as const) : []),
+    ...opening.filter((name) => !lyingActs.includes(name)),
+    'keys enter',
+    ...attacks.filter(() => random.chance(400)),
+  ];
+}
+
 /** Draws steps without end. Each seed leaves out half of the acts, so that the others meet more often (swarm testing). */
-export function* fuzzStepsOfSeed(seed: number): Generator<FuzzStep, never> {
+export function* fuzzStepsOfSeed(seed: number, script: ScriptSetup | null): Generator<FuzzStep, never> {
   const random = new SeededRandom(seed, 'steps');
-  const chosen = fuzzActionNames.filter((name) => name === 'write' || random.chance(500));
-  const bag = chosen.flatMap((name) => Array<FuzzActionName>(fuzzActions[name].weight).fill(name));
-  bag.push(...themeOf(seed).acts.flatMap((name) => Array<FuzzActionName>(themeWeight).fill(name)));
-  for (const act of themeOf(seed).opening ?? []) {
+  const theme = themeOf(seed);
+  const careless = fuzzActionNames.filter((name) => !scriptActionNames.includes(name));
+  const own = [
+    ...weighted(careless.filter((name) => name === 'write' || random.chance(500))),
+    ...theme.acts.flatMap((name) => Array<FuzzActionName>(themeWeight).fill(name)),
+  ];
+  const bag = script
+    ? [
+        ...own.filter((name) => !lyingActs.includes(name)),
+        ...weighted([...scriptActionNames, ...actsBesideScript]),
+      ]
+    : own;
+  for (const act of script ? openingOf(random, theme) : (theme.opening ?? [])) {
     yield { act, who: 0, choice: random.between(0, 999), isDouble: false, pauseMs: 3_000 };
   }
   for (;;) {
@@ -159,6 +199,7 @@ export function* fuzzStepsOfSeed(seed: number): Generator<FuzzStep, never> {
 
 // A plan as text, for a command line or a test:
 // `7 raft wifi writing; Ana, Ben isolated, bot; crash 0 412 1000, new epoch 0 3 12000 twice`
+// A script is a fourth part.
 
 /** Among the switches of a plan: the room writes by itself. */
 const writingWord = 'writing';
@@ -181,14 +222,15 @@ function textOfPerson(traits: Partial<DeviceTraits>, index: number): string {
   ].join(' ');
 }
 
-export function formatFuzzPlan({ seed, setup, steps }: FuzzPlan): string {
+export function formatFuzzPlan({ seed, setup, steps, script }: FuzzPlan): string {
   const writing = setup.keepWriting ? [writingWord] : [];
   const head = [seed, setup.protocol, setup.pace, ...writing, ...setup.switches].join(' ');
   const seats = [...setup.people.map(textOfPerson), ...Array<string>(setup.bots).fill('bot')];
   const acts = steps.map(({ act, who, choice, pauseMs, isDouble }) =>
     [act, who, choice, pauseMs, ...(isDouble ? ['twice'] : [])].join(' '),
   );
-  return [head, seats.join(', '), acts.join(', ')].join('; ');
+  const parts = [head, seats.join(', '), acts.join(', ')];
+  return [...parts, ...(script ? [formatScriptSetup(script)] : [])].join('; ');
 }
 
 function traitsOfText(text: string): Partial<DeviceTraits> {
@@ -217,7 +259,7 @@ function stepOfText(text: string): FuzzStep {
 /** @throws BadArgumentsError if `text` is not what {@link formatFuzzPlan} writes */
 export function parseFuzzPlan(text: string): FuzzPlan {
   const listOf = (part = ''): string[] => part.split(',').flatMap((item) => item.trim() || []);
-  const [head = '', seatList, stepList] = text.split(';');
+  const [head = '', seatList, stepList, script] = text.split(';');
   const [seed = '', protocol = '', pace = '', ...switches] = head.trim().split(' ');
   const seats = listOf(seatList);
   const people = seats.filter((seat) => seat !== 'bot').map(traitsOfText);
@@ -235,5 +277,6 @@ export function parseFuzzPlan(text: string): FuzzPlan {
       bots: seats.length - people.length,
     },
     steps: listOf(stepList).map(stepOfText),
+    script: script === undefined ? null : parseScriptSetup(script.trim()),
   };
 }

@@ -6,8 +6,11 @@ import { fuzzActions } from './acts/index.ts';
 import { FuzzOracle } from './oracle.ts';
 import { describeScreen } from './screen-snapshots.ts';
 import { roomSetupOfSeed, fuzzStepsOfSeed, type FuzzPlan, type FuzzStep } from './plan.ts';
-import { rareStateNames, rareStates, type RareState } from './rare-states.ts';
+import { rareStatesIn, type RareState } from './rare-states.ts';
 import { RecoveryCheck, type RecoveryResult } from './recovery.ts';
+import { ScriptCheck } from './script/script-check.ts';
+import { scriptSetupOfSeed, seedHasScript } from './script/script-setup.ts';
+import { Script } from './script/script.ts';
 
 /** Somebody who is away comes back for their step, and waits this long for the screen, in ms. */
 const returnMs = 3_000;
@@ -41,9 +44,22 @@ class Player {
     this.#narrate = narrate;
     room.onPoll = () => {
       this.#oracle.look();
-      for (const name of rareStateNames)
-        if (room.people.some(rareStates[name])) this.reached.add(name);
+      for (const name of rareStatesIn(room, this.#oracle, this.reached)) this.reached.add(name);
     };
+  }
+
+  /** Opens the room, and starts its first epoch. */
+  async start({ setup, script }: Pick<FuzzPlan, 'setup' | 'script'>): Promise<void> {
+    const room = this.#room;
+    if (!script) return room.start(setup);
+    const first = script.comesAfter ?? setup.people.length;
+    await room.open({ ...setup, people: setup.people.slice(0, first) });
+    this.#oracle.script = new Script(room, script);
+    if (script.comesAfter !== null) await this.#oracle.script.enterLobby();
+    await room.gather(setup.people.slice(first), 0);
+    if (script.isSeated) await this.#oracle.script.takeSeat();
+    await room.startEpoch(setup);
+    this.#oracle.script.noteEarlier();
   }
 
   /** Takes `step` if it is possible, or if its person had to come back for it. Otherwise nothing happens. */
@@ -74,7 +90,9 @@ class Player {
 
   recover(): Promise<RecoveryResult> {
     this.#tell('the faults end');
-    return new RecoveryCheck(this.#room, this.#oracle).run();
+    const { script } = this.#oracle;
+    if (!script) return new RecoveryCheck(this.#room, this.#oracle).run();
+    return new ScriptCheck(script, this.#oracle, (line) => this.#tell(line)).run();
   }
 
   tellScreens(): void {
@@ -96,15 +114,15 @@ class Player {
   }
 }
 
-type Script = Omit<FuzzPlan, 'steps'> & { act(player: Player): Promise<void> };
+type Play = Omit<FuzzPlan, 'steps'> & { act(player: Player): Promise<void> };
 
-function play({ seed, setup, act }: Script, narrate?: StepLogger): Promise<FuzzRunResult> {
+function play({ seed, setup, script, act }: Play, narrate?: StepLogger): Promise<FuzzRunResult> {
   return SimulatedRoom.play(seed, async (room) => {
     const player = new Player(room, narrate);
     let recovered: RecoveryResult | null = null;
     let failure: FuzzRunResult['failure'] = null;
     try {
-      await room.start(setup);
+      await player.start({ setup, script });
       await act(player);
       recovered = await player.recover();
     } catch (error) {
@@ -113,7 +131,7 @@ function play({ seed, setup, act }: Script, narrate?: StepLogger): Promise<FuzzR
       failure = { kind, message };
     }
     if (narrate) player.tellScreens();
-    const plan = { seed, setup, steps: player.taken };
+    const plan = { seed, setup, script, steps: player.taken };
     return { plan, failure, recovered, reached: [...player.reached], digest: room.world.digest };
   });
 }
@@ -129,19 +147,24 @@ export interface FuzzSeedOptions {
   /** How many acts must really happen. */
   readonly acts: number;
   readonly protocol?: FuzzPlan['setup']['protocol'] | undefined;
+  /** Whether the room has a script. By default a third of the seeds have one. */
+  readonly hasScript?: boolean | undefined;
 }
 
 /** Also resolves to the acts that happened. */
 export async function playFuzzSeed(seed: number, options: FuzzSeedOptions, narrate?: StepLogger) {
+  const { protocol, hasScript = seedHasScript(seed) } = options;
+  const setup = roomSetupOfSeed(seed, protocol);
+  const script = hasScript ? scriptSetupOfSeed(seed, setup.people.length) : null;
   const happened: FuzzStep[] = [];
   const act = async (player: Player): Promise<void> => {
-    const steps = fuzzStepsOfSeed(seed);
+    const steps = fuzzStepsOfSeed(seed, script);
     for (let draws = 0; happened.length < options.acts; draws++) {
       if (draws === drawsMax) throw new RoomFailure('stuck', 'nobody can do anything');
       const step = steps.next().value;
       if (await player.take(step)) happened.push(step);
     }
   };
-  const run = await play({ seed, setup: roomSetupOfSeed(seed, options.protocol), act }, narrate);
+  const run = await play({ seed, setup, script, act }, narrate);
   return { ...run, happened };
 }

@@ -1,13 +1,17 @@
 /** States that only some runs reach. A campaign counts them, so that the fuzzer cannot grow shallow unnoticed. */
 import type { ProblemNoticeKind } from '#app/shell/tab-navigation-state.ts';
+import { policyLimits } from '#signaling/rules/signed-policy.ts';
 import type { Person } from '../person.ts';
+import type { SimulatedRoom } from '../simulated-room.ts';
+import type { FuzzOracle } from './oracle.ts';
+import { scriptTextPattern, type Script } from './script/script.ts';
 
 const sees =
   (notice: ProblemNoticeKind) =>
   ({ place }: Person): boolean =>
     place?.at === 'notice' && place.notice === notice;
 
-export const rareStates = {
+const screenStates = {
   'a link through the server': ({ view }) =>
     view?.members.some(({ link }) => link?.path === 'relayed'),
   'a page that is slow, not dead': ({ view }) =>
@@ -44,5 +48,67 @@ export const rareStates = {
   'a result of a lesson': ({ screen }) => screen?.lessons.view?.phase === 'result',
 } satisfies Record<string, (person: Person) => unknown>;
 
-export type RareState = keyof typeof rareStates;
-export const rareStateNames = Object.keys(rareStates) as RareState[];
+const keysInside = ({ keys }: Script): number => keys.filter(({ isInside }) => isInside).length;
+const hasKeyAt = (place: Script['keys'][number]['place']) => (script: Script) =>
+  script.keys.some((key) => key.place === place);
+const onScreens =
+  (read: (person: Person, script: Script) => unknown) =>
+  (script: Script): boolean =>
+    script.room.people.some((person) => read(person, script));
+const removedBy = (way: Script['setup']['way']) => (script: Script) => script.removedBy.has(way);
+
+const scriptStates = {
+  'keys in the lobby': (script) => script.setup.comesAfter !== null && keysInside(script) > 0,
+  'a person after the first keys': onScreens(
+    (person, script) => (person.view ?? person.guest?.state.name) && !script.cameEarlier(person),
+  ),
+  'an earlier person in the hall': onScreens(
+    (person, script) => person.guest && script.cameEarlier(person) && hasKeyAt('hall')(script),
+  ),
+  'keys as members': hasKeyAt('members'),
+  'keys in the hall': hasKeyAt('hall'),
+  'keys at the door': hasKeyAt('door'),
+  'over 256 keys inside': (script) => keysInside(script) > policyLimits.removedMax,
+  'over 1,000 keys inside': (script) => keysInside(script) > 1_000,
+  'counted votes of keys': onScreens(({ screen }, script) =>
+    [...(screen?.lessons.controller?.ballots.names.keys() ?? [])].some((id) => script.owns(id)),
+  ),
+  'raised hands of keys': onScreens(({ view }, script) =>
+    view?.hall.hands.some((id) => script.owns(id)),
+  ),
+  'a key called from the hall': onScreens(({ screen }, { keys }) =>
+    screen?.session.door.hall?.members.some((id) => keys.some((key) => key.id === id)),
+  ),
+  'junk on a screen': onScreens(({ view }) =>
+    view?.store.entries.some(({ key }) => scriptTextPattern.value.test(key)),
+  ),
+  'keys beside a deputy': onScreens(
+    ({ screen }, script) => (screen?.session.facilitators.length ?? 0) > 1 && keysInside(script),
+  ),
+  'keys during a lesson': onScreens(
+    ({ screen }, script) => screen?.lessons.view?.epoch && keysInside(script),
+  ),
+  'a seat of the script': ({ tabs }) => tabs.some(({ view }) => view?.header.seated),
+  'a lie of that seat': ({ tabs }) => tabs.some(({ screen }) => screen?.session.forensics.lies[0]),
+  'no space for the script': ({ errors }) => errors.has('state-full'),
+  'an order of the script refused': ({ errors }) => errors.has('not-authorized'),
+  'removed one by one': removedBy('one by one'),
+  'removed as all who came after': removedBy('all who came after'),
+} satisfies Record<string, (script: Script) => unknown>;
+
+const namesOf = <T extends object>(states: T) => Object.keys(states) as (keyof T)[];
+export const screenStateNames = namesOf(screenStates);
+export const scriptStateNames = namesOf(scriptStates);
+export type RareState = keyof typeof screenStates | keyof typeof scriptStates;
+
+/** The states that `room` is in now, apart from those that are `known`. */
+export function rareStatesIn(
+  { people }: SimulatedRoom,
+  { script }: FuzzOracle,
+  known: ReadonlySet<RareState>,
+): readonly RareState[] {
+  return [
+    ...screenStateNames.filter((name) => !known.has(name) && people.some(screenStates[name])),
+    ...scriptStateNames.filter((name) => !known.has(name) && script && scriptStates[name](script)),
+  ];
+}

@@ -47,20 +47,8 @@ export class RecoveryCheck {
   /** @throws RoomFailure if the room breaks one of its {@link recoveryDeadlines} */
   async run(): Promise<RecoveryResult> {
     const room = this.#room;
-    room.world.server.start();
     const begun = room.now;
-    this.#undo([room.founder]);
-    await room.pass(300);
-    // *Heal all* comes while the others are still away. It alone must end their cuts, clocks and disks.
-    await this.#expect(
-      'outside',
-      recoveryDeadlines.returnMs,
-      () => this.#whoIsOutside([room.founder]),
-      [room.founder],
-    );
-    void room.facilitatorActions.healAll();
-    await room.pass(300);
-    this.#undoneAt = -Infinity;
+    await this.#endFaults();
     await this.#expect(
       'outside',
       recoveryDeadlines.returnMs,
@@ -85,6 +73,41 @@ export class RecoveryCheck {
       () => falseClaimIn(room, this.#oracle) ?? falseStallIn(room),
     );
     return { tookMs, hadNoQuorum };
+  }
+
+  /**
+   * The same while a script is in the room, and only for the people who `isOwed`: they come back, and their writes
+   * succeed after an `attack`.
+   */
+  async runBeside(attack: () => Promise<void>, isOwed: (person: Person) => boolean): Promise<void> {
+    const { returnMs, answerMs, agreeMs } = recoveryDeadlines;
+    const owed = () => this.#admitted.filter(isOwed);
+    const isBack = () => this.#whoIsOutside(owed()) ?? this.#differs(['epoch'], owed());
+    await this.#endFaults();
+    await this.#expect('outside', returnMs, () => this.#whoIsOutside(this.#admitted) ?? isBack());
+    if (this.#oracle.isHarmed || !this.#hasQuorum()) await this.#startEmpty();
+    await attack();
+    await this.#expect('outside beside the script', returnMs, isBack);
+    await this.#expect('no write beside the script', answerMs, this.#answerCheck(owed));
+    await this.#expect('lost write', agreeMs, () => this.#lostWrites());
+    if (!this.#oracle.isHarmed) this.#checkSafety();
+  }
+
+  async #endFaults(): Promise<void> {
+    const room = this.#room;
+    room.world.server.start();
+    this.#undo([room.founder]);
+    await room.pass(300);
+    // *Heal all* comes while the others are still away. It alone must end their cuts, clocks and disks.
+    await this.#expect(
+      'outside',
+      recoveryDeadlines.returnMs,
+      () => this.#whoIsOutside([room.founder]),
+      [room.founder],
+    );
+    void room.facilitatorActions.healAll();
+    await room.pass(300);
+    this.#undoneAt = -Infinity;
   }
 
   /** Everybody whom no facilitator has removed. */
@@ -184,7 +207,7 @@ export class RecoveryCheck {
   }
 
   /** Returns a check that writes for each person, again only if a screen says that the outcome will not come. */
-  #answerCheck(): () => string | null {
+  #answerCheck(people = () => this.#admitted): () => string | null {
     const keys = new Map<Person, { readonly key: string; readonly by: unknown }>();
     const decidedBefore = new Map<string, number>();
     let begunAt = this.#room.now;
@@ -207,7 +230,7 @@ export class RecoveryCheck {
         decidedBefore.clear();
         begunAt = this.#room.now;
       }
-      const writers = this.#admitted.filter(({ link }) => !link.includes('watch'));
+      const writers = people().filter(({ link }) => !link.includes('watch'));
       const waiting = writers.filter((person) => !isAnswered(person));
       const words = waiting.map((one) => `${one.name} (${stateOf(one, keys.get(one)?.key ?? '')})`);
       return waiting.length > 0 ? words.join(', ') : null;
@@ -252,8 +275,9 @@ export class RecoveryCheck {
     return missing ? `no screen shows ${missing.options.seat.name}` : null;
   }
 
-  #differs(parts?: Parameters<typeof describeDifference>[1]): string | null {
-    const pictures = this.#members.map(
+  #differs(parts?: Parameters<typeof describeDifference>[1], people = this.#admitted): string | null {
+    const members = people.filter(({ guest }) => guest === null);
+    const pictures = members.map(
       ({ name, view }) => [name, view && screenSnapshotOf(view)] as const,
     );
     return describeDifference(pictures, parts);
@@ -284,11 +308,12 @@ export class RecoveryCheck {
   #lostWrites(): string | null {
     const genesis = this.#session?.run?.genesis;
     if (!genesis || protocolNamed(genesis.protocol).instances) return null;
-    const stored = this.#room.founder.view?.store.entries.map(({ key }) => key) ?? [];
-    // Screens hide what a removed person has written.
-    const hidden = stored.filter((key) => key.includes(hiddenTextPlaceholder));
+    const { entries = [], total = 0 } = this.#room.founder.view?.store ?? {};
+    const stored = entries.map(({ key }) => key);
+    // Screens hide what a removed person has written, and show only the newest entries.
+    const unseen = total - stored.filter((key) => !key.includes(hiddenTextPlaceholder)).length;
     const lost = this.#oracle.owedBy(genesis).filter((key) => !stored.includes(key));
-    return lost.length > hidden.length ? lost.join(', ') : null;
+    return lost.length > unseen ? lost.join(', ') : null;
   }
 
   /** Waits until `problemOf` finds nothing. Meanwhile `people` come back, and undo what their screens show. */

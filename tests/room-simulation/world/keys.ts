@@ -1,17 +1,36 @@
-/** Real signatures, made at once by Node. The world knows those that it has made, and need not verify them. */
-import { createPrivateKey, createPublicKey, hash, sign } from 'node:crypto';
+/** Real signatures and shared secrets, made at once by Node. The world knows the signatures that it has made, and need not verify them. */
+import { createPrivateKey, createPublicKey, diffieHellman, hash, sign, type KeyObject } from 'node:crypto';
 import { ed25519 } from '@noble/curves/ed25519.js';
 import type { Cryptography } from '#runtime/host/crypto/cryptography.ts';
-import { sharedSecretOf } from '#runtime/host/crypto/key-agreement.ts';
 import type { SimulatedThread } from './thread.ts';
 
 /** RFC 8410 §7, up to the key itself. */
-const pkcs8Head = Buffer.from('302e020100300506032b657004220420', 'hex');
+const pkcs8Heads = {
+  ed25519: Buffer.from('302e020100300506032b657004220420', 'hex'),
+  x25519: Buffer.from('302e020100300506032b656e04220420', 'hex'),
+};
 /** How long a browser takes for a signature, and for a pairing, in ms. */
 const signatureMs = 0.25;
 const turnMs = 4;
 
 const digestOf = (...parts: Uint8Array[]): string => hash('sha1', Buffer.concat(parts), 'base64');
+
+const privateKeyOf = (head: Buffer, secret: Uint8Array): KeyObject =>
+  createPrivateKey({ key: Buffer.concat([head, secret]), format: 'der', type: 'pkcs8' });
+
+const agreementKeyOf = (secretKey: Uint8Array): KeyObject =>
+  privateKeyOf(pkcs8Heads.x25519, ed25519.utils.toMontgomerySecret(secretKey));
+
+/** `null` if `other` is invalid or of small order. */
+function sharedSecretOf(privateKey: KeyObject, other: Uint8Array): Uint8Array | null {
+  try {
+    const x = Buffer.from(ed25519.utils.toMontgomery(other)).toString('base64url');
+    const publicKey = createPublicKey({ format: 'jwk', key: { kty: 'OKP', crv: 'X25519', x } });
+    return new Uint8Array(diffieHellman({ privateKey, publicKey }));
+  } catch {
+    return null;
+  }
+}
 
 export class SimulatedKeys {
   /** Digests of key, signature and message. */
@@ -29,15 +48,17 @@ export class SimulatedKeys {
         }),
       verify: (publicKey, message, signature) =>
         later(signatureMs, () => this.#isValid(publicKey, message, signature)),
-      createAgree: (secretKey) => (publicKey) =>
-        later(signatureMs, () => sharedSecretOf(secretKey, publicKey)),
+      createAgree: (secretKey) => {
+        let own: KeyObject | undefined;
+        return (publicKey) =>
+          later(signatureMs, () => sharedSecretOf((own ??= agreementKeyOf(secretKey)), publicKey));
+      },
       runInTimeSlice: (compute) => later(turnMs, compute),
     };
   }
 
   #signerOf(secretKey: Uint8Array): (message: Uint8Array) => Uint8Array {
-    const pkcs8 = Buffer.concat([pkcs8Head, secretKey]);
-    const key = createPrivateKey({ key: pkcs8, format: 'der', type: 'pkcs8' });
+    const key = privateKeyOf(pkcs8Heads.ed25519, secretKey);
     const publicKey = createPublicKey(key).export({ format: 'der', type: 'spki' }).subarray(-32);
     return (message) => {
       const signature = new Uint8Array(sign(null, message, key));

@@ -14,6 +14,8 @@ export class SimulatedWorld {
   readonly server: SimulatedServer;
   /** By the numbers that stand for their offers and answers. */
   readonly attempts: SimulatedPeerConnection[] = [];
+  /** Those with a browser. */
+  readonly devices: SimulatedDevice[] = [];
   readonly #trace = createHash('sha1');
 
   constructor(seed: number) {
@@ -26,9 +28,9 @@ export class SimulatedWorld {
 
   /** A browser on a new device. `name` must be new too. */
   addBrowser(name: string, traits: Partial<DeviceTraits> = {}): SimulatedBrowser {
-    return new SimulatedBrowser(
-      new SimulatedDevice(name, this, { ...defaultDeviceTraits, ...traits }),
-    );
+    const device = new SimulatedDevice(name, this, { ...defaultDeviceTraits, ...traits });
+    this.devices.push(device);
+    return new SimulatedBrowser(device);
   }
 
   /** A message of this size enters the network now. */

@@ -6,6 +6,7 @@ import { bankFuzzActions } from './banks.ts';
 import { controlFuzzActions } from './controls.ts';
 import { deviceFuzzActions } from './devices.ts';
 import { facilitatorFuzzActions } from './facilitator.ts';
+import { scriptFuzzActions } from './script.ts';
 
 const all = {
   ...controlFuzzActions,
@@ -19,8 +20,11 @@ const all = {
     run: () => true,
     check: ({ room, oracle }) => checkHeadlines(room, oracle),
   } satisfies FuzzAction,
+  ...scriptFuzzActions,
 };
 
 export type FuzzActionName = keyof typeof all;
 export const fuzzActions: Readonly<Record<FuzzActionName, FuzzAction>> = all;
 export const fuzzActionNames = Object.keys(fuzzActions) as FuzzActionName[];
+/** Those that only a room with a script has. */
+export const scriptActionNames = Object.keys(scriptFuzzActions) as FuzzActionName[];

@@ -1,0 +1,46 @@
+/** How a facilitator removes the script, with the buttons of *People*. She knows its names when she sees them. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { RoomView } from '#ui/screens/room/room-view.ts';
+import type { Person } from '../../person.ts';
+import { pressesMax, type RemovalWay } from './script-setup.ts';
+import type { Script } from './script.ts';
+
+/** Between two presses, in ms. */
+const pressMs = 400;
+
+/** The list under *Remove all who came after*, earliest first. */
+function guestsOn({ door, hall }: RoomView): readonly MemberId[] {
+  const all = [...(door?.guests ?? []), ...hall.guests].sort((a, b) => a.since - b.since);
+  return [...new Set(all.map(({ id }) => id))];
+}
+
+const keysOn = (script: Script, { view }: Person): readonly MemberId[] =>
+  view ? guestsOn(view).filter((id) => script.owns(id)) : [];
+
+async function removeOneByOne(script: Script, lecturer: Person): Promise<void> {
+  for (const id of keysOn(script, lecturer).slice(0, 2 * pressesMax)) {
+    void lecturer.screen?.facilitatorActions.remove(id);
+    await script.room.pass(pressMs);
+  }
+}
+
+/** She keeps as many people as she can, and removes the keys among them one by one. */
+async function removeAllAfter(script: Script, lecturer: Person): Promise<void> {
+  const guests = lecturer.view ? guestsOn(lecturer.view) : [];
+  const tooMany = keysOn(script, lecturer)[pressesMax];
+  const early = tooMany ? guests.slice(0, guests.indexOf(tooMany)) : guests;
+  const later = guests.slice(early.findLastIndex((id) => !script.owns(id)) + 1);
+  if (later.length > 0) void lecturer.screen?.facilitatorActions.removeAll(later);
+  await script.room.pass(1_000);
+  await removeOneByOne(script, lecturer);
+}
+
+const removals: Record<RemovalWay, (script: Script, lecturer: Person) => Promise<void>> = {
+  'one by one': removeOneByOne,
+  'all who came after': removeAllAfter,
+};
+
+export async function removeScript(script: Script, lecturer: Person, way: RemovalWay) {
+  if (keysOn(script, lecturer).length > 0) script.removedBy.add(way);
+  await removals[way](script, lecturer);
+}

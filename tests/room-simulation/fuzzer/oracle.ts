@@ -12,6 +12,9 @@ import type { Script } from './script/script.ts';
 /** Time for a screen to draw what an order has done, in ms. */
 const orderShownMs = 1_000;
 
+/** The errors of a service that somebody has filled. */
+const shortages = ['state-full', 'too-many-clients', 'too-many-in-flight', 'forgotten'];
+
 export class FuzzOracle {
   /** Whether lies or a lesson may have harmed the cluster. Then the protocol promises nothing until an empty epoch. */
   isHarmed = false;
@@ -32,7 +35,9 @@ export class FuzzOracle {
   readonly #voters = new Map<number, Set<MemberId>>();
   /** The epochs whose end a facilitator has ordered, by room and number. */
   readonly #ordered = new Set<string>();
-  #failed: string | null = null;
+  /** The sessions whose answers it reads. */
+  readonly #heard = new WeakSet<RoomSession>();
+  #failure: RoomFailure | null = null;
 
   constructor(room: SimulatedRoom) {
     this.#room = room;
@@ -66,13 +71,14 @@ export class FuzzOracle {
       const isDrawn = screen === person.tab.app?.screen && person.isLooking;
       if (!header || !isDrawn || screen.session.facilitators.length > 1) return;
       if (screen.session.run !== before || header.nextEpoch) return;
-      this.#failed ??= `no epoch has begun or waits, and the screen says “${header.problem}”`;
+      const detail = `no epoch has begun or waits, and the screen says “${header.problem}”`;
+      this.#failure ??= new RoomFailure('order not shown', detail);
     });
   }
 
   /** Reads all screens. */
   look(): void {
-    if (this.#failed) throw new RoomFailure('order not shown', this.#failed);
+    if (this.#failure) throw this.#failure;
     for (const { screen, view, guest } of this.#room.people) {
       const genesis = screen?.session.run?.genesis;
       if (genesis) this.#noteEpoch(genesis);
@@ -89,6 +95,7 @@ export class FuzzOracle {
     this.script.look();
     this.#noteVotes();
     this.#checkEpochEnd();
+    for (const person of this.#room.people) this.#watchAnswers(person);
   }
 
   /** How many keys of people have answered the round of this turn. Only in a room with a script. */
@@ -112,6 +119,18 @@ export class FuzzOracle {
       if (turn === undefined || chosen === null || !person.memberId) continue;
       this.#voters.set(turn, (this.#voters.get(turn) ?? new Set()).add(person.memberId));
     }
+  }
+
+  /** The client of an earlier person never lacks a resource. It also carries the writes of the hall. */
+  #watchAnswers(person: Person): void {
+    const session = person.screen?.session;
+    if (!session || this.#heard.has(session)) return;
+    this.#heard.add(session);
+    session.listen((event) => {
+      if (event.type !== 'settled' || event.result.ok || this.isHarmed) return;
+      if (shortages.includes(event.result.error) && this.script?.cameEarlier(person))
+        this.#failure ??= new RoomFailure('write refused', `${person.name}: ${event.result.error}`);
+    });
   }
 
   /** The room replaces an epoch that has ended without an order, so no later check would notice. */

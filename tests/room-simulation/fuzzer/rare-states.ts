@@ -94,6 +94,7 @@ const scriptStates = {
   'an order of the script refused': ({ errors }) => errors.has('not-authorized'),
   'removed one by one': removedBy('one by one'),
   'removed as all who came after': removedBy('all who came after'),
+  'removed by a roll call': removedBy('roll call'),
 } satisfies Record<string, (script: Script) => unknown>;
 
 const namesOf = <T extends object>(states: T) => Object.keys(states) as (keyof T)[];

@@ -3,6 +3,8 @@ import { protocolNamed } from '#protocols/registry.ts';
 import { isSampleText } from '#runtime/controls/sample-commands.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import { hiddenTextPlaceholder } from '#ui/cluster/model/foreign/text-filter.ts';
+import { applicantNumberOf } from '#ui/cluster/status/signaling-view.ts';
+import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
 import { commandLineOf, sendPut, RoomFailure, type SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
 import { proposeIfWaiting } from './acts/controls.ts';
@@ -362,8 +364,20 @@ export class RecoveryCheck {
     if (roomConfig.presenter) void lessons.controls.dispatch({ type: 'leave' });
     else void screen.runningActivity('room')?.set(() => null);
     if (view?.door?.entry !== 'open') void facilitatorActions.setEntry('open');
+    if (roomConfig.rollCall) void facilitatorActions.cancelRollCall();
+    if (this.#oracle.script) letBackIn(screen, this.#admitted);
     if (view?.people.isBlank) void facilitatorActions.blankWall(false);
   }
+}
+
+/** People who were removed together with a script wait at the door, and show their numbers. */
+function letBackIn({ facilitatorActions }: RoomScreen, people: readonly Person[]): void {
+  const removed = people
+    .flatMap(({ memberId }) => memberId ?? [])
+    .filter((id) =>
+      facilitatorActions.findRemoved(applicantNumberOf(id)).some((one) => one.id === id),
+    );
+  if (removed.length > 0) void facilitatorActions.admit(removed);
 }
 
 /** Somebody who has left for another room, or for a code that leads nowhere, scans the invitation again. */

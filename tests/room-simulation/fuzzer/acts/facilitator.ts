@@ -121,19 +121,22 @@ export const facilitatorFuzzActions = {
   "give a bot's seat": facilitatorFuzzAction(3, ({ screen, view, random }) =>
     withRandomItem(random, view.seatTransfers, (gift) => screen.facilitatorActions.giveSeat(gift)),
   ),
-  delegate: facilitatorFuzzAction(3, ({ screen, view, random }) =>
-    withRandomItem(random, guestsOn(view), (id) => screen.facilitatorActions.delegate(id)),
-  ),
+  delegate: facilitatorFuzzAction(3, ({ screen, view, random, oracle }) => {
+    const trusted = guestsOn(view).filter((id) => !oracle.script?.owns(id));
+    return withRandomItem(random, trusted, (id) => screen.facilitatorActions.delegate(id));
+  }),
   withdraw: facilitatorFuzzAction(1, ({ screen: { session, facilitatorActions }, random }) =>
     withRandomItem(random, session.facilitators.slice(1), (id) => facilitatorActions.withdraw(id)),
   ),
   /** The next step of pairing a second device. */
-  pair: facilitatorFuzzAction(2, ({ screen: { facilitatorActions }, view, room, random }) => {
-    const { pairing } = view.header.facilitation;
+  pair: facilitatorFuzzAction(2, ({ screen, room, random, oracle }) => {
+    const { facilitatorActions } = screen;
+    const pairing = screen.session.pairing.state;
     if (pairing.step !== 'offering') return facilitatorActions.offerPairing();
-    if (pairing.only) return facilitatorActions.confirmPairing(pairing.only.number);
-    const { screen, guest } = random.pick(room.people.filter(({ isLooking }) => isLooking));
-    return (screen?.facilitatorActions ?? guest)?.askPairing(pairing.code);
+    const own = pairing.devices.find(({ id }) => !oracle.script?.owns(id));
+    if (own) return facilitatorActions.confirmPairing(own.number);
+    const device = random.pick(room.people.filter(({ isLooking }) => isLooking));
+    return (device.screen?.facilitatorActions ?? device.guest)?.askPairing(pairing.code);
   }),
   hall: facilitatorFuzzAction(
     3,

@@ -1,4 +1,6 @@
 /** What a guest with many keys does, and what the lecturer does about it. Only a room with a script has these acts. */
+import { hasLog } from '#protocols/shared/contract/protocol.ts';
+import { protocolNamed } from '#protocols/registry.ts';
 import type { Person } from '../../person.ts';
 import type { SimulatedRoom } from '../../simulated-room.ts';
 import type { FuzzOracle } from '../oracle.ts';
@@ -20,14 +22,13 @@ const byScript = (
   run: (context) => context.oracle.script !== null && attack(context.oracle.script, context),
 });
 
-/** The one seat of the script that may lie brings made-up keys, and ends the epoch. Returns whether it has such a seat. */
+/** The seat of its first tab brings made-up keys, and sends `stop`, if the protocol tolerates a liar. Returns whether it does. */
 export function tellLies({ tabs }: Script, oracle: FuzzOracle): boolean {
-  const session = tabs
-    .flatMap(({ screen }) => screen?.session ?? [])
-    .find((one) => one.run?.seated && oracle.toleratesLie(one));
-  if (!session) return false;
+  const session = tabs[0]?.screen?.session;
+  if (!session?.run?.seated || !oracle.toleratesLie(session)) return false;
+  if (!hasLog(protocolNamed(session.run.genesis.protocol))) return false;
   oracle.noteLiar(session);
-  const behaviours = ['G15', 'G16'].map((what) => ({ what, to: null, with: [], when: null }));
+  const behaviours = ['G22', 'G23'].map((what) => ({ what, to: null, with: [], when: null }));
   session.controls.perform({ type: 'behave', behaviours });
   return true;
 }

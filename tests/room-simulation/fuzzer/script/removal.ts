@@ -7,6 +7,8 @@ import type { Script } from './script.ts';
 
 /** Between two presses, in ms. */
 const pressMs = 400;
+/** She waits this long for the code of a roll call, and then for the answers, in ms. */
+const rollCallMs = 20_000;
 
 /** The list under *Remove all who came after*, earliest first. */
 function guestsOn({ door, hall }: RoomView): readonly MemberId[] {
@@ -35,9 +37,31 @@ async function removeAllAfter(script: Script, lecturer: Person): Promise<void> {
   await removeOneByOne(script, lecturer);
 }
 
+/** Everybody who looks at a screen types the code of the wall. The script can only guess it. */
+async function callRoll(script: Script, lecturer: Person): Promise<void> {
+  const { room } = script;
+  void lecturer.screen?.facilitatorActions.startRollCall();
+  const call = await room.until(rollCallMs, () =>
+    room.people.map(({ view }) => view?.rollCall).find((one) => one?.code),
+  );
+  if (!call?.code) return void lecturer.screen?.facilitatorActions.cancelRollCall();
+  const { code } = call;
+  script.guess(call.id, code.replace(/^./, (digit) => (digit === '0' ? '1' : '0')));
+  await room.pass(2_000);
+  await room.until(rollCallMs, () => {
+    const stepOn = ({ guest, view }: Person) => guest?.state.rollCall ?? view?.rollCall?.step;
+    const asked = room.people.filter((person) => person.isLooking && stepOn(person));
+    for (const { guest, screen } of asked.filter((person) => stepOn(person) === 'asked'))
+      (guest ?? screen)?.answerRollCall(code);
+    return asked.every((person) => stepOn(person) === 'right');
+  });
+  void lecturer.screen?.facilitatorActions.finishRollCall();
+}
+
 const removals: Record<RemovalWay, (script: Script, lecturer: Person) => Promise<void>> = {
   'one by one': removeOneByOne,
   'all who came after': removeAllAfter,
+  'roll call': callRoll,
 };
 
 export async function removeScript(script: Script, lecturer: Person, way: RemovalWay) {

@@ -112,12 +112,17 @@ export class ScriptCheck {
     if (moment === 'after the lessons' && script.write()) await this.#room.pass(3_000);
     this.#tell(`the founder removes the script: ${script.setup.way}`);
     const inside = script.keys.filter(({ isInside }) => isInside);
+    const earlier = this.#room.people.filter((person) => script.cameEarlier(person));
     await removeScript(script, this.#room.founder, script.setup.way);
     this.#isRemoved = true;
     await this.#room.pass(pressEveryMs);
     for (const key of inside) key.enter();
     await this.#room.pass(pressEveryMs);
     await this.#expect(() => traceOf(script, this.#oracle));
+    if (script.setup.way !== 'roll call') return;
+    const missed = earlier.find((person) => !script.cameEarlier(person));
+    if (missed) throw new RoomFailure('the roll call removes a person', missed.name);
+    if (moment === 'after the lessons') await this.#expect(() => seatTraceOf(script));
   }
 
   async #checkResult(): Promise<void> {
@@ -132,7 +137,7 @@ export class ScriptCheck {
     const { turn } = this.#question;
     const { founder, people } = this.#room;
     const lost = (detail: string): Trace => ({ kind: 'vote lost', detail });
-    const voters = this.#question.voters.filter(({ view, guest }) => view ?? guest);
+    const voters = this.#question.voters.filter((person) => script.cameEarlier(person));
     const polls = people.flatMap(pollsOn).filter(([, { turns }]) => turns.includes(turn));
     if (polls.length === 0) return lost('no screen has the result');
     for (const [path, { answers }] of polls) {
@@ -154,9 +159,11 @@ export class ScriptCheck {
     return null;
   }
 
-  /** A removed replica keeps its seat until the next epoch, as one that is down. */
+  /** Only a roll call starts a new epoch. After another removal, a seat stays as one that is down, until the next epoch. */
   async #freeSeats(): Promise<void> {
-    if (seatTraceOf(this.#script)) void this.#room.facilitatorActions.changeCluster({});
+    const { way, moment } = this.#script.setup;
+    const mayStay = way !== 'roll call' && moment === 'after the lessons';
+    if (mayStay && seatTraceOf(this.#script)) void this.#room.facilitatorActions.changeCluster({});
     await this.#expect(() => seatTraceOf(this.#script));
   }
 

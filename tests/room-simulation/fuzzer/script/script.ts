@@ -11,8 +11,8 @@ import { SimulatedPage } from '../../world/page.ts';
 import { ScriptKey } from './script-key.ts';
 import type { RemovalWay, ScriptSetup } from './script-setup.ts';
 
-/** Its names, and its keys and values, match these. Nothing else in a room does. */
-export const scriptTextPattern = { name: /Mallory/, value: /junk/ } as const;
+/** Its names match the first, and what it writes, also by a lie, the second. Nothing else in a room does. */
+export const scriptTextPattern = { name: /Mallory/, value: /junk|made-up \d/ } as const;
 
 /** More keys or tabs make a run slower, and show nothing new. Further keys are bare sockets. */
 const speakingKeysMax = 300;
@@ -70,7 +70,7 @@ export class Script {
     return this.#ids.has(id);
   }
 
-  /** Whether the key of `person` was in the room when the first epoch began, or before the script's first key. */
+  /** Whether the key of `person` was in the room when the first epoch began, or before the script's first key, and was never removed. */
   cameEarlier({ memberId }: Person): boolean {
     return memberId !== null && this.#earlier.has(memberId);
   }
@@ -85,6 +85,8 @@ export class Script {
   /** To be called whenever people look at their screens. */
   look(): void {
     if (this.#ids.size === 0) this.noteEarlier();
+    const moderation = this.room.founder.screen?.session.moderation;
+    for (const id of this.#earlier) if (moderation?.isRemoved(id)) this.#earlier.delete(id);
     for (const tab of this.tabs) {
       if (tab.memberId) this.#ids.add(tab.memberId);
       tab.followScreen();
@@ -165,6 +167,13 @@ export class Script {
     return true;
   }
 
+  /** Answers the roll call with this id. */
+  guess(call: number, code: string): void {
+    const attempt = this.#platform.clock.wallClock();
+    for (const key of this.#speakers) key.send({ type: 'rollCall', call, attempt, code });
+    for (const { guest, screen } of this.tabs) (guest ?? screen)?.answerRollCall(code);
+  }
+
   /** One write of each key and each tab. */
   write(): boolean {
     const id = this.#platform.clock.wallClock();
@@ -197,9 +206,15 @@ export class Script {
     return true;
   }
 
-  /** Its tabs send what only the founder may send. */
+  /** Its first tab sends what only the founder may send. The others do not, since f + 1 seats may send that too. */
   giveOrders(): boolean {
-    return this.#submit(() => ({ op: 'stop', successor: 'junk' }));
+    const tabs = this.tabs.slice(0, 1);
+    const orders: Command[] = [
+      ...[...this.#earlier].map((member) => ({ op: 'withdraw', member }) as const),
+      ...this.keys.slice(0, 3).map(({ id }) => ({ op: 'grant', member: id }) as const),
+      { op: 'stop', successor: 'junk' },
+    ];
+    return orders.map((order) => this.#submit(() => order, tabs)).includes(true);
   }
 
   get #speakers(): readonly ScriptKey[] {

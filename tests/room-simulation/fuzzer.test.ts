@@ -4,6 +4,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { roomProtocolNames } from '#protocols/registry.ts';
 import { BadArgumentsError } from '#cli/command-support.ts';
 import { MemberReplicaControls } from '#runtime/room/member-replica-controls.ts';
+import { Moderation } from '#runtime/room/moderation/moderation.ts';
 import { present } from '../setup/present.ts';
 import { isFullSize, bySuiteSize } from '../setup/suite-size.ts';
 import { fuzzActionNames } from './fuzzer/acts/index.ts';
@@ -17,11 +18,37 @@ afterEach(() => vi.restoreAllMocks());
 test.each(bySuiteSize({ quick: [7, 9, 11], full: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12] }))(
   'the room of seed %i comes back after 16 careless acts',
   async (seed) => {
-    const { failure, happened } = await playFuzzSeed(seed, { acts: 16 });
+    const { failure, happened } = await playFuzzSeed(seed, { acts: 16, hasScript: false });
     expect(failure).toBeNull();
     expect(happened).toHaveLength(16);
   },
 );
+
+const withScript = (ending: string) =>
+  parseFuzzPlan(
+    '1 pbft wifi; Ana, Ben, Cleo; hall 0 0 500, latecomer 0 0 2000; 12 keys after 2 seated, ' +
+      ending,
+  );
+
+test('people write and vote beside a script with a lying seat, and a roll call leaves nothing of it', async () => {
+  const { failure, reached } = await playFuzzPlan(withScript('roll call, result'));
+  expect(failure).toBeNull();
+  expect(reached).toEqual(
+    expect.arrayContaining([
+      'a lie of that seat',
+      'counted votes of keys',
+      'junk on a screen',
+      'removed by a roll call',
+    ]),
+  );
+});
+
+test('a third of the seeds have a script, and its text gives the same script again', () => {
+  const seeds = Array.from({ length: 300 }, (_, seed) => seed).filter(seedHasScript);
+  expect(Math.round(seeds.length / 100)).toBe(1);
+  const plans = seeds.map((seed) => ({ ...withScript('roll call, result'), script: scriptSetupOfSeed(seed, 3) }));
+  expect(plans.map(formatFuzzPlan).map(parseFuzzPlan)).toEqual(plans);
+});
 
 test('half of the seeds run Raft, PBFT and HotStuff, and the others the rest of the registry', () => {
   const drawn = Array.from({ length: 100 }, (_, seed) => protocolOfSeed(seed));
@@ -38,7 +65,7 @@ test('the seeds draw every act', () => {
 });
 
 test('the printed plan of a seed plays the same run again, and another seed plays another', async () => {
-  const run = await playFuzzSeed(7, { acts: 6 });
+  const run = await playFuzzSeed(7, { acts: 6, hasScript: false });
   const again = await playFuzzPlan(parseFuzzPlan(formatFuzzPlan(run.plan)));
   const other = await playFuzzPlan({ ...run.plan, seed: 8 });
   expect(again.digest).toBe(run.digest);
@@ -80,12 +107,28 @@ test.each([
   ['1 rift wifi; Ana;', 'not "rift"'],
   ['1 raft wifi; Ana; dance 0 0 0', 'not "dance"'],
   ['1 raft wifi; Ana; crash', 'A step is like'],
+  ['1 raft wifi; Ana; ; many keys', 'A script is like'],
 ])('the plan “%s” gets a sentence', (text, words) => {
   expect(() => parseFuzzPlan(text)).toThrow(BadArgumentsError);
   expect(() => parseFuzzPlan(text)).toThrow(words);
 });
 
 if (isFullSize) {
+  test.each([4, 5, 6, 8])('the room of seed %i outlasts its script', async (seed) => {
+    const { failure, reached } = await playFuzzSeed(seed, { acts: 16, hasScript: true });
+    expect(failure).toBeNull();
+    expect(reached).toContain('counted votes of keys');
+  });
+
+  test('a removal that the ballots do not follow fails, and is shrunk to the fewest keys', async () => {
+    vi.spyOn(Moderation.prototype, 'isRemoved').mockReturnValue(false);
+    const failed = await playFuzzPlan(
+      parseFuzzPlan('1 raft wifi; Ana, Ben; hall 0 0 500; 12 keys, one by one, open vote'),
+    );
+    expect(present(failed.failure).kind).toBe('the script keeps votes');
+    expect((await shrinkPlan(failed)).plan.script?.keys).toBe(3);
+  });
+
   test('a seed gives the same run in another process', async () => {
     const loaders = [
       '--import=@oxc-node/core/register',
@@ -99,10 +142,11 @@ if (isFullSize) {
       '7',
       '--acts',
       '8',
+      '--script',
       '--verbose',
     ];
     const printed = execFileSync(process.execPath, args, { encoding: 'utf8' });
-    expect(printed).toContain(`run ${(await playFuzzSeed(7, { acts: 8 })).digest}:`);
+    expect(printed).toContain(`run ${(await playFuzzSeed(7, { acts: 8, hasScript: true })).digest}:`);
   });
 
   test('a failure is shrunk to the act that causes it', async () => {

@@ -24,7 +24,7 @@ export interface ScriptSetup {
 /** Around the limits of a room: 64 members, 256 removed keys, and 1,500 guests in the hall. */
 const keyCounts = [3, 3, 12, 12, 12, 30, 30, 30, 70, 70, 70, 130, 270, 270, 300, 1_100];
 /** No lecturer presses *Remove* more often. */
-export const pressesMax = 30;
+export const pressesMax = 12;
 
 export const seedHasScript = (seed: number): boolean =>
   new SeededRandom(seed, 'has a script').chance(333);

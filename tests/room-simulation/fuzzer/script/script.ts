@@ -19,7 +19,7 @@ const speakingKeysMax = 300;
 const floodingKeysMax = 60;
 const tabsMax = 3;
 /** They leave the people their places as members. */
-const lobbyKeysMax = 20;
+const lobbyKeysMax = 8;
 /** Time for a page to load, to enter and to make its links, in ms. */
 const entryMs = 6_000;
 

@@ -46,7 +46,10 @@ test('people write and vote beside a script with a lying seat, and a roll call l
 test('a third of the seeds have a script, and its text gives the same script again', () => {
   const seeds = Array.from({ length: 300 }, (_, seed) => seed).filter(seedHasScript);
   expect(Math.round(seeds.length / 100)).toBe(1);
-  const plans = seeds.map((seed) => ({ ...withScript('roll call, result'), script: scriptSetupOfSeed(seed, 3) }));
+  const plans = seeds.map((seed) => ({
+    ...withScript('roll call, result'),
+    script: scriptSetupOfSeed(seed, 3),
+  }));
   expect(plans.map(formatFuzzPlan).map(parseFuzzPlan)).toEqual(plans);
 });
 
@@ -146,7 +149,9 @@ if (isFullSize) {
       '--verbose',
     ];
     const printed = execFileSync(process.execPath, args, { encoding: 'utf8' });
-    expect(printed).toContain(`run ${(await playFuzzSeed(7, { acts: 8, hasScript: true })).digest}:`);
+    expect(printed).toContain(
+      `run ${(await playFuzzSeed(7, { acts: 8, hasScript: true })).digest}:`,
+    );
   });
 
   test('a failure is shrunk to the act that causes it', async () => {

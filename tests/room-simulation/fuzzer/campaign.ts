@@ -64,7 +64,9 @@ export function campaignReportOf(outcomes: readonly SeedOutcome[]) {
   ];
   const scripts = outcomes.filter(({ keys }) => keys !== null).length;
   const scriptStates = counts(scriptStateNames, (one) => one.reached);
-  const missed = [...acts, ...states, ...scriptStates].flatMap(([name, runs]) => (runs === 0 ? name : []));
+  const missed = [...acts, ...states, ...scriptStates].flatMap(([name, runs]) =>
+    runs === 0 ? name : [],
+  );
   const failed = outcomes.filter(({ failure }) => failure).map(({ seed }) => seed);
   const times = outcomes.flatMap(({ recovered }) => recovered?.tookMs ?? []).sort((a, b) => a - b);
   const at = (share: number): string => seconds(times[Math.floor(share * (times.length - 1))] ?? 0);
@@ -75,7 +77,10 @@ export function campaignReportOf(outcomes: readonly SeedOutcome[]) {
     ),
     ...table('Runs that reached each act', acts),
     ...table('Runs that reached each rare state', states),
-    ...table(`Of ${scripts} runs with a script, those that reached each of its states`, scriptStates),
+    ...table(
+      `Of ${scripts} runs with a script, those that reached each of its states`,
+      scriptStates,
+    ),
     '',
     `From the end of the faults to the last answer, in virtual time: median ${at(0.5)}, 99 % ${at(0.99)}, longest ${at(1)}.`,
     ...(missed.length > 0 ? [`No run reached: ${missed.join(', ')}.`] : []),

@@ -12,7 +12,12 @@ import { parseIntegerOption, parseChoiceOption } from '#cli/options.ts';
 import { personNames, type RoomSetup } from '../simulated-room.ts';
 import { defaultDeviceTraits, type DeviceTraits } from '../world/device.ts';
 import { randomDeviceTraits } from './acts/devices.ts';
-import { fuzzActionNames, fuzzActions, scriptActionNames, type FuzzActionName } from './acts/index.ts';
+import {
+  fuzzActionNames,
+  fuzzActions,
+  scriptActionNames,
+  type FuzzActionName,
+} from './acts/index.ts';
 import { formatScriptSetup, parseScriptSetup, type ScriptSetup } from './script/script-setup.ts';
 
 const mainProtocols: readonly RoomProtocolName[] = ['raft', 'pbft', 'hotstuff'];
@@ -169,7 +174,10 @@ function openingOf(random: SeededRandom, { opening = [] }: Theme): readonly Fuzz
 }
 
 /** Draws steps without end. Each seed leaves out half of the acts, so that the others meet more often (swarm testing). */
-export function* fuzzStepsOfSeed(seed: number, script: ScriptSetup | null): Generator<FuzzStep, never> {
+export function* fuzzStepsOfSeed(
+  seed: number,
+  script: ScriptSetup | null,
+): Generator<FuzzStep, never> {
   const random = new SeededRandom(seed, 'steps');
   const theme = themeOf(seed);
   const careless = fuzzActionNames.filter((name) => !scriptActionNames.includes(name));

@@ -277,7 +277,10 @@ export class RecoveryCheck {
     return missing ? `no screen shows ${missing.options.seat.name}` : null;
   }
 
-  #differs(parts?: Parameters<typeof describeDifference>[1], people = this.#admitted): string | null {
+  #differs(
+    parts?: Parameters<typeof describeDifference>[1],
+    people = this.#admitted,
+  ): string | null {
     const members = people.filter(({ guest }) => guest === null);
     const pictures = members.map(
       ({ name, view }) => [name, view && screenSnapshotOf(view)] as const,
@@ -364,6 +367,7 @@ export class RecoveryCheck {
     if (roomConfig.presenter) void lessons.controls.dispatch({ type: 'leave' });
     else void screen.runningActivity('room')?.set(() => null);
     if (view?.door?.entry !== 'open') void facilitatorActions.setEntry('open');
+    if (!roomConfig.hallWrites) void facilitatorActions.allowHallWrites(true);
     if (roomConfig.rollCall) void facilitatorActions.cancelRollCall();
     if (this.#oracle.script) letBackIn(screen, this.#admitted);
     if (view?.people.isBlank) void facilitatorActions.blankWall(false);

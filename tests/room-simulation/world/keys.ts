@@ -1,5 +1,12 @@
 /** Real signatures and shared secrets, made at once by Node. The world knows the signatures that it has made, and need not verify them. */
-import { createPrivateKey, createPublicKey, diffieHellman, hash, sign, type KeyObject } from 'node:crypto';
+import {
+  createPrivateKey,
+  createPublicKey,
+  diffieHellman,
+  hash,
+  sign,
+  type KeyObject,
+} from 'node:crypto';
 import { ed25519 } from '@noble/curves/ed25519.js';
 import type { Cryptography } from '#runtime/host/crypto/cryptography.ts';
 import type { SimulatedThread } from './thread.ts';

@@ -82,6 +82,9 @@ export const scriptFuzzActions = {
   'script fills the store': { ...byScript(3, (script) => script.fillStore()), lastsMs: fillMs },
   'script gives orders': byScript(5, (script) => script.giveOrders()),
   'script lies': byScript(8, (script, { oracle }) => tellLies(script, oracle)),
+  "switch the hall's writes": facilitatorFuzzAction(2, ({ screen }) =>
+    screen.facilitatorActions.allowHallWrites(!screen.session.roomConfig?.hallWrites),
+  ),
   'ask a question': {
     ...facilitatorFuzzAction(6, ({ person }) => askQuestion(person)),
     lastsMs: shownMs,

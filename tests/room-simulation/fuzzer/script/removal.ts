@@ -46,7 +46,10 @@ async function callRoll(script: Script, lecturer: Person): Promise<void> {
   );
   if (!call?.code) return void lecturer.screen?.facilitatorActions.cancelRollCall();
   const { code } = call;
-  script.guess(call.id, code.replace(/^./, (digit) => (digit === '0' ? '1' : '0')));
+  script.guess(
+    call.id,
+    code.replace(/^./, (digit) => (digit === '0' ? '1' : '0')),
+  );
   await room.pass(2_000);
   await room.until(rollCallMs, () => {
     const stepOn = ({ guest, view }: Person) => guest?.state.rollCall ?? view?.rollCall?.step;

@@ -61,13 +61,22 @@ export class ScriptCheck {
     );
     await this.#ask();
     await this.#removeAt('open vote');
-    await this.#press(() => this.#nextStep(), () => this.#lessons?.view?.phase === 'verdict');
+    await this.#press(
+      () => this.#nextStep(),
+      () => this.#lessons?.view?.phase === 'verdict',
+    );
     await this.#removeAt('result');
     await this.#checkResult();
-    await this.#press(() => 'finish', () => this.#lessons?.workshop?.run === null);
+    await this.#press(
+      () => 'finish',
+      () => this.#lessons?.workshop?.run === null,
+    );
     await this.#removeAt('summary');
     await this.#checkResult();
-    await this.#press(() => 'leave', () => this.#lessons?.isOn === false);
+    await this.#press(
+      () => 'leave',
+      () => this.#lessons?.isOn === false,
+    );
     await this.#removeAt('after the lessons');
     this.#tell('the script ends');
     script.end();

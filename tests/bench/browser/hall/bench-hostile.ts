@@ -121,7 +121,8 @@ async function measure(
   const row: Record<string, number> = {};
   const note = (title: string, figures: ResultRow): void => {
     for (const [name, value] of Object.entries(figures)) row[`${title}.${name}`] = value;
-    onProgress(`hall: ${title} done`);
+    const texts = Object.entries(figures).map(([name, value]) => `${name} ${value.toFixed(1)}`);
+    onProgress(`hall: ${title}: ${texts.join(', ')}`);
   };
   const devTools = await wall.context().newCDPSession(wall);
   await devTools.send('Performance.enable', { timeDomain: 'threadTicks' });

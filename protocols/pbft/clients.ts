@@ -6,9 +6,10 @@ import {
   type SignedRequest,
 } from '#protocols/shared/contract/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
+import { strangers } from '#protocols/shared/contract/rights.ts';
 import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { forwardTo } from '#protocols/shared/kit/requests/signed-requests.ts';
-import { takeRequests } from '#protocols/shared/slots/clients.ts';
+import { onForwarded, takeRequests } from '#protocols/shared/slots/clients.ts';
 import { committedOutcome } from '#protocols/shared/slots/state.ts';
 import { executedWrite } from './durable.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
@@ -33,6 +34,25 @@ export function waitForBatch(pbft: Pbft, n: number, batch: Batch): void {
     const isOpen = committedOutcome(pbft, request) === null;
     if (isOpen && requests.hasRoomFor(request, service)) requests.add(request, service);
   }
+}
+
+/**
+ * P3: only the primary takes requests from other replicas. Otherwise a liar could make the backups wait for one that the
+ * primary has never seen.
+ */
+export function onForwardedRequests(pbft: Pbft, requests: readonly SignedRequest[]): void {
+  const { view, setting, self } = pbft.state;
+  if (primaryOf(view, setting) === self) onForwarded(pbft, requests);
+}
+
+/**
+ * P14, T10: once `executed` has served a stranger, a backup waits for no other. Made-up keys can fill the strangers'
+ * places at an honest primary, which then refuses what the backup forwards. A real client sends its request again.
+ */
+export function releaseStrangers({ state, context }: Pbft, executed: Batch): void {
+  if (leads(state) || !state.requests.holdsAnyOf(strangers)) return;
+  const isServed = executed.some(({ client }) => context.service.shareOf(client) === strangers);
+  if (isServed) state.requests.deleteAllOf(strangers);
 }
 
 /** P3: a backup forwards requests to the primary. */

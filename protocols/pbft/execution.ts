@@ -6,7 +6,7 @@ import { checkpointIfDue } from '#protocols/shared/slots/checkpoints.ts';
 import { answer } from '#protocols/shared/slots/clients.ts';
 import { executeSlot, parseState } from '#protocols/shared/slots/execution.ts';
 import { type Snapshot, stopSigning } from '#protocols/shared/slots/state.ts';
-import { answerReads, noteExecuted } from './clients.ts';
+import { answerReads, noteExecuted, releaseStrangers } from './clients.ts';
 import type { Commit } from './messages.ts';
 import { batchOf, type Pbft, type PbftState, type Slot, slotAt } from './state.ts';
 
@@ -27,6 +27,7 @@ export function executeReady(pbft: Pbft): void {
     if (state.requests.size < waiting && state.active) {
       state.fruitlessViewChanges = rules.fruitlessAfterProgress(state);
     }
+    releaseStrangers(pbft, batch);
     answerReads(pbft);
     checkpointIfDue(pbft);
     if (state.stopped !== null) return;

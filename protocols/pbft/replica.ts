@@ -34,7 +34,7 @@ import {
   slotAt,
   slotsInOrder,
 } from './state.ts';
-import { onRequest } from './clients.ts';
+import { onForwardedRequests, onRequest } from './clients.ts';
 import { recover, slotPrefixes, type Recovered, type RecoveredSlot } from './durable.ts';
 import type { PbftNote } from './events.ts';
 import type { Decided, FetchBatch, PbftMessage, Status } from './messages.ts';
@@ -77,6 +77,7 @@ import { mayAnswer, sendAnswer } from '#protocols/shared/kit/answers.ts';
 import { listBytesMax } from '#protocols/shared/kit/requests/batches.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
+import { strangers } from '#protocols/shared/contract/rights.ts';
 import { bytesOfBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
 
 type Received = Extract<Event<PbftMessage>, { type: 'receive' }>;
@@ -136,6 +137,8 @@ function orderingOf(state: PbftState, pbft: () => Pbft): Ordering<Decided> {
     onRestored() {
       state.tentative = null;
       state.lastProposed = Math.max(state.lastProposed, state.executed);
+      // The skipped slots may have served strangers (`releaseStrangers`).
+      if (!leads(state)) state.requests.deleteAllOf(strangers);
     },
     executeReady: () => executeReady(pbft()),
     onWaiting(request) {
@@ -194,6 +197,8 @@ function onTimeout(pbft: Pbft, timer: string): void {
 function onReceive(pbft: Pbft, { from, message }: Received): void {
   if (pbft.state.stopped !== null) return;
   switch (message.type) {
+    case 'REQUEST':
+      return onForwardedRequests(pbft, message.requests);
     case 'PRE-PREPARE':
       return onPrePrepare(pbft, message.statement, message.batch);
     case 'PREPARE': {

@@ -1,7 +1,7 @@
 /** The normal case (OSDI '99 §4.2). Tests replica 1 of four alone, a backup in view 0. */
 import { describe, expect, test } from 'vitest';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { r } from '../fixtures/ids.ts';
+import { c, put, r } from '../fixtures/ids.ts';
 import {
   appliedIndices,
   PbftTestBench,
@@ -241,6 +241,24 @@ describe('a backup', () => {
       { type: 'setTimer' },
     ]);
     expect(bench.state.awaited?.seq).toBe(2);
+  });
+
+  test('[P3] does not wait for a request that another replica sends it', () => {
+    const bench = new PbftTestBench();
+    expect(bench.receive({ type: 'REQUEST', requests: batch(1) })).toEqual([]);
+    expect(bench.state.awaited).toBeNull();
+  });
+
+  test('[P14, T10] waits for a stranger until the primary has served any stranger, and for a member beyond that', () => {
+    const ofStranger = (i: number) => signedRequest(1, put('x', 'y'), c(1_000 + i));
+    const bench = new PbftTestBench();
+    bench.step({ type: 'request', requests: [ofStranger(0), ofStranger(1), signedRequest(2)] });
+    bench.decide(1, batch(1));
+    expect(bench.state.awaited).toEqual(ofStranger(0));
+    bench.decide(2, [ofStranger(2)]);
+    expect(bench.state.awaited).toEqual(signedRequest(2));
+    bench.decide(3, batch(2));
+    expect(bench.state.awaited).toBeNull();
   });
 
   test('[PS31] a late copy of an executed request starts no timer; [K11] it is answered only if its client sent it', () => {

@@ -141,6 +141,16 @@ export class RequestPool<R extends Name = SignedRequest> {
     }
   }
 
+  holdsAnyOf(share: Share): boolean {
+    return this.#queues.has(share);
+  }
+
+  deleteAllOf(share: Share): void {
+    for (let entry = this.#queues.get(share)?.first; entry; entry = entry.next) {
+      this.delete(entry.request);
+    }
+  }
+
   #queueOf(client: ClientId, shares: Shares): Queue<R> {
     const share = shares.shareOf(client);
     return this.#queues.get(share) ?? { share, first: null, last: null, size: 0 };

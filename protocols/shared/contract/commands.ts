@@ -221,7 +221,7 @@ const definitions: Definitions = {
   stop: {
     fields: { successor: { ...keyField, holds: 'value' } },
     short: 'stop → {successor}',
-    long: 'end of the epoch ({successor})',
+    long: 'request to end the epoch ({successor})',
   },
   append: {
     fields: { key: keyField, value: { ...valueField, label: 'Text to add', placeholder: 'text' } },

@@ -23,3 +23,17 @@ test('a command is done once the screen shows its commit, or after a second at t
 test('a tentative answer is shown before the commit, and marked as tentative', () => {
   expect(stateAt(0, 6, true)).toBe('done');
 });
+
+test.each([
+  ['too-many-clients', 'unknown'],
+  ['too-many-in-flight', 'unknown'],
+  ['forgotten', 'unknown'],
+  ['state-full', 'refused'],
+  ['epoch-ended', 'refused'],
+] as const)('a command is refused only if no copy can execute: %s is %s', (error, state) => {
+  const history = new CommandHistory();
+  history.sent(1, { op: 'put', key: 'colour', value: 'teal' });
+  const failed = { ok: false, error, value: null } as const;
+  const line = history.settled({ ...answer, result: failed, id: 1, index: 7, tentative: false });
+  expect([line?.state, line?.outcome.split(':')[0]]).toEqual([state, state]);
+});

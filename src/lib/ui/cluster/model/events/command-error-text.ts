@@ -1,15 +1,19 @@
 /** Why a command did not do what it asked for. */
-import type { Result } from '#protocols/shared/contract/client.ts';
+import type { Result, ResultError } from '#protocols/shared/contract/client.ts';
 import { isStoreError, storeErrors } from '#protocols/shared/contract/commands.ts';
 
 const errors = {
   'epoch-ended': 'refused: the cluster was changed',
   'not-authorized': 'no effect: it needs the founder, or more replicas that send it',
   'too-many-clients':
-    'refused: too many unknown keys have written. Try again, or ask the facilitator to change the cluster',
-  'too-many-in-flight': 'refused: this tab has too many unanswered commands. Try again',
+    'unknown: other keys have used up the space for newcomers. It may still execute. Ask the facilitator to change the cluster',
+  'too-many-in-flight': 'unknown: this tab has too many unanswered commands. It may still execute',
   forgotten: 'unknown: the cluster has dropped the answer. Read the key to see its value',
 } as const;
+
+/** After these errors, another copy of the request may have executed, or may still execute. */
+export const leavesOutcomeOpen = (error: ResultError): boolean =>
+  error === 'too-many-clients' || error === 'too-many-in-flight' || error === 'forgotten';
 
 export function describeCommandError({ error, value }: Extract<Result, { ok: false }>): string {
   if (!isStoreError(error)) return errors[error];

@@ -5,7 +5,7 @@ import { definitionOf, isStoreError, storeErrors } from '#protocols/shared/contr
 import type { ClientCommand } from '#runtime/controls/actions.ts';
 import type { SettledCommand } from '#runtime/tab/client/client-machine.ts';
 import { markCommandVerbatim } from '../foreign/mark-verbatim.ts';
-import { describeCommandError } from './command-error-text.ts';
+import { describeCommandError, leavesOutcomeOpen } from './command-error-text.ts';
 
 /** A command this tab's client sent. */
 export interface CommandHistoryEntry {
@@ -40,8 +40,11 @@ function outcomeOf(command: ClientCommand, result: Result): string {
   return result.ok ? definitionOf(command.op).answer(result.value) : describeCommandError(result);
 }
 
-function isDone(result: Result): boolean {
-  return result.ok || (isStoreError(result.error) && storeErrors[result.error].isCondition);
+function stateOf(result: Result): CommandHistoryEntry['state'] {
+  if (result.ok) return 'done';
+  const { error } = result;
+  if (isStoreError(error) && storeErrors[error].isCondition) return 'done';
+  return leavesOutcomeOpen(error) ? 'unknown' : 'refused';
 }
 
 /** How a read was served, and whether the answer came before the commit. */
@@ -100,7 +103,7 @@ export class CommandHistory {
     const sent = this.#waiting.get(id);
     if (!sent) return;
     this.#waiting.delete(id);
-    const state = isDone(result) ? 'done' : 'refused';
+    const state = stateOf(result);
     const outcome = outcomeOf(sent.command, result);
     const served = servedText(sent.command, answer);
     this.#lines = this.#lines.map((line) =>

@@ -13,7 +13,7 @@ import type {
   Result,
 } from '#protocols/shared/contract/client.ts';
 import { isOrder, type Command } from '#protocols/shared/contract/commands.ts';
-import { Answers, type ReplyResult } from './answers.ts';
+import { Answers } from './answers.ts';
 import { Directory } from './directory.ts';
 import { addTo, isForAll, newPending, type Pending } from './pending.ts';
 import type { ClientId, ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -57,7 +57,7 @@ export interface HistoryEntry {
 export const timersPerRetry = 8;
 
 /** How often a latecomer repeats a command that strangers have left no place for. Its grant is usually on its way. */
-export const retriesForGrant = 4;
+export const retriesForGrant = 10;
 
 type Patience = Pick<ClientOptions, 'retryTicks' | 'flightTicks'>;
 
@@ -76,13 +76,16 @@ export function ticksOfSilence(patience: Patience): Ticks {
 
 const bytesOf = ({ request }: Pending): number => requestBytes(request);
 
-/** Whether the command stays unanswered after this certain `reply`, so that the timer repeats it (T10). */
-function waitsForGrant(pending: Pending<ClientRequest>, { index, result }: ReplyResult): boolean {
+/**
+ * Whether the command stays unanswered after this certain `result`, so that the timer repeats it (T10). Only the client's
+ * own retries count: a liar can have copies of the request refused as often as it likes.
+ */
+function waitsForGrant(pending: Pending<ClientRequest>, result: Result): boolean {
   if (result.ok || result.error !== 'too-many-clients' || isOrder(pending.request.command))
     return false;
-  pending.turnedAwayAt.add(index);
+  pending.retriesLeft ??= retriesForGrant;
   pending.answers = new Answers();
-  return pending.turnedAwayAt.size <= retriesForGrant;
+  return pending.retriesLeft > 0;
 }
 
 export class Client {
@@ -238,6 +241,7 @@ export class Client {
         continue;
       }
       due.push(pending);
+      if (pending.retriesLeft) pending.retriesLeft--;
       this.#directory.forgetLeader(pending.sentTo);
     }
     return [...this.#retry(due), ...this.#sendWaiting()];
@@ -254,9 +258,9 @@ export class Client {
   }
 
   /** Whether the request may wait in vain where it is. */
-  #isDoubtful({ request, sentTo, age, isWithAll, turnedAwayAt }: Pending): boolean {
+  #isDoubtful({ request, sentTo, age, isWithAll, retriesLeft }: Pending): boolean {
     const { own, backupsWatchRequests } = this.#options;
-    if (age === 0 || isWithAll || turnedAwayAt.size > 0 || isForAll(request)) return false;
+    if (age === 0 || isWithAll || retriesLeft !== null || isForAll(request)) return false;
     // The tab's own replica is up, and keeps the request for the next leader. Only as the leader it may be the problem.
     return sentTo !== own || this.#directory.leader === own || backupsWatchRequests;
   }
@@ -273,7 +277,7 @@ export class Client {
     const { request, answers } = pending;
     const { repliesNeeded: needed, quorum } = this.#options;
     const certainty = answers.add(from, reply, { replies: needed, quorum });
-    if (certainty === null || waitsForGrant(pending, reply)) return;
+    if (certainty === null || waitsForGrant(pending, result)) return;
     this.#pending.delete(seq);
     this.#highestIndex = Math.max(this.#highestIndex, index);
     const query = this.#ordered.get(seq);

@@ -20,8 +20,8 @@ export interface Pending<R extends ClientMessage = ClientMessage> {
   /** It was sent to all replicas. */
   isWithAll: boolean;
   answers: Answers;
-  /** The indices at which the client table had no place for it. */
-  readonly turnedAwayAt: Set<number>;
+  /** How often it will still be repeated in the hope of a grant; `null` until strangers have left it no room. */
+  retriesLeft: number | null;
 }
 
 export function newPending<R extends ClientMessage>(request: R, sentTo: ReplicaId): Pending<R> {
@@ -33,7 +33,7 @@ export function newPending<R extends ClientMessage>(request: R, sentTo: ReplicaI
     redirected: false,
     isWithAll: false,
     answers: new Answers(),
-    turnedAwayAt: new Set(),
+    retriesLeft: null,
   };
 }
 

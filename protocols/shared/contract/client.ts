@@ -26,6 +26,7 @@ export type ResultError =
   | 'epoch-ended'
   /** An order has no effect, or none yet: its sender is not the founder, and too few seats have sent it. */
   | 'not-authorized'
+  /** Strangers have used up their share of the client table or of the store; or a grant finds no place. */
   | 'too-many-clients'
   | 'too-many-in-flight'
   /** The request is so old that the client table no longer knows whether it executed. */

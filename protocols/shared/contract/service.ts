@@ -77,8 +77,8 @@ export class Service {
 
   /**
    * Executes `request` at `index` of the log. If it executed before, returns the first outcome. Refuses a request that
-   * may have executed but is forgotten. If the client table refuses a request, nothing executes, and the client's next
-   * request is not affected.
+   * may have executed but is forgotten. If the client table or the share of strangers has no room for a request, nothing
+   * executes and nothing is recorded. So the same request can execute later, such as after a grant.
    */
   execute(request: ClientRequest, index: number): RequestOutcome {
     const { seq, command, ackedBelow } = request;
@@ -89,7 +89,12 @@ export class Service {
     if (!session) return refuse(index, 'too-many-clients');
     this.#sessions.forgetBelow(session, Math.min(ackedBelow, seq));
     if (!this.#sessions.makeRoom(session)) return refuse(index, 'too-many-in-flight');
-    const outcome = { index, result: this.#run(command, session.owner.member, index) };
+    const result = this.#run(command, session.owner.member, index);
+    const lacksSpace = !result.ok && result.error === 'state-full';
+    if (lacksSpace && this.shareOf(request.client) === strangers) {
+      return refuse(index, 'too-many-clients');
+    }
+    const outcome = { index, result };
     this.#sessions.keep(session, seq, outcome);
     return outcome;
   }

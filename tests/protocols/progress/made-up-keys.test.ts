@@ -61,7 +61,9 @@ function expectKeysToCostNothing(attack: Attack, keys: number): void {
   provokeBursts(cluster, keys / keysPerBurst);
   const { applied } = cluster.simulation.monitor;
   expect(applied.length).toBeGreaterThan(keys);
-  expect(outcomesOf(applied)).toEqual(['ok', 'state-full', 'too-many-clients']);
+  // Only a long attack fills the seat's own share too.
+  const outcomes = outcomesOf(applied).filter((outcome) => outcome !== 'state-full');
+  expect(outcomes).toEqual(['ok', 'too-many-clients']);
 
   cluster.crash(liar);
   cluster.write(3);
@@ -131,12 +133,22 @@ describe.each(protocolsForLiars)('%s', (name) => {
   });
 });
 
-test('[P3, G22] pbft keeps its honest primary if a liar sends its requests only to backups', () => {
-  const { cluster } = clusterWithLiar('G22', { name: 'pbft', place: 2, to: [1, 3] });
-  provokeBursts(cluster, 3);
-  expect(cluster.simulation.liars.lies['G22']).toBeGreaterThan(0);
-  expect(viewsIn(cluster)).toEqual([0, 0, 0, 0]);
-});
+test.each([
+  ['the backups', [1, 3]],
+  ['one backup', [3]],
+])(
+  '[P3, G22] a busy pbft keeps its honest primary if a liar sends requests only to %s',
+  (_, to) => {
+    const { cluster } = clusterWithLiar('G22', { name: 'pbft', place: 2, to });
+    // A backup that sees progress forwards nothing again.
+    for (let i = 0; i < 20; i++) {
+      cluster.write(writer);
+      cluster.run(cluster.timeout / 10);
+    }
+    expect(cluster.simulation.liars.lies['G22']).toBeGreaterThan(0);
+    expect(viewsIn(cluster)).toEqual([0, 0, 0, 0]);
+  },
+);
 
 describe.each(bySuiteSize({ quick: protocolsForLiars.slice(0, 1), full: protocolsForLiars }))(
   '%s: the simulator finds a service',

@@ -90,7 +90,8 @@ const scriptStates = {
   ),
   'a seat of the script': ({ tabs }) => tabs.some(({ view }) => view?.header.seated),
   'a lie of that seat': ({ tabs }) => tabs.some(({ screen }) => screen?.session.forensics.lies[0]),
-  'no space for the script': ({ errors }) => errors.has('state-full'),
+  'no space for the script': ({ errors }) =>
+    errors.has('state-full') || errors.has('too-many-clients'),
   'an order of the script refused': ({ errors }) => errors.has('not-authorized'),
   'removed one by one': removedBy('one by one'),
   'removed as all who came after': removedBy('all who came after'),

@@ -18,7 +18,7 @@ import {
 } from './helpers/story.ts';
 
 const essay = 'x'.repeat(limits.valueCharactersMax);
-/** The share of strangers has room for one essay, and not for two. */
+/** The share of strangers has room for one essay, and not for two: the second needs a grant. */
 const ownShare = ['done', 'done'];
 
 async function writeTwoEssays(room: SimulatedRoom, person: Person): Promise<string[]> {
@@ -72,6 +72,16 @@ test('[T10] a latecomer writes during a lesson, whose log gets no grant', () =>
     await expectOnScreens(room, [ben], storeKeysOn, ['late']);
     expect(await ordersInLog(room, ben)).toEqual([]);
   }));
+
+test.each(bySuiteSize({ quick: ['raft'] as const, full: ['raft', 'pbft', 'hotstuff'] as const }))(
+  '[T10] %s: a latecomer gets its grant in a lesson too, if the share of strangers is used up',
+  (protocol) =>
+    inOrderedRoom({ protocol }, async (room, [ana]) => {
+      const { configStore, id } = sessionOf(ana);
+      void configStore.update(() => ({ presenter: id }));
+      expect(await writeTwoEssays(room, await arriveLate(room))).toEqual(ownShare);
+    }),
+);
 
 const protocols = bySuiteSize({
   quick: ['raft', 'pbft'] as const,

@@ -439,6 +439,7 @@ export class RoomSession {
         return run.machine?.traceTaken();
       case 'store':
         if (this.linearizability) this.linearizability.executed = event.clients;
+        if (event.isCrowded) this.orderSender.onCrowded();
         return this.reporter.onStore(run, event);
       case 'ended':
         return void this.ends.reportOwn(run.setting.cluster, event);

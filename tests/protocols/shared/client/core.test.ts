@@ -494,12 +494,16 @@ describe('[T10] a command that finds no place in the client table', () => {
     expect(answeredByAll(it, done(1, ok('1'), 20))).toEqual([1]);
   });
 
-  test('is reported as refused if no grant comes', () => {
+  test('is given up after its own retries, however many copies a liar has had refused', () => {
     const it = client(2, 4);
     it.submit([put('x', '1')]);
-    for (let index = 1; index <= retriesForGrant; index++) {
-      expect(answeredByAll(it, done(1, noPlace, index))).toEqual([]);
+    let index = 0;
+    for (let retry = 0; retry < retriesForGrant; retry++) {
+      for (let copy = 0; copy < 3; copy++) {
+        expect(answeredByAll(it, done(1, noPlace, ++index))).toEqual([]);
+      }
+      timers(it, timersPerRetry);
     }
-    expect(answeredByAll(it, done(1, noPlace, 20))).toEqual([1]);
+    expect(answeredByAll(it, done(1, noPlace, index + 1))).toEqual([1]);
   });
 });

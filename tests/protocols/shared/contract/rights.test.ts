@@ -206,6 +206,15 @@ describe('[T10] the store', () => {
     expect(log.fill(watcher)).toBe(new Log().fill(watcher));
   });
 
+  test('takes the same request after a grant, if strangers had left no room for it', () => {
+    const log = new Log();
+    log.fill(madeUp(0));
+    const request = { client: c(2), seq: 1, ackedBelow: 1, command: put('late', 'comer') };
+    expect(log.service.execute(request, 1e6).result).toMatchObject({ error: 'too-many-clients' });
+    log.send(founder, grant(latecomer));
+    expect(log.service.execute(request, 1e6 + 1).result.ok).toBe(true);
+  });
+
   test('leaves a member room for the longest value after three seats have filled their shares', () => {
     const log = new Log();
     for (const seat of roster(3)) log.fill(seat);

@@ -442,7 +442,11 @@ describe('a value to which several people appended', () => {
     const entries = ['a', 'b', 'c'].map((key) => [key, value] as const);
     const store = { entries, writers: [ben, ben, ben], parts: [parts, parts, parts], total: 3 };
     const run = { setting: { cluster: 'any' } } as never;
-    const report = buildStoreReport(run, { ...store, type: 'store', clients: [] }, room.moderation);
+    const report = buildStoreReport(
+      run,
+      { ...store, type: 'store', clients: [], isCrowded: false },
+      room.moderation,
+    );
     expect(v.is(storeReportSchema.entries.parts, report.parts)).toBe(true);
     const event = tagger.event({ ...report, from: ana }, session);
     room.remove(eve);

@@ -31,6 +31,8 @@ interface EpochOrders {
   readonly unanswered: Map<number, Exclude<Order, { op: 'stop' }>>;
   /** Members whose grant found no place. They are tried again after a withdrawal. */
   readonly refused: Set<MemberId>;
+  /** Whether this member's replica has had no room for a stranger. Then a latecomer cannot write without its grant. */
+  isCrowded: boolean;
   /** The id of its `stop`. */
   stop: number | null;
   isStopWanted: boolean;
@@ -70,6 +72,11 @@ export class OrderSender {
     this.#sendStop();
   }
 
+  /** This member's replica has had no room for a stranger. */
+  onCrowded(): void {
+    if (this.#epoch) this.#epoch.isCrowded = true;
+  }
+
   /** To be called every second or two. */
   tick(): void {
     const { facilitatorPresence, founder, options } = this.#session;
@@ -94,6 +101,7 @@ export class OrderSender {
       granted: null,
       unanswered: new Map(),
       refused: new Set(),
+      isCrowded: false,
       stop: null,
       isStopWanted: false,
     };
@@ -123,9 +131,10 @@ export class OrderSender {
     const epoch = this.#epoch;
     if (!epoch?.granted || epoch.unanswered.size > 0) return;
     const isFounderAway = session.options.clock.now() - this.#founderSeenAt >= founderAwayMs;
-    if (!this.#isFounder && !(this.#isVoter && isFounderAway)) return;
+    if (!this.#isFounder && !(this.#isVoter && (isFounderAway || epoch.isCrowded))) return;
     // A lesson or a freeze shows certain entries in the log, and another one could change what happens.
-    if (session.presenter || session.freeze.frozen || session.roomConfig?.next) return;
+    if (session.presenter && !epoch.isCrowded) return;
+    if (session.freeze.frozen || session.roomConfig?.next) return;
     const { run, granted, refused, unanswered } = epoch;
     const removed = [...granted].filter((member) => isKeptOut(session, member));
     const latecomers = membersToGrant(session)

@@ -36,6 +36,7 @@ export class StorePublisher {
   /** In the order of the writes. Keys from a snapshot come first. */
   readonly #written = new BoundedMap<string, KeyHistory>(storeEntriesPublishedMax, 'write');
   #isNew = true;
+  #isCrowded = false;
   #takenAt = -Infinity;
 
   constructor(service: Service, everyMs = storeMs) {
@@ -53,7 +54,11 @@ export class StorePublisher {
       // A snapshot may have replaced any value.
       if (effect.type === 'restore')
         for (const history of this.#written.values()) history.writer = null;
-      if (effect.type === 'restore' || !effect.result.ok) continue;
+      if (effect.type === 'restore') continue;
+      if (!effect.result.ok) {
+        this.#isCrowded ||= effect.result.error === 'too-many-clients';
+        continue;
+      }
       const { command } = effect;
       if (!command || isOrder(command) || definitionOf(command.op).onlyReads) continue;
       for (const key of textsIn(command, 'key')) {
@@ -83,6 +88,7 @@ export class StorePublisher {
       writers: shown.map((key) => this.#written.get(key)?.writer ?? null),
       parts: shown.map((key) => partsOf(state.get(key) ?? '', this.#written.get(key))),
       total: state.size,
+      isCrowded: this.#isCrowded,
       clients: this.#service.clients,
     };
   }

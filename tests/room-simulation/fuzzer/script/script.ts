@@ -24,7 +24,8 @@ const lobbyKeysMax = 8;
 const entryMs = 6_000;
 
 export const floodMs = 4_000;
-const fillEveryMs = 100;
+/** A burst needs few proposals, and with BLS each of them is slow. */
+const fillBurst = { writes: 22, everyMs: 1_500 } as const;
 /** More than the store holds, and then ever smaller values for the space that is left. */
 const fillLengths = [
   ...Array<number>(limits.stateBytesMax / limits.valueCharactersMax).fill(
@@ -32,7 +33,7 @@ const fillLengths = [
   ),
   ...[8_192, 4_096, 2_048, 1_024, 512, 256, 128, 64, 32, 16, 8, 4].flatMap((n) => [n, n]),
 ];
-export const fillMs = fillLengths.length * fillEveryMs;
+export const fillMs = Math.ceil(fillLengths.length / fillBurst.writes) * fillBurst.everyMs;
 
 /** Each attack returns whether the script had the means for it. */
 export class Script {
@@ -201,7 +202,8 @@ export class Script {
         const { key, value } = this.#newPut();
         return { op: 'put', key, value: value.padEnd(length, '.').slice(0, length) };
       };
-      this.#platform.clock.setTimeout(() => this.#submit(put, [tab]), i * fillEveryMs);
+      const ms = Math.floor(i / fillBurst.writes) * fillBurst.everyMs;
+      this.#platform.clock.setTimeout(() => this.#submit(put, [tab]), ms);
     }
     return true;
   }

@@ -2,10 +2,12 @@
 import { describe, expect, test } from 'vitest';
 import { slowDisk } from '#protocols/shared/contract/disk-fault.ts';
 import { present } from '../../setup/present.ts';
+import { testIdentity } from '../../signaling/test-identity.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
 import { roomsPageHash } from '../world/tab.ts';
 import { requestEpoch, performAction, sendCommand, writeKey } from './helpers/actions.ts';
+import { SilentSocket } from './helpers/guests.ts';
 import { storeKeysOn, memberNamesOn, sessionOf } from './helpers/screen.ts';
 import { expectRecovery, expectWithin, inLobby, inRoom, plainDevices } from './helpers/story.ts';
 
@@ -365,3 +367,26 @@ test("steps by hand show the messages of a student's file, whatever it calls a c
     },
     { protocol: 'own' },
   ));
+
+describe('large rooms', () => {
+  test('forty sockets that make no link do not cut a watcher off from the cluster', () =>
+    inRoom(async (room, [ana]) => {
+      const screen = room.invite({}, 'watch');
+      await expectWithin(room, 15_000, () => screen.view?.header.epoch, 1);
+      for (let i = 0; i < 40; i++) void new SilentSocket(room, testIdentity(`Key ${i}`));
+      await expectWithin(room, 15_000, () => memberNamesOn(ana).length, 44);
+      // A relay tree would have dropped the watcher's links by then.
+      await room.pass(12_000);
+      await writeKey(room, ana, 'lunch', 5_000);
+      await expectWithin(room, 2_000, () => storeKeysOn(screen), ['lunch']);
+    }));
+
+  test('with a relay tree, a member is gone whom the server loses before its links end', () =>
+    inRoom(async (room, [ana, , cleo]) => {
+      void sessionOf(ana).configStore.update(() => ({ relayed: true }));
+      await room.pass(1_000);
+      for (const { connection } of present(cleo.tab.page).channels) connection?.stall(1_000);
+      cleo.tab.close();
+      await expectWithin(room, 15_000, () => memberNamesOn(ana), ['Ana', 'Ben']);
+    }));
+});

@@ -173,17 +173,16 @@ test('[T1] without a hall, a member who sends the code first does not use it up'
     { people: plainDevices(2) },
   ));
 
-test('sockets that made the room use relays do not do so for good', () =>
+test('sockets without a link do not make the room use relays', () =>
   inLobby(
     async (room, [ana]) => {
       const isRelayed = () => sessionOf(ana).roomConfig?.relayed;
-      const sockets = Array.from(
-        { length: fullMeshMembersMax },
-        (_, i) => new SilentSocket(room, testIdentity(`Key ${i}`)),
-      );
-      await expectWithin(room, screenWaitMsMax, isRelayed, true);
-      for (const { link } of sockets) link.close();
-      await expectWithin(room, screenWaitMsMax, isRelayed, false);
+      for (let i = 0; i < fullMeshMembersMax; i++)
+        void new SilentSocket(room, testIdentity(`Key ${i}`));
+      const members = () => ana.view?.members.length;
+      await expectWithin(room, screenWaitMsMax, members, fullMeshMembersMax + 1);
+      await room.pass(1_000);
+      expect(isRelayed()).toBe(false);
     },
     { people: plainDevices(1) },
   ));

@@ -37,6 +37,8 @@ export interface PresenceTrackerOptions {
 }
 
 export class PresenceTracker {
+  /** By member: whether the signaling server has lost it while its link was up. It is gone when that link ends. */
+  readonly onlyLinked = new MemberMap<boolean>();
   readonly #options: PresenceTrackerOptions;
   readonly #greeted = new MemberMap<number | null>();
   #wantsSeat: boolean;

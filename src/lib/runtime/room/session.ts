@@ -298,6 +298,7 @@ export class RoomSession {
   noteMember(id: MemberId, update: { name?: string; present: boolean }): void {
     const linked = this.mesh.links().some(({ peer, state }) => peer === id && state === 'up');
     if (update.present) this.relays.arrived(id);
+    this.presence.onlyLinked.set(id, linked && !update.present);
     if (this.members.note(id, { ...update, present: update.present || linked })) this.#changed();
   }
 
@@ -373,7 +374,8 @@ export class RoomSession {
     }
     // With relays, links are dropped on purpose. Then only the signaling server says who is gone.
     const mustBeLinked = !this.roomConfig?.relayed || this.isInHall(peer);
-    if (state === 'down' && mustBeLinked) this.members.note(peer, { present: false });
+    const isGone = mustBeLinked || this.presence.onlyLinked.get(peer);
+    if (state === 'down' && isGone) this.members.note(peer, { present: false });
     this.relays.onLinkStatus(status);
     if (state !== 'connecting') this.presence.linksChanged();
     if (this.relays.needs(status)) this.#emit({ type: 'link', status });

@@ -17,6 +17,7 @@ import {
   type ModerationChange,
   moderationEntriesMax,
 } from '../moderation/moderation-config.ts';
+import { hasProvedKeyOverLink } from '../entry/guest-list.ts';
 import { fullMeshMembersMax, roomTopologyOf } from '../relays/relay-manager.ts';
 import type { RoomSession } from '../session.ts';
 import type { GroupMember } from '../epoch/group-split.ts';
@@ -204,17 +205,22 @@ export class Facilitator {
     return { ...roomConfig, split, activities };
   }
 
-  /** In a room too large for links between all, members without a seat hear by relay. */
+  /**
+   * In a room too large for links between all, members without a seat hear by relay. Sockets that make no link do not
+   * count: they would get places in the relay tree, and forward nothing.
+   */
   #relayWhenMany(): void {
     const { roomConfig } = this.#session;
     if (this.#relays || !roomConfig || roomConfig.relayed) return;
-    if (roomTopologyOf(this.#session).present.length <= fullMeshMembersMax) return;
+    const { present } = roomTopologyOf(this.#session);
+    const linked = present.filter((id) => hasProvedKeyOverLink(this.#session, id));
+    if (linked.length <= fullMeshMembersMax) return;
     this.#relays = true;
     void this.#update(() => ({ relayed: true }));
   }
 
   /**
-   * Undoes that if the crowd is in the hall, or was only sockets that have left. Absent people still count: they come
+   * Undoes that if the crowd is in the hall, or was removed. Absent people still count: they come
    * back, and links should not be made and dropped for each of them. Only the founder decides, so that two facilitators
    * with different lists do not take turns.
    */

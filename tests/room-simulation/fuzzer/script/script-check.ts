@@ -19,7 +19,15 @@ import {
 import { removeScript } from './removal.ts';
 import type { RemovalMoment } from './script-setup.ts';
 import type { Script } from './script.ts';
-import { exportsOf, pollsOn, seatTraceOf, topScoresOn, traceOf, type Trace } from './traces.ts';
+import {
+  exportsOf,
+  peopleInside,
+  pollsOn,
+  seatTraceOf,
+  topScoresOn,
+  traceOf,
+  type Trace,
+} from './traces.ts';
 
 /** In ms. */
 const deadlines = {
@@ -144,10 +152,12 @@ export class ScriptCheck {
   #missingVote(): Trace | null {
     const script = this.#script;
     const { turn } = this.#question;
-    const { founder, people } = this.#room;
+    const { founder } = this.#room;
     const lost = (detail: string): Trace => ({ kind: 'vote lost', detail });
     const voters = this.#question.voters.filter((person) => script.cameEarlier(person));
-    const polls = people.flatMap(pollsOn).filter(([, { turns }]) => turns.includes(turn));
+    const polls = peopleInside(script)
+      .flatMap(pollsOn)
+      .filter(([, { turns }]) => turns.includes(turn));
     if (polls.length === 0) return lost('no screen has the result');
     for (const [path, { answers }] of polls) {
       const given = (answer: number) => voters.filter((one) => answerOf(script, one) === answer);

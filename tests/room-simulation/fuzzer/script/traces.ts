@@ -129,9 +129,13 @@ function traceOn(person: Person, script: Script, oracle: FuzzOracle): Trace | nu
   return { kind: `the script keeps ${found[0][0]}`, detail };
 }
 
+/** A person who was removed with the script waits at the door, and that phone keeps what it showed last. */
+export const peopleInside = ({ room }: Script): readonly Person[] =>
+  room.people.filter(({ tab }) => tab.app?.signaling.state !== 'refused');
+
 /** The first trace on any screen; `null` if there is none. Seats have {@link seatTraceOf}. */
 export function traceOf(script: Script, oracle: FuzzOracle): Trace | null {
-  for (const person of script.room.people) {
+  for (const person of peopleInside(script)) {
     const trace = traceOn(person, script, oracle);
     if (trace) return trace;
   }
@@ -139,7 +143,7 @@ export function traceOf(script: Script, oracle: FuzzOracle): Trace | null {
 }
 
 export function seatTraceOf(script: Script): Trace | null {
-  for (const { name, view, guest } of script.room.people) {
+  for (const { name, view, guest } of peopleInside(script)) {
     const seats = view?.seats ?? guest?.state.cluster?.scene?.seats ?? [];
     const seat = seats.find(({ id }) => script.owns(id as MemberId));
     if (seat) return { kind: 'the script keeps a seat', detail: `${name} sees ${seat.name}` };

@@ -369,16 +369,16 @@ test("steps by hand show the messages of a student's file, whatever it calls a c
   ));
 
 describe('large rooms', () => {
-  test('forty sockets that make no link do not cut a watcher off from the cluster', () =>
+  test('forty sockets that make no link do not cut watchers off from the cluster', () =>
     inRoom(async (room, [ana]) => {
-      const screen = room.invite({}, 'watch');
-      await expectWithin(room, 15_000, () => screen.view?.header.epoch, 1);
+      const screens = [room.invite({}, 'watch'), room.invite({}, 'watch')];
+      await expectWithin(room, 15_000, () => screens.map(({ view }) => view?.header.epoch), [1, 1]);
       for (let i = 0; i < 40; i++) void new SilentSocket(room, testIdentity(`Key ${i}`));
-      await expectWithin(room, 15_000, () => memberNamesOn(ana).length, 44);
-      // A relay tree would have dropped the watcher's links by then.
-      await room.pass(12_000);
+      await expectWithin(room, 15_000, () => memberNamesOn(ana).length, 45);
+      // A relay tree would have dropped the watchers' links by then.
+      await room.pass(20_000);
       await writeKey(room, ana, 'lunch', 5_000);
-      await expectWithin(room, 2_000, () => storeKeysOn(screen), ['lunch']);
+      await expectWithin(room, 2_000, () => screens.map(storeKeysOn), [['lunch'], ['lunch']]);
     }));
 
   test('with a relay tree, a member is gone whom the server loses before its links end', () =>

@@ -3,7 +3,7 @@ import { SeededRandom } from '#runtime/simulator/random.ts';
 import { BadArgumentsError } from '#cli/command-support.ts';
 import { parseChoiceOption } from '#cli/options.ts';
 
-export const removalWays = ['one by one', 'all who came after', 'roll call'] as const;
+const removalWays = ['one by one', 'all who came after', 'roll call'] as const;
 export type RemovalWay = (typeof removalWays)[number];
 
 /** Where the last question stands when the lecturer removes the script. */

@@ -131,7 +131,7 @@ function traceOn(person: Person, script: Script, oracle: FuzzOracle): Trace | nu
 
 /** A person who was removed with the script waits at the door, and that phone keeps what it showed last. */
 export const peopleInside = ({ room }: Script): readonly Person[] =>
-  room.people.filter(({ tab }) => tab.app?.signaling.state !== 'refused');
+  room.people.filter(({ tab }) => tab.app?.signaling.state !== 'waiting');
 
 /** The first trace on any screen; `null` if there is none. Seats have {@link seatTraceOf}. */
 export function traceOf(script: Script, oracle: FuzzOracle): Trace | null {

@@ -14,11 +14,25 @@ import type { RoomSession } from '../session.ts';
 import { textFingerprintOf, vouchedTextsMax, vouchForTexts } from './moderation-config.ts';
 
 /** Eight minutes of a hall that writes without pause. */
-const textsMax = 4_000;
+const recentWritesMax = 2_000;
+/** With the last write of each key: the hall's part of the store has room for fewer than 4,000 keys. */
+const writesMax = 8_000;
 /** A batch of writes causes one order, in ms. */
 const flushMs = 20;
 
-const storedSchema = v.array(v.strictTuple([replicaIdSchema, v.string()]));
+/** The fingerprints of one command: its key, and then its values. */
+export type ProxiedCommand = [writer: MemberId, ...fingerprints: string[]];
+
+const storedSchema = v.array(v.tupleWithRest([replicaIdSchema], v.string()));
+
+/** The newest of `writes`, and the last one of each key. So a script cannot push out what the store still has. */
+export function trimWrites(writes: readonly ProxiedCommand[]): ProxiedCommand[] {
+  const withValue = writes.filter(([, , value]) => value !== undefined);
+  const lastOfKey = new Map(withValue.map((write) => [write[1], write]));
+  return writes
+    .filter((write, i) => i >= writes.length - recentWritesMax || lastOfKey.get(write[1]) === write)
+    .slice(-writesMax);
+}
 
 const textsOf = ({ op: _op, ...fields }: ClientCommand): readonly string[] =>
   Object.values(fields).filter((field) => typeof field === 'string');
@@ -27,7 +41,7 @@ export class ProxyLog {
   readonly #session: RoomSession;
   readonly #facilitator: Facilitator;
   /** The oldest first. */
-  #texts: [writer: MemberId, fingerprint: string][] = [];
+  #writes: ProxiedCommand[] = [];
   #isFlushDue = false;
 
   constructor(session: RoomSession, facilitator: Facilitator) {
@@ -40,7 +54,7 @@ export class ProxyLog {
     const session = this.#session;
     const kept = await session.options.seat.get(this.#key);
     const stored = v.safeParse(storedSchema, kept.ok ? kept.value : undefined);
-    this.#texts = stored.success ? stored.output : [];
+    this.#writes = stored.success ? stored.output : [];
     session.listen((event) => {
       if (event.type === 'roomConfig') this.#vouch();
       if (event.type === 'sent' && session.isFacilitator)
@@ -48,28 +62,30 @@ export class ProxyLog {
     });
   }
 
-  /** This tab's client writes `texts` for `writer`: a guest of the hall, or its own person. */
+  /** This tab's client writes `texts`, the key first, for `writer`: a guest of the hall, or its own person. */
   note(texts: readonly string[], writer: MemberId): void {
-    const foreign = texts.filter((text) => !isSampleText(text));
-    for (const text of foreign) this.#texts.push([writer, textFingerprintOf(text)]);
-    if (foreign.length === 0 || this.#isFlushDue) return;
+    if (texts.every(isSampleText)) return;
+    this.#writes.push([writer, ...texts.map(textFingerprintOf)]);
+    if (this.#isFlushDue) return;
     this.#isFlushDue = true;
     this.#session.options.clock.setTimeout(() => this.#flush(), flushMs);
   }
 
   #flush(): void {
     this.#isFlushDue = false;
-    this.#texts = this.#texts.slice(-textsMax);
-    void this.#session.options.seat.put(this.#key, [...this.#texts]);
+    this.#writes = trimWrites(this.#writes);
+    void this.#session.options.seat.put(this.#key, [...this.#writes]);
     this.#vouch();
   }
 
   #vouch(): void {
     const { id, moderation, roomConfig } = this.#session;
     const before = roomConfig?.moderation.proxies.find((proxy) => proxy.id === id);
-    if (!before && this.#texts.every(([writer]) => writer === id)) return;
-    const texts = moderation.rules.hasRemoved ? this.#texts.toReversed() : [];
-    const shown = texts.filter(([writer]) => !moderation.isRemoved(writer)).map(([, text]) => text);
+    if (!before && this.#writes.every(([writer]) => writer === id)) return;
+    const writes = moderation.rules.hasRemoved ? this.#writes.toReversed() : [];
+    const shown = writes.flatMap(([writer, ...texts]) =>
+      moderation.isRemoved(writer) ? [] : texts,
+    );
     const vouched = [...new Set(shown)].slice(0, vouchedTextsMax);
     if (!isSame(vouched, before?.vouched))
       void this.#facilitator.moderate(vouchForTexts(id, vouched));

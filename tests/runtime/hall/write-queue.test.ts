@@ -160,6 +160,22 @@ describe('the hall’s part of the store', () => {
     expect(ofHost).toBeGreaterThanOrEqual(2 * ofHall);
   });
 
+  test('a removal gives the hall back what the removed keys took, and nothing else', () => {
+    const space = new HallStoreSpace(memoryDisk(), 'K7PQ2X');
+    const fill = (places: readonly number[], name: string) =>
+      places.filter((place) => {
+        const put = largestPut(`${name} ${place}`);
+        const hasRoom = space.hasRoom(userAt(place), put);
+        if (hasRoom) space.take(userAt(place), put);
+        return hasRoom;
+      }).length;
+    const early = fill(placesFrom(1_000, 10), 'student');
+    const ofScript = fill(placesFrom(2_000, 1_000), 'script');
+    expect([early, fill([1_000], 'refused')]).toEqual([10, 0]);
+    space.release((id) => id >= idAt(2_000));
+    expect(fill(placesFrom(1_000, 1_000), 'later')).toBe(ofScript);
+  });
+
   test('a key of the hall can be written again while it is full, and an empty epoch frees it', () => {
     const space = new HallStoreSpace(memoryDisk(), 'K7PQ2X');
     const late = userAt(1_000);

@@ -293,7 +293,7 @@ export class HallHost {
     const policy = room.policy();
     const rank = connection.connected && this.#timer !== null ? room.rank() : null;
     if (rank === null || !policy) return this.#resign();
-    this.#rotateKeyIfNeeded(policy);
+    this.#followDoor(policy);
     if (!this.guests.some(({ isPresent }) => isPresent)) return this.#resign();
     const send = (frame: Uint8Array<ArrayBuffer>): void =>
       connection.relay(hallBroadcastId as MemberId, frame);
@@ -317,10 +317,12 @@ export class HallHost {
   }
 
   /** If the door keeps out a guest who has the hall key, the others get a new one. The server may not enforce the door. */
-  #rotateKeyIfNeeded(policy: SignedPolicy): void {
+  #followDoor(policy: SignedPolicy): void {
     if (policy === this.#checked) return;
     this.#checked = policy;
-    const out = [...this.#keyHolders].filter((id) => admissionOf(policy, id) !== 'admitted');
+    const isOut = (id: MemberId): boolean => admissionOf(policy, id) !== 'admitted';
+    this.#space.release(isOut);
+    const out = [...this.#keyHolders].filter(isOut);
     for (const id of out) this.#writes.forget(id);
     if (out.length > 0) this.#dropKey();
   }

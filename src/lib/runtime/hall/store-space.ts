@@ -19,11 +19,12 @@ export const hallSpaceLimits = {
   keyBytesMin: 32,
 } as const;
 
+const bytesByGuestSchema = v.array(v.strictTuple([replicaIdSchema, integerSchema]));
 const storedSchema = v.strictObject({
   epoch: v.nullable(integerSchema),
-  common: integerSchema,
+  common: bytesByGuestSchema,
   keys: v.array(v.strictTuple([v.string(), integerSchema])),
-  owners: v.array(v.strictTuple([replicaIdSchema, integerSchema])),
+  owners: bytesByGuestSchema,
 });
 
 export interface SpaceUser {
@@ -32,15 +33,15 @@ export interface SpaceUser {
   readonly place: number;
 }
 
-/** It counts each key with its longest value, and does not learn of deletions. So it never counts too little. */
+/** It counts each key with its longest value, and does not learn of deletions. */
 export class HallStoreSpace {
   readonly #disk: HallStore;
   readonly #recordKey: string;
   /** The last epoch that started with an empty store. */
   #epoch: number | null = null;
-  #commonUsed = 0;
-  /** Bytes by key, and bytes of their own room by guest. */
+  /** Bytes by key; by guest, bytes of the common part, and of their own room. */
   #keys = new Map<string, number>();
+  #common = new Map<MemberId, number>();
   #owners = new Map<MemberId, number>();
   #isSaved = true;
 
@@ -55,7 +56,7 @@ export class HallStoreSpace {
     if (!stored.success) return;
     const { epoch, common, keys, owners } = stored.output;
     this.#epoch = epoch;
-    this.#commonUsed = common;
+    this.#common = new Map(common);
     this.#keys = new Map(keys);
     this.#owners = new Map(owners);
   }
@@ -66,7 +67,7 @@ export class HallStoreSpace {
     this.#isSaved = true;
     void this.#disk.put(this.#recordKey, {
       epoch: this.#epoch,
-      common: this.#commonUsed,
+      common: [...this.#common],
       keys: [...this.#keys],
       owners: [...this.#owners],
     });
@@ -77,9 +78,21 @@ export class HallStoreSpace {
     if (epoch === this.#epoch) return;
     if (this.#keys.size > 0) this.#isSaved = false;
     this.#epoch = epoch;
-    this.#commonUsed = 0;
+    this.#common.clear();
     this.#keys.clear();
     this.#owners.clear();
+  }
+
+  /**
+   * Gives the hall back what removed guests took, so that the others can write on. Their values stay in the store, and
+   * from now on count against the rest of the host's share.
+   */
+  release(isRemoved: (id: MemberId) => boolean): void {
+    for (const used of [this.#common, this.#owners]) {
+      const removed = [...used.keys()].filter(isRemoved);
+      for (const id of removed) used.delete(id);
+      if (removed.length > 0) this.#isSaved = false;
+    }
   }
 
   hasRoom(guest: SpaceUser, put: HallPut): boolean {
@@ -91,8 +104,8 @@ export class HallStoreSpace {
   take({ id }: SpaceUser, put: HallPut): void {
     const growth = this.#growthOf(put);
     if (growth === 0) return;
-    if (this.#fitsCommon(growth)) this.#commonUsed += growth;
-    else this.#owners.set(id, (this.#owners.get(id) ?? 0) + growth);
+    const used = this.#fitsCommon(growth) ? this.#common : this.#owners;
+    used.set(id, (used.get(id) ?? 0) + growth);
     this.#keys.set(put.key, (this.#keys.get(put.key) ?? 0) + growth);
     this.#isSaved = false;
   }
@@ -103,7 +116,8 @@ export class HallStoreSpace {
   }
 
   #fitsCommon(growth: number): boolean {
-    return this.#commonUsed + growth <= hallSpaceLimits.commonBytes;
+    const used = [...this.#common.values()].reduce((sum, bytes) => sum + bytes, 0);
+    return used + growth <= hallSpaceLimits.commonBytes;
   }
 
   #fitsOwn({ id, place }: SpaceUser, growth: number): boolean {

@@ -42,9 +42,11 @@ function hallOf(
   ballots = new Ballots(),
   run = initialLessonRun(twoAreLeftLesson, cast, 0),
 ) {
+  const known = new Set(ids(people));
   const input = {
-    voters: new Set(ids(people)),
+    voters: new Set(known),
     areVotersKnown: true,
+    isKnown: (one: MemberId) => known.has(one),
     present: ids(cast.length),
     convicted: [],
     wiped: [],
@@ -107,6 +109,15 @@ describe('counting', () => {
     vote([id(9)], 1);
     expect(ballots.counts(round(), 3)).toEqual([lessonLimits.votersMax - 10, 10, 0]);
     expect(v.is(ballotsSchema, ballots.stored)).toBe(true);
+  });
+
+  test('[T5] nor does it push out a person who votes after its keys, and falls asleep', () => {
+    const { ballots, input, round, vote } = hallOf(10);
+    vote(ids(lessonLimits.votersMax, 100), 0);
+    vote([id(0)], 1);
+    input.voters.delete(id(0));
+    vote(ids(20, 5_000), 0);
+    expect(ballots.answersIn(round()).get(id(0))).toBe(1);
   });
 
   test('a step that begins again keeps its votes, and “Back” asks anew', () => {
@@ -233,7 +244,7 @@ describe('the disk', () => {
     const simulation = await SimulatedLesson.open(twoAreLeftLesson, 1);
     const { counter, endWrite } = counting();
     simulation.answer(1);
-    counter.ballots.cast(id(0), present(simulation.vote), () => true);
+    counter.ballots.cast(id(0), present(simulation.vote), () => 'here');
     playLessonUntil(simulation, ({ phase }) => phase === last);
     simulation.next();
     counter.tick(0, scored(simulation.run));

@@ -484,6 +484,7 @@ export class WorkshopController {
     return {
       voters: this.#voters,
       areVotersKnown: this.#returningMs <= 0,
+      isKnown: (id) => this.#handle.hall.mayVote(id) || session.members.get(id) !== undefined,
       present: this.#present.map(({ id }) => id),
       convicted: cast.filter((id) =>
         forensics.archive?.convictions.some(({ accused }) => accused === id),

@@ -70,6 +70,8 @@ export interface LessonRunnerInput {
   readonly voters: ReadonlySet<MemberId>;
   /** `false` while the driver may not know all of them yet, as after a reload. */
   readonly areVotersKnown: boolean;
+  /** Only in a room: whether its lists still have a voter who is not here. */
+  readonly isKnown?: (id: MemberId) => boolean;
   readonly present: readonly MemberId[];
   readonly convicted: readonly MemberId[];
   readonly wiped: readonly MemberId[];
@@ -181,8 +183,11 @@ export class LessonRunner {
     const { ask } = lessonStepOf(lesson, run);
     if (run.phase !== 'ask' || !ask || !voteState || vote.turn !== voteRoundOf(voteState)) return;
     if (vote.answer >= answerChoicesOf(lesson, run, ask).answers.length) return;
-    const { voters } = this.#getInput();
-    this.#box.ballots.cast(from, vote, (id) => voters.has(id));
+    const { voters, isKnown } = this.#getInput();
+    this.#box.ballots.cast(from, vote, (id) => {
+      if (voters.has(id)) return 'here';
+      return isKnown?.(id) ? 'absent' : 'unknown';
+    });
   }
 
   /** The open vote closes in `lessonTimeoutsMs.vote`. Nothing makes a countdown longer, but a freeze. */

@@ -27,6 +27,9 @@ export const ballotsSchema = v.strictObject({
 });
 export type StoredBallots = Frozen<v.InferOutput<typeof ballotsSchema>>;
 
+/** `unknown`: no list of the room has this key any more. Those lists forget the latest arrivals first. */
+export type VoterPresence = 'here' | 'absent' | 'unknown';
+
 export class Ballots {
   /** Grows with every change. */
   version = 0;
@@ -65,16 +68,21 @@ export class Ballots {
 
   /**
    * Counts a vote in the place of this voter's earlier one in that round. If `votersMax` people have voted, an excluded
-   * one is forgotten, or else the newest who is gone: so a script that comes with new keys pushes out only its own votes.
+   * one is forgotten, or else the newest who is unknown or absent: so a script's new keys push out only its own votes.
    */
-  cast(id: MemberId, { turn, answer }: AudienceVote, isHere: (id: MemberId) => boolean): void {
+  cast(
+    id: MemberId,
+    { turn, answer }: AudienceVote,
+    presenceOf: (id: MemberId) => VoterPresence,
+  ): void {
     if (this.#rounds.get(turn)?.get(id) === answer) return;
     if (!this.#names.has(id)) {
       if (this.#names.size >= votersMax) {
         const voters = [...this.#names.keys()];
         const gone =
           voters.findLast((other) => this.#excluded.has(other)) ??
-          voters.findLast((other) => !isHere(other));
+          voters.findLast((other) => presenceOf(other) === 'unknown') ??
+          voters.findLast((other) => presenceOf(other) === 'absent');
         if (!gone) return;
         this.#forget(gone);
       }

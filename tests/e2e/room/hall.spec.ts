@@ -128,11 +128,13 @@ test(
     await expect(ben.getByText('The code has eight digits.')).toBeVisible();
     await expectAccessible(ben);
     await expectAccessible(wall);
+    await wall.keyboard.press('Escape');
+    await tap(wall, 'Show the roll call');
     await tap(wall, 'Keep these 0, remove all others');
 
     const number = await ben.locator('[data-guest-number]').innerText();
     await openPeople(wall);
-    await wall.getByLabel(/removed. Find one/).fill(number);
+    await wall.getByLabel('Find a removed guest').fill(number);
     await expectAccessible(wall);
     await press(wall.getByRole('button', { name: /back in$/ }));
     await tap(wall, 'Start a roll call');

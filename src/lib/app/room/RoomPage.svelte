@@ -100,14 +100,8 @@
   const open = () => (isPeopleOpen = true);
   setPeopleSheetOpener(() => (isFacilitator ? { open, waiting, flooding, hands } : null));
 
-  /** The roll call whose sheet this facilitator has closed. */
-  let closedRollCall = $state<number | null>(null);
   const rollCall = $derived(view?.rollCall);
   const rollCallId = $derived(rollCall?.id);
-  function showRollCall() {
-    closedRollCall = null;
-    isPeopleOpen = false;
-  }
 
   /** Any press wakes a room whose writing rests. */
   const noteAction = () => screen.session.writer.idle.note();
@@ -236,19 +230,13 @@
   {/if}
   <PairingSheet pairing={view.header.facilitation.pairing} onClose={room.endPairing} />
   {#if isPeopleOpen && isFacilitator}
-    <PeopleSheet
-      {view}
-      actions={room}
-      isOnWall={isBlank}
-      onRollCall={showRollCall}
-      onClose={() => (isPeopleOpen = false)}
-    />
+    <PeopleSheet {view} actions={room} isOnWall={isBlank} onClose={() => (isPeopleOpen = false)} />
   {/if}
   {#key rollCallId}
     {#if rollCall?.step}
       <RollCallForm step={rollCall.step} onCode={(code) => screen.answerRollCall(code)} />
-    {:else if rollCall && rollCall.id !== closedRollCall}
-      <RollCallSheet {rollCall} actions={room} onClose={() => (closedRollCall = rollCall.id)} />
+    {:else if rollCall}
+      <RollCallSheet {rollCall} actions={room} />
     {/if}
   {/key}
 {/if}

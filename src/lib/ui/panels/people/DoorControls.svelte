@@ -6,17 +6,13 @@
   import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { maskText } from './people-view.ts';
-  import RemovedGuests from './RemovedGuests.svelte';
   import WaitingGuests from './WaitingGuests.svelte';
 
   /** Who may enter, who waits, and the removal of many at once. */
   interface Props {
     readonly door: DoorView;
     readonly inHall: readonly DoorGuest[];
-    readonly actions: Pick<
-      FacilitatorActions,
-      'setEntry' | 'admit' | 'remove' | 'removeAll' | 'findRemoved'
-    >;
+    readonly actions: Pick<FacilitatorActions, 'setEntry' | 'admit' | 'remove' | 'removeAll'>;
     /** Whether the hall must not read names. */
     readonly isMasked: boolean;
   }
@@ -99,7 +95,6 @@
   {#if door.entry === 'open' && (later.length > 0 || door.unlinked.length > 0)}
     <p class="small soft">Newcomers then need your approval. You can undo the removal.</p>
   {/if}
-  {#if door.removedCount > 0}<RemovedGuests {door} {actions} />{/if}
 </section>
 
 <style>

@@ -9,6 +9,7 @@
   import DoorControls from './DoorControls.svelte';
   import HallGuestList from './HallGuestList.svelte';
   import PersonRow from './PersonRow.svelte';
+  import RemovedGuests from './RemovedGuests.svelte';
   import ReturningMembers from './ReturningMembers.svelte';
   import RecentWrites from './RecentWrites.svelte';
 
@@ -18,11 +19,9 @@
     readonly actions: FacilitatorActions;
     /** Whether this screen is a blank wall: then the hall may look at it. */
     readonly isOnWall: boolean;
-    /** Shows the roll call in place of this sheet. */
-    readonly onRollCall: () => void;
     readonly onClose: () => void;
   }
-  const { view, actions, isOnWall, onRollCall, onClose }: Props = $props();
+  const { view, actions, isOnWall, onClose }: Props = $props();
   const { isBlank, isDrawn, hidden } = $derived(view.people);
   const { hall } = $derived(view);
   const hasHall = $derived(hall.isOpen || hall.count > 0);
@@ -45,10 +44,14 @@
 
   /** On a phone, guests who wait come before all else. */
   const isApproving = untrack(() => view.door?.entry === 'approval');
+  /** The long list of the hall must not hide them either. */
+  const isHallLast = untrack(() => (view.door?.waiting.length ?? 0) > 0);
+  /** Removed people come to the lecturer after a roll call, so their way back is at the top. */
+  const hadRemoved = untrack(() => (view.door?.lastRemoved.length ?? 0) > 0);
 
   function callRoll() {
     void actions.startRollCall();
-    onRollCall();
+    onClose();
   }
 
   let isInFull = $state(false);
@@ -66,6 +69,10 @@
   );
 </script>
 
+{#snippet hallGuests()}
+  {#if hasHall}<HallGuestList {hall} {actions} isMasked={isMasked && !isDrawn} />{/if}
+{/snippet}
+
 <Sheet title="People" {onClose} wide>
   <div class="all">
     <button class:primary={isBlank} type="button" onclick={() => actions.blankWall(!isBlank)}>
@@ -76,17 +83,15 @@
     </button>
     {#if view.door?.mayCallRoll}
       <button
-        class:primary={view.rollCall}
         type="button"
+        disabled={view.rollCall !== null}
         aria-describedby="people-roll-call"
         onclick={callRoll}
       >
-        <Icon name="groups" /><Text
-          value={view.rollCall ? 'Show the roll call' : 'Start a roll call'}
-        />
+        <Icon name="groups" />Start a roll call
       </button>
       <p id="people-roll-call" class="small soft">
-        Against a script: only those stay who type a code from the wall.
+        Against a script: keeps only the people who type a code from the wall.
       </p>
     {/if}
     {#if isOnWall}
@@ -97,7 +102,8 @@
     {/if}
   </div>
   {#if returners.length > 0}<ReturningMembers {returners} {actions} {displayName} />{/if}
-  {#if hasHall}<HallGuestList {hall} {actions} isMasked={isMasked && !isDrawn} />{/if}
+  {#if view.door && hadRemoved}<RemovedGuests door={view.door} {actions} />{/if}
+  {#if !isHallLast}{@render hallGuests()}{/if}
   <div class="columns">
     <section class="stack" aria-labelledby="people-everybody">
       <h3 id="people-everybody">
@@ -130,10 +136,12 @@
             isMasked={isMasked && !isDrawn}
           />
         </div>
+        {#if !hadRemoved}<RemovedGuests door={view.door} {actions} />{/if}
       {/if}
       <FacilitatorList {view} {actions} {displayName} />
     </div>
   </div>
+  {#if isHallLast}{@render hallGuests()}{/if}
 </Sheet>
 
 <style>

@@ -16,39 +16,69 @@
   const found = $derived(door && actions.findRemoved(query));
 </script>
 
-{#if door.lastRemoved.length > 0}
-  <p class="with-button" role="status">
-    <span>
-      <Text value="Last removal: {pluralize(door.lastRemoved.length, 'guest')}." />
-    </span>
-    <button type="button" onclick={() => actions.admit(door.lastRemoved)}>Undo</button>
-  </p>
+{#if door.removedCount > 0}
+  <section class="stack" aria-labelledby="people-removed">
+    <div class="row wrap spread">
+      <h3 id="people-removed">
+        Removed <span class="soft number">
+          <Text value={pluralize(door.removedCount, 'guest')} />
+        </span>
+      </h3>
+      {#if door.lastRemoved.length > 0}
+        <button class="compact" type="button" onclick={() => actions.admit(door.lastRemoved)}>
+          <Text value="Undo for {door.lastRemoved.length}" />
+        </button>
+      {/if}
+    </div>
+    <input
+      type="search"
+      aria-label="Find a removed guest"
+      placeholder="Their number, or whole name"
+      autocomplete="off"
+      bind:value={query}
+    />
+    {#if found.length > 0}
+      <ul>
+        {#each found as { id, name, number } (id)}
+          <li class="listed">
+            <div>
+              <bdi translate="no">{name}</bdi>
+              <span class="small soft"><Text value="number {number}" /></span>
+            </div>
+            <button
+              class="primary"
+              type="button"
+              aria-label="Let number {number} back in"
+              onclick={() => actions.admit([id])}
+            >
+              Let back in
+            </button>
+          </li>
+        {/each}
+      </ul>
+    {:else}
+      <p class="small soft" role="status">
+        <Text
+          value={query === ''
+            ? 'Find one, to let them back in with their score.'
+            : 'No removed guest has this number or name.'}
+        />
+      </p>
+    {/if}
+  </section>
 {/if}
-<label for="door-removed">
-  <Text value="{door.removedCount} removed. Find one, to let them back in with their score" />
-</label>
-<input
-  id="door-removed"
-  type="search"
-  placeholder="Whole name, or number"
-  autocomplete="off"
-  bind:value={query}
-/>
-<ul>
-  {#each found as { id, name, number } (id)}
-    <li class="listed">
-      <div>
-        <bdi translate="no">{name}</bdi>
-        <span class="small soft"><Text value="number {number}" /></span>
-      </div>
-      <button
-        class="primary"
-        type="button"
-        aria-label="Let number {number} back in"
-        onclick={() => actions.admit([id])}
-      >
-        Let back in
-      </button>
-    </li>
-  {/each}
-</ul>
+
+<style>
+  section {
+    grid-template-columns: minmax(0, 1fr);
+  }
+
+  h3 {
+    font-size: var(--t-m);
+  }
+
+  h3 span {
+    margin-left: var(--s1);
+    font-weight: var(--regular);
+  }
+</style>

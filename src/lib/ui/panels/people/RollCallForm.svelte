@@ -2,6 +2,7 @@
   import { parseRollCallCode, type RollCallStep } from '#runtime/hall/roll-call.ts';
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
+  import RollCallReminder from './RollCallReminder.svelte';
 
   /** Asks a guest or a member for the code of a roll call. If they close it without an answer, a button stays. */
   interface Props {
@@ -52,22 +53,16 @@
     </p>
   </Sheet>
 {:else if mayAnswer}
-  <button
-    class="primary again"
-    type="button"
-    aria-haspopup="dialog"
-    onclick={() => (isOpen = true)}
-  >
-    Answer the roll call
-  </button>
+  <RollCallReminder label="Answer the roll call" onOpen={() => (isOpen = true)} />
 {/if}
 
 <style>
-  .again {
-    position: fixed;
-    top: var(--s2);
-    left: 50%;
-    z-index: 10;
-    translate: -50%;
+  label {
+    color: inherit;
+    font-size: inherit;
+  }
+
+  input {
+    font-size: var(--t-l);
   }
 </style>

@@ -3,60 +3,69 @@
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import type { RollCallView } from './roll-call-view.ts';
+  import RollCallReminder from './RollCallReminder.svelte';
 
   /** A roll call on a facilitator's screen: the code, if this tab counts, and the count that she confirms. */
   interface Props {
     readonly rollCall: RollCallView;
     readonly actions: Pick<FacilitatorActions, 'finishRollCall' | 'cancelRollCall'>;
-    /** The roll call goes on, and *People* shows it again. */
-    readonly onClose: () => void;
   }
-  const { rollCall, actions, onClose }: Props = $props();
+  const { rollCall, actions }: Props = $props();
+  let isOpen = $state(true);
   const { code, count, counterName, isConfirmed } = $derived(rollCall);
   const isExpired = $derived(count?.secondsLeft === 0);
 </script>
 
-<Sheet title="Roll call" {onClose} full={code !== null}>
-  <div class="stack loose" class:wall={code !== null}>
-    {#if isExpired}
-      <p>The code has expired.</p>
-    {:else if code === null}
-      <p><Text value="The code is on the screen of {counterName}." /></p>
-    {:else}
-      <p>To stay in the room, type this code on your device:</p>
-      <p class="code mono" data-roll-call-code translate="no">{code.slice(0, 4)} {code.slice(4)}</p>
-    {/if}
-    {#if count}
-      <p class="number">
-        <strong><Text value="{count.answered} answered, {count.missing} did not." /></strong>
-        {#if !isExpired}<span class="soft"><Text value="{count.secondsLeft} s left." /></span>{/if}
+{#if isOpen}
+  <Sheet title="Roll call" onClose={() => (isOpen = false)} full={code !== null}>
+    <div class="stack loose" class:wall={code !== null}>
+      {#if isExpired}
+        <p>The code has expired. For a new one, cancel and start again.</p>
+      {:else if code === null}
+        <p><Text value="The code is on the screen of {counterName}." /></p>
+      {:else}
+        <p>To stay in the room, type this code on your device:</p>
+        <p class="code mono" data-roll-call-code translate="no">
+          {code.slice(0, 4)}
+          {code.slice(4)}
+        </p>
+      {/if}
+      {#if count}
+        <p class="number">
+          <strong><Text value="{count.answered} answered, {count.missing} did not." /></strong>
+          {#if !isExpired}<span class="soft">
+              <Text value="{count.secondsLeft} s left." />
+            </span>{/if}
+        </p>
+      {:else}
+        <p class="tone-unknown" role="status">
+          <Text value="Waiting for the tab of {counterName}…" />
+        </p>
+      {/if}
+      <p class="soft">
+        If more have answered than there are people, a script has the code. Those who are removed
+        lose their votes, names, values and seats.
       </p>
-    {:else}
-      <p class="tone-unknown" role="status">
-        <Text value="Waiting for the tab of {counterName}…" />
-      </p>
-    {/if}
-    <p class="soft">
-      If more have answered than there are people, a script has the code. Those who are removed lose
-      their votes, names, values and seats.
-    </p>
-    <div class="row wrap">
-      <button type="button" onclick={actions.cancelRollCall}>Cancel</button>
-      <button
-        class="danger"
-        type="button"
-        disabled={!count || isConfirmed}
-        onclick={actions.finishRollCall}
-      >
-        <Text
-          value={count
-            ? `Keep these ${count.answered}, remove all others`
-            : 'Waiting for the count'}
-        />
-      </button>
+      <div class="row wrap">
+        <button type="button" onclick={actions.cancelRollCall}>Cancel</button>
+        <button
+          class="danger"
+          type="button"
+          disabled={!count || isConfirmed}
+          onclick={actions.finishRollCall}
+        >
+          <Text
+            value={count
+              ? `Keep these ${count.answered}, remove all others`
+              : 'Waiting for the count'}
+          />
+        </button>
+      </div>
     </div>
-  </div>
-</Sheet>
+  </Sheet>
+{:else}
+  <RollCallReminder label="Show the roll call" onOpen={() => (isOpen = true)} />
+{/if}
 
 <style>
   .wall {

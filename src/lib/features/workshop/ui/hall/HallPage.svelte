@@ -130,7 +130,7 @@
 {#if isWall && guestState.isBlank}
   <BlankWall onShow={null} />
 {:else if signaling.state === 'waiting'}
-  <SlideLayout {isWall} {notes}>
+  <SlideLayout {isWall}>
     {#snippet head()}<h1>You are not in the room any more</h1>{/snippet}
     <HallKeptOut id={guest.id} />
     {#snippet caption()}<p>Keep this page open. It goes on by itself.</p>{/snippet}

@@ -16,8 +16,6 @@ export function connectionProblemText(signaling: SignalingState, state: HallGues
       return 'The lecturer’s tab is not connected. This page goes on by itself when it is back.';
     case 'refused':
       return signaling.why;
-    case 'waiting':
-      return 'Wait until the lecturer lets you in again.';
     case 'other version':
       return 'The room runs another version of Synod.';
     default:

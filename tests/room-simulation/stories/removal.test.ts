@@ -2,8 +2,11 @@
 import { expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Agenda } from '#features/workshop/lessons/agenda.ts';
+import { whoseValueWinsLesson } from '#features/workshop/lessons/content/crashes/whose-value-wins.ts';
 import { csvByPerson } from '#features/workshop/ui/results/csv.ts';
+import { policyLimits } from '#signaling/rules/signed-policy.ts';
 import { rollCallLimits } from '#runtime/room/roll-call/tally.ts';
+import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
 import { applicantNumberOf } from '#ui/cluster/status/signaling-view.ts';
 import { present } from '../../setup/present.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
@@ -287,4 +290,76 @@ test('[T7] if the removed had the quorum, a roll call starts an empty cluster', 
     await expectOnScreens(room, [ana], epochOn, 2);
     await writeKey(room, ana, 'again', screenWaitMsMax);
     expect(replicaNamesOn(ana).sort()).toEqual(['Ana', 'a bot', 'a bot']);
+  }));
+
+/** The wall calls the roll, and of the members only `staying` answer. */
+async function keepMembers(room: SimulatedRoom, staying: readonly Person[]): Promise<void> {
+  const stepOn = ({ view }: Person) => view?.rollCall?.step;
+  void room.facilitatorActions.startRollCall();
+  const code = await codeOn(room, room.founder);
+  await expectOnScreens(room, staying, stepOn, 'asked');
+  for (const { screen } of staying) present(screen).answerRollCall(code);
+  await expectOnScreens(room, staying, stepOn, 'right');
+  void room.facilitatorActions.finishRollCall();
+}
+
+test('[T7] a roll call during a quiz takes the seats too, and a long list of approvals removes nobody', () =>
+  inRoom(async (room, [ana, ben]) => {
+    await startQuiz(room);
+    await keepMembers(room, [ben]);
+    await expectOnScreens(room, [ana, ben], epochOn, 2);
+    expect(replicaNamesOn(ana)).not.toContain('Removed guest');
+    expect(roomLessonsOf(ben).view?.phase).toBe('ask');
+
+    const crowd = Array.from({ length: policyLimits.admittedMax }, (_, i) => replicaIdOfNumber(i));
+    void room.facilitatorActions.admit(crowd);
+    const { moderation, id } = sessionOf(ben);
+    await waitFor(room, screenWaitMsMax, () => !crowd.some((one) => moderation.isRemoved(one)));
+    expect(moderation.isRemoved(id)).toBe(false);
+  }));
+
+test('[T7] a lesson goes on without a player whom a roll call has removed', () =>
+  inLobby(async (room, [ana, ben, cleo]) => {
+    const { id: removed } = sessionOf(cleo);
+    const hasRole = () => roomLessonsOf(ana).workshop?.run?.cast.some(({ id }) => id === removed);
+    await startLesson(room, ana, whoseValueWinsLesson);
+    await waitFor(room, screenWaitMsMax, hasRole);
+    await keepMembers(room, [ben]);
+    await expectOnScreens(room, [cleo], entryPageOn, 'removed');
+    await expectWithin(room, screenWaitMsMax, hasRole, false);
+    await waitFor(room, screenWaitMsMax, () => roomLessonsOf(ben).view?.phase === 'act');
+    expect(sessionOf(ana).run?.membership.members).not.toContain(removed);
+  }));
+
+test('[T7] a former member who misses a roll call in the hall comes back without a press', () =>
+  inLobby(
+    async (room, [wall, ben]) => {
+      const { id } = sessionOf(ben);
+      await openHall(room);
+      await expectOnScreens(room, [ben], ({ guest }) => guest?.state.name, 'Ben');
+      void room.facilitatorActions.startRollCall();
+      await codeOn(room, wall);
+      void room.facilitatorActions.finishRollCall();
+      await expectWithin(room, screenWaitMsMax, () => ben.tab.app?.signaling.state, 'waiting');
+      void room.facilitatorActions.admit([id]);
+      await waitFor(room, screenWaitMsMax, () => ben.guest?.state.isHostReachable);
+    },
+    { people: plainDevices(2) },
+  ));
+
+test('[T7] in a room with relays, a removed member is present on no screen, so nobody takes it for a parent', () =>
+  inRoom(async (room, [ana, ben, cleo]) => {
+    const { id } = sessionOf(cleo);
+    void sessionOf(ana).configStore.update(() => ({ relayed: true }));
+    await room.pass(1_000);
+    // Like a script, her tab does not leave by itself.
+    cleo.device.sleep();
+    void room.facilitatorActions.remove(id);
+    await room.pass(3_000);
+    await expectOnScreens(
+      room,
+      [ana, ben],
+      (one) => sessionOf(one).members.get(id)?.present,
+      false,
+    );
   }));

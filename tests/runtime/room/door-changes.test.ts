@@ -71,7 +71,7 @@ test('[T7] a roll call keeps a full hall, and a full list pushes nobody out', ()
   const hall = many(1_500);
   const before = { ...initialOpenDoor, hall: { members: [ben, eve] } };
   const door = withOthersRemoved(before, [ben, ...hall], [ben, cy]);
-  expect(door).toMatchObject({ entry: 'approval', removed: [cy, eve], hall: { members: [ben] } });
+  expect(door).toMatchObject({ entry: 'approval', removed: [eve], hall: { members: [ben] } });
   const flooded = withGuestsAdmitted(door, many(5_000).slice(1_500));
   expect([ben, cy, eve, ...hall].filter((id) => !isOnDoorList(flooded, id))).toEqual([cy, eve]);
 });

@@ -213,8 +213,8 @@ export class RoomScreen {
   }
 
   #onRollCall(event: RollCallEvent): void {
-    // The screens of this tab's bots hear it too.
-    if (event === 'finished' && this.session.isFacilitator)
+    // The screens of this tab's bots hear it too. A lesson gives out its seats itself.
+    if (event === 'finished' && this.session.isFacilitator && !this.lessons.mayNeedCluster)
       void this.facilitatorActions.dropRemovedSeats();
     this.#redraw.soon();
   }

@@ -158,6 +158,12 @@ export class RoomLessons implements LessonActions {
     return Boolean(this.#handle.group);
   }
 
+  /** Whether a new epoch could end a lesson. A question of an agenda and the summary have no cluster. */
+  get mayNeedCluster(): boolean {
+    if (!this.workshop) return this.#handle.session.presenter !== null;
+    return this.workshop.run !== null && !this.workshop.run.item;
+  }
+
   /** The finished lessons, with names, and with the scenes that this tab has seen. */
   get pastWithScenes(): readonly LessonRecord[] {
     const past = this.controller?.records ?? this.#stored?.workshop.past ?? [];

@@ -73,7 +73,7 @@ export function withMembersRemoved(
 
 /**
  * Removes any number of keys: the door names those who stay. Members are also removed by name, so that their tabs
- * leave. Guests of the hall wait at the door, and come back by themselves if the removal is undone.
+ * leave. Guests of the hall, also former members, wait at the door, and come back by themselves if the removal is undone.
  */
 export function withManyRemoved(
   door: Door,
@@ -81,7 +81,7 @@ export function withManyRemoved(
   listed: readonly MemberId[],
 ): Door {
   const gone = new Set(ids);
-  const members = listed.filter((id) => gone.has(id));
+  const members = (door.hall?.members ?? listed).filter((id) => gone.has(id));
   return withMembersRemoved(withoutPlaces(withAllowListOnly(door, listed), ids), members, listed);
 }
 

@@ -135,10 +135,11 @@ export class DoorController {
     const present = this.#session.members.present().map(({ id }) => id);
     const seated = this.#session.run?.membership.members.filter((id) => ids.includes(id)) ?? [];
     return this.#change((door) => {
-      if (!door.hall) return withMembersAdmitted(door, ids, present);
+      // The list of members drops people when it is full, and under `allowListOnly` that would remove them.
+      if (!door.hall && !door.allowListOnly) return withMembersAdmitted(door, ids, present);
       const removed = door.removed.filter((id) => !ids.includes(id));
       const admitted = withGuestsAdmitted({ ...door, removed }, ids);
-      return withHall(admitted, [...door.hall.members, ...seated]);
+      return door.hall ? withHall(admitted, [...door.hall.members, ...seated]) : admitted;
     });
   }
 
@@ -218,14 +219,13 @@ export class DoorController {
   }
 
   /**
-   * Under `allowListOnly`, the founder's tab lists the newcomers at an open door. They push nobody off the list. A deputy
-   * who came later would take removed keys for newcomers.
+   * Under `allowListOnly`, the founder's tab lists the newcomers at an open door. A deputy who came later would take
+   * removed keys for newcomers.
    */
   #admitNewcomers(): void {
     const { door, id, founder } = this.#session;
     if (door.entry !== 'open' || !door.allowListOnly || id !== founder) return;
-    const places = door.hall ? Infinity : policyLimits.admittedMax - door.admitted.length;
-    const newcomers = this.waiting.slice(0, places).map((guest) => guest.id as MemberId);
+    const newcomers = this.waiting.map((guest) => guest.id as MemberId);
     if (newcomers.length > 0) void this.admit(newcomers);
   }
 

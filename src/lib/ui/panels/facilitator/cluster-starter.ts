@@ -86,12 +86,11 @@ export class ClusterStarter {
     if (running?.protocol !== 'pbft') await this.change({ protocol: 'pbft', state: 'empty' });
   }
 
-  /** A lesson gives out its seats itself. */
   async dropRemovedSeats(): Promise<void> {
     const { session } = this.#handle;
-    const { run, presenter, moderation } = session;
+    const { run, moderation } = session;
     const stays = (id: MemberId): boolean => !moderation.isRemoved(id);
-    if (!run || presenter !== null || run.membership.voters.every(stays)) return;
+    if (!run || run.membership.voters.every(stays)) return;
     const { voters } = run.membership;
     const { protocol, switches } = run.genesis;
     const hasQuorum =

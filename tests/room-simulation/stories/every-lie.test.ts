@@ -54,8 +54,8 @@ test('hotstuff: the room goes on, mutes nobody, and convicts only the liar', () 
         const excuse = await endure(room, ben, what);
         if (excuse) untold.push(excuse);
       }
-      // The liar gives up no view here, and no replica asks it for a state. The simulator's `lies.test.ts` has both.
-      const waiting = ['HB11 waits for a timeout', 'G14 waits for a replica that must catch up'];
+      // The liar gives up no view here. The simulator's `lies.test.ts` has that.
+      const waiting = ['HB11 waits for a timeout'];
       expect(untold).toEqual(bySuiteSize<string[]>({ quick: [], full: waiting }));
       await expectOnScreens(room, peopleExcept(room.people, ben), convictedNamesOn, ['Ben']);
     },

@@ -9,7 +9,7 @@ import type { HallStore } from './connection.ts';
 import { hallLimits, type HallPut } from './messages.ts';
 
 /** In bytes as the store counts them: two for each UTF-16 code unit of a key and its value. */
-export const hallSpaceLimits = {
+const hallSpaceLimits = {
   /** For all guests. A script can use it up. */
   commonBytes: 32_768,
   /** After that, each of the earliest guests still has room for one write of the largest size. */

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { MemberId } from '#protocols/shared/contract/ids.ts';
   import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
   import { pluralize } from '#ui/base/kit/text/amounts.ts';
   import Text from '#ui/base/translation/Text.svelte';
@@ -14,6 +15,11 @@
   let query = $state('');
   /** Looked for again whenever the view changes. */
   const found = $derived(door && actions.findRemoved(query));
+
+  function letBackIn(id: MemberId): void {
+    void actions.admit([id]);
+    query = '';
+  }
 </script>
 
 {#if door.removedCount > 0}
@@ -49,7 +55,7 @@
               class="primary"
               type="button"
               aria-label="Let number {number} back in"
-              onclick={() => actions.admit([id])}
+              onclick={() => letBackIn(id)}
             >
               Let back in
             </button>

@@ -87,12 +87,28 @@ export class RecoveryCheck {
     const isBack = () => this.#whoIsOutside(owed()) ?? this.#differs(['epoch'], owed());
     await this.#endFaults();
     await this.#expect('outside', returnMs, () => this.#whoIsOutside(this.#admitted) ?? isBack());
-    if (this.#oracle.isHarmed || !this.#hasQuorum()) await this.#startEmpty();
+    if (this.#oracle.isHarmed || !this.hasQuorum()) await this.#startEmpty();
     await attack();
     await this.#expect('outside beside the script', returnMs, isBack);
     await this.#expect('no write beside the script', answerMs, this.#answerCheck(owed));
     await this.#expect('lost write', agreeMs, () => this.#lostWrites());
     if (!this.#oracle.isHarmed) this.#checkSafety();
+  }
+
+  /** Whether enough voters are here with their disks, under each configuration that a replica knows. */
+  hasQuorum(): boolean {
+    const run = this.#session?.run;
+    if (!run) return false;
+    const sessions = this.#members.flatMap((person) => person.sessions);
+    const sound = sessions.filter(({ run: own }) => !own?.lostWrites.hasLost).map(({ id }) => id);
+    const { quorum } = protocolNamed(run.genesis.protocol);
+    const configurations = sessions.flatMap(({ run: own }) =>
+      own ? [own.membership.voters, own.membership.votersOld] : [],
+    );
+    return configurations.every((voters) => {
+      const here = voters.filter((id) => sound.includes(id));
+      return voters.length === 0 || here.length >= quorum(voters.length, run.genesis.switches);
+    });
   }
 
   async #endFaults(): Promise<void> {
@@ -133,9 +149,9 @@ export class RecoveryCheck {
     if (!this.#oracle.isHarmed) {
       const check = this.#answerCheck();
       await this.#expect('no answer', recoveryDeadlines.answerMs, () =>
-        this.#hasQuorum() ? check() : null,
+        this.hasQuorum() ? check() : null,
       );
-      if (this.#hasQuorum()) return false;
+      if (this.hasQuorum()) return false;
       hadNoQuorum = true;
       await this.#expect('no quorum, and not shown', recoveryDeadlines.agreeMs, () =>
         this.#whoSeesQuorum(),
@@ -182,25 +198,9 @@ export class RecoveryCheck {
     );
   }
 
-  /** Whether enough voters are here with their disks, under each configuration that a replica knows. */
-  #hasQuorum(): boolean {
-    const run = this.#session?.run;
-    if (!run) return false;
-    const sessions = this.#members.flatMap((person) => person.sessions);
-    const sound = sessions.filter(({ run: own }) => !own?.lostWrites.hasLost).map(({ id }) => id);
-    const { quorum } = protocolNamed(run.genesis.protocol);
-    const configurations = sessions.flatMap(({ run: own }) =>
-      own ? [own.membership.voters, own.membership.votersOld] : [],
-    );
-    return configurations.every((voters) => {
-      const here = voters.filter((id) => sound.includes(id));
-      return voters.length === 0 || here.length >= quorum(voters.length, run.genesis.switches);
-    });
-  }
-
   /** A liar that has lost writes counts as faulty, and is still shown as running. */
   #whoSeesQuorum(): string | null {
-    if (this.#hasQuorum()) return null;
+    if (this.hasQuorum()) return null;
     const blind = this.#members.find(({ view }) => {
       const faulty = view?.seats.filter(({ hasLostWrites }) => hasLostWrites).length ?? 0;
       return !view || view.header.alive - faulty >= view.header.quorum;

@@ -8,12 +8,14 @@ import { policyLimits } from '#signaling/rules/signed-policy.ts';
 import { rollCallLimits } from '#runtime/room/roll-call/tally.ts';
 import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
 import { applicantNumberOf } from '#ui/cluster/status/signaling-view.ts';
+import RollCallSheet from '#ui/panels/people/RollCallSheet.svelte';
 import { present } from '../../setup/present.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
 import { testIdentity } from '../../signaling/test-identity.ts';
 import type { Person } from '../person.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
 import { storeValue, writeKey } from './helpers/actions.ts';
+import { renderToText } from './helpers/components.ts';
 import { entryPageOn, SilentSocket } from './helpers/guests.ts';
 import {
   becomeWall,
@@ -282,10 +284,43 @@ test('[T7] a cancelled roll call changes nothing; members answer the next, and t
     await expectOnScreens(room, [ana, ben], storeOn, { mine: 'honest', '(hidden)': '(hidden)' });
   }));
 
-test('[T7] if the removed had the quorum, a roll call starts an empty cluster', () =>
+test('[T7] a removal of many from the remote frees the seats and keeps the store, and its bot lives on the wall', () =>
+  inRoom(async (room, [ana, ben, cleo]) => {
+    const remote = await pairRemote(room);
+    await storeValue(room, ben, 'mine', 'honest');
+    const { removeAll, removalEmptiesStore } = present(remote.screen).facilitatorActions;
+    const later = [sessionOf(cleo).id];
+    expect(removalEmptiesStore(later)).toBe(false);
+    void removeAll(later);
+    await expectOnScreens(room, [ana, ben], epochOn, 2);
+    expect(replicaNamesOn(ben)).not.toContain('Removed guest');
+    await expectOnScreens(room, [ana, ben], storeOn, { mine: 'honest' });
+    expect(sessionOf(ana).roomConfig?.bots.map(({ tab }) => tab)).toEqual([sessionOf(ana).id]);
+  }));
+
+test('[T7] a single removal leaves the seat; a removal of many frees it too, and warns if the quorum goes', () =>
+  inRoom(async (room, [ana, ben, cleo]) => {
+    const { remove, removeAll, removalEmptiesStore } = room.facilitatorActions;
+    const later = [sessionOf(ben).id];
+    void remove(sessionOf(cleo).id);
+    await room.pass(3_000);
+    expect([epochOn(ana), replicaNamesOn(ana).sort()]).toEqual([
+      1,
+      ['Ana', 'Ben', 'Removed guest'],
+    ]);
+    expect(removalEmptiesStore(later)).toBe(true);
+    void removeAll(later);
+    await expectOnScreens(room, [ana], epochOn, 2);
+    await writeKey(room, ana, 'again', screenWaitMsMax);
+    expect(replicaNamesOn(ana).sort()).toEqual(['Ana', 'a bot', 'a bot']);
+  }));
+
+test('[T7] if the removed had the quorum, a roll call says so, and starts an empty cluster', () =>
   inRoom(async (room, [ana]) => {
     void room.facilitatorActions.startRollCall();
     await codeOn(room, ana);
+    const props = { rollCall: present(viewOf(ana).rollCall), actions: room.facilitatorActions };
+    expect(renderToText(RollCallSheet, props)).toContain('starts again with an empty store');
     void room.facilitatorActions.finishRollCall();
     await expectOnScreens(room, [ana], epochOn, 2);
     await writeKey(room, ana, 'again', screenWaitMsMax);

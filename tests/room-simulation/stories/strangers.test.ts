@@ -1,5 +1,6 @@
 /** What keys that never make a link can cause without a facilitator's press, and that it ends. Ana's screen is the wall. */
 import { expect, test } from 'vitest';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { whoseValueWinsLesson } from '#features/workshop/lessons/content/crashes/whose-value-wins.ts';
 import { callMsMax } from '#runtime/room/entry/promote-guests.ts';
 import { fullMeshMembersMax } from '#runtime/room/relays/relay-manager.ts';
@@ -171,6 +172,34 @@ test('[T1] without a hall, a member who sends the code first does not use it up'
       expect(sessionOf(wall).facilitators.slice(1)).toEqual([sessionOf(remote).id]);
     },
     { people: plainDevices(2) },
+  ));
+
+test('[T7] a socket whose dial has failed stays on the list, and goes with each removal of many', () =>
+  inLobby(
+    async (room, [ana]) => {
+      const keys = ['Eve', 'Max', 'Zed'].map((name) => testIdentity(name));
+      const sockets = keys.map((key) => new SilentSocket(room, key));
+      const areOpen = () => sockets.map(({ link }) => link.isOpen);
+      const members = () => ana.view?.members.length;
+      await expectWithin(room, screenWaitMsMax, members, 4);
+      await expectWithin(room, 60_000, members, 1);
+      await room.pass(3_000);
+      const { guests, unlinked } = present(viewOf(ana).door);
+      expect(guests.map(({ name }) => name).sort()).toEqual(['Eve', 'Max', 'Zed']);
+      expect([unlinked.length, viewOf(ana).people.all.length]).toEqual([3, 4]);
+
+      const ids = keys.map(({ member }) => member.id as MemberId);
+      void room.facilitatorActions.remove(present(ids[0]));
+      await expectWithin(room, screenWaitMsMax, areOpen, [false, true, true]);
+      // This one has come after the list on the screen was drawn.
+      const late = new SilentSocket(room, testIdentity('Late'));
+      await waitFor(room, screenWaitMsMax, () => late.heard.length > 0);
+      sockets.push(late);
+      void room.facilitatorActions.removeAll(ids.slice(2));
+      await expectWithin(room, screenWaitMsMax, areOpen, [false, false, false, false]);
+      await expectOnScreens(room, [ana], ({ view }) => view?.door?.guests, []);
+    },
+    { people: plainDevices(1) },
   ));
 
 test('sockets without a link do not make the room use relays', () =>

@@ -8,7 +8,8 @@ import type { ClientCommand } from '#runtime/controls/actions.ts';
 import type { LinkFault } from '#runtime/controls/link-fault.ts';
 import { replicaPanelViewInRoom } from '#ui/panels/controls/replica-buttons.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
-import type { RollCallEvent } from '#runtime/room/roll-call/roll-call.ts';
+import type { RoomConfigUpdate } from '#runtime/room/config/config-store.ts';
+import { firstFacilitatorOf } from '#runtime/room/entry/hall-hosting.ts';
 import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import type { SessionEvent } from '#runtime/room/session-events.ts';
@@ -140,7 +141,7 @@ export class RoomScreen {
     this.#stop.push(() => tab.close());
     this.#stop.push(handle.door.onChange(() => this.#redraw.soon()));
     this.#stop.push(handle.hall.listen(({ type }) => type === 'changed' && this.#redraw.soon()));
-    this.#stop.push((handle.home ?? handle).rollCall.listen((event) => this.#onRollCall(event)));
+    this.#stop.push((handle.home ?? handle).rollCall.listen(() => this.#redraw.soon()));
     this.#redraw = new RedrawScheduler(
       this.#platform,
       () => this.#publish(),
@@ -212,11 +213,11 @@ export class RoomScreen {
     (this.#handle.home ?? this.#handle).rollCall.answer(code);
   }
 
-  #onRollCall(event: RollCallEvent): void {
-    // The screens of this tab's bots hear it too. A lesson gives out its seats itself.
-    if (event === 'finished' && this.session.isFacilitator && !this.lessons.mayNeedCluster)
-      void this.facilitatorActions.dropRemovedSeats();
-    this.#redraw.soon();
+  /** The tab that hosts the hall does it, so that no bot comes to live on a remote. A lesson gives out its seats itself. */
+  #freeSeatsAfterRemoval({ roomConfig, before }: RoomConfigUpdate): void {
+    if (!before || roomConfig.removalsOfMany === before.removalsOfMany) return;
+    if (firstFacilitatorOf(this.session) !== this.session.id || this.lessons.mayNeedCluster) return;
+    void this.facilitatorActions.dropRemovedSeats();
   }
 
   #onSent(id: number | null, command: ClientCommand): void {
@@ -248,6 +249,7 @@ export class RoomScreen {
         const loss = this.#eventLogger.lostEpoch(event);
         if (loss !== '') this.#problem = loss;
         this.#eventLogger.roomConfig(event);
+        this.#freeSeatsAfterRemoval(event);
         // In the lobby, the next press builds on what is drawn: *One seat more* counts on from the shown number.
         if (this.session.isFacilitator && !this.session.roomConfig?.genesis) {
           return this.#redraw.now();

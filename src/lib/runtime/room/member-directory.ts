@@ -8,8 +8,10 @@ export interface MemberInfo {
   readonly id: MemberId;
   /** What the person typed; empty until it is known. Screens show `Moderation.nameOf` instead. */
   readonly name: string;
-  /** Whether the signaling server or a link says that it is here. */
+  /** Whether the signaling server or a link says that it is here. A link or a dial that fails takes that back. */
   readonly present: boolean;
+  /** Whether the signaling server says that it has a socket among the members, whatever became of its link. */
+  readonly isAtServer: boolean;
   readonly wantsSeat: boolean;
   /** Members it is linked with, by its own report. */
   readonly linkedWith: readonly MemberId[];
@@ -22,6 +24,7 @@ export interface MemberInfo {
 const unknown = {
   name: '',
   present: false,
+  isAtServer: false,
   wantsSeat: true,
   linkedWith: [],
   shareKey: null,
@@ -67,7 +70,7 @@ export class MemberDirectory {
   /** A guest who returns with new keys must not fill the memory: the first absent member goes. */
   #forgetOne(): void {
     const all = this.all();
-    const { id } = all.find(({ present }) => !present) ?? (all.at(-1) as MemberInfo);
+    const { id } = all.find((one) => !one.present && !one.isAtServer) ?? (all.at(-1) as MemberInfo);
     this.#members.delete(id);
   }
 }

@@ -119,6 +119,16 @@ export class PresenceTracker {
     this.onDevice(seat.id, device);
   }
 
+  /** `present`: by the word of the signaling server. A member whose link is up stays present without it. */
+  onServerReport(
+    id: MemberId,
+    { name = '', present, isLinked }: { name?: string; present: boolean; isLinked: boolean },
+  ): void {
+    const { members, changed } = this.#options;
+    this.onlyLinked.set(id, isLinked && !present);
+    if (members.note(id, { name, present: present || isLinked, isAtServer: present })) changed();
+  }
+
   onIntroduction(from: MemberId, { wantsSeat, linkedWith }: Introduction): void {
     const { facilitatorPresence, members, changed } = this.#options;
     facilitatorPresence.onMessageFrom(from);

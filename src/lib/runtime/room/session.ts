@@ -296,10 +296,9 @@ export class RoomSession {
 
   /** A member that the signaling server announced or lost. */
   noteMember(id: MemberId, update: { name?: string; present: boolean }): void {
-    const linked = this.mesh.links().some(({ peer, state }) => peer === id && state === 'up');
+    const isLinked = this.mesh.links().some(({ peer, state }) => peer === id && state === 'up');
     if (update.present) this.relays.arrived(id);
-    this.presence.onlyLinked.set(id, linked && !update.present);
-    if (this.members.note(id, { ...update, present: update.present || linked })) this.#changed();
+    this.presence.onServerReport(id, { ...update, isLinked });
   }
 
   /** Says goodbye and stops everything. */

@@ -19,32 +19,57 @@ function guestsOn({ door, hall }: RoomView): readonly MemberId[] {
 const keysOn = (script: Script, { view }: Person): readonly MemberId[] =>
   view ? guestsOn(view).filter((id) => script.owns(id)) : [];
 
-async function removeOneByOne(script: Script, lecturer: Person): Promise<void> {
-  for (const id of keysOn(script, lecturer).slice(0, 2 * pressesMax)) {
+/** The last press has removed many. `isWarned`: the screen said before it that the store would be emptied. */
+export interface RemovalOfMany {
+  readonly isWarned: boolean;
+}
+
+/** Resolves to `null` if she has only removed single keys. */
+type Removal = (script: Script, lecturer: Person) => Promise<RemovalOfMany | null>;
+
+async function removeEach(script: Script, lecturer: Person, keys: readonly MemberId[]) {
+  for (const id of keys) {
     void lecturer.screen?.facilitatorActions.remove(id);
     await script.room.pass(pressMs);
   }
 }
 
-/** She keeps as many people as she can, and removes the keys among them one by one. */
-async function removeAllAfter(script: Script, lecturer: Person): Promise<void> {
-  const guests = lecturer.view ? guestsOn(lecturer.view) : [];
+async function removeOneByOne(script: Script, lecturer: Person): Promise<null> {
+  await removeEach(script, lecturer, keysOn(script, lecturer).slice(0, 2 * pressesMax));
+  return null;
+}
+
+/** She keeps as many people as she can. She removes the keys among them one by one, and then all others at once. */
+async function removeAllAfter(script: Script, lecturer: Person): Promise<RemovalOfMany | null> {
+  const listed = () => (lecturer.view ? guestsOn(lecturer.view) : []);
+  const guests = listed();
   const tooMany = keysOn(script, lecturer)[pressesMax];
   const early = tooMany ? guests.slice(0, guests.indexOf(tooMany)) : guests;
-  const later = guests.slice(early.findLastIndex((id) => !script.owns(id)) + 1);
-  if (later.length > 0) void lecturer.screen?.facilitatorActions.removeAll(later);
-  await script.room.pass(1_000);
-  await removeOneByOne(script, lecturer);
+  const kept = early.slice(0, early.findLastIndex((id) => !script.owns(id)) + 1);
+  await removeEach(
+    script,
+    lecturer,
+    kept.filter((id) => script.owns(id)),
+  );
+  const later = listed().filter((id) => !kept.includes(id));
+  const actions = lecturer.screen?.facilitatorActions;
+  if (!actions || later.length === 0) return null;
+  const isWarned = actions.removalEmptiesStore(later);
+  void actions.removeAll(later);
+  return { isWarned };
 }
 
 /** Everybody who looks at a screen types the code of the wall. The script can only guess it. */
-async function callRoll(script: Script, lecturer: Person): Promise<void> {
+async function callRoll(script: Script, lecturer: Person): Promise<RemovalOfMany | null> {
   const { room } = script;
   void lecturer.screen?.facilitatorActions.startRollCall();
   const call = await room.until(rollCallMs, () =>
     room.people.map(({ view }) => view?.rollCall).find((one) => one?.code),
   );
-  if (!call?.code) return void lecturer.screen?.facilitatorActions.cancelRollCall();
+  if (!call?.code) {
+    void lecturer.screen?.facilitatorActions.cancelRollCall();
+    return null;
+  }
   const { code } = call;
   script.guess(
     call.id,
@@ -58,10 +83,12 @@ async function callRoll(script: Script, lecturer: Person): Promise<void> {
       (guest ?? screen)?.answerRollCall(code);
     return asked.every((person) => stepOn(person) === 'right');
   });
+  const isWarned = lecturer.view?.rollCall?.count?.emptiesStore ?? false;
   void lecturer.screen?.facilitatorActions.finishRollCall();
+  return { isWarned };
 }
 
-const removals: Record<RemovalWay, (script: Script, lecturer: Person) => Promise<void>> = {
+const removals: Record<RemovalWay, Removal> = {
   'one by one': removeOneByOne,
   'all who came after': removeAllAfter,
   'roll call': callRoll,
@@ -69,5 +96,5 @@ const removals: Record<RemovalWay, (script: Script, lecturer: Person) => Promise
 
 export async function removeScript(script: Script, lecturer: Person, way: RemovalWay) {
   if (keysOn(script, lecturer).length > 0) script.removedBy.add(way);
-  await removals[way](script, lecturer);
+  return removals[way](script, lecturer);
 }

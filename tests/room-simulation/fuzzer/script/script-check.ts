@@ -16,7 +16,7 @@ import {
   openTurnOn,
   rightAnswer,
 } from './question.ts';
-import { removeScript } from './removal.ts';
+import { removeScript, type RemovalOfMany } from './removal.ts';
 import type { RemovalMoment } from './script-setup.ts';
 import type { Script } from './script.ts';
 import {
@@ -37,6 +37,8 @@ const deadlines = {
   commandMs: 60_000,
   /** After the last press of a removal, all screens are clean. */
   cleanMs: 20_000,
+  /** After a removal of many, the next epoch has begun, also if the removed had the leader. */
+  seatsMs: 60_000,
 } as const;
 /** A page ignores a press that comes sooner. Screens are also searched this often. In ms. */
 const pressEveryMs = 2_000;
@@ -52,6 +54,8 @@ export class ScriptCheck {
     voters: [],
   };
   #isRemoved = false;
+  /** Whether only single removals have taken the script out of the running cluster. They leave its seats empty. */
+  #maySeatsStay = false;
 
   constructor(script: Script, oracle: FuzzOracle, tell: (line: string) => void) {
     this.#script = script;
@@ -89,7 +93,9 @@ export class ScriptCheck {
     this.#tell('the script ends');
     script.end();
     const recovered = await new RecoveryCheck(this.#room, this.#oracle).run();
-    await this.#freeSeats();
+    if (this.#maySeatsStay && seatTraceOf(script))
+      void this.#room.facilitatorActions.changeCluster({});
+    await this.#expect(() => seatTraceOf(script));
     await this.#expect(() => traceOf(script, this.#oracle) ?? this.#missingVote());
     return recovered;
   }
@@ -130,16 +136,20 @@ export class ScriptCheck {
     this.#tell(`the founder removes the script: ${script.setup.way}`);
     const inside = script.keys.filter(({ isInside }) => isInside);
     const earlier = this.#room.people.filter((person) => script.cameEarlier(person));
-    await removeScript(script, this.#room.founder, script.setup.way);
+    const { founder } = this.#room;
+    const hadStore = (founder.view?.store.total ?? 0) > 0;
+    const epoch = founder.view?.header.epoch;
+    const many = await removeScript(script, founder, script.setup.way);
     this.#isRemoved = true;
+    this.#maySeatsStay = !many && moment === 'after the lessons';
     await this.#room.pass(pressEveryMs);
     for (const key of inside) key.enter();
     await this.#room.pass(pressEveryMs);
     await this.#expect(() => traceOf(script, this.#oracle));
+    if (many) await this.#expectFreeSeats(many, hadStore ? epoch : undefined);
     if (script.setup.way !== 'roll call') return;
     const missed = earlier.find((person) => !script.cameEarlier(person));
     if (missed) throw new RoomFailure('the roll call removes a person', missed.name);
-    if (moment === 'after the lessons') await this.#expect(() => seatTraceOf(script));
   }
 
   async #checkResult(): Promise<void> {
@@ -178,12 +188,21 @@ export class ScriptCheck {
     return null;
   }
 
-  /** Only a roll call starts a new epoch. After another removal, a seat stays as one that is down, until the next epoch. */
-  async #freeSeats(): Promise<void> {
-    const { way, moment } = this.#script.setup;
-    const mayStay = way !== 'roll call' && moment === 'after the lessons';
-    if (mayStay && seatTraceOf(this.#script)) void this.#room.facilitatorActions.changeCluster({});
-    await this.#expect(() => seatTraceOf(this.#script));
+  /**
+   * An epoch without the script begins with no further press. It may only wait if people have lost the disks of a quorum.
+   *
+   * @param epochWithStore the epoch before the removal, if its store had entries
+   */
+  async #expectFreeSeats({ isWarned }: RemovalOfMany, epochWithStore?: number): Promise<void> {
+    const script = this.#script;
+    const configOf = () => this.#room.founder.screen?.session.roomConfig;
+    const mayWait = (): boolean =>
+      configOf()?.next?.draft.roster.some(({ id }) => script.owns(id)) === false &&
+      !new RecoveryCheck(this.#room, this.#oracle).hasQuorum();
+    await this.#expect(() => (mayWait() ? null : seatTraceOf(script)), deadlines.seatsMs);
+    const { epoch = 0, carried } = configOf()?.genesis?.genesis ?? {};
+    if (epoch > (epochWithStore ?? Infinity) && !carried && !isWarned)
+      throw new RoomFailure('store lost without a warning', `epoch ${epoch} began empty`);
   }
 
   #nextStep(): 'closeVote' | 'next' {
@@ -208,8 +227,8 @@ export class ScriptCheck {
     return `phase ${lessons?.view?.phase}; ${lessons?.controls.ignored?.why ?? 'no refusal'}`;
   }
 
-  async #expect(find: () => Trace | null): Promise<void> {
-    const end = this.#room.now + deadlines.cleanMs;
+  async #expect(find: () => Trace | null, withinMs: number = deadlines.cleanMs): Promise<void> {
+    const end = this.#room.now + withinMs;
     for (let trace = find(); trace; trace = find()) {
       if (this.#room.now >= end) throw new RoomFailure(trace.kind, trace.detail);
       await this.#room.pass(pressEveryMs);

@@ -100,6 +100,8 @@ const roomConfigEntries = {
   byHand: v.boolean(),
   /** Changes with each "heal all": everybody then drops the faults of their links. */
   heals: integerSchema,
+  /** Changes with each removal of many, also by a roll call: an epoch without the removed seats then follows. */
+  removalsOfMany: integerSchema,
   /** Two sides, whose members cut their links to each other; `null`: there is no partition. */
   partition: v.nullable(v.strictTuple([idsSchema, idsSchema])),
   /** Whether people may make their own replicas lie. */
@@ -177,6 +179,7 @@ export function initialRoomConfig(room: string): RoomConfig {
     frozen: null,
     byHand: false,
     heals: 0,
+    removalsOfMany: 0,
     partition: null,
     lies: true,
     keepWriting: true,

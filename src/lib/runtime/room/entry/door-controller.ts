@@ -28,6 +28,8 @@ import {
   withOthersRemoved,
 } from '../config/door-changes.ts';
 import type { Facilitator } from '../config/facilitator.ts';
+import type { RoomConfigAndDoor } from '../config/next-epoch.ts';
+import { nextConfigCounterValue } from '../config/room-config.ts';
 import type { NameRecord } from '../moderation/name-table.ts';
 import type { RoomSession } from '../session.ts';
 import { GuestList, type ListedGuest } from './guest-list.ts';
@@ -50,6 +52,18 @@ const policyRate = {
 /** The part of a policy that matters to the server. */
 const termsOf = ({ delegation, door }: SignedPolicy): string =>
   JSON.stringify([delegation.edition, door]);
+
+/** `listed`: the members whom an open door admits when it closes. */
+type DoorChange = (door: Door, listed: readonly MemberId[]) => Door;
+type Order = (before: RoomConfigAndDoor) => RoomConfigAndDoor;
+
+/** The order counts the removal in the room config. The tab that hosts the hall sees that, and frees the seats. */
+function removalOfMany(change: (door: Door) => Door): Order {
+  return ({ roomConfig, door }) => {
+    const removalsOfMany = nextConfigCounterValue(roomConfig.removalsOfMany);
+    return { roomConfig: { ...roomConfig, removalsOfMany }, door: change(door) };
+  };
+}
 
 export class DoorController {
   readonly #session: RoomSession;
@@ -97,11 +111,17 @@ export class DoorController {
     return () => this.#listeners.delete(changed);
   }
 
-  /** The guests that a lock would admit, earliest first. */
+  /** The guests on the list who are not removed, earliest first. */
   get guests(): readonly ListedGuest[] {
     const { moderation, facilitators } = this.#session;
     const { removed } = moderation.rules;
     return this.#list.all.filter(({ id }) => !removed.has(id) && !facilitators.includes(id));
+  }
+
+  /** Those of {@link guests} who are at the server, have no seat, and have never made a link. */
+  get unlinked(): readonly ListedGuest[] {
+    const unlinked = new Set(this.#list.unlinked);
+    return this.guests.filter((guest) => unlinked.has(guest));
   }
 
   /** As the server says, earliest first, but without removed keys. */
@@ -147,16 +167,25 @@ export class DoorController {
     return this.#change((door, listed) => withMembersRemoved(door, [id], listed), [id]);
   }
 
-  /** Removes many at once, and with them all keys that this tab does not know. An open door changes to approval. */
-  removeAll(ids: readonly MemberId[]): Promise<void> {
-    return this.#change((door, listed) => withManyRemoved(door, ids, listed), ids);
+  /**
+   * Removes many at once, and with them all keys that this tab does not know, and all sockets that have made no link. An
+   * open door changes to approval.
+   */
+  removeAll(chosen: readonly MemberId[]): Promise<void> {
+    this.#list.update();
+    // A guest who was just called from the hall has had no time for a link.
+    const inHall = new Set(this.#hall.guests.map(({ id }) => id));
+    const sockets = this.unlinked.map(({ id }) => id).filter((id) => !inHall.has(id));
+    const ids = [...new Set([...chosen, ...sockets])];
+    const change = this.#prepare((door, listed) => withManyRemoved(door, ids, listed), ids);
+    return this.#session.configStore.updateWithDoor(removalOfMany(change));
   }
 
-  /** The change of the door that removes everybody but `ids`, for an order that changes the room config too. */
-  keepingOnly(ids: readonly MemberId[]): (door: Door) => Door {
+  /** The change that removes everybody but `ids`, for an order that changes more. */
+  keepingOnly(ids: readonly MemberId[]): Order {
     const listed = this.#listed();
     const staying = ids.filter((id) => !this.#session.moderation.isRemoved(id));
-    return (door) => withOthersRemoved(door, staying, listed);
+    return removalOfMany((door) => withOthersRemoved(door, staying, listed));
   }
 
   /** Opens the hall. Whoever has a place in this epoch, the next or a group stays a member; the others go there. */
@@ -189,28 +218,33 @@ export class DoorController {
     return this.#change((door) => (door.hall ? withHall(door, change(door.hall.members)) : door));
   }
 
-  #change(
-    change: (door: Door, listed: readonly MemberId[]) => Door,
-    removing: readonly MemberId[] = [],
-  ): Promise<void> {
+  #change(change: DoorChange, removing: readonly MemberId[] = []): Promise<void> {
+    return this.#facilitator.changeDoor(this.#prepare(change, removing));
+  }
+
+  /** Binds `change` to the people who are here now, since the config store may repeat it later. */
+  #prepare(change: DoorChange, removing: readonly MemberId[]): (door: Door) => Door {
     const listed = this.#listed();
     // Keys that came after the list on the screen was made must not stay through a removal that was chosen from it.
     const inHall = (removing.length > 1 ? this.#hall.listed : this.#hall.guests).map(
       ({ id }) => id,
     );
     const removedNow = new Set(removing);
-    return this.#facilitator.changeDoor((door) => {
+    return (door) => {
       const changed = change(door, listed);
       if (hasAllowList(door)) return changed;
       // An open door that closes admits the hall too.
       const stay = inHall.filter((id) => !removedNow.has(id) && !door.removed.includes(id));
       return withGuestsAdmitted(changed, stay);
-    });
+    };
   }
 
+  /** Whom a lock admits: the guests, but not the sockets whose dial has failed. */
   #listed(): readonly MemberId[] {
     this.#list.update();
-    return this.guests.map(({ id }) => id);
+    const { members } = this.#session;
+    const failed = this.unlinked.filter(({ id }) => !members.get(id)?.present);
+    return this.guests.filter((guest) => !failed.includes(guest)).map(({ id }) => id);
   }
 
   #onRoomConfig(): void {

@@ -1,6 +1,6 @@
 /**
  * Keeps the room's members as a list of real people: in the order of their arrival, with those who are absent, and
- * without sockets that came and went. A facilitator's seat stores it, because a lock admits only those on the list.
+ * without sockets that have left the server. A facilitator's seat stores it, because a lock admits only those on the list.
  */
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
@@ -38,6 +38,15 @@ export class GuestList {
     return this.#guests;
   }
 
+  /** Those at the server who have no seat, and have never made a link. */
+  get unlinked(): readonly ListedGuest[] {
+    const { members, run } = this.#session;
+    return this.#guests.filter(
+      ({ id, hasLinked }) =>
+        !hasLinked && members.get(id)?.isAtServer && !run?.membership.members.includes(id),
+    );
+  }
+
   /** Makes those of an earlier page known to the session, as absent. */
   async load(): Promise<void> {
     const { seat, code } = this.#session.options;
@@ -52,19 +61,23 @@ export class GuestList {
     const session = this.#session;
     const { members } = session;
     const roster = session.run?.genesis.roster ?? [];
+    const seats = session.run?.membership.members ?? [];
     const { admitted, removed } = session.door;
     // Another facilitator may have met people who are asleep now.
     if (session.isFacilitator) {
       for (const { id, name } of roster) this.#noteAbsent(id, name);
-      for (const id of [...admitted, ...removed]) this.#noteAbsent(id, '');
+      for (const id of [...seats, ...admitted, ...removed]) this.#noteAbsent(id, '');
     }
-    const named = new Set([...roster.map(({ id }) => id), ...admitted, ...removed]);
+    const named = new Set([...roster.map(({ id }) => id), ...seats, ...admitted, ...removed]);
     const guests = this.#merged();
     const absent = guests.filter(({ id }) => !named.has(id) && !members.get(id)?.present);
     // If a script brings too many keys, its own go first.
     const places = policyLimits.admittedMax - (guests.length - absent.length - removed.length);
     const kept = new Set(absent.filter((guest) => guest.hasLinked).slice(0, Math.max(0, places)));
-    const forgotten = new Set(absent.filter((guest) => !kept.has(guest)));
+    // A socket whose dial has failed still holds a place at the server, so a facilitator must be able to remove it.
+    const forgotten = new Set(
+      absent.filter((guest) => !kept.has(guest) && !members.get(guest.id)?.isAtServer),
+    );
     for (const { id } of forgotten) members.forget(id);
     this.#guests = guests.filter((guest) => !forgotten.has(guest));
     if (session.isFacilitator) this.#store();

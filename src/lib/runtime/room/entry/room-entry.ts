@@ -107,8 +107,8 @@ export class RoomEntry {
   readonly #arrivals = new SerialQueue();
   #mesh: Mesh | null = null;
   #handle: RoomHandle | null = null;
-  /** The names of the members who are connected to the signaling server, this one included. */
-  readonly #present = new Map<MemberId, string>();
+  /** The members who are connected to the signaling server, this one included. */
+  readonly #present = new Set<MemberId>();
   /** The members who keep links with everybody; `null`: everybody does. */
   #allowedPeers: readonly MemberId[] | null = null;
   /** The founder of the room, while the server has this tab in the hall. */
@@ -200,7 +200,7 @@ export class RoomEntry {
     for (const { peer } of this.#mesh?.links() ?? []) {
       if (!this.#isLinkAllowed(peer)) this.#mesh?.drop(peer, elsewhere);
     }
-    for (const id of this.#present.keys()) this.#dial(id);
+    for (const id of this.#present) this.#dial(id);
     this.#bots.dialAll();
   }
 
@@ -276,14 +276,12 @@ export class RoomEntry {
         if (event.delegation)
           void this.#handle?.session.configStore.acceptDelegation(event.delegation);
         // Those who went while this tab had no server.
-        const gone = [...this.#present.keys()].filter(
-          (id) => !members.some((one) => one.id === id),
-        );
+        const gone = [...this.#present].filter((id) => !members.some((one) => one.id === id));
         for (const id of gone) this.#handle?.session.noteMember(id, { present: false });
         this.#present.clear();
         // Note all of them first: their number decides which links are made.
         for (const member of members) this.#note(member);
-        for (const id of this.#present.keys()) this.#dial(id);
+        for (const id of this.#present) this.#dial(id);
         if (this.#restart.state !== 'waits for signaling') return;
         this.#restart.state = 'done';
         this.#mesh?.restart('at once');
@@ -337,7 +335,7 @@ export class RoomEntry {
 
   #onOrder({ policy, policyBefore }: RoomConfigUpdate): void {
     // The server may announce a newcomer before the policy that admits it has come here.
-    for (const id of this.#present.keys()) {
+    for (const id of this.#present) {
       if (!isMemberBy(policyBefore, id)) this.#dial(id);
     }
     // A removal that the seat had stored may have been undone since. Only the server's answer tells.
@@ -351,13 +349,7 @@ export class RoomEntry {
     const fits = this.#present.size < signalingLimits.membersPerRoomMax;
     if (!isMemberId(id) || !(fits || this.#present.has(id))) return;
     this.#handle?.session.noteMember(id, { name, present: true });
-    this.#present.set(id, name);
-  }
-
-  /** The session forgets a member who has had no link for a while, and only the server knows its name. */
-  #noteLinked(id: MemberId): void {
-    const name = this.#present.get(id);
-    if (name !== undefined) this.#handle?.session.noteMember(id, { name, present: true });
+    this.#present.add(id);
   }
 
   #dial(id: MemberId): void {
@@ -417,7 +409,6 @@ export class RoomEntry {
     this.#handle = handle;
     session.listen((event) => {
       if (event.type === 'roomConfig') this.#onOrder(event);
-      if (event.type === 'link' && event.status.state === 'up') this.#noteLinked(event.status.peer);
       // Later, because the session is in the middle of a step.
       if (this.#hallFounder) this.#clock.setTimeout(() => this.#followIntoHall(), 0);
     });

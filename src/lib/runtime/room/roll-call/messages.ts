@@ -26,6 +26,8 @@ const countSchema = v.strictObject({
   /** The keys that gave the right code, and the others that are here now. Facilitators and bots are in neither. */
   answered: integerSchema,
   missing: integerSchema,
+  /** Whether the cluster would start again empty without those who have not answered. */
+  emptiesStore: v.boolean(),
   /** Until the code expires. */
   secondsLeft: integerSchema,
 });

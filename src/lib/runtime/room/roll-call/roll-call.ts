@@ -20,6 +20,7 @@ import type { TimerHandle } from '#runtime/tab/clock.ts';
 import type { DoorController } from '../entry/door-controller.ts';
 import { firstFacilitatorOf } from '../entry/hall-hosting.ts';
 import { randomBelowOf } from '../epoch/random-groups.ts';
+import { stateAfterRemoval } from '../epoch/removed-seats.ts';
 import type { RoomSession } from '../session.ts';
 import type { RollCallCount, RollCallMessage, RollCallOrder } from './messages.ts';
 import { RollCallTally, storedTallySchema } from './tally.ts';
@@ -27,16 +28,13 @@ import { RollCallTally, storedTallySchema } from './tally.ts';
 /** How often answers, counts and verdicts are sent, and the tally is stored, in ms. */
 const tickMs = 1_000;
 
-/** `finished`: only in the counter's tab, once it has removed the others. */
-export type RollCallEvent = 'changed' | 'finished';
-
 export class RollCall {
   readonly #session: RoomSession;
   readonly #door: DoorController;
   readonly #hall: HallHost;
   readonly #answer = new RollCallAnswer();
   readonly #secrets = new MemberMap<Uint8Array>();
-  readonly #listeners = new Set<(event: RollCallEvent) => void>();
+  readonly #listeners = new Set<() => void>();
   /** Of the last roll call that this tab has counted. */
   #tally: RollCallTally | null = null;
   #storedAnswers = 0;
@@ -62,8 +60,8 @@ export class RollCall {
     });
   }
 
-  /** Returns a function that stops listening. */
-  listen(listener: (event: RollCallEvent) => void): () => void {
+  /** Calls `listener` with each change. Returns a function that stops listening. */
+  listen(listener: () => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
@@ -110,7 +108,7 @@ export class RollCall {
   answer(code: string): void {
     this.#answer.give(code, this.#session.options.clock.wallClock());
     this.#sendAnswer();
-    this.#emit('changed');
+    this.#changed();
   }
 
   /** A press is meant for the roll call on the screen, also if its order is written again later. */
@@ -138,7 +136,7 @@ export class RollCall {
     const tally = this.#ownTally;
     if (tally && order?.isConfirmed) void this.#removeOthers(tally);
     if (order && this.#timer === null) this.#tick();
-    this.#emit('changed');
+    this.#changed();
   }
 
   #tick(): void {
@@ -149,7 +147,7 @@ export class RollCall {
     if (!tally) return this.#sendAnswer();
     if (tally.answered.size !== this.#storedAnswers) this.#store(tally);
     this.#sendStatus(tally);
-    this.#emit('changed');
+    this.#changed();
   }
 
   #sendAnswer(): void {
@@ -163,15 +161,16 @@ export class RollCall {
 
   #sendStatus(tally: RollCallTally): void {
     const { id: own, members, roomConfig, facilitators, router, options } = this.#session;
-    const people = members
-      .present()
-      .filter(({ id }) => id !== own && !roomConfig?.bots.some((bot) => bot.id === id));
+    const isBot = (id: MemberId): boolean => roomConfig?.bots.some((bot) => bot.id === id) ?? false;
+    const isMissing = (id: MemberId): boolean =>
+      !tally.answered.has(id) && !facilitators.includes(id) && !isBot(id);
+    const people = members.present().filter(({ id }) => id !== own && !isBot(id));
     const here = [...people, ...this.#hall.guests.filter(({ isPresent }) => isPresent)];
-    const missing = here.filter(({ id }) => !tally.answered.has(id) && !facilitators.includes(id));
     const count = {
       call: tally.call,
       answered: tally.answered.size,
-      missing: missing.length,
+      missing: here.filter(({ id }) => isMissing(id)).length,
+      emptiesStore: stateAfterRemoval(this.#session, isMissing) === 'empty',
       secondsLeft: tally.secondsLeft(options.clock.wallClock()),
     };
     this.#count = count;
@@ -187,7 +186,7 @@ export class RollCall {
     if (from !== this.order?.counter) return;
     this.#count = message.count;
     this.#answer.receipt = message.receipt;
-    this.#emit('changed');
+    this.#changed();
   }
 
   #onHallEvent(event: HallHostEvent): void {
@@ -222,14 +221,13 @@ export class RollCall {
   async #removeOthers(tally: RollCallTally): Promise<void> {
     if (this.#isFinishing) return;
     this.#isFinishing = true;
-    const changeDoor = this.#door.keepingOnly([...tally.answered]);
+    const removeOthers = this.#door.keepingOnly([...tally.answered]);
     await this.#session.configStore.updateWithDoor(({ roomConfig, door }) =>
       roomConfig.rollCall?.id === tally.call
-        ? { roomConfig: { ...roomConfig, rollCall: null }, door: changeDoor(door) }
+        ? removeOthers({ roomConfig: { ...roomConfig, rollCall: null }, door })
         : {},
     );
     this.#isFinishing = false;
-    this.#emit('finished');
   }
 
   /** An answer that a reload loses comes again, because its sender then gets no receipt. */
@@ -242,7 +240,7 @@ export class RollCall {
     return `roll-call/${this.#session.options.code}`;
   }
 
-  #emit(event: RollCallEvent): void {
-    for (const listener of this.#listeners) listener(event);
+  #changed(): void {
+    for (const listener of this.#listeners) listener();
   }
 }

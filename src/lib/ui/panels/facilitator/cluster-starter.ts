@@ -3,6 +3,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { protocolNamed, seatsEnough } from '#protocols/registry.ts';
 import { promoteGuests, waitForMembers } from '#runtime/room/entry/promote-guests.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
+import { stateAfterRemoval } from '#runtime/room/epoch/removed-seats.ts';
 import { hallStatusOf } from '#ui/cluster/status/hall-status.ts';
 import { seatOrder } from '#ui/panels/bots/bot-seats.ts';
 import {
@@ -86,18 +87,17 @@ export class ClusterStarter {
     if (running?.protocol !== 'pbft') await this.change({ protocol: 'pbft', state: 'empty' });
   }
 
+  /** Bots fill the cluster up only until it tolerates a fault. */
   async dropRemovedSeats(): Promise<void> {
     const { session } = this.#handle;
-    const { run, moderation } = session;
-    const stays = (id: MemberId): boolean => !moderation.isRemoved(id);
-    if (!run || run.membership.voters.every(stays)) return;
-    const { voters } = run.membership;
-    const { protocol, switches } = run.genesis;
-    const hasQuorum =
-      voters.filter(stays).length >= protocolNamed(protocol).quorum(voters.length, switches);
-    const seats = plannedVoters(session).filter(stays);
-    const size = Math.max(seats.length, seatsEnough(protocol, switches));
-    await this.change({ seats, size, state: hasQuorum ? 'carried' : 'empty' });
+    // A change that is under way may have chosen its seats before the removal.
+    while (this.#work) await this.#work;
+    const state = stateAfterRemoval(session);
+    const rules = plannedRules(session);
+    if (!state || !rules) return;
+    const seats = plannedVoters(session).filter((id) => !session.moderation.isRemoved(id));
+    const size = Math.max(seats.length, seatsEnough(rules.protocol, rules.switches));
+    await this.change({ seats, size, state });
   }
 
   /** Orders exactly this epoch. */

@@ -2,14 +2,17 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Door } from '#signaling/rules/signed-policy.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
+import { stateAfterRemoval } from '#runtime/room/epoch/removed-seats.ts';
 import { findRemovedGuests, type RemovedGuest } from '#ui/panels/people/door-view.ts';
 
 export interface DoorActions {
   setEntry(entry: Door['entry']): Promise<void>;
   /** Approves guests who wait, or undoes their removal. */
   admit(guests: readonly MemberId[]): Promise<void>;
-  /** Removes many guests. Newcomers then need approval. */
+  /** Removes many guests, and frees their seats. Newcomers then need approval. */
   removeAll(guests: readonly MemberId[]): Promise<void>;
+  /** Whether the cluster would start again empty after {@link removeAll}. */
+  removalEmptiesStore(guests: readonly MemberId[]): boolean;
   /** The removed people who have exactly this name or number. */
   findRemoved(query: string): readonly RemovedGuest[];
   /** The wall shows a fresh code, and all other screens ask for it. Does nothing while a roll call runs. */
@@ -20,11 +23,13 @@ export interface DoorActions {
   cancelRollCall(): Promise<void>;
 }
 
-export function doorActionsOf({ door, rollCall }: RoomHandle): DoorActions {
+export function doorActionsOf({ session, door, rollCall }: RoomHandle): DoorActions {
   return {
     setEntry: (entry) => door.setEntry(entry),
     admit: (guests) => door.admit(guests),
     removeAll: (guests) => door.removeAll(guests),
+    removalEmptiesStore: (guests) =>
+      guests.length > 0 && stateAfterRemoval(session, (id) => guests.includes(id)) === 'empty',
     findRemoved: (query) => findRemovedGuests({ door }, query),
     startRollCall: () => rollCall.start(),
     finishRollCall: () => rollCall.finish(),

@@ -5,6 +5,7 @@
   import { pluralize } from '#ui/base/kit/text/amounts.ts';
   import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
   import Text from '#ui/base/translation/Text.svelte';
+  import EmptyStoreWarning from './EmptyStoreWarning.svelte';
   import { maskText } from './people-view.ts';
   import WaitingGuests from './WaitingGuests.svelte';
 
@@ -12,7 +13,10 @@
   interface Props {
     readonly door: DoorView;
     readonly inHall: readonly DoorGuest[];
-    readonly actions: Pick<FacilitatorActions, 'setEntry' | 'admit' | 'remove' | 'removeAll'>;
+    readonly actions: Pick<
+      FacilitatorActions,
+      'setEntry' | 'admit' | 'remove' | 'removeAll' | 'removalEmptiesStore'
+    >;
     /** Whether the hall must not read names. */
     readonly isMasked: boolean;
   }
@@ -74,6 +78,7 @@
     <button class="danger" type="button" onclick={() => actions.removeAll(door.unlinked)}>
       <Text value="Remove {pluralize(door.unlinked.length, 'guest')} without a link" />
     </button>
+    {#if actions.removalEmptiesStore(door.unlinked)}<EmptyStoreWarning />{/if}
   {/if}
   {#if guests.length > 1}
     <form class="with-button" onsubmit={removeLater}>
@@ -91,6 +96,10 @@
         <Text value="Remove{later.length > 0 ? ` ${later.length}` : ''}" />
       </button>
     </form>
+    {#if actions.removalEmptiesStore(later)}<EmptyStoreWarning />{/if}
+    {#if later.length > 0 && door.unlinked.length > 0}
+      <p class="small soft">The guests without a link go too.</p>
+    {/if}
   {/if}
   {#if door.entry === 'open' && (later.length > 0 || door.unlinked.length > 0)}
     <p class="small soft">Newcomers then need your approval. You can undo the removal.</p>

@@ -2,6 +2,7 @@
   import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
+  import EmptyStoreWarning from './EmptyStoreWarning.svelte';
   import type { RollCallView } from './roll-call-view.ts';
   import RollCallReminder from './RollCallReminder.svelte';
 
@@ -46,6 +47,7 @@
         If more have answered than there are people, a script has the code. Those who are removed
         lose their votes, names, values and seats.
       </p>
+      {#if count?.emptiesStore}<EmptyStoreWarning />{/if}
       <div class="row wrap">
         <button type="button" onclick={actions.cancelRollCall}>Cancel</button>
         <button

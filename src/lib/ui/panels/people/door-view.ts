@@ -65,9 +65,8 @@ export function doorViewOf({
       wiped,
     })),
     guests: guests.map(({ id, since }) => ({ id, name: memberNameTag(id), since })),
-    unlinked: guests
-      .filter(({ hasLinked, since }) => !hasLinked && now - since >= linkedWithinMs)
-      .filter(({ id }) => session.members.get(id)?.present)
+    unlinked: door.unlinked
+      .filter(({ since }) => now - since >= linkedWithinMs)
       .map(({ id }) => id),
     lastRemoved: door.lastRemoved,
     removedCount: door.removedCount,

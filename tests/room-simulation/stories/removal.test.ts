@@ -363,7 +363,7 @@ test('[T7] a lesson goes on without a player whom a roll call has removed', () =
     await expectOnScreens(room, [cleo], entryPageOn, 'removed');
     await expectWithin(room, screenWaitMsMax, hasRole, false);
     await waitFor(room, screenWaitMsMax, () => roomLessonsOf(ben).view?.phase === 'act');
-    expect(sessionOf(ana).run?.membership.members).not.toContain(removed);
+    expect(present(sessionOf(ana).run).membership.members).not.toContain(removed);
   }));
 
 test('[T7] a former member who misses a roll call in the hall comes back without a press', () =>

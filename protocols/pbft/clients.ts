@@ -37,8 +37,8 @@ export function waitForBatch(pbft: Pbft, n: number, batch: Batch): void {
 }
 
 /**
- * P3: only the primary takes requests from other replicas. Otherwise a liar could make the backups wait for one that the
- * primary has never seen.
+ * Our addition to §4.1 (P3): only the primary takes requests from other replicas. Otherwise a liar could make the backups
+ * wait for one that the primary has never seen.
  */
 export function onForwardedRequests(pbft: Pbft, requests: readonly SignedRequest[]): void {
   const { view, setting, self } = pbft.state;

@@ -24,6 +24,8 @@ interface Situation {
   readonly away: number;
   /** All requests come at once, so that a liar has something to reorder, and the cut ends before any timeout. */
   readonly isBurst?: true;
+  /** The others restart before the cut ends. They then lack old decisions, and can give only a state. */
+  readonly needsState?: true;
 }
 
 const usualSituations: readonly Situation[] = [
@@ -40,6 +42,7 @@ const furtherSituations: readonly Situation[] = [
   { liar: 1, away: 3 },
   { liar: 2, away: 3 },
   { liar: 3, away: 0 },
+  { liar: 2, away: 1, needsState: true },
 ];
 
 const writes = 12;
@@ -62,7 +65,8 @@ function workOf(name: ProtocolName, machines: readonly number[], gap: number): S
   }));
 }
 
-function scriptOf(name: ProtocolName, what: string, { liar, away, isBurst }: Situation): Script {
+function scriptOf(name: ProtocolName, what: string, situation: Situation): Script {
+  const { liar, away, isBurst, needsState } = situation;
   const harness = harnessOf(name);
   const { nodes, switches } = smallestClusterForOneLiar(harness) ?? { nodes: 4, switches: [] };
   const machines = Array.from({ length: nodes }, (_, i) => i);
@@ -76,6 +80,12 @@ function scriptOf(name: ProtocolName, what: string, { liar, away, isBurst }: Sit
     steps.push(
       { type: 'cut', at: cutAt, ...ends, bothWays: true },
       { type: 'mend', at: mendAt, ...ends },
+    );
+  }
+  for (const machine of needsState ? without(away) : []) {
+    steps.push(
+      { type: 'crash', at: 2_400, machine, write: 'kept' },
+      { type: 'restart', at: 2_450, machine },
     );
   }
   if (smallestClusterForOneLiar(harness))

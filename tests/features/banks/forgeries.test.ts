@@ -35,14 +35,16 @@ test.each(bySuiteSize({ quick: forgeries.slice(0, 1), full: forgeries }))(
 );
 
 if (isFullSize) {
-  test('[SH6] a bank that fills up after both holds still settles, and then refuses new transfers', () => {
+  test('[SH6] a bank whose people fill their shares after both holds still settles, and then refuses new transfers', () => {
     const fixture = new BanksFixture();
     fixture.payUntil(ana, ben, 'decide');
     const { clients } = fixture.banks.simulationOf(0);
     for (let length = limits.valueCharactersMax; length >= 1; length /= 2) {
       const value = 'x'.repeat(length);
       for (let i = 0; i < (length === limits.valueCharactersMax ? 32 : 2); i++) {
-        clients.ask(1, { op: 'put', key: `${length}/${i}`, value });
+        for (const client of [0, 1]) {
+          clients.ask(client, { op: 'put', key: `${client}/${length}/${i}`, value });
+        }
       }
     }
     fixture.banks.pass(1_000);

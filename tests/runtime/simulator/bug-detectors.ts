@@ -130,7 +130,7 @@ export const expectedBugDetectors: Partial<
     'primary-counted-twice': 'P7',
     'commits-for-prepares': { by: 'P7', seed: 4 },
     'left-view-obeyed': 'PI7',
-    'left-view-counted': 'P7',
+    'left-view-counted': 'P9',
     'early-votes-dropped': 'P9',
     'anyone-proposes': 'P5',
     'second-proposal-taken': 'V1',

@@ -6,6 +6,7 @@ import { r } from '../../fixtures/ids.ts';
 import { bySuiteSize } from '../../../setup/suite-size.ts';
 import { PrinterFixture } from '../../../features/printer/printer-fixture.ts';
 import { testService } from '../../fixtures/service.ts';
+import { encodeFreeLock } from '#features/printer/program/lock-encoding.ts';
 
 const put = (key: string, value: string): Command => ({ op: 'put', key, value });
 const apply = (index: number) => ({ type: 'apply', index });
@@ -85,7 +86,7 @@ test.each(bySuiteSize({ quick: catchingUp.slice(0, 1), full: [...catchingUp] }))
     const watcher = (fixture.simulation.leader() + 1) % 4;
     const other = (watcher + 1) % 4;
     const hasToken = (token: number) => () =>
-      fixture.printClient(watcher).lockView.watch.values.get('printer') === `free ${token}`;
+      fixture.printClient(watcher).lockView.watch.values.get('printer') === encodeFreeLock(token);
     fixture.print(watcher);
     fixture.until(hasToken(1));
     fixture.inject({ type: 'crash', machine: watcher, write: 'lost' });

@@ -1,7 +1,7 @@
 /** The replica that gets a request reads and writes for its client. Dynamo calls it the coordinator. */
 import type { Result, StampedRequest } from '#protocols/shared/contract/client.ts';
 import { executionOf } from '#protocols/shared/contract/commands.ts';
-import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { merge } from './merging.ts';
@@ -67,8 +67,9 @@ function execute(step: StoreStep, request: StampedRequest, found: Version | unde
   const { result, writes } = executionOf(command, () => found?.value ?? null);
   if (!writes[0]) return answer(step, request, result);
   const version = { ...writes[0], time, client, seq, ancestors: ancestorsAfter(found) };
-  const { bytes, byKey } = step.state.versions;
-  if (!hasRoomForClient(bytes, version, byKey.get(version.key))) {
+  const { bytes, bytesByWriter, byKey } = step.state.versions;
+  const used = { all: bytes, ofWriter: bytesByWriter.get(ownerOf(client)) ?? 0 };
+  if (!hasRoomForClient(used, version, byKey.get(version.key))) {
     return answer(step, request, { ok: false, error: 'state-full', value: found?.value ?? null });
   }
   write(step, request, version, result);

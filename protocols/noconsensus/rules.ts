@@ -1,6 +1,8 @@
 /** The rules that make the stores equal in the end. None of them puts commands into one order. */
+import { ownerOf } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
+import { memberBytesMax } from '#protocols/shared/contract/state-machine.ts';
 import type { Switch } from '#protocols/shared/contract/switches.ts';
 import { ancestorsMax, type Stamp, type Version } from './messages.ts';
 
@@ -38,13 +40,23 @@ const stampBytes = 128;
 export const bytesOf = (version: Version | undefined): number =>
   version ? stampBytes + 2 * (version.key.length + (version.value?.length ?? 0)) : 0;
 
+/** The bytes in a replica's store: all, and those with the stamps of one member. */
+interface UsedBytes {
+  readonly all: number;
+  readonly ofWriter: number;
+}
+
 /**
- * NC8: whether a replica whose store has `bytes` accepts `version` from a client. All that a seat has accepted is in its
- * own store, so its share of the merged stores stays within the limit of one. A delete always frees room.
+ * NC8: whether a replica accepts `version` from a client. All that a seat has accepted is in its own store, so its share
+ * of the merged stores stays within the limit of one. Without a log there are no grants, so each writer has the share of
+ * a member (T10). A delete always frees room.
  */
-export function hasRoomForClient(bytes: number, version: Version, held?: Version): boolean {
+export function hasRoomForClient(used: UsedBytes, version: Version, held?: Version): boolean {
   if (version.value === null && held) return true;
-  return bytes + bytesOf(version) - bytesOf(held) <= limits.stateBytesMax;
+  if (used.all + bytesOf(version) - bytesOf(held) > limits.stateBytesMax) return false;
+  const isOwn = held && ownerOf(held.client) === ownerOf(version.client);
+  const growth = bytesOf(version) - (isOwn ? bytesOf(held) : 0);
+  return growth <= 0 || used.ofWriter + growth <= memberBytesMax(used.all - used.ofWriter);
 }
 
 /** NC8: twice the shares of `n` seats. Only a seat that breaks the rule above can fill a store so far (K11). */

@@ -1,4 +1,5 @@
 /** The versions that one replica holds, in buckets with a digest each (NC1, NC7). */
+import { type MemberId, ownerOf } from '#protocols/shared/contract/ids.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { bucketCount, type Version } from './messages.ts';
 import { bytesOf, compareStamps } from './rules.ts';
@@ -17,6 +18,8 @@ export interface Versions {
   readonly digests: number[];
   /** The sum of `bytesOf`. */
   bytes: number;
+  /** The same for each member whose stamp is on a version. */
+  readonly bytesByWriter: Map<MemberId, number>;
   /** Those with the highest stamps, the highest first. */
   newest: readonly Version[];
 }
@@ -26,6 +29,7 @@ export const noVersions = (): Versions => ({
   keys: Array.from({ length: bucketCount }, () => new Set()),
   digests: Array.from({ length: bucketCount }, () => 0),
   bytes: 0,
+  bytesByWriter: new Map(),
   newest: [],
 });
 
@@ -46,10 +50,19 @@ export function setVersion(versions: Versions, version: Version): void {
   versions.byKey.set(key, version);
   versions.keys[bucket]?.add(key);
   versions.digests[bucket] = ((versions.digests[bucket] ?? 0) + change) % digestsBelow;
-  versions.bytes += bytesOf(version) - bytesOf(held);
+  if (held) count(versions, held, -bytesOf(held));
+  count(versions, version, bytesOf(version));
   versions.newest = [version, ...versions.newest.filter((other) => other !== held)]
     .sort((a, b) => compareStamps(b, a))
     .slice(0, newestMax);
+}
+
+function count(versions: Versions, { client }: Version, bytes: number): void {
+  const writer = ownerOf(client);
+  const ofWriter = (versions.bytesByWriter.get(writer) ?? 0) + bytes;
+  if (ofWriter > 0) versions.bytesByWriter.set(writer, ofWriter);
+  else versions.bytesByWriter.delete(writer);
+  versions.bytes += bytes;
 }
 
 /** The versions of `bucket` whose keys are above `after`, by key. */

@@ -43,6 +43,10 @@ export const storeSnapshotDigest = ({ store, shares, holders }: StoreSnapshot): 
 const contestedBytes =
   limits.stateBytesMax - limits.strangers.storeBytesMax - limits.grantsMax * limits.storeBytesKept;
 
+/** The bytes that a member may hold, while all other members hold `ofOthers`. */
+export const memberBytesMax = (ofOthers: number): number =>
+  Math.max(limits.storeBytesKept, (contestedBytes - ofOthers) * limits.storeShareMax);
+
 interface Holding {
   readonly share: Share;
   bytes: number;
@@ -129,8 +133,7 @@ export class KeyValueStore {
       held += sizeOf(key, value) - (isOwn ? sizeOf(key, this.read(key)) : 0);
     }
     if (share === strangers) return held <= limits.strangers.storeBytesMax;
-    const leftByOthers = contestedBytes - (this.#bytes - before - this.#heldBy(strangers));
-    return held <= Math.max(limits.storeBytesKept, leftByOthers * limits.storeShareMax);
+    return held <= memberBytesMax(this.#bytes - before - this.#heldBy(strangers));
   }
 
   #heldBy(share: Share): number {

@@ -38,8 +38,8 @@ class Seat {
   }
 
   /** The request of its own client, and then its own confirmation. */
-  ask(time: number, command: StoreCommand, seq = time): StoreEffect[] {
-    const request = { client: c(this.i), seq, ackedBelow: 1, command, time };
+  ask(time: number, command: StoreCommand, seq = time, client = c(this.i)): StoreEffect[] {
+    const request = { client, seq, ackedBelow: 1, command, time };
     const effects = this.replica.step({ type: 'request', requests: [request] });
     return [...effects, ...sentTo(this.i, effects).flatMap((own) => this.receive(this.i, own))];
   }
@@ -179,7 +179,12 @@ if (isFullSize) {
     const b = new Seat(1);
     for (const seat of [a, b]) {
       const writes = Array.from({ length: 32 }, (_, i) =>
-        seat.put(i + 1, longest, `${seat.i} ${i}`),
+        seat.ask(
+          i + 1,
+          { op: 'put', key: `${seat.i} ${i}`, value: longest },
+          1,
+          c(32 * seat.i + i),
+        ),
       );
       expect(results(writes.flat()).at(-1)).toMatchObject({ error: 'state-full' });
     }
@@ -187,7 +192,7 @@ if (isFullSize) {
     expect(messages.filter((one) => !v.is(messageSchema, one))).toEqual([]);
     const bytes = messages.map((one) => JSON.stringify(one).length);
     expect(Math.max(...bytes)).toBeLessThan(limits.messageBytesMax);
-    expect(a.service.store.entries()).toHaveLength(62);
+    expect(a.service.store.entries()).toHaveLength(40);
     expect(a.service.digest()).toBe(b.service.digest());
     expect(results(a.ask(99, { op: 'delete', key: '1 0' }))).toMatchObject([{ ok: true }]);
   });
@@ -208,6 +213,15 @@ if (isFullSize) {
   });
 }
 
+test('[NC8] [T10] two guests who overwrite each other cannot fill the store for a third', () => {
+  const seat = new Seat(0, { n: 1 });
+  const write = (time: number, key: string, member: number) =>
+    results(seat.ask(time, { op: 'put', key, value: longest }, time, c(member)));
+  for (let i = 0; i < 40; i++) for (const guest of [1, 2]) write(2 * i + guest, `${i}`, guest);
+  expect(write(99, 'more', 1)).toMatchObject([{ error: 'state-full' }]);
+  expect(write(99, 'more', 3)).toMatchObject([{ ok: true }]);
+});
+
 test('[NC7] a bucket that needs several messages is repaired part by part', () => {
   const a = new Seat(0, { n: 2 });
   const b = new Seat(1, { n: 2 });
@@ -218,7 +232,7 @@ test('[NC7] a bucket that needs several messages is repaired part by part', () =
     return probe.replica.state.versions.digests[0] !== 0;
   };
   const keys = Array.from({ length: 400 }, (_, i) => `k${i}`).filter(isInFirstBucket);
-  for (const [i, key] of keys.entries()) a.put(i + 1, longest, key);
+  for (const [i, key] of keys.entries()) a.ask(i + 1, { op: 'put', key, value: longest }, 1, c(i));
   const parts = repair(a, b, 3).filter((one) => one.type === 'Repair' && one.upTo !== null);
   expect(parts.length).toBeGreaterThan(0);
   expect(b.service.store.entries()).toHaveLength(keys.length);

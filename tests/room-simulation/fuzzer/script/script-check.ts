@@ -120,6 +120,8 @@ export class ScriptCheck {
   async #ask(): Promise<void> {
     const script = this.#script;
     const { founder } = this.#room;
+    // Keys without links may delay the start of a lesson, and until then the lecturer is asked to wait.
+    await this.#room.until(deadlines.commandMs, () => !this.#lessons?.controller?.isBusy);
     this.#tell('the last question');
     askQuestion(founder);
     const turn = await this.#room.until(deadlines.commandMs, () => openTurnOn(founder));

@@ -117,10 +117,17 @@ test.each([
 });
 
 if (isFullSize) {
-  test.each([4, 5, 6, 8])('the room of seed %i outlasts its script', async (seed) => {
+  test.each([
+    [4, 'counted votes of keys'],
+    // Its lecturer removes the script before any question, and the door then keeps it out.
+    [5, 'over 1,000 keys inside'],
+    [6, 'counted votes of keys'],
+    [8, 'counted votes of keys'],
+    [17, 'counted votes of keys'],
+  ])('the room of seed %i outlasts its script, and has %s', async (seed, state) => {
     const { failure, reached } = await playFuzzSeed(seed, { acts: 16, hasScript: true });
     expect(failure).toBeNull();
-    expect(reached).toContain('counted votes of keys');
+    expect(reached).toContain(state);
   });
 
   test('a removal that the ballots do not follow fails, and is shrunk to the fewest keys', async () => {

@@ -129,7 +129,7 @@ function traceOn(person: Person, script: Script, oracle: FuzzOracle): Trace | nu
   return { kind: `the script keeps ${found[0][0]}`, detail };
 }
 
-/** A person who was removed with the script waits at the door, and that phone keeps what it showed last. */
+/** A person who was removed with the script waits at the door. That phone keeps its last state, and shows none of it. */
 export const peopleInside = ({ room }: Script): readonly Person[] =>
   room.people.filter(({ tab }) => tab.app?.signaling.state !== 'waiting');
 

@@ -142,6 +142,8 @@ export class FuzzOracle {
     }
     for (const { run, ends, id } of this.isHarmed ? [] : sessions) {
       if (!run || this.#ordered.has(`${run.genesis.room} ${run.genesis.epoch}`)) continue;
+      // A script that was drawn as the leader of a group may end that group's epoch.
+      if (this.script?.owns(run.genesis.founder)) continue;
       if (!agreedEpochEndOf(ends.reports, run, id)) continue;
       throw new RoomFailure('epoch ended', `nobody has ordered the end of ${run.genesis.epoch}`);
     }

@@ -7,7 +7,7 @@ import * as v from 'valibot';
 import { integerSchema, type ClientRequest, type Result, type ResultError } from './client.ts';
 import { type Command, isOrder, type Order, type StoreWrite } from './commands.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
-import { type ClientId, type MemberId, ownerOf, type ReplicaId } from './ids.ts';
+import { type ClientId, type MemberId, type ReplicaId } from './ids.ts';
 import { limits } from './limits.ts';
 import {
   type InitialRights,
@@ -38,6 +38,11 @@ export type StoreChange =
   | ({ readonly type: 'change'; readonly index: number } & StoreWrite)
   /** It was replaced as a whole. */
   | { readonly type: 'load' };
+
+interface Sender {
+  readonly member: MemberId;
+  readonly share: Share;
+}
 
 export class Service {
   readonly store = new KeyValueStore();
@@ -89,9 +94,9 @@ export class Service {
     if (!session) return refuse(index, 'too-many-clients');
     this.#sessions.forgetBelow(session, Math.min(ackedBelow, seq));
     if (!this.#sessions.makeRoom(session)) return refuse(index, 'too-many-in-flight');
-    const result = this.#run(command, session.owner.member, index);
+    const result = this.#run(command, session.owner, index);
     const lacksSpace = !result.ok && result.error === 'state-full';
-    if (lacksSpace && this.shareOf(request.client) === strangers) {
+    if (lacksSpace && session.owner.share === strangers) {
       return refuse(index, 'too-many-clients');
     }
     const outcome = { index, result };
@@ -109,7 +114,7 @@ export class Service {
 
   /** Whose share the requests of `client` use now. */
   shareOf(client: ClientId): Share {
-    return this.#rights.shareOf(ownerOf(client));
+    return this.#sessions.shareOf(client);
   }
 
   /** An entry that changes the voters has been executed. */
@@ -136,8 +141,8 @@ export class Service {
   /** Loads `checkpoint` of the same epoch. */
   resume(checkpoint: ServiceCheckpoint): void {
     this.store.restore(checkpoint);
-    this.#sessions.restore(checkpoint);
     this.#rights.restore(checkpoint.rights);
+    this.#sessions.restore(checkpoint);
     this.#stoppedAt = checkpoint.stoppedAt;
     this.executedAt = 0;
     this.onChange?.({ type: 'load' });
@@ -149,11 +154,10 @@ export class Service {
     return sha256Hex(`synod/service/4 ${this.store.digest()} ${rest}`);
   }
 
-  #run(command: Command, sender: MemberId, index: number): Result {
+  #run(command: Command, { member, share }: Sender, index: number): Result {
     const { onChange } = this;
     this.executedAt = index;
-    if (isOrder(command)) return this.#order(command, sender, index);
-    const share = this.#rights.shareOf(sender);
+    if (isOrder(command)) return this.#order(command, member, index);
     if (!onChange) return this.store.apply(command, share);
     return this.store.apply(command, share, (write) =>
       onChange({ type: 'change', index, ...write }),
@@ -174,6 +178,7 @@ export class Service {
       if (isFull) return failure('too-many-clients');
       rights.grant(order.member);
     }
+    this.#sessions.updateShare(order.member);
     return { ok: true, value: null };
   }
 }

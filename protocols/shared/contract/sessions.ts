@@ -47,6 +47,8 @@ interface Session {
 /** The part of the table that belongs to one member. */
 interface Owner {
   readonly member: MemberId;
+  /** As the rights say. Each request needs it several times, and to ask them takes a twentieth of Raft's time. */
+  share: Share;
   /** By ascending id, so the oldest comes first. */
   readonly sessions: Session[];
   /** The youngest closed session: it and older ones never open again. */
@@ -79,6 +81,16 @@ export class Sessions {
 
   get clients(): ClientId[] {
     return [...this.#sessions.keys()];
+  }
+
+  shareOf(client: ClientId): Share {
+    return this.#sessions.get(client)?.owner.share ?? this.#rights.shareOf(ownerOf(client));
+  }
+
+  /** The grant of `member` has changed. */
+  updateShare(member: MemberId): void {
+    const owner = this.#owners.get(member);
+    if (owner) owner.share = this.#rights.shareOf(member);
   }
 
   outcomeOf(client: ClientId, seq: number): RequestOutcome | null {
@@ -149,6 +161,7 @@ export class Sessions {
     };
   }
 
+  /** The rights must be restored first. */
   restore({ sessions, closed }: SessionTable): void {
     this.#sessions.clear();
     this.#owners.clear();
@@ -173,7 +186,8 @@ export class Sessions {
     const member = ownerOf(client);
     const known = this.#owners.get(member);
     if (known) return known;
-    const owner: Owner = { member, sessions: [], closed: null, resultBytes: 0 };
+    const share = this.#rights.shareOf(member);
+    const owner: Owner = { member, share, sessions: [], closed: null, resultBytes: 0 };
     this.#owners.set(member, owner);
     return owner;
   }
@@ -187,9 +201,9 @@ export class Sessions {
   }
 
   #hasPlaceFor(member: MemberId): boolean {
-    const isStranger = (one: MemberId): boolean => this.#rights.shareOf(one) === strangers;
-    if (this.#owners.has(member) || !isStranger(member)) return true;
-    return [...this.#owners.keys()].filter(isStranger).length < limits.strangers.membersMax;
+    if (this.#owners.has(member) || this.#rights.shareOf(member) !== strangers) return true;
+    const others = [...this.#owners.values()].filter(({ share }) => share === strangers);
+    return others.length < limits.strangers.membersMax;
   }
 
   /**
@@ -198,11 +212,10 @@ export class Sessions {
    */
   #most(held: (owner: Owner) => number): Owner | null {
     const owners = [...this.#owners.values()].filter((owner) => held(owner) > 0);
-    const shareOf = ({ member }: Owner): Share => this.#rights.shareOf(member);
     let ofStrangers = 0;
-    for (const owner of owners) if (shareOf(owner) === strangers) ofStrangers += held(owner);
+    for (const owner of owners) if (owner.share === strangers) ofStrangers += held(owner);
     const ofShare = (owner: Owner): number =>
-      shareOf(owner) === strangers ? ofStrangers : held(owner);
+      owner.share === strangers ? ofStrangers : held(owner);
     let most: Owner | null = null;
     for (const owner of owners) {
       const more: number = most ? ofShare(owner) - ofShare(most) || held(owner) - held(most) : 1;

@@ -52,12 +52,18 @@ interface Holding {
   bytes: number;
 }
 
+/** The bytes of one key, and whose they are. */
+interface Charge {
+  holding: Holding;
+  bytes: number;
+}
+
 export class KeyValueStore {
   #map = new DigestedMap();
   #bytes = 0;
   readonly #holdings = new Map<Share, Holding>();
   /** By key. */
-  readonly #holders = new Map<string, Holding>();
+  readonly #charges = new Map<string, Charge>();
 
   /** The value of `key`; `null` if it is absent. */
   readonly read = (key: string): string | null => this.#map.get(key) ?? null;
@@ -96,7 +102,7 @@ export class KeyValueStore {
     const store = this.entries();
     const places = new Map<Share, number>();
     const holders = store.map(([key]) => {
-      const { share } = this.#holders.get(key) as Holding;
+      const { share } = (this.#charges.get(key) as Charge).holding;
       if (!places.has(share)) places.set(share, places.size);
       return places.get(share) as number;
     });
@@ -107,7 +113,7 @@ export class KeyValueStore {
     this.#map = new DigestedMap();
     this.#bytes = 0;
     this.#holdings.clear();
-    this.#holders.clear();
+    this.#charges.clear();
     for (const [i, [key, value]] of store.entries()) {
       this.#write({ key, value }, shares[holders[i] ?? -1] ?? strangers);
     }
@@ -122,15 +128,15 @@ export class KeyValueStore {
     let growth = 0;
     for (let i = 0; i < writes.length; i++) {
       const { key, value } = writes[i] as StoreWrite;
-      growth += sizeOf(key, value) - sizeOf(key, this.read(key));
+      growth += sizeOf(key, value) - (this.#charges.get(key)?.bytes ?? 0);
     }
     if (growth <= 0) return true;
     if (this.#bytes + growth > limits.stateBytesMax) return false;
     const before = this.#heldBy(share);
     let held = before;
     for (const { key, value } of writes) {
-      const isOwn = this.#holders.get(key)?.share === share;
-      held += sizeOf(key, value) - (isOwn ? sizeOf(key, this.read(key)) : 0);
+      const charge = this.#charges.get(key);
+      held += sizeOf(key, value) - (charge?.holding.share === share ? charge.bytes : 0);
     }
     if (share === strangers) return held <= limits.strangers.storeBytesMax;
     return held <= memberBytesMax(this.#bytes - before - this.#heldBy(strangers));
@@ -141,21 +147,22 @@ export class KeyValueStore {
   }
 
   #write({ key, value }: StoreWrite, share: Share): void {
-    const holder = this.#holders.get(key);
-    const bytesBefore = sizeOf(key, this.read(key));
+    const charge = this.#charges.get(key) ?? this.#addCharge(key, share);
     const bytes = sizeOf(key, value);
-    if (holder) this.#count(holder, -bytesBefore);
-    if (value === null) {
-      this.#map.delete(key);
-      this.#holders.delete(key);
-      return;
-    }
+    this.#count(charge.holding, -charge.bytes);
     // No share limits a write that needs no more space. If it moved the key, two shares could empty each other for ever.
-    const stays = holder && (holder.share === share || bytes <= bytesBefore);
-    const next = stays ? holder : this.#holdingOf(share);
-    if (!stays) this.#holders.set(key, next);
-    this.#count(next, bytes);
-    this.#map.set(key, value);
+    if (bytes > charge.bytes) charge.holding = this.#holdingOf(share);
+    charge.bytes = bytes;
+    this.#count(charge.holding, bytes);
+    if (value !== null) return this.#map.set(key, value);
+    this.#map.delete(key);
+    this.#charges.delete(key);
+  }
+
+  #addCharge(key: string, share: Share): Charge {
+    const charge = { holding: this.#holdingOf(share), bytes: 0 };
+    this.#charges.set(key, charge);
+    return charge;
   }
 
   #holdingOf(share: Share): Holding {

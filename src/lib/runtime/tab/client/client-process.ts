@@ -1,7 +1,7 @@
 /** The program of the client's worker: the pure client, its timer, and its connections to the replicas. */
 import { Client } from '#protocols/shared/client/core.ts';
 import type { ClientEffect, Result, Served } from '#protocols/shared/contract/client.ts';
-import type { Command } from '#protocols/shared/contract/commands.ts';
+import { type Command, isOrder } from '#protocols/shared/contract/commands.ts';
 import { bentTicks, trueTicks, type ClockRate } from '#protocols/shared/contract/device-clock.ts';
 import { ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { RequestSigner } from '#runtime/host/crypto/request-signer.ts';
@@ -72,6 +72,8 @@ export class ClientProcess {
       case 'replica':
         return this.#connect(message.port);
       case 'submit':
+        // Without a log there are no orders. Other replicas refuse one by their schema, which this tab's own does not ask.
+        if (this.#boot?.isStamping && isOrder(message.command)) return;
         return this.#submit(message.id, [message.command]);
       case 'query':
         return this.#query(message);

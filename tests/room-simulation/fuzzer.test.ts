@@ -15,7 +15,7 @@ import { shrinkPlan } from './fuzzer/shrink.ts';
 
 afterEach(() => vi.restoreAllMocks());
 
-test.each(bySuiteSize({ quick: [7, 9, 11], full: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12] }))(
+test.each(bySuiteSize({ quick: [7, 11], full: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12] }))(
   'the room of seed %i comes back after 16 careless acts',
   async (seed) => {
     const { failure, happened } = await playFuzzSeed(seed, { acts: 16, hasScript: false });

@@ -68,6 +68,18 @@ test.each([
   ['a } too many', 'function f() {\n  a();\n  }\n  b();\n}', 3, 'A } in this line has no {.'],
   ['a missing )', 'f(1, {\n  a,\n}\n\nb()', 3, 'for the ( in line 1.'],
   ['a missing ]', 'let a = [\n  1,\n  2,\n\nlet b;', 3, 'for the [ in line 1.'],
+  [
+    'a missing ) after parameters',
+    'const f = (a: A: B => [\n  a,\n  a,\n];',
+    1,
+    'A ( in this line has no ).',
+  ],
+  [
+    'a missing ( after a block',
+    'const a = (() => {\n  b();\n  c();\n}));',
+    4,
+    'A ) in this line has no (.',
+  ],
   ['two missing }', `function f() {\n  if (a) {\n    b();`, 3, 'A } is missing here'],
   ['a missing });', 'f(() => {\n  a();\n', 2, 'is missing here'],
   [
@@ -108,6 +120,6 @@ test('a file without indentation gets the function that lacks the brace', () => 
 });
 
 test('a file with very many brackets is left to the parser', () => {
-  expect(findUnmatchedBracket(`{${'{}'.repeat(1_000)}`)).not.toBeNull();
-  expect(findUnmatchedBracket(`{${'{}'.repeat(30_000)}`)).toBeNull();
+  expect(findUnmatchedBracket(`{${'{}'.repeat(1_000)}`, 1)).not.toBeNull();
+  expect(findUnmatchedBracket(`{${'{}'.repeat(30_000)}`, 1)).toBeNull();
 });

@@ -79,7 +79,7 @@ export function parseSourceFile(
     const { message, loc } = error as Error & { loc?: { line: number } };
     const line = loc?.line ?? counted.line;
     if (isOverflow(error)) throw new FileError(nestedTooDeeplyText, line);
-    const unmatched = findUnmatchedBracket(counted.valueOf());
+    const unmatched = findUnmatchedBracket(counted.valueOf(), line);
     if (unmatched) throw new FileError(`The syntax is wrong. ${unmatched.text}`, unmatched.line);
     const reason = message.replace(/\.? \(\d+:\d+\)$/, '');
     throw new FileError(`The syntax is wrong: ${reason}.`, line);

@@ -137,12 +137,14 @@ const isInside = (line: string, bracket: Bracket): boolean =>
   line.trim() !== '' && indentOf(line) > bracket.indent;
 
 /** The line on which the partner of `opening` is missing, or after which. */
-function placeOfClosing(layout: Layout, opening: Bracket): number {
+function placeOfClosing(layout: Layout, opening: Bracket, errorLine: number | null): number {
   const { lines, brackets } = layout;
   const dedent = dedentAfter(layout, opening);
   const block = lines.slice(opening.line - 1, dedent - 1);
   if (opening.sign === '{' && !opening.isTrailing) return opening.line;
   if (opening.sign !== '{') {
+    // The parser did not get past this line, as in the parameters of an arrow function.
+    if (errorLine === opening.line && !opening.isTrailing) return opening.line;
     // A condition ends before its block. An object or an arrow function may be an argument.
     const head = block.findIndex((line) => line.trimEnd().endsWith('{'));
     if (head >= 0 && !/(=> ?|, ?|[([])\{\s*$/.test(block[head] ?? '')) return opening.line + head;
@@ -161,8 +163,10 @@ function placeOfOpening(layout: Layout, pairing: Pairing, closing: Bracket): num
     ({ line, indent }) => line < closing.line && indent <= closing.indent,
   );
   if (!head || !closing.isLeading) return closing.line;
-  const lastOfHead = pairing.brackets.findLast(({ line }) => line === head.line);
-  if (lastOfHead && !isClosing(lastOfHead.sign)) return closing.line;
+  const leftOpen = pairing.brackets
+    .filter(({ line }) => line === head.line)
+    .reduce((open, { sign }) => (isClosing(sign) ? Math.max(0, open - 1) : open + 1), 0);
+  if (leftOpen > 0) return closing.line;
   const block = layout.lines.slice(head.line, closing.line - 1);
   return block.some((line) => isInside(line, closing)) ? head.line : closing.line;
 }
@@ -183,9 +187,12 @@ function describeUnopened({ open, close }: BracketKind, at: number, line: number
   return { line, text };
 }
 
-function problemOf(layout: Layout, kind: BracketKind): BracketProblem | null {
+function problemOf(
+  layout: Layout,
+  kind: BracketKind,
+  errorLine: number | null,
+): BracketProblem | null {
   const pairing = new Pairing(layout, kind);
-  if (pairing.surplus === 0) return null;
   // Among equals, the one nearest to the bracket that a parser leaves without a partner.
   const suspects =
     pairing.surplus > 0
@@ -202,7 +209,7 @@ function problemOf(layout: Layout, kind: BracketKind): BracketProblem | null {
     return outermost ? { line: outermost.line, text } : null;
   }
   return pairing.surplus > 0
-    ? describeUnclosed(kind, bracket.line, placeOfClosing(layout, bracket))
+    ? describeUnclosed(kind, bracket.line, placeOfClosing(layout, bracket, errorLine))
     : describeUnopened(kind, bracket.line, placeOfOpening(layout, pairing, bracket));
 }
 
@@ -210,9 +217,10 @@ function problemOf(layout: Layout, kind: BracketKind): BracketProblem | null {
  * Call it only for a file that does not parse.
  *
  * @param source TypeScript, with `\n` at the ends of its lines
+ * @param errorLine where the parser has stopped, from 1
  * @returns `null` if the parser's own error is the better guess
  */
-export function findUnmatchedBracket(source: string): BracketProblem | null {
+export function findUnmatchedBracket(source: string, errorLine: number): BracketProblem | null {
   let layout: Layout;
   try {
     layout = layoutOf(source);
@@ -220,6 +228,9 @@ export function findUnmatchedBracket(source: string): BracketProblem | null {
     return null;
   }
   if (layout.brackets.length > bracketsMax) return null;
-  const problems = kinds.flatMap((kind) => problemOf(layout, kind) ?? []);
+  const unbalanced = kinds.filter((kind) => new Pairing(layout, kind).surplus !== 0);
+  // With a second mistake in the body of an arrow function, the parser blames the head.
+  const trustedLine = unbalanced.length === 1 ? errorLine : null;
+  const problems = unbalanced.flatMap((kind) => problemOf(layout, kind, trustedLine) ?? []);
   return problems.toSorted((a, b) => a.line - b.line)[0] ?? null;
 }

@@ -174,7 +174,8 @@ for (const { name, open, lacks, tag } of engines) {
       await go(page, linkTo(sampleSource));
       await editorShows(page, 'after Figure 2');
       await press(page, 'Check');
-      await resultShows(page, 'Stage 1 passed');
+      // Only a check that ends without a failure says this.
+      await resultShows(page, 'A stage counts as passed when your own code solves it.');
 
       await go(page, '#/code');
       await editorShows(page, ownWord);

@@ -1,5 +1,5 @@
 /** Every error is shown as a sentence that says what to do. Only a real tab can be without WebRTC. */
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { signalingLimits } from '#signaling/rules/messages.ts';
 import { testIdentity } from '../../signaling/test-identity.ts';
 import { joinedRoomCode, TestTab } from '../../signaling/live-server.ts';
@@ -27,6 +27,13 @@ const heading = (page: Page) => page.getByRole('heading', { level: 1 });
 const socketTo = (url = '') =>
   TestTab.connect(`${url.replace('http', 'ws')}/signal`, { version: builtVersion() });
 
+/** A founder that is only a socket sends no room config. So the lobby counts nobody yet, but its details name the members. */
+async function openMemberList(page: Page): Promise<Locator> {
+  await expect(heading(page)).toHaveText('Joining…');
+  await openLobbyDetails(page);
+  return page.getByRole('dialog', { name: 'Details' }).locator('li .name');
+}
+
 test('an unknown room code', async ({ page }) => {
   await joinRoom(page, { code: 'ZZZZZZ', url: '' }, 'Ana');
   await expect(heading(page)).toHaveText('There is no room with this code');
@@ -48,9 +55,8 @@ test('a name that is already taken', async ({ page, baseURL }) => {
   await expect(heading(page)).toHaveText('Somebody in this room has this name');
   await press(page.getByRole('button', { name: 'Choose another name' }));
   await enterName(page, 'Ben');
-  await expect(
-    page.getByRole('heading', { name: /^(Ana and Ben|Ben and Ana) are here/ }),
-  ).toBeVisible();
+  const members = await openMemberList(page);
+  await expect.poll(async () => (await members.allTextContents()).sort()).toEqual(['Ana', 'Ben']);
   host.socket.terminate();
 });
 
@@ -71,7 +77,7 @@ test('a room that is full sends a newcomer to the hall, until a place is free', 
   tabAt(tabs, 1).send({ type: 'leave' });
   await tabAt(tabs, 1).settle();
   await page.reload();
-  await expect(page.getByRole('heading', { name: '64 people are here.' })).toBeVisible();
+  await expect(await openMemberList(page)).toHaveCount(signalingLimits.membersPerRoomMax);
   for (const { socket } of tabs) socket.terminate();
 });
 

@@ -46,6 +46,7 @@ test('when the worker is gone, the timers set so far do not fire and new ones do
   clock.setTimeout(() => fired.push('old'), 10);
   clock.close();
   clock.setTimeout(() => fired.push('new'), 10);
+  await expect.poll(() => fired).toContain('new');
   await wait(60);
   expect(fired).toEqual(['new']);
 });

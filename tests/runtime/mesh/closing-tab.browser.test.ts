@@ -4,7 +4,7 @@ import { PlainClock } from '#runtime/tab/clock.ts';
 import { simplePeerWebRtc } from '#runtime/mesh/webrtc/simple-peer-channel.ts';
 import type { GuestWindow } from './guest-page.ts';
 import { newTestKeys, TestMember } from './test-member.ts';
-import { shortestOfThreeRuns, waitUntil, waitUntilLinked } from './wait-until.ts';
+import { waitUntil, waitUntilLinked } from './wait-until.ts';
 import { InMemorySignaling } from './in-memory-signaling.ts';
 
 const guestModule = new URL('./guest-page.ts', import.meta.url).href;
@@ -36,8 +36,9 @@ test.each([
     'goes to another page',
     (frame: HTMLIFrameElement) => frame.contentWindow?.location.replace('about:blank'),
   ],
-])('when a page %s, the others know within 100 ms that it said goodbye', async (_how, go) => {
-  const ms = await shortestOfThreeRuns(async () => {
+])(
+  'when a page %s, the others learn it from its goodbye, and not by a timeout',
+  async (_how, go) => {
     const signaling = new InMemorySignaling();
     const keys = newTestKeys();
     const host = new TestMember(
@@ -46,17 +47,13 @@ test.each([
     );
     const [frame, guest] = await openGuest(signaling, host);
     const { id } = guest;
-    const start = performance.now();
     go(frame);
     await waitUntil('it is known', () => host.link(id)?.state !== 'up');
-    const end = performance.now();
     expect(host.link(id)).toMatchObject({
       state: 'down',
       why: 'it said goodbye: its tab was closed or reloaded',
     });
     host.mesh.leave('it left the room');
     frame.remove();
-    return end - start;
-  });
-  expect(ms).toBeLessThan(100);
-});
+  },
+);

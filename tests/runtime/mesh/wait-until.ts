@@ -39,8 +39,3 @@ export async function waitUntilRelinked(
 export async function flushPendingTasks(): Promise<void> {
   for (let turn = 0; turn < 10; turn++) await nextTurn();
 }
-
-/** The shortest of three times that `measure` resolves to: a stall of the machine can only make one longer. */
-export async function shortestOfThreeRuns(measure: () => Promise<number>): Promise<number> {
-  return Math.min(await measure(), await measure(), await measure());
-}

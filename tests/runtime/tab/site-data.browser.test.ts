@@ -11,12 +11,15 @@ afterEach(() => {
   for (const [, storage] of Object.values(storages)) storage.clear();
 });
 
+/** One value grows until no character fits. With many keys, the space for a shorter key could stay free. */
 function fill(storage: Storage): void {
-  for (let size = 4_000_000; size >= 1; size = Math.floor(size / 2)) {
+  let length = 0;
+  for (let more = 2 ** 23; more >= 1; more /= 2) {
     try {
-      for (let i = 0; ; i++) storage.setItem(`filling ${size} ${i}`, 'x'.repeat(size));
+      storage.setItem('filling', 'x'.repeat(length + more));
+      length += more;
     } catch {
-      // Full for values of this size.
+      // So much more does not fit.
     }
   }
 }

@@ -1,5 +1,4 @@
 /** The options of `npm test`, and the command that repeats one test of a run. */
-import { randomInt } from 'node:crypto';
 import { parseArgs } from 'node:util';
 import { listFilesUnder } from '#cli/setup/files.mjs';
 import { defaultSeed } from '../random/default-seed.mjs';
@@ -11,14 +10,14 @@ const stages = /** @type {const} */ (['lint', 'types', 'unit', 'browser', 'e2e']
 const quickStages = stages.filter((stage) => stage !== 'browser');
 
 export const helpText = `Usage: npm test -- [options] [paths]            the quick suite; needs only Chromium, Chrome or Edge
-       npm run test:all -- [options] [paths]    every test at full size, with a fresh seed; installs what they need
+       npm run test:all -- [options] [paths]    every test at full size; installs what they need
 
   paths               only the tests in these files and folders, such as tests/protocols/raft
   --only <stages>     only these stages, with commas between them: ${stages.join(', ')}
   --name <pattern>    of those, only the tests whose names match this regular expression
   --project <name>    only this project of playwright.config.ts
   --full              tests at their full size, and all linters; installs no further browser or server
-  --seed <number>     decides what the tests draw at random; ${defaultSeed} unless test:all draws one
+  --seed <number>     decides what the tests draw at random; by default ${defaultSeed}
   --help              this text
 
 No test is repeated, and a skipped test counts as failed. To use a certain browser, set SYNOD_CHROMIUM=/path.
@@ -94,12 +93,11 @@ export function parseOptions(args) {
   }
   const ofSuite = isFull ? stages : quickStages;
   const ofPaths = stages.filter((stage) => paths.flatMap(testStagesIn).includes(stage));
-  const seedOfSuite = values.all ? randomInt(1e9) : defaultSeed;
   return {
     asksForHelp: values.help,
     installsAll: values.all,
     isFull,
-    seed: values.seed === undefined ? seedOfSuite : seedFrom(values.seed),
+    seed: values.seed === undefined ? defaultSeed : seedFrom(values.seed),
     stages: values.only?.split(',').map(stageNamed) ?? (paths.length > 0 ? ofPaths : ofSuite),
     paths,
     name: values.name,

@@ -9,10 +9,10 @@ import { testNameOptionFor, parseOptions } from './options.mjs';
 import { playwrightResult, formatRunSummary, vitestResult } from './results.mjs';
 
 describe('the options', () => {
-  test('npm test always has the same seed, and test:all draws one', () => {
+  test('npm test and test:all have the same seed, unless an option names another', () => {
     const seedsOf = (...args: string[]) => new Set([1, 2, 3].map(() => parseOptions(args).seed));
     expect(seedsOf()).toEqual(new Set([1]));
-    expect(seedsOf('--all').size).toBeGreaterThan(1);
+    expect(seedsOf('--all')).toEqual(new Set([1]));
     expect(seedsOf('--all', '--seed', '7')).toEqual(new Set([7]));
   });
 

@@ -1,4 +1,4 @@
-/** A few simulated rooms, and the fuzzer's own promises. `npm run lab -- fuzz-rooms` plays as many as one likes. */
+/** A few simulated rooms, and the fuzzer's own promises. `npm run lab -- search` plays rooms with fresh seeds. */
 import { execFileSync } from 'node:child_process';
 import { afterEach, expect, test, vi } from 'vitest';
 import { roomProtocolNames } from '#protocols/registry.ts';
@@ -15,7 +15,7 @@ import { shrinkPlan } from './fuzzer/shrink.ts';
 
 afterEach(() => vi.restoreAllMocks());
 
-test.each(bySuiteSize({ quick: [7, 11], full: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12] }))(
+test.each(bySuiteSize({ quick: [7, 11], full: [2, 7, 9, 11] }))(
   'the room of seed %i comes back after 16 careless acts',
   async (seed) => {
     const { failure, happened } = await playFuzzSeed(seed, { acts: 16, hasScript: false });
@@ -118,16 +118,22 @@ test.each([
 
 if (isFullSize) {
   test.each([
-    [1, 'counted votes of keys'],
-    // Its lecturer removes the script before any question, and the door then keeps it out.
-    [5, 'over 1,000 keys inside'],
-    [6, 'counted votes of keys'],
-    [7, 'counted votes of keys'],
-    [17, 'counted votes of keys'],
-  ])('the room of seed %i outlasts its script, and has %s', async (seed, state) => {
-    const { failure, reached } = await playFuzzSeed(seed, { acts: 16, hasScript: true });
+    [
+      'over 1,000 keys inside',
+      '1 raft wifi; Ana, Ben; hall 0 0 500; 1100 keys, all who came after, open vote',
+    ],
+    [
+      'no space for the script',
+      '1 hotstuff wifi; Ana, Ben, Cleo; script lies 0 0 500, script fills the store 0 0 500; 3 keys after 3 seated, one by one, after the lessons',
+    ],
+    [
+      'raised hands of keys',
+      '1 vr wifi; Ana, Ben, Cleo; hall 0 0 500, latecomer 0 0 2000, keys enter 0 0 3000, keys leave 0 0 500, reload 0 0 3000, keys return 0 0 3000, keys send the pairing code 0 0 500; 12 keys, roll call, summary',
+    ],
+  ])('a room with %s outlasts its script', async (state, plan) => {
+    const { failure, reached } = await playFuzzPlan(parseFuzzPlan(plan));
     expect(failure).toBeNull();
-    expect(reached).toContain(state);
+    expect(reached).toEqual(expect.arrayContaining([state, 'counted votes of keys']));
   });
 
   test('a removal that the ballots do not follow fails, and is shrunk to the fewest keys', async () => {

@@ -45,6 +45,8 @@ export interface RoomSetup {
   readonly fillsSeats?: boolean;
 }
 
+type ClusterChoice = Pick<RoomSetup, 'protocol' | 'pace' | 'switches'>;
+
 /** A promise of the room was broken. `kind` names the promise. */
 export class RoomFailure extends Error {
   readonly kind: string;
@@ -130,13 +132,18 @@ export class SimulatedRoom {
     await this.startEpoch(setup);
   }
 
-  /** Presses *Start* in the lobby, and waits until the epoch runs on all screens. */
-  async startEpoch(setup: Pick<RoomSetup, 'protocol' | 'pace' | 'switches'>): Promise<void> {
+  /** The founder makes these choices in the lobby. */
+  chooseCluster(setup: ClusterChoice): void {
     const { facilitatorActions } = this;
     void facilitatorActions.chooseProtocol(setup.protocol);
     void facilitatorActions.chooseProfile(setup.pace);
     for (const name of setup.switches) void facilitatorActions.turnSwitch(name, true);
-    void facilitatorActions.start();
+  }
+
+  /** Presses *Start* in the lobby, and waits until the epoch runs on all screens. */
+  async startEpoch(setup: ClusterChoice): Promise<void> {
+    this.chooseCluster(setup);
+    void this.facilitatorActions.start();
     const runs = ({ view }: Person) => view?.seats.some(({ mine, summary }) => mine && summary);
     await this.#expect('the first epoch', () => this.people.every(runs));
   }
@@ -177,16 +184,22 @@ export class SimulatedRoom {
   }
 }
 
-/** Sends `put key = x` from the screen of `person`. */
-export function sendPut(person: Person, key: string): void {
-  const command = { op: 'put', key, value: 'x' } as const;
-  person.screen?.session.controls.perform({ type: 'send', command });
+export interface Put {
+  readonly key: string;
+  readonly value: string;
 }
 
-/** The key that a line of {@link sendPut} writes. */
-export const writtenKeyOf = ({ text }: CommandHistoryEntry): string | undefined =>
-  /^put (\S+) = /.exec(text)?.[1];
+/** Sends `put key = value` from the screen of `person`. */
+export function sendPut(person: Person, put: Put): void {
+  person.screen?.session.controls.perform({ type: 'send', command: { op: 'put', ...put } });
+}
+
+/** What a line of {@link sendPut} writes; `null` for any other line. */
+export function putOfLine({ text }: CommandHistoryEntry): Put | null {
+  const [, key, value] = /^put (\S+) = (\S+)$/.exec(text) ?? [];
+  return key && value ? { key, value } : null;
+}
 
 /** The newest line on the screen of `person` for a write of `key`. */
 export const commandLineOf = (person: Person, key: string): CommandHistoryEntry | undefined =>
-  person.view?.commands.findLast((line) => writtenKeyOf(line) === key);
+  person.view?.commands.findLast((line) => putOfLine(line)?.key === key);

@@ -37,8 +37,12 @@ function fileMutantOf(mutant: Mutant): FileMutant {
   };
 }
 
+/** Finding them takes seconds, so a process does it once. */
+let all: ReturnType<typeof mutantsIn> | undefined;
+
 /** `count` of all changes, each with the same chance. With `Infinity`, all of them. */
 export async function drawFileMutants(count: number, seed: number): Promise<readonly FileMutant[]> {
-  const { mutants } = await mutantsIn([...sources.keys()], sourceOf);
+  all ??= mutantsIn([...sources.keys()], sourceOf);
+  const { mutants } = await all;
   return sampleMutants(mutants, count, seed).map(fileMutantOf);
 }

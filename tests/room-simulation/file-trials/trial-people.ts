@@ -78,9 +78,9 @@ export class TrialPeople {
   /** One of `people` writes, and must get the answer. */
   async expectCommitAmong(people: readonly Person[]): Promise<void> {
     const writer = this.#random.pick(people);
-    const key = this.#oracle.newKey();
-    sendPut(writer, key);
-    const isDone = () => commandLineOf(writer, key)?.state === 'done';
+    const put = this.#oracle.writes.newPut();
+    sendPut(writer, put);
+    const isDone = () => commandLineOf(writer, put.key)?.state === 'done';
     if (!(await this.#writeUntil(this.patienceMs, isDone)))
       throw new RoomFailure('no answer', `${writer.name}, ${this.#describeWait()}`);
   }

@@ -3,12 +3,13 @@ import { fuzzActionNames, type FuzzActionName } from './acts/index.ts';
 import { formatFuzzPlan } from './plan.ts';
 import { playFuzzSeed, type FuzzRunResult, type FuzzSeedOptions } from './play-plan.ts';
 import { screenStateNames, scriptStateNames, type RareState } from './rare-states.ts';
+import type { RecoveryResult } from './recovery.ts';
 import { shrinkPlan } from './shrink.ts';
 
 /** A smaller campaign may miss a rare state by chance. */
 const seedsForCoverage = 300;
 
-export interface SeedOutcome extends Pick<FuzzRunResult, 'recovered' | 'digest'> {
+export interface SeedOutcome extends Pick<FuzzRunResult, 'recovered' | 'excusedBy' | 'digest'> {
   readonly seed: number;
   readonly protocol: string;
   /** The number of the script's keys; `null` in a room without a script. */
@@ -25,12 +26,12 @@ export interface CampaignOptions extends FuzzSeedOptions {
 
 export async function seedOutcomeOf(seed: number, options: CampaignOptions): Promise<SeedOutcome> {
   const { happened, ...run } = await playFuzzSeed(seed, options);
-  const { recovered, digest, reached, plan } = run;
+  const { recovered, excusedBy, digest, reached, plan } = run;
   const failure = run.failure && failureLines(options.shrinks ? await shrinkPlan(run) : run);
   const acts = happened.map(({ act }) => act);
   const { protocol } = plan.setup;
   const keys = plan.script?.keys ?? null;
-  return { seed, protocol, keys, acts, reached, recovered, digest, failure };
+  return { seed, protocol, keys, acts, reached, recovered, excusedBy, digest, failure };
 }
 
 export function failureLines({ failure, plan }: FuzzRunResult): readonly string[] {
@@ -83,12 +84,26 @@ export function campaignReportOf(outcomes: readonly SeedOutcome[]) {
     ),
     '',
     `From the end of the faults to the last answer, in virtual time: median ${at(0.5)}, 99 % ${at(0.99)}, longest ${at(1)}.`,
+    excusedLine(outcomes),
+    verdictsLine(outcomes),
     ...(missed.length > 0 ? [`No run reached: ${missed.join(', ')}.`] : []),
     ...(failed.length > 0 ? [`Failed seeds: ${failed.join(', ')}.`] : []),
     `${outcomes.length - failed.length} passed, ${failed.length} failed`,
   ];
   const isShallow = missed.length > 0 && outcomes.length >= seedsForCoverage;
   return { lines, hasPassed: failed.length === 0 && !isShallow };
+}
+
+function excusedLine(outcomes: readonly SeedOutcome[]): string {
+  const harms = outcomes.flatMap(({ excusedBy }) => excusedBy ?? []);
+  const lessons = harms.filter((harm) => harm === 'a lesson').length;
+  return `${harms.length} of ${outcomes.length} runs were excused from a harm until an empty epoch: ${lessons} after a lesson, ${harms.length - lessons} after too many lies.`;
+}
+
+function verdictsLine(outcomes: readonly SeedOutcome[]): string {
+  const count = (verdict: RecoveryResult['verdict']): number =>
+    outcomes.filter(({ recovered }) => recovered?.verdict === verdict).length;
+  return `Histories at the end: ${count('ok')} linearizable, ${count('unknown')} undecided, ${count('violation')} excused by a lease under a wrong clock.`;
 }
 
 function table(title: string, rows: readonly (readonly [string, number])[]): readonly string[] {

@@ -9,7 +9,7 @@ import type { InspectedReplica } from '#runtime/tab/replica/replica-process.ts';
 import type { ClusterClaims } from '#ui/cluster/headline/claims.ts';
 import { type Headline, headlineOf } from '#ui/cluster/headline/headline.ts';
 import type { Person } from '../person.ts';
-import { RoomFailure, type SimulatedRoom } from '../simulated-room.ts';
+import { RoomFailure, type Put, type SimulatedRoom } from '../simulated-room.ts';
 import type { FuzzOracle } from './oracle.ts';
 
 /** In ms. */
@@ -51,9 +51,7 @@ function readingsIn({ people }: SimulatedRoom): readonly Reading[] {
 }
 
 const replicasOf = ({ world }: SimulatedRoom, cluster: string): readonly InspectedReplica[] =>
-  world.devices
-    .flatMap(({ replicas }) => [...replicas].flatMap((replica) => replica.inspect() ?? []))
-    .filter((replica) => replica.cluster === cluster);
+  world.inspectReplicas().filter((replica) => replica.cluster === cluster);
 
 /** Whether the core of `id` leads, and the cores of a quorum of its voters follow it in its term. */
 function reallyLeads(room: SimulatedRoom, id: MemberId, { cluster, session }: Reading): boolean {
@@ -100,13 +98,13 @@ interface Probe {
   readonly isCommitted: () => boolean;
 }
 
-function startProbe(room: SimulatedRoom, session: RoomSession, key: string): Probe | null {
+function startProbe(room: SimulatedRoom, session: RoomSession, put: Put): Probe | null {
   const { run, controls } = session;
   if (!run?.seated) return null;
   const { cluster } = run.setting;
   if (!protocolNamed(run.genesis.protocol).instances) {
     let isAnswered = false;
-    const id = run.submit({ op: 'put', key, value: 'x' });
+    const id = run.submit({ op: 'put', ...put });
     session.listen((event) => {
       if (event.type === 'settled' && event.id === id && session.run === run) isAnswered = true;
     });
@@ -157,7 +155,7 @@ async function checkWrites(room: SimulatedRoom, oracle: FuzzOracle): Promise<Che
   const before = readingsIn(room);
   const probes = room.people
     .flatMap((person) => (person.isLooking ? person.sessions : []))
-    .flatMap((session) => startProbe(room, session, oracle.newKey()) ?? []);
+    .flatMap((session) => startProbe(room, session, oracle.writes.newPut()) ?? []);
   /** The screens that have made this claim about the probe's replica all the time. */
   const claimants = (list: 'canCommit' | 'cannotCommit', { session, cluster }: Probe) =>
     before.filter((one) => one.cluster === cluster && one.claims[list].includes(session.id));

@@ -2,50 +2,60 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { agreedEpochEndOf } from '#runtime/room/epoch/base-state.ts';
-import { genesisDigest, type Genesis } from '#runtime/room/epoch/genesis.ts';
+import type { Genesis } from '#runtime/room/epoch/genesis.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
-import { writtenKeyOf, RoomFailure, type SimulatedRoom } from '../simulated-room.ts';
+import { redrawDelayMsMax } from '#ui/base/kit/redraw-scheduler.ts';
+import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
+import { RoomFailure, type SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
 import { ballotOn } from './script/question.ts';
 import type { Script } from './script/script.ts';
 import { checkFiles } from './student-files.ts';
+import { WriteLedger } from './write-ledger.ts';
 
-/** Time for a screen to draw what an order has done, in ms. */
-const orderShownMs = 1_000;
+/** An order for a new epoch that its screen has not drawn yet. */
+interface PendingOrder {
+  readonly person: Person;
+  readonly screen: RoomScreen;
+  /** The epoch that ran before it. */
+  readonly before: RoomSession['run'];
+  readonly shownBy: number;
+}
+
+/** What has taken a cluster out of its protocol's fault model. */
+export type Harm = 'a lesson' | 'too many lies';
 
 /** The errors of a service that somebody has filled. */
 const shortages = ['state-full', 'too-many-clients', 'too-many-in-flight', 'forgotten'];
 
 export class FuzzOracle {
-  /** Whether lies or a lesson may have harmed the cluster. Then the protocol promises nothing until an empty epoch. */
-  isHarmed = false;
+  /** The first harm. From then on the protocol promises nothing until an empty epoch. */
+  harm: Harm | null = null;
   /** The one member who may lie without harm. */
   liar: MemberId | null = null;
   /** `null` in a room without one, and before its lobby. */
   script: Script | null = null;
+  readonly writes: WriteLedger;
   readonly #room: SimulatedRoom;
-  #keys = 0;
-  /** By digest. */
-  readonly #epochs = new Map<string, Genesis>();
   readonly #known = new WeakSet<Genesis>();
-  /** By key: the epoch whose screen first showed the write as done. */
-  readonly #acknowledged = new Map<string, Genesis>();
-  /** By key: the epoch that ran in its writer's tab when the write was first shown. */
-  readonly #sentIn = new Map<string, Genesis>();
   /** By turn: the keys of the people who have chosen an answer. */
   readonly #voters = new Map<number, Set<MemberId>>();
   /** The epochs whose end a facilitator has ordered, by room and number. */
   readonly #ordered = new Set<string>();
   /** The sessions whose answers it reads. */
   readonly #heard = new WeakSet<RoomSession>();
+  #pendingOrders: readonly PendingOrder[] = [];
+  #hadWrongClock = false;
+  #mayReadStale = false;
   #failure: RoomFailure | null = null;
 
   constructor(room: SimulatedRoom) {
     this.#room = room;
+    this.writes = new WriteLedger(room);
   }
 
-  newKey(): string {
-    return `k${++this.#keys}`;
+  get isHarmed(): boolean {
+    return this.harm !== null;
   }
 
   toleratesLie({ id, run }: RoomSession): boolean {
@@ -54,45 +64,47 @@ export class FuzzOracle {
 
   noteLiar(session: RoomSession): void {
     if (this.toleratesLie(session)) this.liar = session.id;
-    else this.isHarmed = true;
+    else this.#noteHarm('too many lies');
   }
 
   /** Lessons plant bugs, wipe disks and make several people lie. */
   noteLesson(): void {
-    this.isHarmed = true;
+    this.#noteHarm('a lesson');
+  }
+
+  /** A clock has run too fast or too slowly, or has stood still. */
+  noteWrongClock(): void {
+    this.#hadWrongClock = true;
+  }
+
+  /** A lease relies on the clocks. */
+  noteLeaseRead(): void {
+    this.#mayReadStale ||= this.#hadWrongClock;
   }
 
   /** A possible order of the only facilitator must soon have begun its epoch, or be shown as waiting. */
   async watchOrder(person: Person, order: Promise<void>): Promise<void> {
     const { screen } = person;
-    const before = screen?.session.run;
+    if (!screen) return;
+    const before = screen.session.run;
     await order;
-    this.#room.world.scheduler.after(orderShownMs, () => {
-      const header = screen?.view?.header;
-      const isDrawn = screen === person.tab.app?.screen && person.isLooking;
-      if (!header || !isDrawn || screen.session.facilitators.length > 1) return;
-      if (screen.session.run !== before || header.nextEpoch) return;
-      const detail = `no epoch has begun or waits, and the screen says “${header.problem}”`;
-      this.#failure ??= new RoomFailure('order not shown', detail);
-    });
+    const shownBy = this.#room.now + redrawDelayMsMax;
+    this.#pendingOrders = [...this.#pendingOrders, { person, screen, before, shownBy }];
   }
 
-  /** Reads all screens. */
+  /**
+   * Reads all screens and stores.
+   *
+   * @throws RoomFailure if the room has broken a promise that holds at every moment
+   */
   look(): void {
     if (this.#failure) throw this.#failure;
-    for (const { screen, view, guest } of this.#room.people) {
-      const genesis = screen?.session.run?.genesis;
-      if (genesis) this.#noteEpoch(genesis);
-      if (genesis && view?.header.epoch === genesis.epoch) {
-        for (const line of view.commands)
-          this.#noteWrite(writtenKeyOf(line), line.state === 'done', genesis);
-      }
-      const hosts = this.#room.founder.screen?.session.run?.genesis;
-      for (const { key, outcome } of guest?.state.writes ?? []) {
-        if (hosts) this.#noteWrite(key, outcome.type === 'answered' && outcome.result.ok, hosts);
-      }
+    this.#noteEpochs();
+    this.#checkOrders();
+    if (!this.isHarmed) {
+      checkFiles(this.#room);
+      this.checkSafety();
     }
-    if (!this.isHarmed) checkFiles(this.#room);
     if (!this.script) return;
     this.script.look();
     this.#noteVotes();
@@ -106,13 +118,55 @@ export class FuzzOracle {
   }
 
   /**
-   * The acknowledged keys that `last` must have: those of its room, since the last epoch that began without a state.
+   * After a harm, call this only when all screens show an epoch that began empty.
+   *
+   * @throws RoomFailure for a false conviction, a fork, a lost write, a changed value, or a history that is not linearizable
    */
-  owedBy(last: Genesis): readonly string[] {
-    let first = last;
-    for (let earlier = this.#before(first); earlier; earlier = this.#before(first)) first = earlier;
-    const isOwed = ({ room, epoch }: Genesis) => room === last.room && epoch >= first.epoch;
-    return [...this.#acknowledged].flatMap(([key, genesis]) => (isOwed(genesis) ? key : []));
+  checkSafety(): void {
+    this.#noteEpochs();
+    const { people, world } = this.#room;
+    const sessions = people.flatMap((person) => person.sessions);
+    for (const replica of world.inspectReplicas().filter(({ id }) => id !== this.liar)) {
+      const owner = sessions.find(({ id }) => id === replica.id);
+      if (owner) this.writes.checkReplica(owner.options.seat.name, replica);
+    }
+    for (const person of people) {
+      this.writes.checkScreen(person);
+      this.#checkVerdicts(person);
+    }
+  }
+
+  /** What was wrong before the harm is not excused by it. */
+  #noteHarm(harm: Harm): void {
+    if (this.isHarmed) return;
+    this.checkSafety();
+    this.harm = harm;
+  }
+
+  #checkVerdicts({ name, view }: Person): void {
+    if (!view) return;
+    const { seats, header, linearizability } = view;
+    const accused = seats.find(({ id, liar }) => liar === 'convicted' && id !== this.liar);
+    if (accused)
+      throw new RoomFailure('false conviction', `${name} sees ${accused.name} convicted`);
+    if (seats.some(({ fork }) => fork))
+      throw new RoomFailure('fork', `${name} sees one, with at most one liar`);
+    if (this.#mayReadStale || protocolNamed(header.protocol).isUnordered) return;
+    if (linearizability.state === 'done' && linearizability.verdict === 'violation')
+      throw new RoomFailure('not linearizable', `${name} reads “${linearizability.title}”`);
+  }
+
+  #checkOrders(): void {
+    this.#pendingOrders = this.#pendingOrders.filter(({ person, screen, before }) => {
+      const { session, view } = screen;
+      const isDrawn = screen === person.tab.app?.screen && person.isLooking;
+      const isShown = session.run !== before || view?.header.nextEpoch;
+      return isDrawn && session.facilitators.length === 1 && !isShown;
+    });
+    const late = this.#pendingOrders.find(({ shownBy }) => this.#room.now > shownBy);
+    if (!late) return;
+    const detail = `no epoch has begun or waits, and the screen says “${late.screen.view?.header.problem}”`;
+    throw new RoomFailure('order not shown', detail);
   }
 
   #noteVotes(): void {
@@ -151,25 +205,19 @@ export class FuzzOracle {
     }
   }
 
-  #before({ carried }: Genesis): Genesis | undefined {
-    return carried ? this.#epochs.get(carried.cluster) : undefined;
+  #noteEpochs(): void {
+    for (const { run } of this.#room.people.flatMap(({ sessions }) => sessions)) {
+      if (run) this.#noteEpoch(run.genesis);
+    }
   }
 
   #noteEpoch(genesis: Genesis): void {
     if (this.#known.has(genesis)) return;
     this.#known.add(genesis);
-    this.#epochs.set(genesisDigest(genesis), genesis);
+    this.writes.noteEpoch(genesis);
     // A lying disk stays through a new epoch.
     const isSeated = genesis.roster.some(({ id }) => id === this.liar);
-    if (isSeated && !toleratesLiar(genesis)) this.isHarmed = true;
-  }
-
-  #noteWrite(key: string | undefined, isDone: boolean, genesis: Genesis): void {
-    if (key === undefined) return;
-    const sentIn = this.#sentIn.get(key) ?? genesis;
-    this.#sentIn.set(key, sentIn);
-    // Without consensus, a write may live on one disk only.
-    if (isDone && !protocolNamed(sentIn.protocol).isUnordered) this.#acknowledged.set(key, sentIn);
+    if (isSeated && !toleratesLiar(genesis)) this.harm ??= 'too many lies';
   }
 }
 

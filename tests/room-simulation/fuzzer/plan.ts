@@ -36,6 +36,7 @@ interface Theme {
   readonly opening?: readonly FuzzActionName[];
   /** The least number of people. */
   readonly people?: number;
+  readonly beginsInLobby?: true;
 }
 
 const themes: readonly Theme[] = [
@@ -70,7 +71,12 @@ const themes: readonly Theme[] = [
     opening: ['hall', 'latecomer', 'latecomer', 'start a lesson'],
     people: 5,
   },
-  { acts: ['groups', 'groups', 'new epoch'], people: 5 },
+  {
+    acts: ['groups', 'new epoch', 'new epoch', 'write'],
+    opening: ['groups'],
+    people: 5,
+    beginsInLobby: true,
+  },
   {
     acts: ['open a new room', 'accept an invitation', 'accept an invitation'],
     opening: ['abandon the room', 'open a new room', 'accept an invitation'],
@@ -99,9 +105,14 @@ export interface FuzzStep {
   readonly pauseMs: number;
 }
 
+interface FuzzSetup extends RoomSetup {
+  /** Whether the acts begin before anybody has pressed *Start*. */
+  readonly beginsInLobby: boolean;
+}
+
 export interface FuzzPlan {
   readonly seed: number;
-  readonly setup: RoomSetup;
+  readonly setup: FuzzSetup;
   readonly steps: readonly FuzzStep[];
   /** `null`: the room has only careless people. */
   readonly script: ScriptSetup | null;
@@ -117,7 +128,7 @@ export function protocolOfSeed(seed: number): RoomProtocolName {
 const keepsPromises = (protocol: RoomProtocolName, name: string): boolean =>
   !/^memory-only$|^without-|-by-hand$/.test(name) && seatsEnough(protocol, [name]) <= 5;
 
-export function roomSetupOfSeed(seed: number, protocol = protocolOfSeed(seed)): RoomSetup {
+export function roomSetupOfSeed(seed: number, protocol = protocolOfSeed(seed)): FuzzSetup {
   const random = new SeededRandom(seed, 'setup');
   const offered = protocolNamed(protocol)
     .switches.map(({ name }) => name)
@@ -142,7 +153,9 @@ export function roomSetupOfSeed(seed: number, protocol = protocolOfSeed(seed)): 
     'lecture',
     'fast',
   ] as const);
-  return { protocol, pace, switches, people, bots, keepWriting: random.chance(500) };
+  const keepWriting = random.chance(500);
+  const { beginsInLobby = false } = themeOf(seed);
+  return { protocol, pace, switches, people, bots, keepWriting, beginsInLobby };
 }
 
 /** Beside a script, people do not lie: it alone uses what a protocol tolerates. */
@@ -211,6 +224,8 @@ export function* fuzzStepsOfSeed(
 
 /** Among the switches of a plan: the room writes by itself. */
 const writingWord = 'writing';
+/** The same for a room whose acts begin in the lobby. */
+const lobbyWord = 'lobby';
 
 const traitWords = {
   isolated: { isIsolated: true },
@@ -232,7 +247,10 @@ function textOfPerson(traits: Partial<DeviceTraits>, index: number): string {
 
 export function formatFuzzPlan({ seed, setup, steps, script }: FuzzPlan): string {
   const writing = setup.keepWriting ? [writingWord] : [];
-  const head = [seed, setup.protocol, setup.pace, ...writing, ...setup.switches].join(' ');
+  const lobby = setup.beginsInLobby ? [lobbyWord] : [];
+  const head = [seed, setup.protocol, setup.pace, ...writing, ...lobby, ...setup.switches].join(
+    ' ',
+  );
   const seats = [...setup.people.map(textOfPerson), ...Array<string>(setup.bots).fill('bot')];
   const acts = steps.map(({ act, who, choice, pauseMs, isDouble }) =>
     [act, who, choice, pauseMs, ...(isDouble ? ['twice'] : [])].join(' '),
@@ -279,8 +297,9 @@ export function parseFuzzPlan(text: string): FuzzPlan {
     setup: {
       protocol: parseChoiceOption("A plan's protocol", protocol, roomProtocolNames),
       pace: parseChoiceOption("A plan's pace", pace, ['wifi', 'lecture', 'fast']),
-      switches: switches.filter((word) => word !== writingWord),
+      switches: switches.filter((word) => word !== writingWord && word !== lobbyWord),
       keepWriting: switches.includes(writingWord),
+      beginsInLobby: switches.includes(lobbyWord),
       people,
       bots: seats.length - people.length,
     },

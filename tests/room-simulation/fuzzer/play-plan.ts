@@ -3,7 +3,7 @@ import { SeededRandom } from '#runtime/simulator/random.ts';
 import { SimulatedRoom, RoomFailure, type RoomSetup } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
 import { fuzzActions } from './acts/index.ts';
-import { FuzzOracle } from './oracle.ts';
+import { FuzzOracle, type Harm } from './oracle.ts';
 import { describeScreen } from './screen-snapshots.ts';
 import { roomSetupOfSeed, fuzzStepsOfSeed, type FuzzPlan, type FuzzStep } from './plan.ts';
 import { rareStatesIn, type RareState } from './rare-states.ts';
@@ -25,6 +25,8 @@ export interface FuzzRunResult {
   readonly failure: { readonly kind: string; readonly message: string } | null;
   readonly recovered: RecoveryResult | null;
   readonly reached: readonly RareState[];
+  /** What has excused a part of the run from the protocol's promises; `null` if nothing has. */
+  readonly excusedBy: Harm | null;
   /** Equal in equal runs. */
   readonly digest: string;
 }
@@ -34,6 +36,8 @@ export type StepLogger = (line: string) => void;
 
 class Player {
   readonly taken: FuzzStep[] = [];
+  /** The steps before a harm, if a write was acknowledged during them. */
+  beforeHarm: readonly FuzzStep[] = [];
   readonly reached = new Set<RareState>();
   readonly #room: SimulatedRoom;
   readonly #oracle: FuzzOracle;
@@ -49,13 +53,18 @@ class Player {
     };
   }
 
-  /** Opens the room, and starts its first epoch. */
+  get harm(): Harm | null {
+    return this.#oracle.harm;
+  }
+
+  /** Opens the room, and starts its first epoch unless the acts begin in the lobby. */
   async start({ setup, script }: Pick<FuzzPlan, 'setup' | 'script'>): Promise<void> {
     const room = this.#room;
     if (script) await this.#openWithScript(setup, script);
     else await room.open(setup);
     if (setup.protocol === 'own') openRightFiles(room);
-    await room.startEpoch(setup);
+    if (setup.beginsInLobby) room.chooseCluster(setup);
+    else await room.startEpoch(setup);
     this.#oracle.script?.noteEarlier();
   }
 
@@ -72,6 +81,8 @@ class Player {
   /** Takes `step` if it is possible, or if its person had to come back for it. Otherwise nothing happens. */
   async take(step: FuzzStep): Promise<boolean> {
     const room = this.#room;
+    const { isHarmed, writes } = this.#oracle;
+    if (!isHarmed && writes.acknowledged.length > 0) this.beforeHarm = [...this.taken];
     const person = this.#personFor(step);
     const wasAway = !person.isLooking && fuzzActions[step.act].by !== 'whoever';
     if (wasAway) {
@@ -93,6 +104,10 @@ class Player {
     await room.pass(Math.max(step.pauseMs, fuzzActions[step.act].lastsMs ?? 0));
     await fuzzActions[step.act].check?.(context);
     return true;
+  }
+
+  async takeAll(steps: readonly FuzzStep[]): Promise<void> {
+    for (const step of steps) await this.take(step);
   }
 
   recover(): Promise<RecoveryResult> {
@@ -129,7 +144,7 @@ export function failureOf(error: unknown): FuzzRunResult['failure'] {
 
 type Play = Omit<FuzzPlan, 'steps'> & { act(player: Player): Promise<void> };
 
-function play({ seed, setup, script, act }: Play, narrate?: StepLogger): Promise<FuzzRunResult> {
+function playOnce({ seed, setup, script, act }: Play, narrate?: StepLogger) {
   return SimulatedRoom.play(seed, async (room) => {
     const player = new Player(room, narrate);
     let recovered: RecoveryResult | null = null;
@@ -143,15 +158,35 @@ function play({ seed, setup, script, act }: Play, narrate?: StepLogger): Promise
     }
     if (narrate) player.tellScreens();
     const plan = { seed, setup, script, steps: player.taken };
-    return { plan, failure, recovered, reached: [...player.reached], digest: room.world.digest };
+    const run: FuzzRunResult = {
+      plan,
+      failure,
+      recovered,
+      reached: [...player.reached],
+      excusedBy: player.harm,
+      digest: room.world.digest,
+    };
+    return { run, beforeHarm: player.beforeHarm };
   });
 }
 
+/**
+ * Some losses show only when the faults have ended, and a harmed room then begins empty. So the steps before the harm are
+ * played again, as a run of their own.
+ */
+async function play(what: Play, narrate?: StepLogger): Promise<FuzzRunResult> {
+  const { run, beforeHarm } = await playOnce(what, narrate);
+  if (run.failure || !run.excusedBy || beforeHarm.length === 0) return run;
+  narrate?.(`The same room again, with only the acts before ${run.excusedBy}:`);
+  const { run: earlier } = await playOnce(
+    { ...what, act: (player) => player.takeAll(beforeHarm) },
+    narrate,
+  );
+  return earlier.failure ? earlier : run;
+}
+
 export function playFuzzPlan(plan: FuzzPlan, narrate?: StepLogger): Promise<FuzzRunResult> {
-  const act = async (player: Player): Promise<void> => {
-    for (const step of plan.steps) await player.take(step);
-  };
-  return play({ ...plan, act }, narrate);
+  return play({ ...plan, act: (player) => player.takeAll(plan.steps) }, narrate);
 }
 
 export interface FuzzSeedOptions {

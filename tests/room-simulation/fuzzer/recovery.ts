@@ -1,9 +1,12 @@
 /** The faults end, people undo what they have pressed, and the room must come back by itself. */
+import type { HistoryVerdict } from '#protocols/shared/checking/linearizability/index.ts';
+import { hasLog } from '#protocols/shared/contract/protocol.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { isSampleText } from '#runtime/controls/sample-commands.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import { hiddenTextPlaceholder } from '#ui/cluster/model/foreign/text-filter.ts';
 import { applicantNumberOf } from '#ui/cluster/status/signaling-view.ts';
+import { redrawDelayMsMax } from '#ui/base/kit/redraw-scheduler.ts';
 import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
 import { commandLineOf, sendPut, RoomFailure, type SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
@@ -35,6 +38,8 @@ export interface RecoveryResult {
   readonly tookMs: number;
   /** Whether too few disks were left, so that the facilitator began an empty epoch. */
   readonly hadNoQuorum: boolean;
+  /** The founder's verdict on linearizability; `null` under a protocol that does not promise it. */
+  readonly verdict: HistoryVerdict['verdict'] | null;
 }
 
 export class RecoveryCheck {
@@ -62,6 +67,7 @@ export class RecoveryCheck {
         this.#differs(['epoch', 'people']) ??
         this.#whoIsMiscounted(),
     );
+    await this.#leaveLobby();
     const hadNoQuorum = await this.#serve();
     const tookMs = room.now - begun;
     await this.#expectOwnWrites();
@@ -71,13 +77,14 @@ export class RecoveryCheck {
       () => this.#differs() ?? this.#faultLeft(),
     );
     await this.#expect('lost write', this.#deadlines.agreeMs, () => this.#lostWrites());
-    this.#checkSafety();
+    const verdict = await this.#judgeHistory();
+    this.#oracle.checkSafety();
     await this.#expect(
       'headline',
       this.#deadlines.agreeMs,
       () => falseClaimIn(room, this.#oracle) ?? falseStallIn(room),
     );
-    return { tookMs, hadNoQuorum };
+    return { tookMs, hadNoQuorum, verdict };
   }
 
   /**
@@ -90,12 +97,12 @@ export class RecoveryCheck {
     const isBack = () => this.#whoIsOutside(owed()) ?? this.#differs(['epoch'], owed());
     await this.#endFaults();
     await this.#expect('outside', returnMs, () => this.#whoIsOutside(this.#admitted) ?? isBack());
+    await this.#leaveLobby();
     if (this.#oracle.isHarmed || !this.hasQuorum()) await this.#startEmpty();
     await attack();
     await this.#expect('outside beside the script', returnMs, isBack);
     await this.#expect('no write beside the script', answerMs, this.#answerCheck(owed));
     await this.#expect('lost write', agreeMs, () => this.#lostWrites());
-    if (!this.#oracle.isHarmed) this.#checkSafety();
   }
 
   /** Whether enough voters are here with their disks, under each configuration that a replica knows. */
@@ -185,6 +192,47 @@ export class RecoveryCheck {
     void facilitatorActions.keepWriting(false);
   }
 
+  /** Every member reads the newest write. Then the founder presses *Check what clients saw*. */
+  async #judgeHistory(): Promise<RecoveryResult['verdict']> {
+    const { founder } = this.#room;
+    const { answerMs, agreeMs } = this.#deadlines;
+    const key = this.#oracle.writes.acknowledged.at(-1)?.key;
+    const header = founder.view?.header;
+    if (!header || !key || !hasLog(protocolNamed(header.protocol))) return null;
+    const modes = header.ways.filter((mode) => mode !== 'local' && mode !== 'lease');
+    const readers = this.#members.filter(({ link }) => !link.includes('watch'));
+    for (const [i, { screen }] of readers.entries()) {
+      const read = modes[i % modes.length] ?? 'log';
+      screen?.session.controls.perform({ type: 'send', command: { op: 'get', key, read } });
+    }
+    const hasRead = ({ view }: Person): boolean => {
+      const line = view?.commands.at(-1);
+      return line?.state === 'done' && line.text.startsWith(`get ${key}`);
+    };
+    await this.#expect(
+      'no answer to a read',
+      answerMs,
+      () => readers.find((reader) => !hasRead(reader))?.name ?? null,
+    );
+    founder.screen?.startLinearizabilityCheck(false);
+    // Until its next drawing, the screen may show an earlier verdict.
+    await this.#room.pass(redrawDelayMsMax);
+    const verdictOf = () => {
+      const check = founder.view?.linearizability;
+      return check?.state === 'done' ? check.verdict : null;
+    };
+    await this.#expect('no verdict', agreeMs, () => (verdictOf() ? null : 'the check goes on'));
+    return verdictOf();
+  }
+
+  /** A room whose groups have come back has no cluster yet, so the founder presses *Start*. */
+  async #leaveLobby(): Promise<void> {
+    const { founder, facilitatorActions } = this.#room;
+    if (founder.view?.header.phase !== 'lobby') return;
+    void facilitatorActions.start();
+    await this.#expectEpochAfter(0);
+  }
+
   async #startEmpty(): Promise<void> {
     const { founder, facilitatorActions } = this.#room;
     const epoch = this.#session?.run?.genesis.epoch ?? 0;
@@ -195,6 +243,11 @@ export class RecoveryCheck {
       view &&
       (epochChoiceOf(view, view.header.protocol, 'empty') ?? epochChoiceOf(view, 'raft', 'empty'));
     if (choice) void facilitatorActions.newEpoch(choice);
+    await this.#expectEpochAfter(epoch);
+  }
+
+  async #expectEpochAfter(epoch: number): Promise<void> {
+    const { founder } = this.#room;
     const isNew = () => (founder.view?.header.epoch ?? 0) > epoch;
     await this.#expect('no new epoch', this.#deadlines.agreeMs, () =>
       isNew() ? this.#differs(['epoch']) : `the founder sees “${founder.view?.header.problem}”`,
@@ -224,10 +277,10 @@ export class RecoveryCheck {
       const state = sent && sent.by === (guest ?? screen) ? stateOf(person, sent.key) : 'unknown';
       if (state === 'done' || state === 'waiting') return state === 'done';
       if (guest ? !guest.state.isHostReachable : !view) return false;
-      const key = this.#oracle.newKey();
-      if (guest) guest.write({ key, value: 'x' });
-      else sendPut(person, key);
-      keys.set(person, { key, by: guest ?? screen });
+      const put = this.#oracle.writes.newPut();
+      if (guest) guest.write(put);
+      else sendPut(person, put);
+      keys.set(person, { key: put.key, by: guest ?? screen });
       return false;
     };
     return () => {
@@ -306,13 +359,6 @@ export class RecoveryCheck {
       : null;
   }
 
-  #checkSafety(): void {
-    const seats = this.#members.flatMap(({ view }) => view?.seats ?? []);
-    const accused = seats.find(({ id, liar }) => liar === 'convicted' && id !== this.#oracle.liar);
-    if (accused) throw new RoomFailure('false conviction', accused.name);
-    if (seats.some(({ fork }) => fork)) throw new RoomFailure('fork', 'with at most one liar');
-  }
-
   #lostWrites(): string | null {
     const genesis = this.#session?.run?.genesis;
     if (!genesis || protocolNamed(genesis.protocol).instances) return null;
@@ -320,7 +366,7 @@ export class RecoveryCheck {
     const stored = entries.map(({ key }) => key);
     // Screens hide what a removed person has written, and show only the newest entries.
     const unseen = total - stored.filter((key) => !key.includes(hiddenTextPlaceholder)).length;
-    const lost = this.#oracle.owedBy(genesis).filter((key) => !stored.includes(key));
+    const lost = this.#oracle.writes.owedBy(genesis).filter((key) => !stored.includes(key));
     return lost.length > unseen ? lost.join(', ') : null;
   }
 

@@ -1,6 +1,7 @@
 /** A phone, a laptop or the server's machine: its clocks, its sleep, and its place in the network. */
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import type { ReplicaProcess } from '#runtime/tab/replica/replica-process.ts';
+import type { EpochConfig } from '#runtime/tab/worker-messages.ts';
 import type { VirtualScheduler } from './scheduler.ts';
 
 /** When every world begins, in ms since 1970. */
@@ -27,6 +28,15 @@ export const defaultDeviceTraits: DeviceTraits = {
   isSecure: true,
 };
 
+/** A `put` that has succeeded, as its client's worker reports it. */
+export interface AcknowledgedPut extends Pick<EpochConfig, 'cluster' | 'protocol'> {
+  readonly key: string;
+  /** Its place in the log of `cluster`. */
+  readonly index: number;
+  /** The world's time of the answer, in ms. */
+  readonly at: number;
+}
+
 export class SimulatedDevice {
   readonly name: string;
   readonly scheduler: VirtualScheduler;
@@ -37,6 +47,8 @@ export class SimulatedDevice {
   address = 0;
   /** The replicas whose workers run here, so that a check can read their true state. */
   readonly replicas = new Set<ReplicaProcess>();
+  /** What the clients on this device were promised, also those whose tabs have gone. */
+  readonly acknowledgedPuts: AcknowledgedPut[] = [];
   readonly #seed: number;
   readonly #draws = new Map<string, number>();
   #sleep: { readonly since: number; readonly tasks: (() => void)[] } | null = null;

@@ -1,10 +1,15 @@
 /** Workers and their ports. The programs are the real ones. */
 import type { Platform, WorkerHandle, WorkerKind } from '#runtime/platform/platform.ts';
+import type { SettledCommand } from '#runtime/tab/client/client-machine.ts';
 import { ClientProcess } from '#runtime/tab/client/client-process.ts';
 import { checkHistory } from '#runtime/tab/client/history-check.ts';
 import { createClockWorkerHandler } from '#runtime/tab/clock.ts';
 import { ReplicaProcess } from '#runtime/tab/replica/replica-process.ts';
-import { transferablesOf } from '#runtime/tab/worker-messages.ts';
+import {
+  transferablesOf,
+  type EpochConfig,
+  type ToClientWorker,
+} from '#runtime/tab/worker-messages.ts';
 import { SimulatedThread } from './thread.ts';
 
 /** Time for a message between two threads, in ms. */
@@ -89,9 +94,25 @@ const programs: Readonly<Record<WorkerKind, Program>> = {
     thread.onEnd(() => thread.device.replicas.delete(replica));
     return (data) => replica.onMessage(data);
   },
-  client(platform, post) {
-    const client = new ClientProcess(platform, post);
-    return (data) => client.onMessage(data);
+  client(platform, post, { device }) {
+    let epoch: EpochConfig | null = null;
+    /** The keys of its puts, by the id of the command. */
+    const keys = new Map<number, string>();
+    const noteAnswer = ({ id, index, result }: SettledCommand): void => {
+      const key = keys.get(id);
+      if (!epoch || key === undefined || !result.ok) return;
+      const { cluster, protocol } = epoch;
+      device.acknowledgedPuts.push({ cluster, protocol, key, index, at: device.scheduler.now });
+    };
+    const client = new ClientProcess(platform, (message) => {
+      if (message.type === 'settled') noteAnswer(message);
+      post(message);
+    });
+    return (data: ToClientWorker) => {
+      if (data.type === 'boot') epoch = data.epoch;
+      if (data.type === 'submit' && data.command.op === 'put') keys.set(data.id, data.command.key);
+      client.onMessage(data);
+    };
   },
   history: (_, post) => (data) => checkHistory(data, post),
 };

@@ -1,5 +1,6 @@
 /** A signaling server and any number of devices in one process, under one virtual clock and one seed. */
 import { createHash } from 'node:crypto';
+import type { InspectedReplica } from '#runtime/tab/replica/replica-process.ts';
 import { SimulatedBrowser } from './browser.ts';
 import { SimulatedDevice, defaultDeviceTraits, type DeviceTraits } from './device.ts';
 import { SimulatedKeys } from './keys.ts';
@@ -31,6 +32,13 @@ export class SimulatedWorld {
     const device = new SimulatedDevice(name, this, { ...defaultDeviceTraits, ...traits });
     this.devices.push(device);
     return new SimulatedBrowser(device);
+  }
+
+  /** The true state of every replica that runs now. */
+  inspectReplicas(): readonly InspectedReplica[] {
+    return this.devices.flatMap(({ replicas }) =>
+      [...replicas].flatMap((replica) => replica.inspect() ?? []),
+    );
   }
 
   /** A message of this size enters the network now. */

@@ -79,9 +79,7 @@ export const activityFuzzActions = {
     const printClient = screen.activities.printer.instance?.printClient;
     return printClient ? printClient.perform({ type: 'print' }) : false;
   }),
-  'write in the hall': inHall(4, (guest, { oracle }) =>
-    guest.write({ key: oracle.newKey(), value: 'x' }),
-  ),
+  'write in the hall': inHall(4, (guest, { oracle }) => guest.write(oracle.writes.newPut())),
   'raise a hand': inHall(2, (guest) => guest.raiseHand(!guest.state.isHandRaised)),
   'vote in the hall': inHall(3, (guest, { random }) => {
     const question = guest.state.view.lesson?.question;

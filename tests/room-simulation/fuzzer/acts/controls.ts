@@ -63,7 +63,7 @@ function write(context: ScreenFuzzContext): boolean {
   if (view.header.phase !== 'running') return false;
   if (protocolNamed(view.header.protocol).instances)
     return proposeIfWaiting(screen.session, view, random.pick([0, 1]));
-  perform(context, { type: 'send', command: { op: 'put', key: oracle.newKey(), value: 'x' } });
+  perform(context, { type: 'send', command: { op: 'put', ...oracle.writes.newPut() } });
   return true;
 }
 
@@ -99,7 +99,10 @@ export const controlFuzzActions = {
     const { header } = context.view;
     if (header.phase !== 'running' || protocolNamed(header.protocol).instances) return false;
     const read = context.random.pick(header.ways);
-    perform(context, { type: 'send', command: { op: 'get', key: 'k1', read } });
+    if (read === 'lease') context.oracle.noteLeaseRead();
+    // A stale replica lacks the newest write first.
+    const key = context.oracle.writes.acknowledged.at(-1)?.key ?? 'k1';
+    perform(context, { type: 'send', command: { op: 'get', key, read } });
     return true;
   }),
   crash: screenFuzzAction(6, (context) => press(context, 'Crash')),
@@ -126,6 +129,7 @@ export const controlFuzzActions = {
   clock: screenFuzzAction(2, (context) =>
     press(context, 'Clock', () => {
       const rate = context.random.pick([0.01, 0.5, 10] as const);
+      context.oracle.noteWrongClock();
       return { type: 'setDevice', device: { clock: { rate, offsetMs: 0 } } };
     }),
   ),

@@ -61,9 +61,11 @@ function changeCluster(context: ScreenFuzzContext) {
 const guestsOn = ({ members }: RoomView): readonly MemberId[] =>
   members.filter(({ facilitator, bot }) => !facilitator && bot === '').map(({ id }) => id);
 
-/** The drawable people, in a random order; `null` if the room cannot be split. */
+/** The drawable people, in a random order; `null` if the room cannot be split. Only the lobby offers that. */
 const shuffledGroupCandidates = ({ view: { split, header }, random }: ScreenFuzzContext) =>
-  split.disabledBecause === null && !header.group ? random.shuffle(split.drawable) : null;
+  header.phase === 'lobby' && split.disabledBecause === null && !header.group
+    ? random.shuffle(split.drawable)
+    : null;
 
 export const facilitatorFuzzActions = {
   'new epoch': facilitatorFuzzAction(5, (context) => newEpoch(context, 'carried')),

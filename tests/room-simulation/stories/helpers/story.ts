@@ -128,6 +128,7 @@ export async function waitFor<T>(
  */
 export async function expectRecovery(room: SimulatedRoom): Promise<void> {
   const oracle = new FuzzOracle(room);
+  oracle.writes.adoptShownWrites();
   oracle.look();
   await expect(new RecoveryCheck(room, oracle).run()).resolves.toBeDefined();
 }

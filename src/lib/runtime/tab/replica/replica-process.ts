@@ -76,6 +76,7 @@ interface Running {
   /** `null` in a protocol without signatures. */
   readonly pool: EvidencePool | null;
   readonly core: SwitchableReplica;
+  readonly service: Service;
   readonly recorder: ReplicaRecorder;
   /** Creates a new replica like `core` at its start. */
   readonly another: () => AnyReplica;
@@ -92,6 +93,8 @@ export interface InspectedReplica {
   readonly id: MemberId;
   readonly cluster: string;
   readonly summary: ReplicaSummary;
+  /** The value of `key` in its store; `null` if there is none. */
+  readonly read: (key: string) => string | null;
 }
 
 export class ReplicaProcess {
@@ -134,8 +137,9 @@ export class ReplicaProcess {
   inspect(): InspectedReplica | null {
     if (!this.#boot || !this.#running) return null;
     const { self, epoch } = this.#boot;
-    const summary = protocolNamed(epoch.protocol).summarize(this.#running.core.state);
-    return { id: self, cluster: epoch.cluster, summary };
+    const { core, service } = this.#running;
+    const summary = protocolNamed(epoch.protocol).summarize(core.state);
+    return { id: self, cluster: epoch.cluster, summary, read: service.store.read };
   }
 
   onMessage(message: ToReplicaWorker): void {
@@ -234,7 +238,7 @@ export class ReplicaProcess {
     const another = (): AnyReplica => create().core;
     const gate = new FreezeInputGate<unknown>((from, arrival) => inbound.receive(from, arrival));
     const parts = { host, gate, envelopes, requests, environment, storage, feed };
-    this.#begin({ ...parts, pool, core, recorder, another }, durable);
+    this.#begin({ ...parts, pool, core, service, recorder, another }, durable);
   }
 
   #print(line: string): void {

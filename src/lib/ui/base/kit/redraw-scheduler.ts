@@ -20,6 +20,8 @@ export const msUntilNextRedraw = (now: number, restMs = 0): number => {
 const costFactor = 8;
 /** The longest such pause, in ms. */
 const pauseMsMax = 1_000;
+/** A visible screen draws a change after at most this long, in ms. */
+export const redrawDelayMsMax = pauseMsMax + stepMs;
 
 /** A screen without changes for `afterMs` is idle: it is drawn only every `everyMs`, to move its time bar. */
 const idle = { afterMs: 30_000, everyMs: 8_000 } as const;

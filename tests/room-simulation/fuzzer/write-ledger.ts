@@ -1,0 +1,117 @@
+/** The writes of a room's people: which were acknowledged, and which stores must have them. */
+import { protocolNamed } from '#protocols/registry.ts';
+import { clusterIdOf, genesisDigest, type Genesis } from '#runtime/room/epoch/genesis.ts';
+import type { InspectedReplica } from '#runtime/tab/replica/replica-process.ts';
+import { hiddenTextPlaceholder } from '#ui/cluster/model/foreign/text-filter.ts';
+import type { Person } from '../person.ts';
+import { putOfLine, RoomFailure, type Put, type SimulatedRoom } from '../simulated-room.ts';
+import type { AcknowledgedPut } from '../world/device.ts';
+
+interface Epoch {
+  readonly genesis: Genesis;
+  readonly digest: string;
+}
+
+export class WriteLedger {
+  readonly #room: SimulatedRoom;
+  /** By key: the value that its writer has typed. Each key is written once. */
+  readonly #values = new Map<string, string>();
+  /** By cluster. */
+  readonly #epochs = new Map<string, Epoch>();
+
+  constructor(room: SimulatedRoom) {
+    this.#room = room;
+  }
+
+  /** No other write has its key or its value. */
+  newPut(): Put {
+    const number = this.#values.size + 1;
+    const put = { key: `k${number}`, value: `v${number}` };
+    this.#values.set(put.key, put.value);
+    return put;
+  }
+
+  /** For a story, which writes by itself: adds the writes that the screens show as done. */
+  adoptShownWrites(): void {
+    for (const { key, value } of this.#room.people.flatMap(doneWritesOn))
+      this.#values.set(key, value);
+  }
+
+  noteEpoch(genesis: Genesis): void {
+    this.#epochs.set(clusterIdOf(genesis), { genesis, digest: genesisDigest(genesis) });
+  }
+
+  /** The writes that a client has seen succeed, the oldest first. */
+  get acknowledged(): readonly AcknowledgedPut[] {
+    return this.#room.world.devices
+      .flatMap(({ acknowledgedPuts }) => acknowledgedPuts)
+      .filter(({ key }) => this.#values.has(key))
+      .sort((a, b) => a.at - b.at);
+  }
+
+  /** The acknowledged keys that `last` must have in the end: those of its room, since the last epoch that began empty. */
+  owedBy(last: Genesis): readonly string[] {
+    const firstCluster = this.#carriedInto(clusterIdOf(last)).at(-1) ?? '';
+    const first = this.#epochs.get(firstCluster)?.genesis ?? last;
+    return this.#durable.flatMap(({ key, cluster }) => {
+      const genesis = this.#epochs.get(cluster)?.genesis;
+      return genesis?.room === last.room && genesis.epoch >= first.epoch ? key : [];
+    });
+  }
+
+  /**
+   * A replica has a write once it has committed the index of the answer, and from the start of an epoch that carries it.
+   *
+   * @throws RoomFailure if the store of this honest replica lacks such a write, or has a value that nobody wrote
+   */
+  checkReplica(name: string, { cluster, summary, read }: InspectedReplica): void {
+    const place = `the replica of ${name}`;
+    for (const key of this.#values.keys()) this.#checkValue(place, key, read(key));
+    const earlier = this.#carriedInto(cluster);
+    const isDue = (put: AcknowledgedPut): boolean =>
+      put.cluster === cluster ? put.index <= summary.commitIndex : earlier.includes(put.cluster);
+    const lost = this.#durable.find((put) => isDue(put) && read(put.key) === null);
+    if (lost) throw new RoomFailure('lost write', `${place} lacks ${lost.key}`);
+  }
+
+  /** @throws RoomFailure if the screen shows a value that nobody wrote, or a success that no client has seen */
+  checkScreen(person: Person): void {
+    const place = `the screen of ${person.name}`;
+    for (const { key, value } of person.view?.store.entries ?? []) {
+      if (!value.includes(hiddenTextPlaceholder)) this.#checkValue(place, key, value);
+    }
+    const acknowledged = new Set(this.acknowledged.map(({ key }) => key));
+    for (const { key } of doneWritesOn(person)) {
+      if (this.#values.has(key) && !acknowledged.has(key))
+        throw new RoomFailure('false success', `${place} shows ${key} as done`);
+    }
+  }
+
+  #checkValue(place: string, key: string, value: string | null): void {
+    const written = this.#values.get(key);
+    if (written === undefined || value === null || value === written) return;
+    throw new RoomFailure('changed value', `${place} has ${key} = ${value}, not ${written}`);
+  }
+
+  /** Without consensus, an acknowledged write may live on one disk only. */
+  get #durable(): readonly AcknowledgedPut[] {
+    return this.acknowledged.filter(({ protocol }) => !protocolNamed(protocol).isUnordered);
+  }
+
+  /** The clusters whose stores were carried into `cluster`, the newest first. */
+  #carriedInto(cluster: string): readonly string[] {
+    const carried = this.#epochs.get(cluster)?.genesis.carried;
+    const [before] = [...this.#epochs].find(([, { digest }]) => digest === carried?.cluster) ?? [];
+    return before === undefined ? [] : [before, ...this.#carriedInto(before)];
+  }
+}
+
+function doneWritesOn({ view, guest }: Person): readonly Put[] {
+  if (guest) {
+    return guest.state.writes.filter(
+      ({ outcome }) => outcome.type === 'answered' && outcome.result.ok,
+    );
+  }
+  const done = view?.commands.filter(({ state }) => state === 'done') ?? [];
+  return done.flatMap((line) => putOfLine(line) ?? []);
+}

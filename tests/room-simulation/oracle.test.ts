@@ -1,0 +1,93 @@
+/** The fuzzer's oracle finds faults that are planted in the product, and raises no false alarm. */
+import { afterEach, describe, expect, test, vi } from 'vitest';
+import { Service } from '#protocols/shared/contract/service.ts';
+import { KeyValueStore } from '#protocols/shared/contract/state-machine.ts';
+import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import { present } from '../setup/present.ts';
+import { campaignReportOf } from './fuzzer/campaign.ts';
+import { FuzzOracle } from './fuzzer/oracle.ts';
+import { parseFuzzPlan } from './fuzzer/plan.ts';
+import { playFuzzPlan } from './fuzzer/play-plan.ts';
+import { inRoom } from './stories/helpers/story.ts';
+
+afterEach(() => vi.restoreAllMocks());
+
+const play = (plan: string) => playFuzzPlan(parseFuzzPlan(plan));
+const afterWrite = (acts: string) => play(`1 raft wifi; Ana, Ben; write 1 0 3000, ${acts}`);
+const lesson = 'start a lesson 0 0 1000';
+
+/** Every store acknowledges the first write, and keeps `value` for it; with `null`, nothing. */
+function storeFirstWriteAs(value: string | null): void {
+  const { apply } = KeyValueStore.prototype;
+  vi.spyOn(KeyValueStore.prototype, 'apply').mockImplementation(function (
+    this: KeyValueStore,
+    command,
+    ...rest
+  ) {
+    const result = apply.call(this, command, ...rest);
+    if (command.op === 'put' && command.key === 'k1') this.overwrite({ key: 'k1', value });
+    return result;
+  });
+}
+
+describe.each([lesson, 'empty epoch 0 0 1000'])('before “%s”', (act) => {
+  test('a lost write is found', async () => {
+    storeFirstWriteAs(null);
+    expect((await afterWrite(act)).failure?.message).toMatch(/^lost write: .* lacks k1$/);
+  });
+
+  test('a changed value is found, although all replicas agree on it', async () => {
+    storeFirstWriteAs('v2');
+    expect((await afterWrite(act)).failure?.message).toMatch(/^changed value: .* k1 = v2, not v1$/);
+  });
+});
+
+test('a write that a new epoch does not carry is found before a lesson', async () => {
+  vi.spyOn(KeyValueStore.prototype, 'restore').mockImplementation(() => undefined);
+  expect((await afterWrite(`new epoch 0 0 3000, ${lesson}`)).failure?.kind).toBe('lost write');
+});
+
+test('what only the end of a run shows is found before a lesson, and the plan ends there', async () => {
+  const { query } = Service.prototype;
+  vi.spyOn(Service.prototype, 'query').mockImplementation(function (this: Service, key) {
+    // The empty epoch after the lesson has no k1, and answers well.
+    return this.store.read('k1') === null ? query.call(this, key) : { ok: true, value: null };
+  });
+  const { failure, plan } = await afterWrite(lesson);
+  expect(failure?.kind).toBe('not linearizable');
+  expect(plan.steps.map(({ act }) => act)).toEqual(['write']);
+});
+
+test.each([
+  ['false conviction', { liar: 'convicted' }],
+  ['fork', { fork: {} }],
+])('a lesson does not excuse a %s that a screen has shown before it', (kind, mark) =>
+  inRoom(async (room, [ana]) => {
+    const view = present(ana.view);
+    const seats = view.seats.map((seat) => ({ ...seat, ...mark }) as SeatView);
+    present(ana.screen).view = { ...view, seats };
+    expect(() => new FuzzOracle(room).noteLesson()).toThrow(`${kind}: Ana sees`);
+  }),
+);
+
+test('without a planted fault the same room passes, and the report counts it as excused', async () => {
+  const run = await afterWrite(lesson);
+  expect(run).toMatchObject({ failure: null, recovered: { verdict: 'ok' } });
+  const outcome = { ...run, seed: 1, protocol: 'raft', keys: null, acts: [], failure: null };
+  const report = campaignReportOf([outcome, { ...outcome, excusedBy: null }]).lines.join('\n');
+  expect(report).toMatch(/^1 of 2 runs were excused .*: 1 after a lesson, 0 after too many lies/m);
+});
+
+test('a screen that has just woken may take more than a second to draw an order', async () => {
+  const acts = 'crash 1 0 1000, write 0 0 50, sleep 0 0 1000, new epoch 0 0 3000';
+  const { failure, plan } = await play(`1 raft wifi; Ana, Ben; ${acts}`);
+  expect([failure, plan.steps.length]).toEqual([null, 4]);
+});
+
+test.each([
+  ['a lobby is split', 'lobby', true],
+  ['a running room is not split, because no screen offers that', '', false],
+])('%s', async (_, word, isSplit) => {
+  const run = await play(`1 raft wifi ${word}; Ana, Ben, Cleo, Dan, Eva; groups 0 0 3000`);
+  expect([run.failure, run.reached.includes('the room of a group')]).toEqual([null, isSplit]);
+});

@@ -6,6 +6,7 @@ export const labProgram = async () =>
     (await import('../bench/core/bench-command.ts')).benchCommand(),
     (await import('../bench/browser/bench-browser-command.ts')).benchBrowserCommand(),
     (await import('../stress/stress-command.ts')).stressCommand(),
+    (await import('./search/search-command.ts')).searchCommand(),
     (await import('../room-simulation/fuzz-rooms-command.ts')).fuzzRoomsCommand(),
     (await import('../room-simulation/lectures/play-lessons-command.ts')).playLessonsCommand(),
     (await import('../room-simulation/file-trials/judge-mutants-command.ts')).judgeMutantsCommand(),

@@ -1,0 +1,152 @@
+/** What a seed means to each search. Each has a command of its own, which repeats one run and tells more. */
+import { votersMinOf, withSwitch } from '#protocols/shared/contract/switches.ts';
+import { protocolNames, seatsEnough } from '#protocols/registry.ts';
+import { SeededRandom } from '#runtime/simulator/random.ts';
+import { runSeed, simulationModes } from '#runtime/simulator/run.ts';
+import type { Violation } from '#protocols/shared/checking/checker.ts';
+import { runBanksFuzz } from '#features/banks/simulation/fuzz-run.ts';
+import { runPrinterFuzz } from '#features/printer/simulation/fuzz-run.ts';
+import { harnessOf, logProtocols } from '../../protocols/fixtures/harnesses.ts';
+import { drawFileMutants } from '../../room-simulation/file-trials/file-mutants.ts';
+import { mutantOutcomeOf } from '../../room-simulation/file-trials/mutant-outcome.ts';
+import { playFuzzSeed } from '../../room-simulation/fuzzer/play-plan.ts';
+import {
+  lectureCommandOf,
+  lecturePlanOf,
+  lessonsForRooms,
+} from '../../room-simulation/lectures/lecture-plan.ts';
+import { playLecture } from '../../room-simulation/lectures/lecture.ts';
+import { present } from '../../setup/present.ts';
+import type { SearchJob, SearchName, SearchOutcome, SearchResult } from './schedule.ts';
+
+interface SearchRun {
+  readonly command: string;
+  play(): SearchOutcome | Promise<SearchOutcome>;
+}
+
+/** Consecutive seeds take all items in turn. */
+const inTurn = <T>(items: readonly T[], seed: number): T => present(items[seed % items.length]);
+
+const describe = (violation: Violation | null | undefined): string | null =>
+  violation ? `${violation.id}: ${violation.text}` : null;
+
+function cores(seed: number): SearchRun {
+  const name = inTurn(protocolNames, seed);
+  const harness = harnessOf(name);
+  const { protocol } = harness;
+  const random = new SeededRandom(seed, 'search');
+  const switches = protocol.switches
+    .filter(() => random.chance(200))
+    .reduce<string[]>((on, one) => withSwitch(on, one.name, true, protocol.switches), []);
+  const smallest = Math.max(seatsEnough(name, switches), votersMinOf(protocol, switches));
+  const nodes = Math.min(protocol.votersMax, smallest + random.pick([0, 0, 0, 1, 2, 3, 4]));
+  // Without a log there are no clients that could keep a cluster busy.
+  const mode = random.pick(simulationModes.filter((one) => one !== 'busy' || !protocol.instances));
+  const eventsMax = random.pick(protocol.instances ? [700, 3_000] : [3_000, 8_000, 20_000]);
+  const on = switches.length === 0 ? '' : ` --switches ${switches.join(',')}`;
+  return {
+    command: `npm run synod -- simulate --protocol ${name} --nodes ${nodes} --seeds ${seed} --events ${eventsMax} --mode ${mode}${on}`,
+    play() {
+      const { violation, events, commits } = runSeed(
+        { harness },
+        { seed, nodes, mode, eventsMax, switches, liars: 'tolerated', tactics: 'drawn' },
+      );
+      return { counts: { events, commits }, failure: describe(violation) };
+    },
+  };
+}
+
+function rooms(seed: number): SearchRun {
+  const acts = 16;
+  return {
+    command: `npm run lab -- fuzz-rooms --seeds ${seed} --acts ${acts}`,
+    async play() {
+      const { failure, happened, plan, recovered, excusedBy } = await playFuzzSeed(seed, { acts });
+      const counts = {
+        acts: happened.length,
+        'with a script': Number(plan.script !== null),
+        'found linearizable': Number(recovered?.verdict === 'ok'),
+        'excused after a lesson or lies': Number(excusedBy !== null),
+      };
+      return { counts, failure: failure?.message ?? null };
+    },
+  };
+}
+
+function lessons(seed: number): SearchRun {
+  const plan = lecturePlanOf({ lesson: inTurn(lessonsForRooms, seed).id, seed });
+  return {
+    command: lectureCommandOf(plan),
+    async play() {
+      const { failure, seconds } = await playLecture(plan);
+      return { counts: { people: plan.people, 'virtual minutes': seconds / 60 }, failure };
+    },
+  };
+}
+
+function printer(seed: number): SearchRun {
+  const name = inTurn(logProtocols, seed);
+  const options = { harness: harnessOf(name), nodes: 4, seed, eventsMax: 10_000 };
+  return {
+    command: `npm run lab -- fuzz-printer --protocol ${name} --nodes ${options.nodes} --seeds ${seed} --events ${options.eventsMax}`,
+    play() {
+      const { violation, events, counts } = runPrinterFuzz(options);
+      return {
+        counts: { events, 'takes of the lock': counts.takes },
+        failure: describe(violation),
+      };
+    },
+  };
+}
+
+function banks(seed: number): SearchRun {
+  const first = inTurn(logProtocols, seed);
+  const second = new SeededRandom(seed, 'search').pick(logProtocols);
+  const harnesses = [harnessOf(first), harnessOf(second)] as const;
+  const options = { harnesses, nodes: 4, seed, eventsMax: 20_000 };
+  return {
+    command: `npm run lab -- fuzz-banks --first ${first} --second ${second} --nodes ${options.nodes} --seeds ${seed} --events ${options.eventsMax}`,
+    play() {
+      const { violations, events, counts } = runBanksFuzz(options);
+      return { counts: { events, transfers: counts.transfers }, failure: describe(violations[0]) };
+    },
+  };
+}
+
+function judge(seed: number): SearchRun {
+  return {
+    command: `npm run lab -- judge-mutants --seed ${seed} --count 1`,
+    async play() {
+      const [mutant] = await drawFileMutants(1, seed);
+      const { name, change, brokenRule, rooms } = await mutantOutcomeOf(present(mutant), seed);
+      const [failure] = rooms.flatMap((room) => room.failure ?? []);
+      const counts = {
+        'changed files refused': Number(brokenRule !== null),
+        'passed and tried in three rooms': Number(brokenRule === null),
+      };
+      return { counts, failure: failure ? `${name}, ${change}: ${failure.message}` : null };
+    },
+  };
+}
+
+const searches: Readonly<Record<SearchName, (seed: number) => SearchRun>> = {
+  cores,
+  rooms,
+  lessons,
+  printer,
+  banks,
+  judge,
+};
+
+/** A run that throws has failed. */
+export async function runSearchJob(job: SearchJob): Promise<SearchResult> {
+  const { command, play } = searches[job.name](job.seed);
+  const begun = performance.now();
+  let outcome: SearchOutcome;
+  try {
+    outcome = await play();
+  } catch (error) {
+    outcome = { counts: {}, failure: String((error as Error).stack) };
+  }
+  return { ...job, ...outcome, command, seconds: (performance.now() - begun) / 1_000 };
+}

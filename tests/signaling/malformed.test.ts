@@ -34,6 +34,11 @@ describe('parsing', () => {
     'a prototype key further in': JSON.stringify(create).replace('"id"', '"__proto__":1,"id"'),
     'depth without end': '['.repeat(30_000) + ']'.repeat(30_000),
     'depth in a field': `{"type":"linked","guests":"","members":${'['.repeat(9_999)}${']'.repeat(9_999)}}`,
+    'a signal that is too long': JSON.stringify({
+      type: 'signal',
+      to: member.id,
+      data: 'x'.repeat(signalingLimits.signalCharactersMax + 1),
+    }),
     'a lock without a signature': '{"type":"lock","locked":true}',
     'an id that is a number': '{"type":"linked","guests":"","members":[9007199254740993]}',
     'a name of control characters': JSON.stringify({

@@ -44,8 +44,8 @@ const profile = (help = 'the pace') =>
 const measuredProfile = () => profile('the pace (default: the one that the lobby measures)');
 
 /** `runStressCheck` looks the name up in the registry, which is too slow to load for the help. */
-const protocol = (help = 'any protocol') =>
-  new Option('--protocol <name>', help).argParser((name) => name as ProtocolName);
+const protocol = () =>
+  new Option('--protocol <name>', 'any protocol').argParser((name) => name as ProtocolName);
 
 const tabs = (what: string) => integerOption('--tabs <count>', what, [1, 31]).default(16);
 
@@ -90,12 +90,6 @@ const checks = () => [
     .addOption(runs('how often it opens them', 4))
     .action(running(async () => (await import('./signaling-soak.ts')).checkSignalingSoak)),
 
-  check('fuzz', 'Sends malformed input to signaling and to replicas')
-    .addOption(protocol('only the replicas of raft, pbft or hotstuff, and not signaling'))
-    .addOption(runs('hostile frames to replicas', 1_000_000))
-    .addOption(seed())
-    .action(running(async () => (await import('./malformed-input.ts')).checkMalformedInput)),
-
   check('flood', 'Times relayed writes beside a stranger who floods the server')
     .addOption(floodRuns())
     .action(running(async () => (await import('./flood.ts')).checkWritesUnderFlood)),
@@ -124,13 +118,6 @@ const checks = () => [
     .addOption(integerOption('--watchers <count>', 'people without a seat', [1, 30]).default(8))
     .addOption(profile().default('fast'))
     .action(running(async () => (await import('./watcher-cost.ts')).checkWatcherCost)),
-
-  check('recorded', 'Records short runs with crashes and lies, and replays each')
-    .addOption(protocol('only this protocol (default: all with a log, in turn)'))
-    .addOption(runs('recorded runs', 200))
-    .addOption(profile().default('fast'))
-    .addOption(seed())
-    .action(running(async () => (await import('./record-replay.ts')).checkRecordReplay)),
 ];
 
 export function stressCommand() {

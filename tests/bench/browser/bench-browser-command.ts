@@ -38,30 +38,17 @@ const attacksHelp = 'some of writes,statuses,churn,pairing,excess,hellos,garbage
 const sizesHelp =
   'room sizes, if the protocol allows them (default: 3,5 for Raft, and 4 for the others)';
 
-const ofRooms = (name: string, summary: string, help?: Partial<SubcommandHelp>) =>
-  benchmark(name, summary, help)
-    .addOption(protocol())
-    .addOption(integersOption('--tabs <counts>', sizesHelp, [1, 31]))
-    .addOption(ms())
-    .addOption(repeat());
-
 const benchmarks = () => [
-  ofRooms('commits', 'Commits between real tabs', {
+  benchmark('commits', 'Commits between real tabs', {
     details:
       'It compares them with their parts, and with the bare platform in the same tabs and the same run.',
   })
-    .option('--screens', screensHelp)
-    .action(running((run) => run.measureCommits)),
-
-  ofRooms('recording', 'Commands a second, with recording on and off in turn').action(
-    running((run) => run.measureRecording),
-  ),
-
-  benchmark('mesh', 'Forming a full mesh, compared with bare simple-peer')
-    .addOption(integersOption('--tabs <counts>', 'sizes of the mesh', [2, 31]).default([31], '31'))
+    .addOption(protocol())
+    .addOption(integersOption('--tabs <counts>', sizesHelp, [1, 31]))
+    .addOption(ms())
     .addOption(repeat())
     .option('--screens', screensHelp)
-    .action(running((run) => run.measureMesh)),
+    .action(running((run) => run.measureCommits)),
 
   benchmark('hall', 'A lecture with scripted guests in the hall', {
     details:
@@ -81,15 +68,6 @@ const benchmarks = () => [
     .addOption(integerOption('--tabs <count>', 'visible tabs', [1, 31]).default(5))
     .addOption(repeat())
     .action(running((run) => run.measureIdle)),
-
-  benchmark('past', 'Jumping and scrolling in a saved run')
-    .addOption(integerOption('--replicas <count>', 'replicas of the run', [1, 31]).default(31))
-    .addOption(repeat())
-    .action(running((run) => run.measurePast)),
-
-  benchmark('alone', 'Going back in a long simulated run')
-    .addOption(integerOption('--events <count>', 'length of the run', [1, 1e7]).default(100_000))
-    .action(running((run) => run.measureAlone)),
 
   benchmark('demo', 'A demo in tabs: first commit, conviction, and processor time', {
     details:

@@ -13,13 +13,9 @@ import { attackNames } from './hall/attacks.ts';
 import { benchHostileKeys, missedHostileTargets } from './hall/bench-hostile.ts';
 import { benchHomePage } from './home.ts';
 import { hotStuffBenchmark } from './hotstuff.ts';
-import { benchLongSimulation } from './long-simulation.ts';
 import { benchIdleRoom } from './idle-room.ts';
-import { benchMesh } from './mesh/bench-mesh.ts';
-import { benchSeekSavedRun } from './seek-saved-run.ts';
 import { pbftBenchmark } from './pbft.ts';
 import { raftBenchmark } from './raft.ts';
-import { benchRecording } from './recording.ts';
 import type { BenchRoundOptions, ResultRow, CommitBenchmark } from './commit-benchmark.ts';
 import { leaderOf, runLoad, openBenchTabs } from './bench-tabs.ts';
 
@@ -93,29 +89,6 @@ export async function* measureCommits(url: string, options: RoomOptions & { scre
   }
 }
 
-export async function* measureRecording(url: string, options: RoomOptions) {
-  const { ms, repeat } = options;
-  for (const { protocol, n } of roomsOf(options)) {
-    const done = showRepetitions(protocol, n, repeat);
-    const row = await benchRecording(() => openBenchTabs(url, n, protocol), { ms, repeat, done });
-    yield { of: protocol, n, row };
-  }
-}
-
-export async function* measureMesh(
-  url: string,
-  { tabs, repeat, screens = false }: Repeated & { tabs: readonly number[]; screens?: boolean },
-) {
-  for (const n of tabs) {
-    showProgress(`forming meshes of ${n} tabs`);
-    yield {
-      of: 'mesh',
-      n,
-      row: await benchMesh(url, n, { repeat, screens, onProgress: printWarning }),
-    };
-  }
-}
-
 interface HallOptions extends Repeated {
   readonly people: number;
   readonly ms: number;
@@ -159,19 +132,6 @@ export async function* measureHall(url: string, options: HallOptions) {
 export async function* measureIdle(url: string, { tabs: n, repeat }: Repeated & { tabs: number }) {
   const done = showRepetitions('idle', n, repeat);
   yield { of: 'idle', n, row: await benchIdleRoom(url, n, { repeat, done }) };
-}
-
-export async function* measurePast(
-  url: string,
-  { replicas: n, repeat }: Repeated & { replicas: number },
-) {
-  const done = showRepetitions('past', n, repeat);
-  yield { of: 'past', n, row: await benchSeekSavedRun(url, n, { repeat, done }) };
-}
-
-export async function* measureAlone(url: string, { events }: { events: number }) {
-  showProgress(`a simulated run of ${events} events`);
-  yield { of: 'alone', n: events, row: await benchLongSimulation(url, events) };
 }
 
 export async function* measureDemo(url: string, options: Pick<RoomOptions, 'protocol' | 'repeat'>) {

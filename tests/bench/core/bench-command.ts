@@ -2,14 +2,13 @@ import { integerOption, listOption, parseChoiceOption } from '#cli/options.ts';
 import { defineSubcommand } from '#cli/program.ts';
 import { benchmarkNames, benchmarks } from './benchmarks.ts';
 
-const list = benchmarkNames.map((name) => `  ${name.padEnd(21)}${benchmarks[name].summary}`);
+const list = benchmarkNames.map((name) => `  ${name.padEnd(14)}${benchmarks[name].summary}`);
 
-const commandsHelp =
-  'commands per measurement; with Ed25519, one decision for each 100, or each 400 in batches';
+const commandsHelp = 'commands per measurement';
 
 export const benchCommand = () =>
   defineSubcommand('bench', {
-    summary: 'Measures the cores, the simulator and the judge in Node',
+    summary: 'Measures the cores, signatures and the judge in Node',
     details: `Figures are medians of interleaved repetitions on one processor core. Ratios are computed within each repetition.\n\n${list.join('\n')}`,
     example: 'npm run lab -- bench commits --protocol raft,vr --repeat 3',
     exitStatus: { 0: 'all figures are printed' },

@@ -13,14 +13,6 @@ export const protocolBenchmarks = {
     summary: 'commits a second of each protocol that signs nothing',
     load: async () => (await import('./commits.ts')).measureCommits,
   },
-  log: {
-    summary: "the cost of a commit when Raft's log is long",
-    load: async () => (await import('./log.ts')).measureLog,
-  },
-  codec: {
-    summary: "Raft's messages in the binary codec and in JSON",
-    load: async () => (await import('./codec.ts')).measureCodec,
-  },
   pbft: {
     summary: 'decisions a second, with symbolic signatures',
     load: async () => (await import('./decisions.ts')).measurePbft,
@@ -37,26 +29,6 @@ export const protocolBenchmarks = {
     summary: 'slots a second, with and without real coins',
     load: async () => (await import('./decisions.ts')).measureHoneyBadger,
   },
-  'pbft-signatures': {
-    summary: 'decisions a second with Ed25519',
-    load: async () => (await import('./decision-signatures.ts')).measurePbftSignatures,
-  },
-  'hotstuff-signatures': {
-    summary: 'blocks a second with Ed25519',
-    load: async () => (await import('./decision-signatures.ts')).measureHotStuffSignatures,
-  },
-  simulator: {
-    summary: 'events a second with Raft, with and without checkers',
-    load: async () => (await import('./simulator.ts')).measureSimulator,
-  },
-  answers: {
-    summary: 'bytes that a replica returns for 20 kB of requests',
-    load: async () => (await import('./answer-bytes.ts')).measureAnswerBytes,
-  },
-  recording: {
-    summary: 'the cost of recording one step',
-    load: async () => (await import('./recording.ts')).measureRecording,
-  },
   printer: {
     summary: 'thirty people print, in simulated time',
     load: async () => (await import('./printer.ts')).measurePrinter,
@@ -72,10 +44,6 @@ export const benchmarks = {
   certificates: {
     summary: 'lists of Ed25519 signatures, and BLS aggregates',
     load: async () => (await import('./certificates.ts')).measureCertificates,
-  },
-  history: {
-    summary: 'the past that a screen keeps after an hour',
-    load: async () => (await import('./history-memory.ts')).measureHistoryMemory,
   },
   judge: {
     summary: "the judge on all students' files",

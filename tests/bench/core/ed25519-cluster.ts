@@ -48,7 +48,6 @@ export class Ed25519Cluster<M, S, N> {
   readonly #seats: readonly Seat[];
   readonly #keys: ReadonlyMap<ReplicaId, string>;
   readonly #intakes = new Map<ReplicaId, InboundVerifier<M>>();
-  readonly #state: Readonly<S>;
   #asked = 0;
   /** Submits the next batches; set while requests are in flight. */
   #onProgress: (answered: number, proposed: number) => void = () => undefined;
@@ -59,8 +58,7 @@ export class Ed25519Cluster<M, S, N> {
     this.#domain = { protocol, version, cluster, epoch: 1 };
     this.#seats = seats;
     this.#keys = new Map(seats.map(({ self, publicKey }) => [self, bytesToHex(publicKey)]));
-    const states = seats.map((seat) => this.#start(seat));
-    this.#state = states[0] as S;
+    for (const seat of seats) this.#start(seat);
   }
 
   static async of<M, S, N>(
@@ -69,11 +67,6 @@ export class Ed25519Cluster<M, S, N> {
   ): Promise<Ed25519Cluster<M, S, N>> {
     const seats = await Promise.all(Array.from({ length: n }, (_, i) => seatOf(i)));
     return new Ed25519Cluster(measured, seats);
-  }
-
-  /** Batches or blocks that the first replica has executed. */
-  get decisions(): number {
-    return this.#measured.decisions(this.#state);
   }
 
   /** Requests signed in advance, because clients do this on their own machines. */
@@ -114,7 +107,7 @@ export class Ed25519Cluster<M, S, N> {
     });
   }
 
-  #start({ self, publicKey, sign }: Seat): Readonly<S> {
+  #start({ self, publicKey, sign }: Seat): void {
     const voters = this.#seats.map((seat) => seat.self);
     const verify = createEd25519Verify(subtle);
     const counted: Seat = {
@@ -155,7 +148,6 @@ export class Ed25519Cluster<M, S, N> {
     });
     this.#intakes.set(self, intake);
     host.start(new Map());
-    return replica.state;
   }
 
   #environment(self: ReplicaId): HostEnvironment<M, N> {

@@ -19,13 +19,6 @@ export function median(figures: readonly number[]): number {
   return sorted.length % 2 === 1 ? upper : ((sorted[middle - 1] ?? NaN) + upper) / 2;
 }
 
-/** Duration of `run` in seconds. */
-export function secondsToRun(run: () => void): number {
-  const start = process.hrtime.bigint();
-  run();
-  return Number(process.hrtime.bigint() - start) / 1e9;
-}
-
 /**
  * Measures each of `figures` once per repetition, so that other work on the machine affects all of them equally.
  * @param title what the figures have in common, for the progress
@@ -71,8 +64,4 @@ export async function timeCostOf(run: () => Promise<void> | void): Promise<TimeC
 
 export function scaleCost({ passed, processors }: TimeCost, factor: number): TimeCost {
   return { passed: passed * factor, processors: processors * factor };
-}
-
-export function addCosts(a: TimeCost, b: TimeCost): TimeCost {
-  return { passed: a.passed + b.passed, processors: a.processors + b.processors };
 }

@@ -34,8 +34,6 @@ export interface HostileFramesOptions {
   readonly protocol: ProtocolName;
   readonly frames: number;
   readonly seed: number;
-  /** Called from time to time with the number of sent frames. */
-  readonly progress?: (frames: number) => void;
 }
 
 export interface HostileFramesOutcome {
@@ -54,8 +52,6 @@ export interface HostileFramesOutcome {
 
 const corpusMax = 512;
 const strangersMax = 64;
-/** Frames between two calls of `progress`. */
-export const framesPerProgress = 10_000;
 const framesPerEvent = 2;
 const framesPerRequest = 100;
 /** After this many frames, the last member crashes, and the liar uses its name. */
@@ -122,13 +118,12 @@ class Attack {
   }
 
   run(): HostileFramesOutcome {
-    const { frames, progress } = this.#options;
+    const { frames } = this.#options;
     const { clients } = this.#simulation;
     this.#unchecked?.start();
     let wrong = this.#do(() => this.#simulation.start());
     let sent = 0;
     for (; sent < frames && wrong === null; sent++) {
-      if (sent % framesPerProgress === 0) progress?.(sent);
       wrong =
         this.#do(() => this.#keepClusterRunning(sent)) ??
         this.#do(() => this.#send()) ??

@@ -65,8 +65,8 @@ export function genesisOf(
 export function recordLikeTabs(
   protocol: ProtocolName,
   size: RecordedRunOptions = { eventsMax: 1_500 },
-  harness = harnessOf(protocol),
 ): readonly RecordedIncarnation[] {
+  const harness = harnessOf(protocol);
   const create = (context: Parameters<typeof harness.create>[0]) =>
     harness.protocol.create(context);
   return recordIncarnations({ ...harness, create }, 1, size);

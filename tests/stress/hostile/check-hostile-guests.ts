@@ -1,7 +1,7 @@
 /**
  * A watcher, a seat and a removed guest send well-formed messages of every row of the table, in a Raft room and in a
  * PBFT room. Guests in its hall do the same with their table (hall.ts).
- * malformed-input.ts sends malformed ones, which end at the schemas; these reach the handlers and the screens.
+ * Malformed messages end at the schemas; these reach the handlers and the screens.
  */
 import { fileURLToPath } from 'node:url';
 import type { ProtocolName } from '#protocols/registry.ts';

@@ -181,7 +181,7 @@ describe('a proposer that lies', () => {
     for (const i of [1, 2, 3])
       expect([cluster.subset(i), cluster.values(i)]).toEqual([[0, 1, 2, 3], ['b']]);
     expect(cluster.reporters('garbageIgnored')).toEqual([0, 1, 2, 3]);
-    cluster.inject({ type: 'retry', at: 0, client: 0 });
+    cluster.inject({ type: 'retry', client: 0 });
     cluster.run(50);
     const commands = cluster.simulation.monitor.applied;
     expect(JSON.stringify(commands)).not.toContain('forged');

@@ -1,11 +1,9 @@
 /** A simulated cluster of HoneyBadger for tests that drop messages by their content. */
-import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import type { BadgerNote } from '#protocols/honeybadger/events.ts';
 import type { BadgerMessage } from '#protocols/honeybadger/messages.ts';
 import type { BadgerState } from '#protocols/honeybadger/state.ts';
 import { badgerHarness } from '#protocols/honeybadger/testing/index.ts';
 import { TestCluster, type TestClusterOptions } from '../fixtures/test-cluster.ts';
-import { injectStep } from '../fixtures/simulation-driver.ts';
 import { put } from '../fixtures/ids.ts';
 
 export type BadgerClusterOptions = TestClusterOptions<BadgerMessage, BadgerState, BadgerNote>;
@@ -16,17 +14,9 @@ export class BadgerTestCluster extends TestCluster<BadgerMessage, BadgerState, B
     super(n, badgerHarness, { clients: n, ...options });
   }
 
-  placeOf(id: string): number {
-    return this.simulation.machines.findIndex((_, i) => this.simulation.idOf(i) === id);
-  }
-
   /** Drops the messages for which `isLost` holds, by the places of sender and receiver. */
   lose(isLost: (from: number, to: number, message: BadgerMessage) => boolean): void {
     this.stop = (from, to, message) => isLost(this.placeOf(from), this.placeOf(to), message);
-  }
-
-  inject(...steps: readonly ScriptStep[]): void {
-    for (const step of steps) injectStep(this.simulation, step);
   }
 
   ask(client: number, ...values: readonly string[]): void {
@@ -37,9 +27,9 @@ export class BadgerTestCluster extends TestCluster<BadgerMessage, BadgerState, B
   slowDown(i: number, delay: number): void {
     const faults = { delay, jitter: 0, loss: 0, duplicate: 0, reorder: 0 };
     const others = [...this.simulation.machines.keys()].filter((other) => other !== i);
-    this.inject({ type: 'link', at: 0, machine: i, peers: others, cut: null, faults });
+    this.inject({ type: 'link', machine: i, peers: others, cut: null, faults });
     for (const machine of others) {
-      this.inject({ type: 'link', at: 0, machine, peers: [i], cut: null, faults });
+      this.inject({ type: 'link', machine, peers: [i], cut: null, faults });
     }
   }
 

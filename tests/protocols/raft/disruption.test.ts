@@ -19,7 +19,7 @@ function settled(n: number, seed: number, rules: honest.Rules = honest): RaftTes
     rules,
   });
   cluster.run(2_000);
-  cluster.write(0);
+  cluster.writeAs(0);
   cluster.run(1_000);
   expect(cluster.unanswered()).toBe(0);
   cluster.notes.length = 0;
@@ -109,7 +109,7 @@ describe('disruption', () => {
       cluster.crash(five);
       cluster.part([four], [one, three]);
       cluster.run(5_000);
-      cluster.write(cluster.ids.indexOf(one));
+      cluster.writeAs(cluster.ids.indexOf(one));
       cluster.run(5_000);
       expect(cluster.unanswered() === 0).toBe(commits);
       expect(cluster.leader().self === four).toBe(!commits);
@@ -147,7 +147,7 @@ describe('disruption', () => {
       else cluster.cut([odd], cluster.ids);
       cluster.run(4_000);
       const working = cluster.ids.findIndex((id) => id !== odd);
-      cluster.write(working);
+      cluster.writeAs(working);
       cluster.run(2_000);
       expect(cluster.unanswered()).toBe(0);
       if (role === 'follower') expect(cluster.leader()).toMatchObject({ self, currentTerm });

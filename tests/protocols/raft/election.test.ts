@@ -272,7 +272,7 @@ describe('winning', () => {
       // Eva hears nothing while the others commit, and keeps standing for election.
       cluster.part([ana, ben], [eva]);
       cluster.run(2_000);
-      cluster.write(0, 3);
+      cluster.writeAs(0, 3);
       cluster.run(2_000);
       const committed = cluster.invariants.committed.length;
       expect(committed).toBeGreaterThan(3);

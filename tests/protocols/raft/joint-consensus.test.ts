@@ -109,13 +109,13 @@ describe('cluster', () => {
     const cluster = new RaftTestCluster({ nodes: 6, newcomers: 3, seed: 4, ...slow, snapshots });
     cluster.run(2_000);
     for (let i = 0; i < 10; i++) {
-      cluster.write(0, 3);
+      cluster.writeAs(0, 3);
       cluster.run(50);
     }
     const fresh = cluster.ids.slice(3);
     cluster.change(fresh);
     for (let i = 0; i < 20; i++) {
-      cluster.write(0);
+      cluster.writeAs(0);
       cluster.run(50);
     }
     cluster.run(5_000);
@@ -151,7 +151,7 @@ describe('cluster', () => {
       cluster.run(3_000);
       cluster.restart(self);
       cluster.run(3_000);
-      cluster.write(0);
+      cluster.writeAs(0);
       cluster.run(2_000);
       const { votersOld } = configurationOf(cluster.leader());
       expect(votersOld).toEqual([]);

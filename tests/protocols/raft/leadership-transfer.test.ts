@@ -179,10 +179,10 @@ describe('in a cluster', () => {
       const cluster = settled(5, seed);
       const { self } = cluster.leader();
       const target = cluster.ids.find((id) => id !== self) as ReplicaId;
-      for (let i = 0; i < 5; i++) cluster.write(i, 3);
+      for (let i = 0; i < 5; i++) cluster.writeAs(i, 3);
       cluster.run(10);
       cluster.transfer(self, target);
-      for (let i = 0; i < 5; i++) cluster.write(i, 3);
+      for (let i = 0; i < 5; i++) cluster.writeAs(i, 3);
       cluster.run(200);
       expect(cluster.leader().self).toBe(target);
       cluster.run(2_000);
@@ -199,7 +199,7 @@ describe('in a cluster', () => {
       if (how === 'down') cluster.crash(target);
       else cluster.cut([self], [target]);
       cluster.transfer(self, target);
-      cluster.write(cluster.ids.indexOf(self));
+      cluster.writeAs(cluster.ids.indexOf(self));
       cluster.run(3_000);
       expect(cluster.leader()).toMatchObject({ self, currentTerm });
       expect(cluster.unanswered()).toBe(0);

@@ -27,7 +27,7 @@ describe('cluster', () => {
       ...diskDelays(0, 1),
     });
     cluster.run(2_000);
-    cluster.write(0, 5);
+    cluster.writeAs(0, 5);
     cluster.run(500);
     return cluster;
   }
@@ -36,7 +36,7 @@ describe('cluster', () => {
     const cluster = ready(4, 1);
     cluster.change(roster(4));
     for (let i = 0; i < 10; i++) {
-      cluster.write(0);
+      cluster.writeAs(0);
       cluster.run(50);
     }
     expect(configurationOf(cluster.state(leo)).voters).toEqual(roster(4));
@@ -64,7 +64,7 @@ describe('cluster', () => {
     cluster.run(3_000);
     expect(cluster.leader().self).toBe(other);
     expect(cluster.state(self).role.name).toBe('follower');
-    cluster.write(0);
+    cluster.writeAs(0);
     cluster.run(2_000);
     expect(cluster.unanswered()).toBe(0);
   });

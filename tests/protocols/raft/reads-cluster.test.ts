@@ -14,7 +14,7 @@ describe('in a cluster', () => {
   function settled(options: RaftClusterOptions): RaftTestCluster {
     const cluster = new RaftTestCluster({ clients: 3, ...networkDelays(1, 2), ...options });
     cluster.run(2_000);
-    cluster.write(0, 2);
+    cluster.writeAs(0, 2);
     cluster.run(500);
     return cluster;
   }
@@ -24,7 +24,7 @@ describe('in a cluster', () => {
     cluster.part([self], cluster.ids);
     cluster.run(700);
     const other = cluster.ids.findIndex((id) => id !== self);
-    for (let i = 0; i < 3; i++) cluster.write(other);
+    for (let i = 0; i < 3; i++) cluster.writeAs(other);
     cluster.run(1_500);
     return self;
   }
@@ -36,8 +36,8 @@ describe('in a cluster', () => {
         // Links are so slow that replicas learn of commits at very different times.
         const cluster = settled({ seed, ...networkDelays(1, 15) });
         for (let step = 0; step < 30; step++) {
-          cluster.write(step % 3);
-          cluster.read((step + 1) % 3, mode);
+          cluster.writeAs(step % 3);
+          cluster.readAs((step + 1) % 3, mode);
           cluster.run(cluster.draw(0, 40));
         }
         cluster.run(1_000);
@@ -67,7 +67,7 @@ describe('in a cluster', () => {
   ])('%s', (_title, replaced, mode, isStale) => {
     const cluster = settled({ seed: 1, rules: { ...honest, ...replaced } });
     const old = deposed(cluster);
-    cluster.read(cluster.ids.indexOf(old), mode);
+    cluster.readAs(cluster.ids.indexOf(old), mode);
     cluster.run(100);
     expectStale(cluster, isStale);
     cluster.mend();
@@ -85,11 +85,11 @@ describe('in a cluster', () => {
       : believing;
     const cluster = settled({ seed: 2, rules: { ...honest, ...still } });
     const { self } = cluster.leader();
-    cluster.read(cluster.ids.indexOf(self), 'lease');
+    cluster.readAs(cluster.ids.indexOf(self), 'lease');
     cluster.run(50);
     expect(cluster.reads).toHaveLength(1);
     deposed(cluster);
-    cluster.read(cluster.ids.indexOf(self), 'lease');
+    cluster.readAs(cluster.ids.indexOf(self), 'lease');
     cluster.run(100);
     expect(cluster.reads.some(({ served }) => served === 'lease')).toBe(isStale);
     expectStale(cluster, isStale);
@@ -102,15 +102,15 @@ describe('in a cluster', () => {
     const cluster = settled({ seed: 2, rules: { ...honest, mustKeepLeader: rule } });
     const { self } = cluster.leader();
     const other = cluster.ids.findIndex((id) => id !== self);
-    cluster.read(cluster.ids.indexOf(self), 'lease');
+    cluster.readAs(cluster.ids.indexOf(self), 'lease');
     cluster.run(50);
     cluster.part([self], cluster.ids);
     // The candidate does not wait for its election timer, since the lease lasts for most of that time.
     cluster.endTimer(r(other), 'election');
     cluster.run(50);
-    cluster.write(other, 5);
+    cluster.writeAs(other, 5);
     cluster.run(50);
-    cluster.read(cluster.ids.indexOf(self), 'lease');
+    cluster.readAs(cluster.ids.indexOf(self), 'lease');
     cluster.run(10);
     expect(cluster.reads.map(({ served }) => served)).toEqual(['index', 'lease']);
     expectStale(cluster, isStale);

@@ -48,7 +48,7 @@ describe('restart', () => {
   test('a replica recovers exactly what it wrote', () => {
     const cluster = new RaftTestCluster({ seed: 7, ...diskDelays(0, 3) });
     cluster.run(2_000);
-    cluster.write(0, 20);
+    cluster.writeAs(0, 20);
     cluster.run(1_000);
     const before = JSON.stringify(cluster.state(ben).log);
     cluster.crash(ben);
@@ -147,7 +147,7 @@ describe('disks', () => {
       // The invariants check every message that leaves a machine (K2, I12).
       const cluster = new RaftTestCluster({ seed, ...diskDelays(5, 18), ...networkDelays(1, 10) });
       for (let step = 0; step < 40; step++) {
-        cluster.write(0);
+        cluster.writeAs(0);
         cluster.run(cluster.draw(20, 120));
         const id = r(cluster.draw(0, 2));
         cluster.crash(id, cluster.draw(0, 1) === 0 ? 'lost' : 'kept');
@@ -163,7 +163,7 @@ describe('disks', () => {
     cluster.run(2_000);
     const leader = cluster.leader();
     const before = leader.commitIndex;
-    cluster.write(0);
+    cluster.writeAs(0);
     // Until the leader has sent the entry but has no answer yet; a forwarded request takes one hop more.
     while (leader.log.entries.length === before) cluster.run(1);
     cluster.run(1);

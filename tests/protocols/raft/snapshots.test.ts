@@ -58,7 +58,7 @@ describe('own snapshots', () => {
     const snapshots = { every: 10, kept: behind };
     const cluster = new RaftTestCluster({ seed: 7, ...diskDelays(0, 3), snapshots });
     cluster.run(2_000);
-    cluster.write(0, 25);
+    cluster.writeAs(0, 25);
     cluster.run(1_000);
     const { log, snapshot } = cluster.state(ben);
     const base = log.baseIndex;
@@ -82,7 +82,7 @@ describe('own snapshots', () => {
     const cluster = new RaftTestCluster({ nodes: 1, snapshots: { every: 4, kept: 1 } });
     cluster.run(2_000);
     for (let i = 0; i < 5; i++) {
-      cluster.write(0);
+      cluster.writeAs(0);
       cluster.run(50);
     }
     const disk = new Map(cluster.disk(ana));

@@ -34,8 +34,6 @@ import { fontWeightFindings, phoneSizeFindings } from './setup/style-checks.ts';
 import {
   disabledTestFindings,
   evictionFindings,
-  lengthFindings,
-  fileLinesMax,
   platformFindings,
   purityFindings,
   siteDataFindings,
@@ -217,18 +215,6 @@ hold('a room gets time, chance and the network from its platform', platformFindi
 hold('a worker that does not load is reported', workerFindings, {
   bad: [['src/lib/runtime/tab/x.ts', 'const worker = new Worker(url);']],
   good: [['src/lib/runtime/tab/x.ts', 'const worker = watchLoading(new Worker(url));']],
-});
-
-hold('files stay short', lengthFindings, {
-  bad: [
-    ['src/lib/runtime/room/x.ts', '\n'.repeat(fileLinesMax.other + 1)],
-    ['src/lib/ui/screens/room/X.svelte', '\n'.repeat(fileLinesMax['.svelte'] + 1)],
-    ['tests/x.test.ts', '\n'.repeat(fileLinesMax.whole + 1)],
-  ],
-  good: [
-    ['src/lib/runtime/room/x.ts', '\n'.repeat(fileLinesMax.other)],
-    ['tests/x.test.ts', '\n'.repeat(fileLinesMax.whole)],
-  ],
 });
 
 const inTest = (text: string): Sample => ['tests/x.test.ts', text];

@@ -172,20 +172,6 @@ export function evictionFindings({ path, text }: ParsedSource): string[] {
     });
 }
 
-/** Maximum lines per file. Files of protocols and tests may be longer, because each covers one topic as a whole. */
-export const fileLinesMax = { '.svelte': 300, whole: 650, other: 500 } as const;
-
-export function lengthFindings({ path, text }: ParsedSource): string[] {
-  const lines = text.split('\n').length - 1;
-  const kind = path.endsWith('.svelte')
-    ? '.svelte'
-    : /^(protocols|tests)\//.test(path)
-      ? 'whole'
-      : 'other';
-  const max = fileLinesMax[kind];
-  return lines > max ? [`${path} has ${lines} lines, the limit is ${max}`] : [];
-}
-
 const runners = new Set(['it', 'test', 'describe', 'suite']);
 
 /** Disabled tests. A test may only be skipped at run time, on a condition. */

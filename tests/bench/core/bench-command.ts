@@ -5,6 +5,7 @@ import { benchmarkNames, benchmarks } from './benchmarks.ts';
 const list = benchmarkNames.map((name) => `  ${name.padEnd(14)}${benchmarks[name].summary}`);
 
 const commandsHelp = 'commands per measurement';
+const filesHelp = "students' files of each kind for the judge (default: all)";
 
 export const benchCommand = () =>
   defineSubcommand('bench', {
@@ -17,6 +18,7 @@ export const benchCommand = () =>
     .addOption(listOption('--protocol <names>', 'measures only these protocols'))
     .addOption(integerOption('--repeat <count>', 'repetitions', [1, 1_000]).default(5))
     .addOption(integerOption('--commands <count>', commandsHelp, [1, 1e9]).default(40_000))
+    .addOption(integerOption('--files <count>', filesHelp, [1, 1_000]))
     .option('--json', 'one JSON object at the end instead of the tables')
     .action(async (names, options) => {
       const chosen = names.map((name) => parseChoiceOption('bench', name, benchmarkNames));

@@ -27,10 +27,15 @@ const row = (figure: string, measured: number, target: number | string): ResultR
   figure,
 });
 
-export async function* measureJudge({ progress }: BenchOptions): AsyncGenerator<ResultRow> {
+export async function* measureJudge({ files, progress }: BenchOptions): AsyncGenerator<ResultRow> {
   const sandbox = await loadSandbox();
-  const wrong = buggyRaftFiles.map((file, i) => {
-    progress(`wrong file ${i + 1} of ${buggyRaftFiles.length}`);
+  const wrongFiles = [
+    ...buggyRaftFiles.filter(({ isAboutVotes }) => isAboutVotes).slice(0, files),
+    ...buggyRaftFiles.filter(({ isAboutVotes }) => !isAboutVotes).slice(0, files),
+  ];
+  const rightFiles = correctRaftFiles.slice(0, files);
+  const wrong = wrongFiles.map((file, i) => {
+    progress(`wrong file ${i + 1} of ${wrongFiles.length}`);
     const verdict = timedVerdict(sandbox, [file.source]);
     return { ...file, ...verdict, steps: verdict.failure?.trace.steps.length ?? Infinity };
   });
@@ -63,14 +68,14 @@ export async function* measureJudge({ progress }: BenchOptions): AsyncGenerator<
       '',
     ),
   ];
-  const right = correctRaftFiles.map(({ source }, i) => {
-    progress(`right file ${i + 1} of ${correctRaftFiles.length}`);
+  const right = rightFiles.map(({ source }, i) => {
+    progress(`right file ${i + 1} of ${rightFiles.length}`);
     return timedVerdict(sandbox, [source]);
   });
   progress('all right files in one cluster');
   const mixed = timedVerdict(
     sandbox,
-    correctRaftFiles.map(({ source }) => source),
+    rightFiles.map(({ source }) => source),
   );
   yield* [
     row('right files that pass', right.filter(({ failure }) => !failure).length, right.length),

@@ -3,6 +3,8 @@
 export interface BenchOptions {
   readonly repeat: number;
   readonly commands: number;
+  /** The judge gets only so many students' files of each kind; by default, all. */
+  readonly files?: number;
   /** Whether the protocol with this name in the registry is to be measured. */
   includes(protocol: string): boolean;
   /** Says what is measured next. Call it outside the measured time. */

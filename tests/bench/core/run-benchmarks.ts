@@ -6,7 +6,7 @@ import { benchmarks, protocolBenchmarks, type BenchmarkName } from './benchmarks
 import type { BenchOptions, ResultRow } from './measure.ts';
 import { StreamingTable } from './streaming-table.ts';
 
-interface RunOptions extends Pick<BenchOptions, 'repeat' | 'commands'> {
+interface RunOptions extends Pick<BenchOptions, 'repeat' | 'commands' | 'files'> {
   readonly protocol?: readonly string[];
   readonly json?: boolean;
 }
@@ -14,7 +14,7 @@ interface RunOptions extends Pick<BenchOptions, 'repeat' | 'commands'> {
 /** @throws BadArgumentsError if none of them measures a protocol that the options name */
 export async function runBenchmarks(
   names: readonly BenchmarkName[],
-  { protocol, repeat, commands, json }: RunOptions,
+  { protocol, json, ...sizes }: RunOptions,
 ): Promise<void> {
   const chosen = protocol?.map((name) => parseChoiceOption('--protocol', name, protocolNames));
   const includes: BenchOptions['includes'] = (name) => chosen?.some((one) => one === name) ?? true;
@@ -24,7 +24,7 @@ export async function runBenchmarks(
     const measure = await benchmarks[name].load();
     const progress = (step: string): void => showProgress(`${name}: ${step}`);
     const table = new StreamingTable();
-    for await (const row of measure({ repeat, commands, includes, progress })) {
+    for await (const row of measure({ ...sizes, includes, progress })) {
       const title = name in results ? [] : ['', name];
       (results[name] ??= []).push(row);
       if (!json) [...title, ...table.linesOf(row)].forEach(printLine);

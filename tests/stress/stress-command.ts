@@ -87,7 +87,8 @@ const checks = () => [
     .action(running(async () => (await import('./offline-devices.ts')).checkOfflineDevices)),
 
   check('soak', 'Opens a thousand rooms of eight scripts on one server')
-    .addOption(runs('how often it opens them', 4))
+    // The check compares the memory of later rounds with that of the second.
+    .addOption(integerOption('--runs <count>', 'how often it opens them', [3, 1e9]).default(4))
     .action(running(async () => (await import('./signaling-soak.ts')).checkSignalingSoak)),
 
   check('flood', 'Times relayed writes beside a stranger who floods the server')

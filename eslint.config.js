@@ -1,9 +1,25 @@
+import { fileURLToPath } from 'node:url';
 import js from '@eslint/js';
 import prettier from 'eslint-config-prettier';
 import svelte from 'eslint-plugin-svelte';
 import globals from 'globals';
+import typescript from 'typescript';
 import ts from 'typescript-eslint';
 import svelteConfig from './svelte.config.js';
+
+// The file has comments, which TypeScript's reader accepts.
+const oxlintPath = fileURLToPath(new URL('.oxlintrc.json', import.meta.url));
+/** @type {{ overrides: { files: string[], excludeFiles?: string[], rules: object }[] }} */
+const oxlint = typescript.readConfigFile(oxlintPath, typescript.sys.readFile).config;
+
+/** The globals, properties and imports that Oxlint forbids in a folder are also forbidden in its Svelte files. */
+const restrictions = oxlint.overrides.map(({ files, excludeFiles = [], rules }) => ({
+  files,
+  ignores: excludeFiles,
+  rules: Object.fromEntries(
+    Object.entries(rules).filter(([name]) => name.startsWith('no-restricted-')),
+  ),
+}));
 
 export default ts.config(
   // ESLint reads only Svelte's files. Oxlint is much faster and checks all others, but it cannot read templates.
@@ -31,4 +47,5 @@ export default ts.config(
       'svelte/no-navigation-without-resolve': 'off',
     },
   },
+  ...restrictions,
 );

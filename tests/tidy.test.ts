@@ -19,7 +19,6 @@ import {
 import {
   fileNameFindings,
   filePathFindings,
-  directoryListingFindings,
   loopbackFindings,
   unseededRandomFindings,
 } from './setup/portability.ts';
@@ -34,9 +33,6 @@ import { fontWeightFindings, phoneSizeFindings } from './setup/style-checks.ts';
 import {
   disabledTestFindings,
   evictionFindings,
-  platformFindings,
-  purityFindings,
-  siteDataFindings,
   webRtcFindings,
   workerFindings,
 } from './setup/tidy.ts';
@@ -144,35 +140,6 @@ describe('no files import each other in a cycle', () => {
   });
 });
 
-const inCore = (text: string): Sample => ['protocols/shared/contract/x.ts', text];
-
-hold('protocols are pure', purityFindings, {
-  bad: [
-    'Date.now()',
-    'new Date()',
-    'performance.now()',
-    'Math.random()',
-    'setTimeout(f, 1)',
-    'setInterval(f, 1)',
-    'async () => 1',
-    'let a: Promise<number>',
-    'window.x',
-    'console.log(1)',
-    'crypto.getRandomValues(a)',
-    'const now = Date;',
-    'const { random } = globalThis.Math;',
-  ]
-    .map(inCore)
-    .concat([['src/lib/features/printer/program/x.ts', 'Date.now()']]),
-  good: [
-    ...['// a window of Date', 'a.window', 'interface A { window: number }', '"Promise"'].map(
-      inCore,
-    ),
-    ['src/lib/runtime/tab/x.ts', 'Date.now()'],
-    ['protocols/raft/protocol.ts', `async () => await import('./testing/index.ts')`],
-  ],
-});
-
 hold('only the mesh touches WebRTC', webRtcFindings, {
   bad: [
     ['src/lib/runtime/room/x.ts', 'new RTCPeerConnection()'],
@@ -183,32 +150,6 @@ hold('only the mesh touches WebRTC', webRtcFindings, {
   good: [
     ['src/lib/runtime/mesh/x.ts', 'new RTCPeerConnection()'],
     ['signaling/x.ts', '// For RTCPeerConnection'],
-  ],
-});
-
-hold('site data is asked for where its refusal is expected', siteDataFindings, {
-  bad: [
-    ['src/lib/ui/screens/room/x.ts', `localStorage.getItem('a')`],
-    ['src/lib/ui/screens/room/X.svelte', svelte(`sessionStorage.clear();`)],
-    ['src/lib/runtime/room/x.ts', `const channel = new BroadcastChannel('a');`],
-    ['src/lib/runtime/room/x.ts', `platform.indexedDB().open('a');`],
-  ],
-  good: [
-    ['src/lib/runtime/tab/storage/site-data.ts', 'localStorage'],
-    ['src/lib/ui/screens/room/x.ts', '// localStorage'],
-    ['src/lib/runtime/room/x.ts', 'let channel: BroadcastChannel;'],
-  ],
-});
-
-hold('a room gets time, chance and the network from its platform', platformFindings, {
-  bad: [
-    ['src/lib/runtime/room/x.ts', 'const at = Date.now();'],
-    ['src/lib/runtime/hall/x.ts', 'setTimeout(retry, 1_000 * Math.random());'],
-    ['src/lib/ui/screens/room/x.svelte.ts', 'const socket = new WebSocket(url);'],
-  ],
-  good: [
-    ['src/lib/runtime/room/x.ts', 'clock.setTimeout(retry, 1_000 * platform.random());'],
-    ['src/lib/runtime/tab/clock.ts', 'const at = Date.now();'],
   ],
 });
 
@@ -296,6 +237,8 @@ hold('a simulated run shows that something happened', idleRunFindings, {
     'expect(runScriptExpectingLies(a, b).violation).toBeNull()',
   ].map(inBody),
 });
+
+const inCore = (text: string): Sample => ['protocols/shared/contract/x.ts', text];
 
 hold('one bounded map evicts the oldest entries', evictionFindings, {
   bad: [
@@ -422,11 +365,6 @@ hold('one file says how large a phone is', phoneSizeFindings, {
 hold('a test needs no second loopback address', loopbackFindings, {
   bad: [`bind(0, '127.0.0.2')`, 'f(`127.0.1.${n}`)', `open('ws://127.0.0.12:80')`].map(inTest),
   good: [inTest(`bind(0, '127.0.0.1')`), ['tests/stress/x.ts', `bind(0, '127.0.0.2')`]],
-});
-
-hold('folders are listed alike on every system', directoryListingFindings, {
-  bad: [inTest(`import { readdirSync } from 'node:fs';`)],
-  good: [inTest(`filesAt('src')`), inScreen(svelte(`import.meta.glob('./*.md');`))],
 });
 
 hold('the URL of a file is not used as its path', filePathFindings, {

@@ -18,22 +18,6 @@ export function loopbackFindings(source: ParsedSource): string[] {
     .map((node) => findingAt(source, node, 'use fromAddress of tests/signaling/live-server.ts'));
 }
 
-const mayListFolders = [
-  'src/cli/setup/files.mjs',
-  // It needs the hidden folder .bin.
-  'src/cli/setup/packages.mjs',
-  // `lib` must not import `cli`.
-  'src/lib/runtime/replay/code-version.ts',
-];
-
-/** A listing has backslashes on Windows, and hidden files on macOS. */
-export function directoryListingFindings(source: ParsedSource): string[] {
-  if (mayListFolders.includes(source.path)) return [];
-  return identifiers(source, /^(readdir|opendir|glob)(Sync)?$/)
-    .filter(({ parent }) => ts.isImportSpecifier(parent))
-    .map((node) => findingAt(source, node, 'use filesAt or listFolder of src/cli/setup/files.mjs'));
-}
-
 /** The path of a file's URL begins with `/C:` on Windows, and has `%20` for a blank. */
 export function filePathFindings(source: ParsedSource): string[] {
   return identifiers(source, /^pathname$/)

@@ -1,6 +1,7 @@
 /**
  * Finds assertions that would also pass if the code under test did nothing. Each finding says what to write instead.
  * `strict-matchers.ts` and Vitest's `requireAssertions` find more of them while the tests run.
+ * Oxlint's rules for Vitest do not see Playwright's `expect`, and they also refuse an `if` that checks both cases.
  */
 import ts from 'typescript';
 import { findingAt, syntaxNodesOf, type ParsedSource } from './parsed-sources.ts';

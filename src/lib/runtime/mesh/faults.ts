@@ -63,6 +63,7 @@ export class FaultyMesh implements MeshTransport {
 
   constructor(
     private readonly inner: MeshTransport,
+    // oxlint-disable-next-line no-restricted-properties -- only tests use this default
     { clock, random = Math.random }: FaultyMeshOptions,
   ) {
     this.kind = inner.kind;

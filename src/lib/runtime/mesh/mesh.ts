@@ -156,6 +156,7 @@ export class Mesh implements MeshTransport {
         admits: this.options.admits ?? (() => true),
       },
       clock,
+      // oxlint-disable-next-line no-restricted-properties -- only tests use this default
       random: this.options.random ?? Math.random,
       sections: (from, sections) => {
         const own = sections.filter(({ kind }) => kind !== 'carried');

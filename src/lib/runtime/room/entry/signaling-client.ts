@@ -371,6 +371,7 @@ export class SignalingClient implements MeshSignaling, FrameRelay {
   }
 
   #connectAfter(pause: number): void {
+    // oxlint-disable-next-line no-restricted-properties -- only tests use this default
     const spread = 0.5 + (this.options.random ?? Math.random)();
     this.#setTimer(pause * spread, () => this.#connect());
   }

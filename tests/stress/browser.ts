@@ -61,22 +61,21 @@ export class StressBrowser {
     private readonly ownsServer: boolean,
   ) {}
 
-  /** @param launch without it, each tab has a process of its own */
-  static async open(launch = chromiumLaunchOptions): Promise<StressBrowser> {
-    return StressBrowser.#launch(await ServerProcess.start(), { launch, ownsServer: true });
+  static async open(): Promise<StressBrowser> {
+    return StressBrowser.#launch(await ServerProcess.start(), { ownsServer: true });
   }
 
   /** A second browser at the same server, with its own processes and errors. Close it first. */
   another(): Promise<StressBrowser> {
-    return StressBrowser.#launch(this.server, { launch: chromiumLaunchOptions, ownsServer: false });
+    return StressBrowser.#launch(this.server, { ownsServer: false });
   }
 
   static async #launch(
     server: ServerProcess,
-    { launch, ownsServer }: { launch: typeof chromiumLaunchOptions; ownsServer: boolean },
+    { ownsServer }: { ownsServer: boolean },
   ): Promise<StressBrowser> {
     const folder = await mkdtemp(join(tmpdir(), 'synod-stress-'));
-    const context = await chromium.launchPersistentContext(folder, launch);
+    const context = await chromium.launchPersistentContext(folder, chromiumLaunchOptions);
     await context.addInitScript({ content: await probeScript() });
     return new StressBrowser(server, context, folder, ownsServer);
   }

@@ -30,7 +30,7 @@ export class UnsignedCluster implements BenchCluster {
   #committed = 1;
   #answered = 0;
 
-  constructor(n: number, protocol: Pick<AnyProtocol, 'create' | 'summarize'>) {
+  constructor(n: number, protocol: AnyProtocol) {
     const ids = Array.from({ length: n }, (_, i) => i.toString(16).padStart(32, '0') as ReplicaId);
     const all = ids.map((self): Machine => {
       const context = { self, voters: ids, timing: profiles.fast, service: serviceForLoad() };

@@ -2,7 +2,6 @@
 import type { PictureHistoryInput } from '#ui/screens/room/picture-history.ts';
 import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
 import type { CommandHistoryEntry } from '#ui/cluster/model/events/command-history.ts';
-import type { EventLogLine } from '#ui/cluster/model/events/event-log.ts';
 import { seatFixture, summaryFixture } from '../model/fixtures.ts';
 
 /** Between two pictures, in ms. */
@@ -69,14 +68,3 @@ function commandOf(id: number): CommandHistoryEntry {
   commands.delete(id - 200);
   return line;
 }
-
-/** So many lines, one every `everyMs`. */
-export const commitEventLines = (count: number, everyMs: number): readonly EventLogLine[] =>
-  Array.from({ length: count }, (_, i) => ({
-    id: i,
-    at: i * everyMs,
-    moment: i * everyMs,
-    about: [],
-    tone: 'commit',
-    text: `Committed at ${i}: put key=${i}`,
-  }));

@@ -9,11 +9,7 @@ import {
   seatFixture,
   summaryFixture,
 } from '../../cluster/model/fixtures.ts';
-import {
-  busyRoomPicture,
-  pictureIntervalMs,
-  commitEventLines,
-} from '../../cluster/time/busy-room-fixture.ts';
+import { busyRoomPicture, pictureIntervalMs } from '../../cluster/time/busy-room-fixture.ts';
 import { present } from '../../../setup/present.ts';
 import { isFullSize } from '../../../setup/suite-size.ts';
 
@@ -111,8 +107,7 @@ describe('a leader that was cut off', () => {
 });
 
 test('an election is one milestone, and so are faults at the same moment', () => {
-  const [line] = commitEventLines(1, 0);
-  if (!line) throw new Error('there is a line');
+  const line = { at: 0, about: [], text: 'Something happened' };
   const tones = ['election', 'election', 'commit', 'fault', 'fault', 'plain', 'fault'] as const;
   const events = tones.map((tone, i) => ({
     ...line,

@@ -3,6 +3,8 @@
 export interface BenchOptions {
   readonly repeat: number;
   readonly commands: number;
+  /** The judge gets only so many students' files of each kind; by default, all. */
+  readonly files?: number;
   /** Whether the protocol with this name in the registry is to be measured. */
   includes(protocol: string): boolean;
   /** Says what is measured next. Call it outside the measured time. */
@@ -17,13 +19,6 @@ export function median(figures: readonly number[]): number {
   const middle = sorted.length >> 1;
   const upper = sorted[middle] ?? NaN;
   return sorted.length % 2 === 1 ? upper : ((sorted[middle - 1] ?? NaN) + upper) / 2;
-}
-
-/** Duration of `run` in seconds. */
-export function secondsToRun(run: () => void): number {
-  const start = process.hrtime.bigint();
-  run();
-  return Number(process.hrtime.bigint() - start) / 1e9;
 }
 
 /**
@@ -71,8 +66,4 @@ export async function timeCostOf(run: () => Promise<void> | void): Promise<TimeC
 
 export function scaleCost({ passed, processors }: TimeCost, factor: number): TimeCost {
   return { passed: passed * factor, processors: processors * factor };
-}
-
-export function addCosts(a: TimeCost, b: TimeCost): TimeCost {
-  return { passed: a.passed + b.passed, processors: a.processors + b.processors };
 }

@@ -38,7 +38,8 @@ export const activityFuzzActions = {
     if (printer.config) return printer.set(() => null);
     return view.header.phase === 'running' && openPrinter(printer, random.pick(printerGuards));
   }),
-  'start a lesson': facilitatorFuzzAction(2, ({ screen, random, oracle }) => {
+  'start a lesson': facilitatorFuzzAction(2, ({ screen, view, random, oracle }) => {
+    if (view.split.groups) return false;
     const choice = { lesson: random.pick(lessons).id };
     oracle.noteLesson();
     const isScored = random.chance(500);

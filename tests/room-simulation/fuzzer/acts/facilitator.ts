@@ -37,7 +37,7 @@ function newEpoch(context: ScreenFuzzContext, state: EpochChoice['state']) {
   const { person, screen, view, oracle } = context;
   const protocol = drawNextProtocol(context);
   const choice = epochChoiceOf(view, protocol, state) ?? epochChoiceOf(view, 'raft', state);
-  if (!choice) return false;
+  if (!choice || view.split.groups) return false;
   if (view.header.phase === 'lobby') return void screen.facilitatorActions.start();
   return void oracle.watchOrder(person, screen.facilitatorActions.newEpoch(choice));
 }

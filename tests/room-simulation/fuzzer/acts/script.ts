@@ -86,7 +86,7 @@ export const scriptFuzzActions = {
     screen.facilitatorActions.allowHallWrites(!screen.session.roomConfig?.hallWrites),
   ),
   'ask a question': {
-    ...facilitatorFuzzAction(6, ({ person }) => askQuestion(person)),
+    ...facilitatorFuzzAction(6, ({ person, view }) => !view.split.groups && askQuestion(person)),
     lastsMs: shownMs,
     check: checkVotes,
   },

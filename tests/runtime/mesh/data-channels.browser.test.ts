@@ -1,4 +1,4 @@
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { LoopbackHub, type LoopbackSource } from '#runtime/mesh/loopback.ts';
 import { SimplePeerSource } from '#runtime/mesh/webrtc/simple-peer-source.ts';
 import { PlainClock } from '#runtime/tab/clock.ts';
@@ -138,61 +138,17 @@ test('a flood of offers and dial requests makes only a few connections', () => {
   }
 });
 
-/** Mean milliseconds from `send` to the answer that `next` resolves with. */
-async function roundTrip(send: () => void, next: () => Promise<void>): Promise<number> {
-  const rounds = 25;
-  const start = performance.now();
-  for (let i = 0; i < rounds; i++) {
-    const answered = next();
-    send();
-    await answered;
-  }
-  return (performance.now() - start) / rounds;
-}
-
-async function bareChannels(): Promise<[RTCDataChannel, RTCDataChannel]> {
-  const one = new Original();
-  const other = new Original();
-  one.onicecandidate = ({ candidate }) => void other.addIceCandidate(candidate ?? undefined);
-  other.onicecandidate = ({ candidate }) => void one.addIceCandidate(candidate ?? undefined);
-  const near = one.createDataChannel('bare');
-  const far = new Promise<RTCDataChannel>((resolve) => {
-    other.ondatachannel = ({ channel }) => resolve(channel);
-  });
-  await one.setLocalDescription();
-  await other.setRemoteDescription(one.localDescription as RTCSessionDescription);
-  await other.setLocalDescription();
-  await one.setRemoteDescription(other.localDescription as RTCSessionDescription);
-  return [near, await far];
-}
-
-test('a round trip over a link costs little more than over a bare data channel', async () => {
-  const bytes = new Uint8Array(patternBytes(200, 1));
-  const [near, far] = await bareChannels();
-  far.onmessage = ({ data }: MessageEvent<ArrayBuffer>) => far.send(data);
-  await waitUntil('it is open', () => near.readyState === 'open');
-  let answered: () => void = () => undefined;
-  const next = (): Promise<void> => new Promise((resolve) => (answered = resolve));
-  near.onmessage = () => answered();
-  const bare = (): Promise<number> => roundTrip(() => near.send(bytes), next);
-
+// `npm run lab -- bench-browser commits` compares the time with that of bare data channels.
+test('a round trip over a link needs no new timer', async () => {
   const [a, b] = pairOverDataChannels();
   await waitUntilLinked(a, b);
   b.mesh.onSections((from, sections) => void b.mesh.send(from, sections));
-  a.mesh.onSections(() => answered());
-  const linked = (): Promise<number> =>
-    roundTrip(() => void a.mesh.send(b.id, [sectionOfKind('consensus', bytes)]), next);
-
-  // The best of many short series, since this machine has other work.
-  let best = { bareMs: Infinity, linkMs: Infinity };
-  for (let i = 0; i < 16; i++) {
-    best = {
-      bareMs: Math.min(best.bareMs, await bare()),
-      linkMs: Math.min(best.linkMs, await linked()),
-    };
-  }
-  console.log(`round trip: bare ${best.bareMs.toFixed(3)} ms, link ${best.linkMs.toFixed(3)} ms`);
-  expect(best.linkMs).toBeLessThan(1.5 * best.bareMs + 0.3);
-  for (const wire of [near, far]) wire.close();
-  for (const { mesh } of [a, b]) mesh.leave('it left the room');
+  const answer = new Promise((resolve) => a.mesh.onSections((from) => resolve(from)));
+  vi.useFakeTimers({ toFake: ['setTimeout', 'setInterval'] });
+  onTestFinished(() => {
+    vi.useRealTimers();
+    for (const { mesh } of [a, b]) mesh.leave('it left the room');
+  });
+  a.mesh.send(b.id, [sectionOfKind('consensus', patternBytes(200, 1))]);
+  expect(await answer).toBe(b.id);
 });

@@ -38,6 +38,7 @@ export async function openScriptedConnection(
   const withVersion = (text: string): string =>
     text.replace(/"version":"[^"]*"/, `"version":"${version}"`);
   const connection = new SignalingClient({
+    random: Math.random,
     open: (entry, events) => {
       const socket = open(entry, events);
       return {

@@ -247,6 +247,7 @@ describe('a mesh', () => {
       incarnation: 1,
       clock,
       timeoutClock: clock,
+      random: Math.random,
     };
     expect(() => new Mesh(wrong)).toThrow('not of this id');
   });

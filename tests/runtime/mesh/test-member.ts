@@ -56,6 +56,7 @@ export class TestMember {
       incarnation: 1,
       clock,
       timeoutClock: clock,
+      random: Math.random,
       ...options,
     });
     this.mesh.onSections((from, sections) => {

@@ -19,7 +19,10 @@ const ben = r(2);
 
 function tab() {
   const clock = new ManualClock();
-  const mesh = new FaultyMesh(new FakeMeshTransport(clock, self, [ana, ben]), { clock });
+  const mesh = new FaultyMesh(new FakeMeshTransport(clock, self, [ana, ben]), {
+    clock,
+    random: Math.random,
+  });
   const run = { membership: { members: [self, ana, ben] }, setDevice: vi.fn() };
   const session = {
     id: self,

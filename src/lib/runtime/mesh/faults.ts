@@ -36,7 +36,7 @@ export interface FaultCounters {
 export interface FaultyMeshOptions {
   readonly clock: Clock;
   /** In [0, 1). With a seeded generator, the same sends have the same faults. */
-  readonly random?: () => number;
+  readonly random: () => number;
 }
 
 /** One peer's faults and what is in flight to it. */
@@ -63,8 +63,7 @@ export class FaultyMesh implements MeshTransport {
 
   constructor(
     private readonly inner: MeshTransport,
-    // oxlint-disable-next-line no-restricted-properties -- only tests use this default
-    { clock, random = Math.random }: FaultyMeshOptions,
+    { clock, random }: FaultyMeshOptions,
   ) {
     this.kind = inner.kind;
     this.self = inner.self;

@@ -37,7 +37,7 @@ export interface MeshOptions {
   /** Clock for timeouts of others. */
   readonly timeoutClock: Clock;
   /** In [0, 1). */
-  readonly random?: () => number;
+  readonly random: () => number;
 }
 
 export class Mesh implements MeshTransport {
@@ -156,8 +156,7 @@ export class Mesh implements MeshTransport {
         admits: this.options.admits ?? (() => true),
       },
       clock,
-      // oxlint-disable-next-line no-restricted-properties -- only tests use this default
-      random: this.options.random ?? Math.random,
+      random: this.options.random,
       sections: (from, sections) => {
         const own = sections.filter(({ kind }) => kind !== 'carried');
         for (const { kind, bytes } of sections) {

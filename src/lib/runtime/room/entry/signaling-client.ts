@@ -41,7 +41,7 @@ export interface SignalingClientOptions {
   /** The newest policy that this tab knows. A restarted server makes the room again from it. */
   readonly policy: () => SignedPolicy | null;
   /** In [0, 1): spreads the return of a whole room to a restarted server. */
-  readonly random?: () => number;
+  readonly random: () => number;
 }
 
 const firstPauseMs = 500;
@@ -371,8 +371,7 @@ export class SignalingClient implements MeshSignaling, FrameRelay {
   }
 
   #connectAfter(pause: number): void {
-    // oxlint-disable-next-line no-restricted-properties -- only tests use this default
-    const spread = 0.5 + (this.options.random ?? Math.random)();
+    const spread = 0.5 + this.options.random();
     this.#setTimer(pause * spread, () => this.#connect());
   }
 

@@ -56,6 +56,8 @@ export default defineConfig({
             // Many protocols run through the same code, so V8 compiles it again and again. Less inlining saved 12 % of the
             // processor time of six test files (Node 20).
             '--max-inlined-bytecode-size-cumulative=150',
+            // Simulations make many short-lived objects. With more room for those, Node collects garbage less often.
+            '--max-semi-space-size=64',
           ],
         },
       },

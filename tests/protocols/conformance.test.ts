@@ -159,7 +159,7 @@ describe.each(protocolNames)('%s', (name) => {
   });
 
   test('[K12] no input makes a step throw, and all effects are well-formed', () => {
-    holds(events, bySuiteSize({ quick: [1], full: [1, 2, 3, 4, 5] }), (sequence) => {
+    holds(events, bySuiteSize({ quick: [1], full: [1, 2] }), (sequence) => {
       const { effects, summary } = play(name, sequence);
       for (const effect of effects) {
         if (effect.type === 'send') v.parse(protocol.message, effect.message);

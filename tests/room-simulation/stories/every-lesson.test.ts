@@ -1,5 +1,5 @@
-/** Every lesson for rooms, in a room that the seed draws. `npm run lab -- play-lessons` plays any seed and size. */
-import { expect, inject, test } from 'vitest';
+/** Every lesson for rooms, once. `npm run lab -- search` plays them with fresh seeds, at all sizes. */
+import { expect, test } from 'vitest';
 import { bySuiteSize } from '../../setup/suite-size.ts';
 import {
   describeLecturePlan,
@@ -9,7 +9,7 @@ import {
 } from '../lectures/lecture-plan.ts';
 import { playLecture } from '../lectures/lecture.ts';
 
-/** A room takes about nine seconds. So the quick size has one lesson for each thing that only some lessons do. */
+/** A room takes several seconds. So the quick size has one lesson for each thing that only some lessons do. */
 const samples = {
   'cuts links': 'both-sides',
   'has secret cards': 'find-the-liar',
@@ -19,10 +19,13 @@ const samples = {
   'has two banks': 'two-banks-order',
 };
 
+/** The other lessons have three people. */
+const otherSizes: Readonly<Record<string, number>> = { 'both-sides': 12, 'a-new-disk': 1 };
+
 test.each(
   bySuiteSize({ quick: Object.values(samples), full: lessonsForRooms.map(({ id }) => id) }),
 )('%s reaches its verdict with a hall, a leaver and a reload', async (lesson) => {
-  const plan = lecturePlanOf({ lesson, seed: inject('seed') });
+  const plan = lecturePlanOf({ lesson, seed: 1, people: otherSizes[lesson] ?? 3 });
   const { failure } = await playLecture(plan);
   expect(failure, `${describeLecturePlan(plan)}\n${lectureCommandOf(plan)}\n`).toBeNull();
 });

@@ -165,13 +165,16 @@ if (isFullSize)
     }),
   );
 
-/** Each right file has a seat under each pace. */
+/** Each right file has a seat, and the rooms take the paces in turn. */
 const trios = correctRaftFiles.flatMap((_, i) =>
   i % 3 > 0 ? [] : [[0, 1, 2].map((k) => present(correctRaftFiles.at(i - k)))],
 );
-const rightRooms = (['fast', 'wifi', 'lecture'] as const).flatMap((pace) =>
-  trios.map((files) => ({ pace, files, names: files.map(({ name }) => name).join(', ') })),
-);
+const paces = ['fast', 'wifi', 'lecture'] as const;
+const rightRooms = trios.map((files, i) => ({
+  pace: present(paces[i % paces.length]),
+  files,
+  names: files.map(({ name }) => name).join(', '),
+}));
 
 if (isFullSize)
   test.each(rightRooms)('faults at $pace never get $names named', ({ pace, files }) =>

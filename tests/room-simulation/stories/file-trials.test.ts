@@ -22,9 +22,11 @@ const depths = {
 
 if (isFullSize) {
   const files = [{ name: 'the sample', source: sampleSource }, ...correctRaftFiles];
-  const trials = files.flatMap((file, i) =>
-    trialRoomNames.map((room) => ({ ...file, room, seed: i + 1 })),
-  );
+  // The files take the rooms in turn. `npm run lab -- search` tries changes of each file in all three.
+  const trials = files.map((file, i) => {
+    const room = present(trialRoomNames[i % trialRoomNames.length]);
+    return { ...file, room, seed: i + 1 };
+  });
   test.each(trials)('$name survives the room $room', async (trial) => {
     const { failure, depth } = await playTrial(trial);
     expect(failure).toBeNull();

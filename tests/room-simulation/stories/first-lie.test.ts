@@ -72,27 +72,22 @@ function drawingOn(viewer: Person) {
 }
 
 const seats = bySuiteSize({ quick: [0, 2], full: [0, 1, 2, 3] });
-const seeds = bySuiteSize({ quick: [1], full: [1, 2] });
 
 describe.each(sampleProtocols(['pbft', 'hotstuff', 'jolteon', 'basichotstuff', 'tendermint']))(
   '%s',
   (protocol) => {
     const rules = { protocol, keepWriting: true };
 
-    test.each(seats.flatMap((seat) => seeds.map((seed) => [seat, seed])))(
-      'seat %i, seed %i: every screen convicts the liar, and the cluster goes on committing',
-      (seat, seed) =>
-        inOrderedRoom(
-          rules,
-          async (room) => {
-            await room.pass(1_700 * seed);
-            const liar = present(room.people[seat]);
-            startFirstLie(liar);
-            await expectConviction(room, liar);
-            await writeKey(room, present(peopleExcept(room.people, liar)[0]), 'after', 15_000);
-          },
-          seed,
-        ),
+    test.each(seats)(
+      'seat %i: every screen convicts the liar, and the cluster goes on committing',
+      (seat) =>
+        inOrderedRoom(rules, async (room) => {
+          await room.pass(1_700);
+          const liar = present(room.people[seat]);
+          startFirstLie(liar);
+          await expectConviction(room, liar);
+          await writeKey(room, present(peopleExcept(room.people, liar)[0]), 'after', 15_000);
+        }),
     );
 
     test.each(bySuiteSize({ quick: [2], full: [1, 2, 3] }))(

@@ -68,6 +68,9 @@ const protocols = bySuiteSize<readonly ProtocolName[]>({
   full: withQuorums,
 });
 
+/** One of each kind. The fuzzer reads the headlines of all protocols under cuts and partitions. */
+const partitioned: readonly ProtocolName[] = ['raft', 'pbft', 'hotstuff', 'benor'];
+
 describe.each(protocols)('%s', (protocol) => {
   const isLed = leadershipOf(protocolNamed(protocol)) === 'stable';
   /** The leader; where none stays, the founder's neighbour does as well as any. */
@@ -95,6 +98,8 @@ describe.each(protocols)('%s', (protocol) => {
         expect(claimsOn(viewer).leader).toBeNull();
       }
     }));
+
+  if (!partitioned.includes(protocol)) return;
 
   test('the leader cuts itself off; then a partition keeps it in the minority; then no side has a quorum', () =>
     withWatcher(protocol, async (room, seated, watcher) => {

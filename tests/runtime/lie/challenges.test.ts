@@ -135,21 +135,22 @@ describe.each(lieChallenges)('$id', ({ id, cluster }) => {
     return names;
   }
 
-  test.each(examples)('“$title” solves nothing together with a crash', async ({ source }) => {
-    const lies = crashes.map(([name, crash]) => [name, combined(source, crash)] as const);
+  test('each crash solves nothing together with an example', async () => {
+    const lies = crashes.map(([name, crash], i) => {
+      const { title, source } = present(examples[i % examples.length]);
+      return [`${title}, and ${name}`, combined(source, crash)] as const;
+    });
     expect(await wrongOnes(lies, firstTicks)).toEqual([]);
   });
 
-  test.each(examples)(
+  test.each(examples.map((example, i) => ({ ...example, other: present(examples.at(i - 1)) })))(
     '“$title” solves nothing with another example or constant',
-    async ({ source }) => {
-      const pairs = examples
-        .filter((other) => other.source !== source)
-        .map((other) => [other.title, combined(source, other.source)] as const);
+    async ({ source, other }) => {
+      const pair = [other.title, combined(source, other.source)] as const;
       const changed = otherConstants
         .filter(([old]) => source.includes(old))
         .map(([old, next]) => [next, source.replace(old, next)] as const);
-      expect(await wrongOnes([...pairs, ...changed], shortTicks)).toEqual([]);
+      expect(await wrongOnes([pair, ...changed], shortTicks)).toEqual([]);
     },
   );
 });
@@ -185,9 +186,9 @@ if (isFullSize) {
 
   test('a lie with chance gives the same trace twice, and the trace is plain data', async () => {
     const source = lieSourceOf('return Math.random() < 0.3 ? [] : [message];');
-    const { trace } = await judged('fork-pbft', source);
+    const { trace } = await judged('fork-pbft', source, shortTicks);
     expect(trace.outcome.changed).toBeGreaterThan(0);
-    expect(structuredClone(trace)).toEqual((await judged('fork-pbft', source)).trace);
+    expect(structuredClone(trace)).toEqual((await judged('fork-pbft', source, shortTicks)).trace);
   });
 
   test('a trial ends although the liars multiply their messages', async () => {

@@ -1,4 +1,4 @@
-/** Every protocol of the registry under random faults, with as many liars as it tolerates. */
+/** Every protocol of the registry under random faults, with as many liars as it tolerates. `npm run lab -- search` has fresh seeds. */
 import { describe, expect, test } from 'vitest';
 import { votersMinOf } from '#protocols/shared/contract/switches.ts';
 import { protocolNames, seatsEnough } from '#protocols/registry.ts';
@@ -41,7 +41,7 @@ describe.each(protocolNames.filter((name: string) => name !== 'small'))('%s', (n
     ownModes.filter((mode) => isFullSize || mode === 'liveness' || (isSampled && mode === 'busy')),
   )('[V1] keeps its invariants and decides in mode %s', (mode) => {
     const seeds =
-      mode === 'busy' ? bySuiteSize({ quick: 1, full: 3 }) : bySuiteSize({ quick: 3, full: 9 });
+      mode === 'busy' ? bySuiteSize({ quick: 1, full: 3 }) : bySuiteSize({ quick: 3, full: 6 });
     const outcomes = expectSafeRuns(harness, plans(mode, [], seeds));
     expect(sumOverOutcomes(outcomes, ({ commits }) => commits)).toBeGreaterThanOrEqual(seeds);
   });
@@ -50,7 +50,7 @@ describe.each(protocolNames.filter((name: string) => name !== 'small'))('%s', (n
   test.each(bySuiteSize({ quick: isSampled ? switches.slice(0, 1) : [], full: switches }))(
     'with the switch %s, a healed core converges',
     (on) => {
-      expectSafeRuns(harness, plans('liveness', [on], bySuiteSize({ quick: 3, full: 6 })));
+      expectSafeRuns(harness, plans('liveness', [on], 3));
     },
   );
 

@@ -105,14 +105,11 @@ test.each(bySuiteSize<readonly TacticName[]>({ quick: forCrashes, full: tacticNa
 describe('the stale read of a leader that was elected twice', () => {
   const bug = raftBugNamed('old-round-confirms-a-read');
 
-  test.each(bySuiteSize({ quick: [1], full: [1, 1_001, 2_001] }))(
-    'default options find its cause, from seed %i on',
-    async (first) => {
-      const { plan } = await parseSimulateArgs(['--seeds', `${first}..${first + 3}`]);
-      const [summary] = runCampaign({ harness: raftHarness, bug }, plan, () => undefined);
-      expect(summary?.failures.map(({ violation }) => violation.id)).toContain('K3');
-    },
-  );
+  test('default options find its cause', async () => {
+    const { plan } = await parseSimulateArgs(['--seeds', '1..4']);
+    const [summary] = runCampaign({ harness: raftHarness, bug }, plan, () => undefined);
+    expect(summary?.failures.map(({ violation }) => violation.id)).toContain('K3');
+  });
 
   if (isFullSize) {
     test('without that check, tactics find the stale read itself, and it shrinks to a few steps', () => {

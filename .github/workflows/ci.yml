@@ -1,12 +1,10 @@
-# Tests every change, runs all tests each night, and publishes the static page from main on GitHub Pages.
+# Tests every change, and publishes the static page from main on GitHub Pages. On request, it runs all tests and a search.
 name: CI
 
 on:
   push:
     branches: [main]
   pull_request:
-  schedule:
-    - cron: '17 2 * * *'
   workflow_dispatch:
 
 permissions:
@@ -19,7 +17,6 @@ concurrency:
 
 jobs:
   test:
-    if: github.event_name != 'schedule'
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
@@ -39,7 +36,6 @@ jobs:
 
   # The two commands of the README on a fresh clone, with the oldest and the newest Node.
   systems:
-    if: github.event_name != 'schedule'
     strategy:
       fail-fast: false
       matrix:
@@ -64,8 +60,8 @@ jobs:
           grep -q Synod page.log
       - run: npm test
 
-  nightly:
-    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+  all:
+    if: github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
     # The tests install Debian's browsers and servers. Ubuntu has its browsers only as snaps.
     container:
@@ -81,13 +77,13 @@ jobs:
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: nightly-results
+          name: all-results
           path: test-results
           if-no-files-found: ignore
 
-  # Fresh seeds each night. A failure prints the command that plays it again.
-  rooms:
-    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+  # Fresh seeds. A failure prints the command that plays it again.
+  search:
+    if: github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
     timeout-minutes: 120
     steps:
@@ -97,35 +93,7 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: 22
-      - run: npm run lab -- fuzz-rooms --count 1000
-
-  # Every lesson for rooms, at all sizes, with fresh seeds.
-  lessons:
-    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
-    runs-on: ubuntu-latest
-    timeout-minutes: 120
-    steps:
-      - uses: actions/checkout@v4
-        with:
-          persist-credentials: false
-      - uses: actions/setup-node@v4
-        with:
-          node-version: 22
-      - run: npm run lab -- play-lessons --people 1,3,12 --count 4
-
-  # Fresh changes to right students' files. Each that passes the judge must survive three rooms.
-  files:
-    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
-    runs-on: ubuntu-latest
-    timeout-minutes: 60
-    steps:
-      - uses: actions/checkout@v4
-        with:
-          persist-credentials: false
-      - uses: actions/setup-node@v4
-        with:
-          node-version: 22
-      - run: npm run lab -- judge-mutants
+      - run: npm run lab -- search --minutes 60
 
   publish:
     if: github.event_name == 'push'

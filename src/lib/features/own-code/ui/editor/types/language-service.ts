@@ -58,8 +58,12 @@ const symbolInfoOf = (info: ts.QuickInfo | ts.CompletionEntryDetails): SymbolInf
 });
 
 /** TypeScript, too, misses a brace only at the end of the file. So the editor names the line that a check would name. */
-function unmatchedBracketIn(source: string): TypeDiagnostic | null {
-  const found = findUnmatchedBracket(source);
+function unmatchedBracketIn(
+  source: string,
+  firstError: ts.DiagnosticWithLocation,
+): TypeDiagnostic | null {
+  const errorLine = source.slice(0, firstError.start).split('\n').length;
+  const found = findUnmatchedBracket(source, errorLine);
   if (!found) return null;
   const lines = source.split('\n').slice(0, found.line);
   const to = lines.join('\n').length;
@@ -85,7 +89,7 @@ export function createTypeScriptService(library: ReadonlyMap<string, string>): T
       const service = serviceFor(query);
       const syntax = service.getSyntacticDiagnostics(file);
       // After a missing bracket, the other problems are only its consequences.
-      const unmatched = syntax.length > 0 && unmatchedBracketIn(query.source);
+      const unmatched = syntax[0] && unmatchedBracketIn(query.source, syntax[0]);
       if (unmatched) return [unmatched];
       const found = syntax.length > 0 ? syntax : service.getSemanticDiagnostics(file);
       const inText = (at: number): number => Math.min(at, query.source.length);

@@ -79,7 +79,8 @@ test('without a planted fault the same room passes, and the report counts it as 
 });
 
 test('a screen that has just woken may take more than a second to draw an order', async () => {
-  const acts = 'crash 1 0 1000, write 0 0 50, sleep 0 0 1000, new epoch 0 0 3000';
+  // With the last pause, the oracle looks just after a second.
+  const acts = 'crash 1 0 1000, write 0 0 50, sleep 0 0 1000, new epoch 0 0 1010';
   const { failure, plan } = await play(`1 raft wifi; Ana, Ben; ${acts}`);
   expect([failure, plan.steps.length]).toEqual([null, 4]);
 });

@@ -67,7 +67,7 @@ const stepSchema = v.variant('type', [
     among: v.pipe(v.array(replica), v.maxLength(judgedRunLimits.replicasMax)),
     /** Messages that have not arrived yet do so now. Without this, they are lost. */
     keepsMessages: v.optional(v.literal(true)),
-    /** The leader must then stay for two election timeouts. */
+    /** The leader must then stay for two election timeouts. From stage 3 on, all must also commit under constant writes. */
     lasts: v.optional(v.literal(true)),
     /** From stage 3 on: clients then write a few hundred commands, and the last must not cost much more than earlier ones. */
     measuresCost: v.optional(v.literal(true)),

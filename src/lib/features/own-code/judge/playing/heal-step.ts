@@ -19,5 +19,6 @@ export function playHealStep(
     leader = healed.reachGoal();
   }
   if (step.lasts) healed.keep(leader);
+  if (step.lasts && stage >= 3) healed.commitUnderLoad(leader);
   return step.measuresCost && stage >= 3 ? measureCommandCost(cluster, healed) : null;
 }

@@ -8,6 +8,8 @@ import type { JudgedCluster, JudgedReplica, PostedMessage } from './cluster.ts';
 const goalTimeoutsMax = 50;
 /** In election timeouts: how long a cluster with a leader may make no progress. */
 const stuckTimeoutsMax = 5;
+/** In election timeouts. A file may send an entry, commit it and announce that in three of its heartbeats. */
+const busyTimeoutsMax = 3;
 /** Messages for each follower within {@link floodMs} that bring no progress. A heartbeat every 10 ms stays below this. */
 const floodMessages = { base: 400, perEntry: 20, entriesMax: 100 } as const;
 const floodMs = 1_300;
@@ -59,7 +61,7 @@ export class HealedCluster {
       const { now } = this.#cluster;
       const isStuck = leader && now - this.#progressAt > stuckTimeoutsMax * electionMax;
       if (isStuck || now - began > goalTimeoutsMax * electionMax + (leader ? repairMs : 0))
-        throw unmetGoal(`${((now - began) / 1_000).toFixed(1)} s`);
+        throw unmetGoal(formatSeconds(now - began));
       if (this.#isFlooding())
         throw unmetGoal(`${this.#idle.messages} messages that changed nothing`);
       this.#playNext();
@@ -97,6 +99,25 @@ export class HealedCluster {
     }
   }
 
+  /**
+   * Clients write faster than followers answer, and all must commit the first of these commands meanwhile. A file that
+   * commits only when it has nothing more to send passes every run with a pause, and starves in a busy room.
+   */
+  commitUnderLoad(leader: JudgedReplica): void {
+    const cluster = this.#cluster;
+    const { electionMax, flight } = cluster.timing;
+    const index = leader.observed.log.length + 1;
+    const began = cluster.now;
+    while (leader.observed.role === 'leader') {
+      cluster.request(leader.id);
+      this.playUntil(cluster.now + flight);
+      const unmetGoal = this.#unmetCommitOf(leader, index);
+      if (!unmetGoal) return;
+      if (cluster.now - began > busyTimeoutsMax * electionMax)
+        throw unmetGoal(`${formatSeconds(cluster.now - began)} of constant writes`);
+    }
+  }
+
   #isFlooding(): boolean {
     const { base, perEntry, entriesMax } = floodMessages;
     const perFollower = base + perEntry * Math.min(this.#longestLog(), entriesMax);
@@ -116,13 +137,19 @@ export class HealedCluster {
     return this.#replicas.every((one) => one === leader || follows(one)) ? leader : null;
   }
 
-  #unmetGoalOf({
-    id: leader,
-    observed: { log, term, committed },
-  }: JudgedReplica): UnmetGoal | null {
+  #unmetGoalOf(leader: JudgedReplica): UnmetGoal | null {
     if (this.#stage < 3) return null;
+    const { log, term, committed } = leader.observed;
     // Without an entry of its own term, a leader can commit nothing new.
     const index = termAt(log, log.length) === term ? log.length : committed;
+    return this.#unmetCommitOf(leader, index);
+  }
+
+  /** What is missing until all have committed the leader's entry at `index`. */
+  #unmetCommitOf(
+    { id: leader, observed: { log, committed } }: JudgedReplica,
+    index: number,
+  ): UnmetGoal | null {
     const after = (waited: string) => `after ${waited} on a working network`;
     const lacking = this.#replicas.find(
       ({ observed }) => !isSameEntry(observed.log[index - 1], log[index - 1]),
@@ -202,6 +229,8 @@ export class HealedCluster {
     this.#launched = all.length;
   }
 }
+
+const formatSeconds = (ms: number): string => `${(ms / 1_000).toFixed(1)} s`;
 
 const noLeader: UnmetGoal = (waited) =>
   brokenRuleError(

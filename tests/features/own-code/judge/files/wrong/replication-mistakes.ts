@@ -154,6 +154,18 @@ export const replicationMistakes: readonly RaftMistake[] = [
     replace: [['acks >= quorum()', 'acks > others.length']],
   },
   {
+    name: 'commits-only-the-whole-log',
+    mistake: 'The leader commits only when a majority has its last entry, so never under load.',
+    base: 'one-entry',
+    replace: [['t(i) === d.term; i--', 't(i) === d.term; i++']],
+  },
+  {
+    name: 'commits-only-at-heartbeats',
+    mistake: 'A follower reads leaderCommit only in an empty Append, so never under load.',
+    base: 'one-entry',
+    replace: [['    applyTo(Math.min(i,', '    if (m.entries.length === 0) applyTo(Math.min(i,']],
+  },
+  {
     name: 'answers-counted',
     mistake: 'A leader counts answers, and not the followers that sent them.',
     base: 'textbook',

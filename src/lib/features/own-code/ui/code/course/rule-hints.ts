@@ -81,7 +81,7 @@ export const ruleHints: Readonly<Record<JudgeRuleId, string>> = {
   'leader-commits':
     'After each success, look for the highest index that a majority has, and count the leader too. If that entry has the current term, call `commit` for it and for all before it.',
   'follower-commits':
-    'The leader sends its commit index as `leaderCommit` in every `Append`. A follower commits up to there, also if the message has no entries.',
+    'The leader sends its commit index as `leaderCommit` in every `Append`. A follower commits up to there, whether the message has entries or not.',
   'commit-own-term':
     'This is Figure 8. A replica with a newer last term could still win, and replace this entry. Count copies only for an entry of your current term; it then commits all before it.',
   'commit-verified':

@@ -28,7 +28,8 @@ interface FuzzRoomsOptions {
 
 function reportRun(run: FuzzRunResult): number {
   if (run.failure) failureLines(run).forEach(printLine);
-  if (run.excusedBy) printLine(`After ${run.excusedBy}, the run was excused until an empty epoch.`);
+  if (run.excusedBy)
+    printLine(`After ${run.excusedBy}, the run was excused until the final check.`);
   printLine(`run ${run.digest}: ${run.failure ? 'FAILED' : 'the room has kept its promises'}`);
   return run.failure ? 1 : 0;
 }

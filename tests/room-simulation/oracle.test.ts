@@ -3,11 +3,13 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import { Service } from '#protocols/shared/contract/service.ts';
 import { KeyValueStore } from '#protocols/shared/contract/state-machine.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import { ClusterStarter } from '#ui/panels/facilitator/cluster-starter.ts';
 import { present } from '../setup/present.ts';
 import { campaignReportOf } from './fuzzer/campaign.ts';
 import { FuzzOracle } from './fuzzer/oracle.ts';
 import { parseFuzzPlan } from './fuzzer/plan.ts';
 import { playFuzzPlan } from './fuzzer/play-plan.ts';
+import { WriteLedger } from './fuzzer/write-ledger.ts';
 import { inRoom } from './stories/helpers/story.ts';
 
 afterEach(() => vi.restoreAllMocks());
@@ -54,8 +56,20 @@ test('what only the end of a run shows is found before a lesson, and the plan en
     return this.store.read('k1') === null ? query.call(this, key) : { ok: true, value: null };
   });
   const { failure, plan } = await afterWrite(lesson);
-  expect(failure?.kind).toBe('not linearizable');
+  expect(failure?.kind).toBe('stale read');
   expect(plan.steps.map(({ act }) => act)).toEqual(['write']);
+});
+
+test('a stale read is found although a reload has lost a part of the history', async () => {
+  vi.spyOn(Service.prototype, 'query').mockReturnValue({ ok: true, value: null });
+  const { failure } = await afterWrite('reload 1 0 3000');
+  expect(failure?.message).toMatch(/^stale read: .* lacks k\d$/);
+});
+
+test('the verdict on linearizability is read', async () => {
+  vi.spyOn(Service.prototype, 'query').mockReturnValue({ ok: true, value: null });
+  vi.spyOn(WriteLedger.prototype, 'checkReads').mockImplementation(() => undefined);
+  expect((await afterWrite('')).failure?.kind).toBe('not linearizable');
 });
 
 test.each([
@@ -76,6 +90,7 @@ test('without a planted fault the same room passes, and the report counts it as 
   const outcome = { ...run, seed: 1, protocol: 'raft', keys: null, acts: [], failure: null };
   const report = campaignReportOf([outcome, { ...outcome, excusedBy: null }]).lines.join('\n');
   expect(report).toMatch(/^1 of 2 runs were excused .*: 1 after a lesson, 0 after too many lies/m);
+  expect(report).toContain(': 1 linearizable, 0 undecided');
 });
 
 test('a screen that has just woken may take more than a second to draw an order', async () => {
@@ -83,6 +98,13 @@ test('a screen that has just woken may take more than a second to draw an order'
   const acts = 'crash 1 0 1000, write 0 0 50, sleep 0 0 1000, new epoch 0 0 1010';
   const { failure, plan } = await play(`1 raft wifi; Ana, Ben; ${acts}`);
   expect([failure, plan.steps.length]).toEqual([null, 4]);
+});
+
+test('the offer of PBFT orders nothing in a room that runs it', async () => {
+  const offer = vi.spyOn(ClusterStarter.prototype, 'switchToPbft');
+  const { failure } = await play('1 pbft wifi; Ana, Ben, Cleo, Dan; change the cluster 0 609 3000');
+  expect(offer).toHaveBeenCalledOnce();
+  expect(failure).toBeNull();
 });
 
 test.each([

@@ -9,6 +9,7 @@ import { runPrinterFuzz } from '#features/printer/simulation/fuzz-run.ts';
 import { harnessOf, logProtocols } from '../../protocols/fixtures/harnesses.ts';
 import { drawFileMutants } from '../../room-simulation/file-trials/file-mutants.ts';
 import { mutantOutcomeOf } from '../../room-simulation/file-trials/mutant-outcome.ts';
+import { verdictAfterFaults } from '../../room-simulation/fuzzer/campaign.ts';
 import { playFuzzSeed } from '../../room-simulation/fuzzer/play-plan.ts';
 import {
   lectureCommandOf,
@@ -62,10 +63,12 @@ function rooms(seed: number): SearchRun {
     command: `npm run lab -- fuzz-rooms --seeds ${seed} --acts ${acts}`,
     async play() {
       const { failure, happened, plan, recovered, excusedBy } = await playFuzzSeed(seed, { acts });
+      const verdict = verdictAfterFaults({ recovered, excusedBy });
       const counts = {
         acts: happened.length,
         'with a script': Number(plan.script !== null),
-        'found linearizable': Number(recovered?.verdict === 'ok'),
+        'found linearizable': Number(verdict === 'ok'),
+        undecided: Number(verdict === 'unknown'),
         'excused after a lesson or lies': Number(excusedBy !== null),
       };
       return { counts, failure: failure?.message ?? null };

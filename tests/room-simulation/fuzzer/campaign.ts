@@ -97,13 +97,20 @@ export function campaignReportOf(outcomes: readonly SeedOutcome[]) {
 function excusedLine(outcomes: readonly SeedOutcome[]): string {
   const harms = outcomes.flatMap(({ excusedBy }) => excusedBy ?? []);
   const lessons = harms.filter((harm) => harm === 'a lesson').length;
-  return `${harms.length} of ${outcomes.length} runs were excused from a harm until an empty epoch: ${lessons} after a lesson, ${harms.length - lessons} after too many lies.`;
+  return `${harms.length} of ${outcomes.length} runs were excused from a harm until the final check: ${lessons} after a lesson, ${harms.length - lessons} after too many lies.`;
 }
+
+/** The verdict on a history with faults. `null` if the final check had to begin an empty epoch, whose history has none. */
+export const verdictAfterFaults = ({
+  recovered,
+  excusedBy,
+}: Pick<FuzzRunResult, 'recovered' | 'excusedBy'>): RecoveryResult['verdict'] =>
+  recovered && !recovered.hadNoQuorum && !excusedBy ? recovered.verdict : null;
 
 function verdictsLine(outcomes: readonly SeedOutcome[]): string {
   const count = (verdict: RecoveryResult['verdict']): number =>
-    outcomes.filter(({ recovered }) => recovered?.verdict === verdict).length;
-  return `Histories at the end: ${count('ok')} linearizable, ${count('unknown')} undecided, ${count('violation')} excused by a lease under a wrong clock.`;
+    outcomes.filter((outcome) => verdictAfterFaults(outcome) === verdict).length;
+  return `Histories of the epoch in which the faults ended: ${count('ok')} linearizable, ${count('unknown')} undecided, ${count('violation')} excused by a lease under a wrong clock.`;
 }
 
 function table(title: string, rows: readonly (readonly [string, number])[]): readonly string[] {

@@ -29,7 +29,7 @@ export type Harm = 'a lesson' | 'too many lies';
 const shortages = ['state-full', 'too-many-clients', 'too-many-in-flight', 'forgotten'];
 
 export class FuzzOracle {
-  /** The first harm. From then on the protocol promises nothing until an empty epoch. */
+  /** The first harm. From then on safety is not checked until the final check, which has an empty epoch. */
   harm: Harm | null = null;
   /** The one member who may lie without harm. */
   liar: MemberId | null = null;
@@ -120,16 +120,19 @@ export class FuzzOracle {
   /**
    * After a harm, call this only when all screens show an epoch that began empty.
    *
-   * @throws RoomFailure for a false conviction, a fork, a lost write, a changed value, or a history that is not linearizable
+   * @throws RoomFailure for a false conviction, a fork, a lost write, a changed value, a stale read, or a history that is not linearizable
    */
   checkSafety(): void {
     this.#noteEpochs();
     const { people, world } = this.#room;
     const sessions = people.flatMap((person) => person.sessions);
-    for (const replica of world.inspectReplicas().filter(({ id }) => id !== this.liar)) {
+    const replicas = world.inspectReplicas().filter(({ id }) => id !== this.liar);
+    for (const replica of replicas) {
       const owner = sessions.find(({ id }) => id === replica.id);
       if (owner) this.writes.checkReplica(owner.options.seat.name, replica);
     }
+    for (const cluster of new Set(replicas.map((replica) => replica.cluster)))
+      this.writes.checkReads(cluster, this.#hadWrongClock ? ['local', 'lease'] : ['local']);
     for (const person of people) {
       this.writes.checkScreen(person);
       this.#checkVerdicts(person);
@@ -145,11 +148,11 @@ export class FuzzOracle {
 
   #checkVerdicts({ name, view }: Person): void {
     if (!view) return;
-    const { seats, header, linearizability } = view;
+    const { seats, header, linearizability, isForked } = view;
     const accused = seats.find(({ id, liar }) => liar === 'convicted' && id !== this.liar);
     if (accused)
       throw new RoomFailure('false conviction', `${name} sees ${accused.name} convicted`);
-    if (seats.some(({ fork }) => fork))
+    if (isForked || seats.some(({ fork }) => fork))
       throw new RoomFailure('fork', `${name} sees one, with at most one liar`);
     if (this.#mayReadStale || protocolNamed(header.protocol).isUnordered) return;
     if (linearizability.state === 'done' && linearizability.verdict === 'violation')

@@ -41,7 +41,7 @@ interface Theme {
 
 const themes: readonly Theme[] = [
   { acts: [] },
-  { acts: ['crash', 'cut', 'partition', 'new epoch', 'reload', 'read the headlines'] },
+  { acts: ['crash', 'cut', 'partition', 'new epoch', 'reload', 'read', 'read the headlines'] },
   { acts: ['change the cluster', 'crash', 'reload', 'offline', 'write'] },
   { acts: ['silent socket', 'silent channel', 'new network', 'sleep', 'restart the server'] },
   { acts: ['wipe', 'clear the site data', 'latecomer', 'lead the cluster', 'offline'] },

@@ -1,4 +1,5 @@
 /** The writes of a room's people: which were acknowledged, and which stores must have them. */
+import type { Served } from '#protocols/shared/contract/client.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { clusterIdOf, genesisDigest, type Genesis } from '#runtime/room/epoch/genesis.ts';
 import type { InspectedReplica } from '#runtime/tab/replica/replica-process.ts';
@@ -72,6 +73,26 @@ export class WriteLedger {
       put.cluster === cluster ? put.index <= summary.commitIndex : earlier.includes(put.cluster);
     const lost = this.#durable.find((put) => isDue(put) && read(put.key) === null);
     if (lost) throw new RoomFailure('lost write', `${place} lacks ${lost.key}`);
+  }
+
+  /**
+   * The room's own check of linearizability cannot decide once a reload has lost a part of the history. This one can.
+   *
+   * @param mayBeStale the ways of reading that promise no fresh value
+   * @throws RoomFailure if a read in `cluster` has missed a write that was acknowledged before it, or has another value
+   */
+  checkReads(cluster: string, mayBeStale: readonly Served[]): void {
+    const clusters = [cluster, ...this.#carriedInto(cluster)];
+    const puts = this.#durable.filter((put) => clusters.includes(put.cluster));
+    for (const { name, answeredGets } of this.#room.world.devices) {
+      for (const get of answeredGets.filter((one) => one.cluster === cluster)) {
+        const place = `a read of ${name} (${get.served})`;
+        this.#checkValue(place, get.key, get.value);
+        const isDue = puts.some(({ key, at }) => key === get.key && at < get.sentAt);
+        if (isDue && get.value === null && !mayBeStale.includes(get.served))
+          throw new RoomFailure('stale read', `${place} lacks ${get.key}`);
+      }
+    }
   }
 
   /** @throws RoomFailure if the screen shows a value that nobody wrote, or a success that no client has seen */

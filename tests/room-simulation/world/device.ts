@@ -1,4 +1,5 @@
 /** A phone, a laptop or the server's machine: its clocks, its sleep, and its place in the network. */
+import type { Served } from '#protocols/shared/contract/client.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import type { ReplicaProcess } from '#runtime/tab/replica/replica-process.ts';
 import type { EpochConfig } from '#runtime/tab/worker-messages.ts';
@@ -37,6 +38,15 @@ export interface AcknowledgedPut extends Pick<EpochConfig, 'cluster' | 'protocol
   readonly at: number;
 }
 
+/** A `get` that has succeeded, as its client's worker reports it. */
+export interface AnsweredGet extends Pick<EpochConfig, 'cluster'> {
+  readonly key: string;
+  readonly value: string | null;
+  readonly served: Served;
+  /** The world's time at which the client got the command, in ms. */
+  readonly sentAt: number;
+}
+
 export class SimulatedDevice {
   readonly name: string;
   readonly scheduler: VirtualScheduler;
@@ -49,6 +59,7 @@ export class SimulatedDevice {
   readonly replicas = new Set<ReplicaProcess>();
   /** What the clients on this device were promised, also those whose tabs have gone. */
   readonly acknowledgedPuts: AcknowledgedPut[] = [];
+  readonly answeredGets: AnsweredGet[] = [];
   readonly #seed: number;
   readonly #draws = new Map<string, number>();
   #sleep: { readonly since: number; readonly tasks: (() => void)[] } | null = null;

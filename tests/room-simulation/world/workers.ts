@@ -1,4 +1,5 @@
 /** Workers and their ports. The programs are the real ones. */
+import type { Command } from '#protocols/shared/contract/commands.ts';
 import type { Platform, WorkerHandle, WorkerKind } from '#runtime/platform/platform.ts';
 import type { SettledCommand } from '#runtime/tab/client/client-machine.ts';
 import { ClientProcess } from '#runtime/tab/client/client-process.ts';
@@ -96,13 +97,24 @@ const programs: Readonly<Record<WorkerKind, Program>> = {
   },
   client(platform, post, { device }) {
     let epoch: EpochConfig | null = null;
-    /** The keys of its puts, by the id of the command. */
-    const keys = new Map<number, string>();
-    const noteAnswer = ({ id, index, result }: SettledCommand): void => {
-      const key = keys.get(id);
-      if (!epoch || key === undefined || !result.ok) return;
+    /** By the id of the command. */
+    const submitted = new Map<number, { readonly command: Command; readonly at: number }>();
+    const noteAnswer = ({ id, index, result, served }: SettledCommand): void => {
+      const sent = submitted.get(id);
+      if (!epoch || !sent || !result.ok) return;
       const { cluster, protocol } = epoch;
-      device.acknowledgedPuts.push({ cluster, protocol, key, index, at: device.scheduler.now });
+      const { command, at: sentAt } = sent;
+      const at = device.scheduler.now;
+      if (command.op === 'put')
+        device.acknowledgedPuts.push({ cluster, protocol, key: command.key, index, at });
+      if (command.op === 'get')
+        device.answeredGets.push({
+          cluster,
+          key: command.key,
+          value: result.value,
+          served,
+          sentAt,
+        });
     };
     const client = new ClientProcess(platform, (message) => {
       if (message.type === 'settled') noteAnswer(message);
@@ -110,7 +122,10 @@ const programs: Readonly<Record<WorkerKind, Program>> = {
     });
     return (data: ToClientWorker) => {
       if (data.type === 'boot') epoch = data.epoch;
-      if (data.type === 'submit' && data.command.op === 'put') keys.set(data.id, data.command.key);
+      const at = device.scheduler.now;
+      if (data.type === 'submit') submitted.set(data.id, { command: data.command, at });
+      if (data.type === 'query')
+        submitted.set(data.id, { command: { op: 'get', key: data.key }, at });
       client.onMessage(data);
     };
   },

@@ -95,7 +95,7 @@ const lieAct = screenFuzzAction(3, (context) => press(context, 'Lie', () => lie(
 
 export const controlFuzzActions = {
   write: screenFuzzAction(12, write),
-  read: screenFuzzAction(1, (context) => {
+  read: screenFuzzAction(4, (context) => {
     const { header } = context.view;
     if (header.phase !== 'running' || protocolNamed(header.protocol).instances) return false;
     const read = context.random.pick(header.ways);

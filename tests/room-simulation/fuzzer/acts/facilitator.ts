@@ -49,11 +49,15 @@ function changeCluster(context: ScreenFuzzContext) {
   const { facilitatorActions } = screen;
   const protocol = drawNextProtocol(context);
   const size = seatsEnough(protocol) + random.between(0, 1);
+  const switchToPbft = () => facilitatorActions.switchToPbft();
   const order = random.pick([
     () => facilitatorActions.changeCluster({ protocol }),
     () => facilitatorActions.changeCluster({ protocol, switches: [], size }),
-    () => facilitatorActions.switchToPbft(),
+    switchToPbft,
   ]);
+  // An offer that a screen still shows under PBFT orders nothing.
+  const running = screen.session.roomConfig?.genesis?.genesis.protocol;
+  if (order === switchToPbft && running === 'pbft') return void order();
   return void oracle.watchOrder(person, order());
 }
 

@@ -51,3 +51,13 @@ test('a process answers each batch once, and its death ends the work', async () 
   await expect(work).rejects.toThrow('ended with 1');
   expect(shares).toEqual([2, 4]);
 });
+
+test('a signal ends work that would never end', async () => {
+  const stop = new AbortController();
+  const worker = new URL('./doubling-worker.ts', import.meta.url);
+  const endless = { next: () => ({ value: 1 }) };
+  const work = runInProcessPool({ jobs: 1, worker, config: {}, signal: stop.signal }, endless, () =>
+    setImmediate(() => stop.abort()),
+  );
+  await expect(work).rejects.toThrow('aborted');
+});

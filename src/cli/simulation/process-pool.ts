@@ -59,6 +59,8 @@ export interface ProcessPoolOptions {
   readonly worker: URL;
   /** Each process gets it as JSON, and reads it with {@link readWorkerConfig}. */
   readonly config: object;
+  /** Ends all processes, also one that hangs. */
+  readonly signal?: AbortSignal;
 }
 
 /** In a process of {@link runInProcessPool}: its `config`. */
@@ -67,7 +69,7 @@ export const readWorkerConfig = <Config>(): Config => JSON.parse(process.argv[2]
 /**
  * Distributes `batches` over several processes. Each takes the next one when it is free.
  *
- * @throws Error if one of them dies.
+ * @throws Error if one of them dies, or when `signal` aborts.
  */
 export async function runInProcessPool<P extends Serializable, S>(
   { jobs, ...work }: ProcessPoolOptions,
@@ -79,13 +81,13 @@ export async function runInProcessPool<P extends Serializable, S>(
 
 /** Feeds one process until no batches are left. */
 async function runWorker<P extends Serializable, S>(
-  { worker, config }: Omit<ProcessPoolOptions, 'jobs'>,
+  { worker, config, signal }: Omit<ProcessPoolOptions, 'jobs'>,
   batches: Iterator<P, void>,
   onResult: (result: S) => void,
 ): Promise<void> {
-  const child = fork(worker, [JSON.stringify(config)]);
-  const died = once(child, 'exit').then(([code]) => {
-    throw new Error(`a process of the campaign ended with ${String(code)}`);
+  const child = fork(worker, [JSON.stringify(config)], { signal });
+  const died = once(child, 'exit').then(([code, killedBy]) => {
+    throw new Error(`a process of the campaign ended with ${String(code ?? killedBy)}`);
   });
   died.catch(() => undefined);
   for (let next = batches.next(); !next.done; next = batches.next()) {

@@ -10,9 +10,12 @@ export const searchCommand = () =>
   defineSubcommand('search', {
     summary: 'Looks for new faults with fresh seeds, for some minutes',
     details:
-      'Shares its time among the searches in cores, rooms, lessons, the printer, the banks and the judge, and prints how much each did. A failure is printed at once, with the command that repeats it. Ctrl-C ends it early, with the same report.',
+      'Shares its time among the searches in cores, rooms, lessons, the printer, the banks and the judge, and prints how much each did. A failure is printed at once, with the command that repeats it. Ctrl-C ends it early, with the same report and the status 130.',
     example: 'npm run lab -- search --minutes 15',
-    exitStatus: { 0: 'nothing was found', 1: 'a run failed' },
+    exitStatus: {
+      0: 'nothing was found',
+      1: 'a run failed, or did not finish',
+    },
   })
     .addOption(integerOption('--minutes <count>', minutesHelp, [1, 10_000]).default(15))
     .addOption(listOption('--only <names>', `some of ${searchNames.join(',')}`))

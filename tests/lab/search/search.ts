@@ -15,6 +15,9 @@ interface SearchOptions {
 /** The status of a process that the signal SIGINT has ended. */
 const interruptedStatus = 130;
 
+/** A run that goes on for this long after the end of the search hangs. */
+const overtimeMinutes = 5;
+
 const titleOf = ({ name, seed }: SearchJob): string => `${name}, seed ${seed}`;
 
 /** Resolves to the exit status. */
@@ -23,12 +26,12 @@ export async function search(options: SearchOptions): Promise<number> {
   const names = only.map((name) => parseChoiceOption('--only', name, searchNames));
   const schedule = new SearchSchedule(names, seed);
   const end = performance.now() + 60_000 * minutes;
-  const running = new Set<string>();
+  const running = new Map<string, SearchJob>();
 
   function* jobsUntilEnd(): Generator<SearchJob, void> {
     while (performance.now() < end) {
       const job = schedule.next();
-      running.add(titleOf(job));
+      running.set(titleOf(job), job);
       const left = Math.ceil((end - performance.now()) / 60_000);
       showProgress(
         `${schedule.total('runs')} runs, ${schedule.total('failed')} failed, ${left} min left`,
@@ -45,21 +48,29 @@ export async function search(options: SearchOptions): Promise<number> {
     for (const line of [...result.failure.split('\n'), result.command]) printLine(`    ${line}`);
   }
 
-  function printReport(): void {
-    endProgress();
-    // One of these may hang, or have killed its process.
-    for (const title of running) printLine(`Not finished: ${title}`);
-    schedule.report().forEach(printLine);
+  function failRunning(reason: string): void {
+    for (const job of running.values()) {
+      const command = `npm run lab -- search --only ${job.name} --seed ${job.seed} --jobs 1 --minutes 1`;
+      onResult({ ...job, command, failure: `not finished: ${reason}`, counts: {}, seconds: 0 });
+    }
   }
 
-  process.once('SIGINT', () => {
-    printReport();
-    process.exit(interruptedStatus);
-  });
+  const stop = new AbortController();
+  const { signal } = stop;
+  // Not `once`: npm passes the signal on, so it comes twice.
+  process.on('SIGINT', () => stop.abort('interrupted'));
+  setTimeout(() => stop.abort('overtime'), 60_000 * (minutes + overtimeMinutes)).unref();
   printLine(`Seeds from ${seed} on, for ${minutes} min`);
   const worker = new URL('./job.ts', import.meta.url);
-  await runInProcessPool({ jobs, worker, config: {} }, jobsUntilEnd(), onResult).finally(
-    printReport,
-  );
+  try {
+    await runInProcessPool({ jobs, worker, config: {}, signal }, jobsUntilEnd(), onResult);
+  } catch (error) {
+    if (signal.reason === 'overtime') failRunning(`it is ${overtimeMinutes} min over the time`);
+    else if (!signal.aborted) failRunning((error as Error).message);
+    stop.abort();
+  }
+  endProgress();
+  schedule.report().forEach(printLine);
+  if (signal.reason === 'interrupted') return interruptedStatus;
   return schedule.total('failed') > 0 ? 1 : 0;
 }

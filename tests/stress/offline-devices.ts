@@ -109,7 +109,7 @@ export async function checkOfflineDevices(
     await devices.close();
   }
   report.figure('configuration', `${devicesCount} devices, ${profile}, gone ${goneMs / 1_000} s`);
-  for (const kind of Object.keys(outages) as OutageKind[]) {
+  for (const kind of new Set(absences.map((one) => one.kind))) {
     const took = absences.filter((one) => one.kind === kind).map(({ returnMs }) => returnMs);
     report.figure(`${kind}: from its return until everybody writes`, formatPercentiles(took));
   }

@@ -1,5 +1,7 @@
 /** What an honest tab accepts from the attackers, and what its screen shows. Runs in the page. */
 import { ownerOf, type MemberId } from '#protocols/shared/contract/ids.ts';
+import { canonical } from '#protocols/shared/kit/encoding/canonical.ts';
+import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { decodeReplies } from '#runtime/host/wire.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
 import type { OnMessageAdmitted } from '#runtime/room/guard/guard.ts';
@@ -34,6 +36,14 @@ export function fingerprintOf({ type, body }: Pick<ClassifiedSection, 'type' | '
   let hash = 0;
   for (const byte of body) hash = (Math.imul(hash, 31) + byte) | 0;
   return `${type} ${hash}`;
+}
+
+/** A digest. It leaves out `proxies` and the count of changes: the facilitator's tab signs anew when it writes for the hall. */
+function ordersOf({ policy, roomConfig }: RoomSession): string {
+  if (!policy || !roomConfig) return 'none';
+  const moderation = { ...roomConfig.moderation, proxies: [] };
+  const settings = { ...roomConfig, moderation, changes: [] };
+  return sha256Hex(canonical([policy.signerKey, policy.delegation, policy.door, settings]));
 }
 
 /** The state of an honest tab at one moment. */
@@ -124,7 +134,7 @@ export class TabMonitor {
     const { holder, entries } = view.store;
     return {
       facilitators: session.facilitators,
-      orders: JSON.stringify([phase, epoch, frozen, lessons.isOn, session.policy?.signature]),
+      orders: JSON.stringify([phase, epoch, frozen, lessons.isOn, ordersOf(session)]),
       ring: view.seats.map(({ id }) => id),
       committed: Math.max(
         clusterCommitIndex(view.seats),

@@ -1,6 +1,6 @@
 /** Ballots that fail ("Paxos Made Simple", §2.4): the proposer of single-decree Paxos gives up, waits, and tries again. */
 import type { Message } from './messages.ts';
-import { armTimer, note, timers, type Paxos, type Proposer } from './state.ts';
+import { armTimer, note, ownerOf, timers, type Paxos, type Proposer } from './state.ts';
 
 /** The end of §2.2: an acceptor has promised a higher ballot, so the proposer gives up its own (SP7). */
 export function onRefused(paxos: Paxos, proposer: Proposer, refusal: Message<'Refused'>): void {
@@ -13,7 +13,8 @@ export function onRefused(paxos: Paxos, proposer: Proposer, refusal: Message<'Re
 
 /**
  * §2.4: another proposer runs the ballot `by` in `slot`. Two proposers could outbid each other for ever, so this one
- * gives up and waits a random time. If it is waiting already, the wait begins again (SP7).
+ * gives up and waits a random time. If it is waiting already, the wait begins again, but only once for each
+ * proposer: one that hears nobody runs ballots without end (SP7).
  */
 export function onHigherBallot(paxos: Paxos, slot: number, by: number): void {
   const { state, rules, context } = paxos;
@@ -21,9 +22,11 @@ export function onHigherBallot(paxos: Paxos, slot: number, by: number): void {
   if (slot !== state.decidedUpTo + 1) return;
   const isOutbid = proposer !== null && by > proposer.ballot;
   const isBackingOff = proposer === null && state.running.has(timers.retry);
-  if (!isOutbid && !isBackingOff) return;
+  const rival = ownerOf(state, by);
+  if (isOutbid) giveUpBallot(paxos, proposer, by);
+  else if (isBackingOff && !state.yieldedTo.includes(rival)) state.yieldedTo.push(rival);
+  else return;
 
-  if (proposer) giveUpBallot(paxos, proposer, by);
   const [ticksMin, ticksMax] = rules.backOff(state.failures, context.timing.electionTicksMin);
   armTimer(paxos, timers.retry, ticksMin, ticksMax);
 }
@@ -37,6 +40,7 @@ export function onRetryTimeout(paxos: Paxos): void {
 /** @param by the higher ballot; `null` if too few have answered */
 function giveUpBallot(paxos: Paxos, proposer: Proposer, by: number | null): void {
   paxos.state.failures++;
+  paxos.state.yieldedTo = [];
   paxos.state.proposer = null;
   note(paxos, { note: 'ballotLost', slot: proposer.slot, ballot: proposer.ballot, by });
 }

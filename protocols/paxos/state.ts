@@ -126,6 +126,8 @@ export interface PaxosState extends LogState {
   seen: number;
   /** Its ballots that were lost in the next slot. They lengthen its back-off (SP7). */
   failures: number;
+  /** The proposers for which its present back-off has begun again (SP7). */
+  yieldedTo: ReplicaId[];
 
   // The learner.
 
@@ -218,6 +220,7 @@ export function initialState(context: ReplicaContext, setting: Setting): PaxosSt
     answered: new Map(),
     running: new Set(),
     failures: 0,
+    yieldedTo: [],
     polls: 0,
     idleSince: 0,
     anyFrom: null,

@@ -150,12 +150,20 @@ describe('[SP7] a lost ballot', () => {
     expect([bench.receive(0, message).effects, bench.state.seen]).toEqual([[], 0]);
   });
 
-  test('each ballot of another begins the wait again; one for a later slot does not', () => {
+  test('a ballot of another begins the wait again; one for a later slot does not', () => {
     const bench = preparing();
     expect(bench.receive(2, prepare(2, 2)).timers).not.toHaveProperty(timers.retry);
     expect(bench.receive(2, prepare(2)).notes).toMatchObject([{ note: 'ballotLost', by: 2 }]);
     const { notes, timers: set } = bench.receive(0, prepare(3));
     expect([notes, set]).toEqual([[], { retry: [300, 600] }]);
+  });
+
+  test('a proposer that runs ballots without end delays each wait only once', () => {
+    const bench = preparing();
+    const setsWait = (ballot: number) => timers.retry in bench.receive(2, prepare(ballot)).timers;
+    expect([2, 5, 8, 11].map(setsWait)).toEqual([true, true, false, false]);
+    expect(bench.timeout(timers.retry).sent[0]).toMatchObject(prepare(13));
+    expect([14, 17, 20].map(setsWait)).toEqual([true, true, false]);
   });
 
   test('a replica without a request waits for nothing', () => {

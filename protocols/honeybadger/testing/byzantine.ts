@@ -156,7 +156,11 @@ const falseShares: Kind = {
   begin: (behaviour, liar) =>
     editSends(victimsOf(behaviour, liar), (message, to) => {
       if (message.type === 'SHARES') {
-        return send(to, { ...message, shares: message.shares.map(falsified) });
+        // Another lie may pass on the shares of others, which the liar cannot sign.
+        const shares = message.shares.map((one) =>
+          one.signer === liar.self ? falsified(one) : one,
+        );
+        return send(to, { ...message, shares });
       }
       const isCoin = message.type === 'COIN' && isOwn(message, liar.self);
       return send(to, isCoin ? { ...message, statement: falsified(message.statement) } : message);

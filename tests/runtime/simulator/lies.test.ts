@@ -169,5 +169,12 @@ describe.each(bySuiteSize<readonly ProtocolName[]>({ quick: ['raft'], full: prot
         else expect(Math.min(...commits)).toBeGreaterThanOrEqual(writes);
       },
     );
+
+    const passesOn = isTolerant && menu.some(({ id }) => id === 'G20');
+    test.each(passesOn ? menu : [])('$id copes with the messages that G20 passes on', ({ id }) => {
+      const script = scriptOf(name, id, { liar: 0, away: 3 });
+      const steps = [startLieStep(0, 'G20'), ...script.steps];
+      expect(runScript({ harness }, { ...script, steps }).violation).toBeNull();
+    });
   },
 );

@@ -19,6 +19,8 @@ export function playHealStep(
     leader = healed.reachGoal();
   }
   if (step.lasts) healed.keep(leader);
-  if (step.lasts && stage >= 3) healed.commitUnderLoad(leader);
-  return step.measuresCost && stage >= 3 ? measureCommandCost(cluster, healed) : null;
+  if (stage < 3) return null;
+  const cost = step.measuresCost ? measureCommandCost(cluster, healed) : null;
+  if (step.lasts) healed.commitUnderLoad(leader);
+  return cost;
 }

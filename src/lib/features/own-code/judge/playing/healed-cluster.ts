@@ -10,6 +10,7 @@ const goalTimeoutsMax = 50;
 const stuckTimeoutsMax = 5;
 /** In election timeouts. A file may send an entry, commit it and announce that in three of its heartbeats. */
 const busyTimeoutsMax = 3;
+const writesPerHeartbeat = 3;
 /** Messages for each follower within {@link floodMs} that bring no progress. A heartbeat every 10 ms stays below this. */
 const floodMessages = { base: 400, perEntry: 20, entriesMax: 100 } as const;
 const floodMs = 1_300;
@@ -23,6 +24,7 @@ export class HealedCluster {
   readonly #replicas: readonly JudgedReplica[];
   readonly #stage: StageNumber;
   readonly #flights: { readonly at: number; readonly posted: PostedMessage }[] = [];
+  #flightMs: number;
   /** The number of the cluster's messages that have left, or are lost. */
   #launched: number;
   /** By replica: the term of the last Append that it got since the healing. */
@@ -43,6 +45,7 @@ export class HealedCluster {
     this.#ids = among;
     this.#replicas = among.map((id) => cluster.replica(id));
     this.#stage = stage;
+    this.#flightMs = cluster.timing.flight;
     this.#launched = keepsMessages ? 0 : cluster.posted.length;
     this.#progressAt = cluster.now;
     this.#idle = { since: cluster.now, messages: 0 };
@@ -102,15 +105,18 @@ export class HealedCluster {
   /**
    * Clients write faster than followers answer, and all must commit the first of these commands meanwhile. A file that
    * commits only when it has nothing more to send passes every run with a pause, and starves in a busy room.
+   *
+   * The network stays slower from here on. So a few writes in each heartbeat are enough, and short timers still expire.
    */
   commitUnderLoad(leader: JudgedReplica): void {
     const cluster = this.#cluster;
-    const { electionMax, flight } = cluster.timing;
+    const { electionMax, heartbeat, flight } = cluster.timing;
+    this.#flightMs = Math.max(flight, Math.ceil(heartbeat / writesPerHeartbeat));
     const index = leader.observed.log.length + 1;
     const began = cluster.now;
     while (leader.observed.role === 'leader') {
       cluster.request(leader.id);
-      this.playUntil(cluster.now + flight);
+      this.playUntil(cluster.now + this.#flightMs);
       const unmetGoal = this.#unmetCommitOf(leader, index);
       if (!unmetGoal) return;
       if (cluster.now - began > busyTimeoutsMax * electionMax)
@@ -220,11 +226,11 @@ export class HealedCluster {
   }
 
   #launch(): void {
-    const { posted: all, now, timing } = this.#cluster;
+    const { posted: all, now } = this.#cluster;
     for (const posted of all.slice(this.#launched)) {
       const isInside = this.#ids.includes(posted.from) && this.#ids.includes(posted.to);
       if (isInside && posted.arrivals === 0)
-        this.#flights.push({ at: now + timing.flight, posted });
+        this.#flights.push({ at: now + this.#flightMs, posted });
     }
     this.#launched = all.length;
   }

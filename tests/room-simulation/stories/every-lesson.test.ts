@@ -1,5 +1,6 @@
 /** Every lesson for rooms, once. `npm run lab -- search` plays them with fresh seeds, at all sizes. */
 import { expect, test } from 'vitest';
+import { hasSecretCards } from '#features/workshop/lessons/lesson-run.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
 import {
   describeLecturePlan,
@@ -29,3 +30,18 @@ test.each(
   const { failure } = await playLecture(plan);
   expect(failure, `${describeLecturePlan(plan)}\n${lectureCommandOf(plan)}\n`).toBeNull();
 });
+
+// Other lessons begin the step again.
+test.each(lessonsForRooms.filter(hasSecretCards))(
+  '$id has true pictures although the lecturer reloads in its last step',
+  async ({ id, steps }) => {
+    const end = { step: steps.length - 1, afterMs: 0 };
+    const { failure } = await playLecture({
+      ...lecturePlanOf({ lesson: id, seed: 1, people: 5 }),
+      isLecturerWall: true,
+      reload: { ...end, phase: 'watch', who: 'the lecturer' },
+      leave: { ...end, phase: 'verdict', how: 'goodbye' },
+    });
+    expect(failure).toBeNull();
+  },
+);

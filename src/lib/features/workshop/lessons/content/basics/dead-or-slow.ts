@@ -21,22 +21,22 @@ function silenceOf({ condition, cutTo, voters }: ReportedReplica): string | null
   return condition === 'paused' ? 'asleep' : 'crashed';
 }
 
-function beforeAndNow({ historyOf, leader }: ObservedCluster): StepPicture {
-  const silenceBefore = (one: ReportedReplica) =>
-    historyOf(one)
-      .flatMap(({ replica }) =>
-        replica.condition === 'starting' ? [] : (silenceOf(replica) ?? []),
-      )
-      .at(0);
+/** It needs no earlier report: a presenter who reloads loses those, and a lesson with cards then goes on. */
+function cardsAndNow({ A, B, C, leader }: ObservedCluster): StepPicture {
+  const cards = new Map([
+    [A, 'crashed'],
+    [B, 'asleep'],
+    [C, 'cut off'],
+  ]);
   const silenceCell = (silence?: string | null) =>
     silence ? { ...textCell(silence, 'fault'), note: 'silent' } : textCell('runs');
   const nowCell = (one: ReportedReplica) => {
     if (silenceOf(one) || one.term !== leader?.term) return silenceCell(silenceOf(one));
     const cell = textCell(one === leader ? 'leads' : 'follows', 'done');
-    return silenceBefore(one) ? markedCell({ ...cell, note: 'back' }) : cell;
+    return cards.has(one) ? markedCell({ ...cell, note: 'back' }) : cell;
   };
   const rows = [
-    { label: 'earlier', cellOf: (one: ReportedReplica) => silenceCell(silenceBefore(one)) },
+    { label: 'its card', cellOf: (one: ReportedReplica) => silenceCell(cards.get(one)) },
     { label: 'now', cellOf: nowCell },
   ];
   return { hasRing: false, panels: [seatTable('', rows)] };
@@ -93,7 +93,7 @@ export const deadOrSlowLesson: Lesson = {
         roleAct('C', 'Heal the links', healAction),
       ],
       caption: 'The other replicas never learn why these three were silent.',
-      show: beforeAndNow,
+      show: cardsAndNow,
       waits: 'a leader',
       until: ({ all, leader }) => all.every((one) => isReplicaUp(one) && one.term === leader?.term),
       result: ({ leader }) =>

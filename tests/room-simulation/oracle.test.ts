@@ -100,6 +100,12 @@ test('a screen that has just woken may take more than a second to draw an order'
   expect([failure, plan.steps.length]).toEqual([null, 4]);
 });
 
+test('a replica that is cut off owes no later write, although HotStuff counts empty blocks', async () => {
+  const acts = 'write 0 0 1000, write 0 0 1000, cut 3 0 1000, write 0 0 12000';
+  const { failure, plan } = await play(`1 hotstuff wifi; Ana, Ben, Cleo, Dan; ${acts}`);
+  expect([failure, plan.steps.length]).toEqual([null, 4]);
+});
+
 test('the offer of PBFT orders nothing in a room that runs it', async () => {
   const offer = vi.spyOn(ClusterStarter.prototype, 'switchToPbft');
   const { failure } = await play('1 pbft wifi; Ana, Ben, Cleo, Dan; change the cluster 0 609 3000');

@@ -1,5 +1,6 @@
 /** The writes of a room's people: which were acknowledged, and which stores must have them. */
 import type { Served } from '#protocols/shared/contract/client.ts';
+import { detailOf } from '#protocols/pbft/summary.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { clusterIdOf, genesisDigest, type Genesis } from '#runtime/room/epoch/genesis.ts';
 import type { InspectedReplica } from '#runtime/tab/replica/replica-process.ts';
@@ -61,16 +62,19 @@ export class WriteLedger {
   }
 
   /**
-   * A replica has a write once it has committed the index of the answer, and from the start of an epoch that carries it.
+   * A replica has a write once it has executed the index of the answer, and from the start of an epoch that carries it.
    *
    * @throws RoomFailure if the store of this honest replica lacks such a write, or has a value that nobody wrote
    */
-  checkReplica(name: string, { cluster, summary, read }: InspectedReplica): void {
+  checkReplica(name: string, replica: InspectedReplica): void {
+    const { cluster, executedAt, read } = replica;
     const place = `the replica of ${name}`;
     for (const key of this.#values.keys()) this.#checkValue(place, key, read(key));
     const earlier = this.#carriedInto(cluster);
     const isDue = (put: AcknowledgedPut): boolean =>
-      put.cluster === cluster ? put.index <= summary.commitIndex : earlier.includes(put.cluster);
+      put.cluster === cluster
+        ? put.index <= executedAt && !mayRollBack(put.protocol, replica)
+        : earlier.includes(put.cluster);
     const lost = this.#durable.find((put) => isDue(put) && read(put.key) === null);
     if (lost) throw new RoomFailure('lost write', `${place} lacks ${lost.key}`);
   }
@@ -126,6 +130,10 @@ export class WriteLedger {
     return before === undefined ? [] : [before, ...this.#carriedInto(before)];
   }
 }
+
+/** PBFT may execute a slot before it is committed. Another command may then get its index. */
+const mayRollBack = (protocol: string, { summary }: InspectedReplica): boolean =>
+  protocol === 'pbft' && (detailOf(summary)?.slots.some(({ tentative }) => tentative) ?? false);
 
 function doneWritesOn({ view, guest }: Person): readonly Put[] {
   if (guest) {

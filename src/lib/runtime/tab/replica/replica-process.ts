@@ -93,6 +93,8 @@ export interface InspectedReplica {
   readonly id: MemberId;
   readonly cluster: string;
   readonly summary: ReplicaSummary;
+  /** As `Service.executedAt`. The summary's `commitIndex` counts slots or blocks in some protocols. */
+  readonly executedAt: number;
   /** The value of `key` in its store; `null` if there is none. */
   readonly read: (key: string) => string | null;
 }
@@ -139,7 +141,8 @@ export class ReplicaProcess {
     const { self, epoch } = this.#boot;
     const { core, service } = this.#running;
     const summary = protocolNamed(epoch.protocol).summarize(core.state);
-    return { id: self, cluster: epoch.cluster, summary, read: service.store.read };
+    const { executedAt, store } = service;
+    return { id: self, cluster: epoch.cluster, summary, executedAt, read: store.read };
   }
 
   onMessage(message: ToReplicaWorker): void {

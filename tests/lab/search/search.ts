@@ -16,7 +16,7 @@ interface SearchOptions {
 const interruptedStatus = 130;
 
 /** A run that goes on for this long after the end of the search hangs. */
-const overtimeMinutes = 5;
+const overtimeMinutes = 10;
 
 const titleOf = ({ name, seed }: SearchJob): string => `${name}, seed ${seed}`;
 

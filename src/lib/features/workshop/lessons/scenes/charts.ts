@@ -150,12 +150,19 @@ export function eventSpansOf(
   });
 }
 
-/** The first write of its client: it waits, and then it is committed. */
-export const writeLane = (observed: ObservedCluster, one: ReportedReplica): Lane => ({
+/**
+ * The first write of its client: it waits, and then it is committed. A report may have the answer before the events that
+ * led to it. So the write also waits until the client's own replica has it.
+ */
+export const writeLane = (
+  observed: ObservedCluster,
+  one: ReportedReplica,
+  { key, value }: { readonly key: string; readonly value: string },
+): Lane => ({
   label: 'Write',
-  spans: spansOf(observed, one, ({ commands, answers, answer }) => {
+  spans: spansOf(observed, one, ({ commands, answers, answer, store }) => {
     if (commands.length === 0 || commands.length < answers.length) return null;
-    return answer
+    return answer && store[key] === value
       ? markedCell(valueCell(formatLogEntry(commands.at(-1) ?? ''), 'done'))
       : textCell('waits', 'waits');
   }),

@@ -14,7 +14,6 @@ import {
 import {
   barsOfSteps,
   barsPanel,
-  eventSpansOf,
   spansOf,
   tallyPanel,
   timelinePanel,
@@ -58,24 +57,29 @@ function promisesToLeader({ all, leader, seats }: ObservedCluster): StepPicture 
   return { panels: [tallyPanel('', [promises])] };
 }
 
-function writeAfterRestart(observed: ObservedCluster): StepPicture {
-  const { L, all, names } = observed;
-  const phases = all
-    .flatMap((one) =>
-      eventSpansOf(observed, one, 'electionStarted', ({ number }) =>
-        textCell(`ballot ${number}`, 'waits'),
-      ),
-    )
+/** Reports arrive in any order. So a ballot stands at the first one that has it, from its leader or from another replica. */
+function ballotSpansOf({ all, events, historyOf, stepMs }: ObservedCluster) {
+  const reports = all.flatMap((one) => historyOf(one));
+  return events('electionStarted')
+    .map(({ number }) => {
+      const times = reports.flatMap(({ atMs, replica }) => (replica.term >= number ? atMs : []));
+      const atMs = Math.min(stepMs, ...times);
+      return { fromMs: atMs, toMs: atMs, cell: textCell(`ballot ${number}`, 'waits') };
+    })
     .sort((a, b) => a.fromMs - b.fromMs);
+}
+
+function writeAfterRestart(observed: ObservedCluster): StepPicture {
+  const { L, names } = observed;
   const leaders = spansOf(observed, L, (then) =>
     then.follows && isReplicaUp(then)
       ? textCell(names([then.follows]), 'leads')
       : textCell('nobody', 'missing'),
   );
   const lanes = [
-    { label: 'First phase', spans: phases },
+    { label: 'First phase', spans: ballotSpansOf(observed) },
     { label: 'Leader', spans: leaders },
-    writeLane(observed, L),
+    writeLane(observed, L, { key: 'count', value: '11' }),
   ];
   return { panels: [timelinePanel(observed, '', lanes, 4_000)] };
 }
@@ -150,7 +154,7 @@ export const whatALeaderSavesLesson: Lesson = {
       show: writeAfterRestart,
       waits: 'a decision',
       until: ({ L, leader, stillSeconds }) =>
-        L.answer !== null && leader !== undefined && stillSeconds >= 2,
+        L.answer !== null && L.store['count'] === '11' && leader !== undefined && stillSeconds >= 2,
       result: ({ events, leader }) =>
         events('electionStarted').length > 0
           ? `This write had to wait for a new first phase. ${leader?.name} leads now.`

@@ -51,7 +51,7 @@ function leadersAndWrite(observed: ObservedCluster): StepPicture {
   const lanes = [
     { label: 'Leader', spans: leaders },
     { label: 'Timeout', spans: timeouts },
-    writeLane(observed, B),
+    writeLane(observed, B, { key: 'lunch', value: 'pizza' }),
   ];
   return { panels: [timelinePanel(observed, '', lanes, 4_000)] };
 }

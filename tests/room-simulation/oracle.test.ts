@@ -2,6 +2,7 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { Service } from '#protocols/shared/contract/service.ts';
 import { KeyValueStore } from '#protocols/shared/contract/state-machine.ts';
+import { hallWriteLimits } from '#runtime/hall/write-queue.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import { ClusterStarter } from '#ui/panels/facilitator/cluster-starter.ts';
 import { present } from '../setup/present.ts';
@@ -104,6 +105,15 @@ test('a replica that is cut off owes no later write, although HotStuff counts em
   const acts = 'write 0 0 1000, write 0 0 1000, cut 3 0 1000, write 0 0 12000';
   const { failure, plan } = await play(`1 hotstuff wifi; Ana, Ben, Cleo, Dan; ${acts}`);
   expect([failure, plan.steps.length]).toEqual([null, 4]);
+});
+
+test('a guest of the hall gets the answer of a slow cluster after “unknown”', async () => {
+  const acts = 'hall 0 857 3000, clear the site data 1 467 1000';
+  const { failure, recovered } = await play(
+    `1 hotstuff lecture writing; Ana, Ben, Cleo, Dan, Eva; ${acts}`,
+  );
+  expect(failure).toBeNull();
+  expect(present(recovered).tookMs).toBeGreaterThan(hallWriteLimits.timeoutMs);
 });
 
 test('the offer of PBFT orders nothing in a room that runs it', async () => {

@@ -3,6 +3,7 @@ import type { HistoryVerdict } from '#protocols/shared/checking/linearizability/
 import { hasLog } from '#protocols/shared/contract/protocol.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { isSampleText } from '#runtime/controls/sample-commands.ts';
+import { hallWriteLimits } from '#runtime/hall/write-queue.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import { hiddenTextPlaceholder } from '#ui/cluster/model/foreign/text-filter.ts';
 import { applicantNumberOf } from '#ui/cluster/status/signaling-view.ts';
@@ -32,6 +33,10 @@ const undoEveryMs = 2_000;
 
 /** A synchronous protocol loses an instance that begins before all links are up. People begin another after this long. */
 const instanceMsMax = 20_000;
+
+/** The hall calls the outcome of a slow write unknown. Its answer still comes, unless the guest has written again. */
+const mayComeLate = (waitedMs: number): boolean =>
+  waitedMs > hallWriteLimits.timeoutMs && waitedMs < 3 * hallWriteLimits.timeoutMs;
 
 export interface RecoveryResult {
   /** From the end of the faults to the last answer, in ms. */
@@ -266,7 +271,10 @@ export class RecoveryCheck {
 
   /** Returns a check that writes for each person, again only if a screen says that the outcome will not come. */
   #answerCheck(people = () => this.#admitted): () => string | null {
-    const keys = new Map<Person, { readonly key: string; readonly by: unknown }>();
+    const keys = new Map<
+      Person,
+      { readonly key: string; readonly by: unknown; readonly at: number }
+    >();
     const decidedBefore = new Map<string, number>();
     let begunAt = this.#room.now;
     const isAnswered = (person: Person): boolean => {
@@ -276,11 +284,13 @@ export class RecoveryCheck {
       const sent = keys.get(person);
       const state = sent && sent.by === (guest ?? screen) ? stateOf(person, sent.key) : 'unknown';
       if (state === 'done' || state === 'waiting') return state === 'done';
+      if (guest && sent && state === 'unknown' && mayComeLate(this.#room.now - sent.at))
+        return false;
       if (guest ? !guest.state.isHostReachable : !view) return false;
       const put = this.#oracle.writes.newPut();
       if (guest) guest.write(put);
       else sendPut(person, put);
-      keys.set(person, { key: put.key, by: guest ?? screen });
+      keys.set(person, { key: put.key, by: guest ?? screen, at: this.#room.now });
       return false;
     };
     return () => {

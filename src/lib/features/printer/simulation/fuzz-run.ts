@@ -122,7 +122,7 @@ class PrinterFuzzRun implements PrintingWithChecker {
     if (!this.#awaitLock(() => holder() >= 0)) return null;
     const endedAt = queue.now;
     this.#inject({ type: 'vanish', client: holder() });
-    if (!this.#runUntil(() => holder() >= 0, 2 * ttl)) {
+    if (!this.#isReachedInTime(() => holder() >= 0, 2 * ttl)) {
       monitor.found([{ id: 'LKI4', text: 'nobody has the lock 2 T after the end of its holder' }]);
     }
     return (queue.now - endedAt) / ttl;
@@ -136,7 +136,7 @@ class PrinterFuzzRun implements PrintingWithChecker {
     for (const client of machines.keys()) if (client > 0) this.#inject({ type: 'vanish', client });
     this.#openSessions(1);
     const here = (): string => printing.printServer.lockView.here.join();
-    if (!this.#runUntil(() => here() === machines[0]?.self, 3 * printing.ttl)) {
+    if (!this.#isReachedInTime(() => here() === machines[0]?.self, 3 * printing.ttl)) {
       monitor.found([{ id: 'LKI6', text: `after 3 T, the sessions are [${here()}]` }]);
     }
     for (const [person, { self, isUp }] of machines.entries()) {
@@ -147,6 +147,18 @@ class PrinterFuzzRun implements PrintingWithChecker {
         { id: 'LKI5', text: `the watch of person ${person} stays behind its replica` },
       ]);
     }
+  }
+
+  /** LKI4, LKI6: three requests in a row may add to `ticks`. Each counts like the slowest so far, but at most as T. */
+  #isReachedInTime(isReached: () => boolean, ticks: Ticks): boolean {
+    const { clients, queue } = this.simulation;
+    let slowest = 0;
+    const isReachedWhileTiming = (): boolean => {
+      slowest = Math.max(slowest, queue.now - clients.waitingSince());
+      return isReached();
+    };
+    if (this.#runUntil(isReachedWhileTiming, ticks)) return true;
+    return this.#runUntil(isReached, 3 * Math.min(slowest, this.printing.ttl));
   }
 
   /** Returns whether `isReached` holds in the end. If it does not although the cluster answers, the lock is stuck. */

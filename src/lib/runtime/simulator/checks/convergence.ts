@@ -14,6 +14,8 @@ const boundTimeouts = 60;
  * Time limit to catch up while clients write. The slowest of 3,000 runs took half of it; a liar led every fifth view.
  */
 const catchUpTimeouts = 50;
+/** After a load, so many requests without an answer add one timeout: replicas also order those of clients that are gone. */
+const backlogPerTimeout = 4;
 /** How long it must stay converged: no leader may lose its place without a reason. */
 const stableTimeouts = 4;
 /** How long a core with tangled links must serve its clients. */
@@ -89,7 +91,8 @@ export class ConvergenceCheck {
     if (text !== null) return now < this.#deadline ? 'waiting' : { id: 'I17', text };
     load.calm();
     this.#load = null;
-    this.#deadline = now + this.#ticks(boundTimeouts);
+    const backlog = this.#simulation.clients.history.filter(({ result }) => !result).length;
+    this.#deadline = now + this.#ticks(boundTimeouts + Math.floor(backlog / backlogPerTimeout));
     return 'waiting';
   }
 

@@ -122,6 +122,11 @@ export class HealedCluster {
       if (cluster.now - began > busyTimeoutsMax * electionMax)
         throw unmetGoal(`${formatSeconds(cluster.now - began)} of constant writes`);
     }
+    throw brokenRuleError(
+      'leader-stays',
+      leader.id,
+      `led while clients wrote on a working network, but is now a ${leader.observed.role}.`,
+    );
   }
 
   #isFlooding(): boolean {

@@ -66,10 +66,12 @@ export async function search(options: SearchOptions): Promise<number> {
     await runInProcessPool({ jobs, worker, config: {}, signal }, jobsUntilEnd(), onResult);
   } catch (error) {
     if (signal.reason === 'overtime') failRunning(`it is ${overtimeMinutes} min over the time`);
-    else if (!signal.aborted) failRunning((error as Error).message);
+    else if (!signal.aborted)
+      failRunning(`${(error as Error).message}, in this run or in one beside it`);
     stop.abort();
   }
   endProgress();
+  for (const title of running.keys()) printLine(`Interrupted: ${title}`);
   schedule.report().forEach(printLine);
   if (signal.reason === 'interrupted') return interruptedStatus;
   return schedule.total('failed') > 0 ? 1 : 0;

@@ -34,9 +34,12 @@ const undoEveryMs = 2_000;
 /** A synchronous protocol loses an instance that begins before all links are up. People begin another after this long. */
 const instanceMsMax = 20_000;
 
-/** The hall calls the outcome of a slow write unknown. Its answer still comes, unless the guest has written again. */
+/** After this long, the hall has forgotten who wrote. */
+const lateAnswerMsMax = 35_000;
+
+/** The hall calls the outcome of a slow write unknown. Its answer may still come, unless the guest has written again. */
 const mayComeLate = (waitedMs: number): boolean =>
-  waitedMs > hallWriteLimits.timeoutMs && waitedMs < 3 * hallWriteLimits.timeoutMs;
+  waitedMs > hallWriteLimits.timeoutMs && waitedMs < lateAnswerMsMax;
 
 export interface RecoveryResult {
   /** From the end of the faults to the last answer, in ms. */

@@ -71,9 +71,12 @@ export class WriteLedger {
     const place = `the replica of ${name}`;
     for (const key of this.#values.keys()) this.#checkValue(place, key, read(key));
     const earlier = this.#carriedInto(cluster);
+    // A snapshot sets `executedAt` to 0. Its newest write then shows how far it goes.
+    const held = this.#durable.filter((put) => put.cluster === cluster && read(put.key) !== null);
+    const reached = Math.max(executedAt, ...held.map(({ index }) => index));
     const isDue = (put: AcknowledgedPut): boolean =>
       put.cluster === cluster
-        ? put.index <= executedAt && !mayRollBack(put.protocol, replica)
+        ? put.index <= reached && !mayRollBack(put.protocol, replica)
         : earlier.includes(put.cluster);
     const lost = this.#durable.find((put) => isDue(put) && read(put.key) === null);
     if (lost) throw new RoomFailure('lost write', `${place} lacks ${lost.key}`);
@@ -90,10 +93,10 @@ export class WriteLedger {
     const puts = this.#durable.filter((put) => clusters.includes(put.cluster));
     for (const { name, answeredGets } of this.#room.world.devices) {
       for (const get of answeredGets.filter((one) => one.cluster === cluster)) {
-        const place = `a read of ${name} (${get.served})`;
+        const place = `a read of ${name} (${get.mode})`;
         this.#checkValue(place, get.key, get.value);
         const isDue = puts.some(({ key, at }) => key === get.key && at < get.sentAt);
-        if (isDue && get.value === null && !mayBeStale.includes(get.served))
+        if (isDue && get.value === null && !mayBeStale.includes(get.mode))
           throw new RoomFailure('stale read', `${place} lacks ${get.key}`);
       }
     }

@@ -42,7 +42,8 @@ export interface AcknowledgedPut extends Pick<EpochConfig, 'cluster' | 'protocol
 export interface AnsweredGet extends Pick<EpochConfig, 'cluster'> {
   readonly key: string;
   readonly value: string | null;
-  readonly served: Served;
+  /** What the client has asked for. An answer's own label must not excuse it. */
+  readonly mode: Served;
   /** The world's time at which the client got the command, in ms. */
   readonly sentAt: number;
 }

@@ -11,6 +11,7 @@ import {
   type EpochConfig,
   type ToClientWorker,
 } from '#runtime/tab/worker-messages.ts';
+import type { AnsweredGet } from './device.ts';
 import { SimulatedThread } from './thread.ts';
 
 /** Time for a message between two threads, in ms. */
@@ -79,6 +80,10 @@ const copyOf = (message: unknown, transfer: Transferable[]): unknown =>
     ? structuredClone(message, { transfer })
     : message;
 
+interface SentCommand extends Pick<AnsweredGet, 'mode' | 'sentAt'> {
+  readonly command: Command;
+}
+
 type Program = (
   platform: Platform,
   post: (message: unknown, transfer?: Transferable[]) => void,
@@ -98,23 +103,17 @@ const programs: Readonly<Record<WorkerKind, Program>> = {
   client(platform, post, { device }) {
     let epoch: EpochConfig | null = null;
     /** By the id of the command. */
-    const submitted = new Map<number, { readonly command: Command; readonly at: number }>();
-    const noteAnswer = ({ id, index, result, served }: SettledCommand): void => {
+    const submitted = new Map<number, SentCommand>();
+    const noteAnswer = ({ id, index, result }: SettledCommand): void => {
       const sent = submitted.get(id);
       if (!epoch || !sent || !result.ok) return;
       const { cluster, protocol } = epoch;
-      const { command, at: sentAt } = sent;
+      const { command, mode, sentAt } = sent;
       const at = device.scheduler.now;
       if (command.op === 'put')
         device.acknowledgedPuts.push({ cluster, protocol, key: command.key, index, at });
       if (command.op === 'get')
-        device.answeredGets.push({
-          cluster,
-          key: command.key,
-          value: result.value,
-          served,
-          sentAt,
-        });
+        device.answeredGets.push({ cluster, key: command.key, value: result.value, mode, sentAt });
     };
     const client = new ClientProcess(platform, (message) => {
       if (message.type === 'settled') noteAnswer(message);
@@ -122,10 +121,11 @@ const programs: Readonly<Record<WorkerKind, Program>> = {
     });
     return (data: ToClientWorker) => {
       if (data.type === 'boot') epoch = data.epoch;
-      const at = device.scheduler.now;
-      if (data.type === 'submit') submitted.set(data.id, { command: data.command, at });
+      const sentAt = device.scheduler.now;
+      if (data.type === 'submit')
+        submitted.set(data.id, { command: data.command, mode: 'log', sentAt });
       if (data.type === 'query')
-        submitted.set(data.id, { command: { op: 'get', key: data.key }, at });
+        submitted.set(data.id, { command: { op: 'get', key: data.key }, mode: data.read, sentAt });
       client.onMessage(data);
     };
   },

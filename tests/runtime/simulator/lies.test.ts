@@ -170,11 +170,15 @@ describe.each(bySuiteSize<readonly ProtocolName[]>({ quick: ['raft'], full: prot
       },
     );
 
+    // A commander that lies may give no order at all.
+    const liar = harness.protocol.instances ? 1 : 0;
     const passesOn = isTolerant && menu.some(({ id }) => id === 'G20');
     test.each(passesOn ? menu : [])('$id copes with the messages that G20 passes on', ({ id }) => {
-      const script = scriptOf(name, id, { liar: 0, away: 3 });
-      const steps = [startLieStep(0, 'G20'), ...script.steps];
-      expect(runScript({ harness }, { ...script, steps }).violation).toBeNull();
+      const script = scriptOf(name, id, { liar, away: 3 });
+      const steps = [startLieStep(liar, 'G20'), ...script.steps];
+      const { violation, commits } = runScript({ harness }, { ...script, steps });
+      expect(violation).toBeNull();
+      expect(commits).toBeGreaterThan(0);
     });
   },
 );

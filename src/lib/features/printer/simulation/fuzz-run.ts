@@ -149,7 +149,7 @@ class PrinterFuzzRun implements PrintingWithChecker {
     }
   }
 
-  /** LKI4, LKI6: three requests in a row may add to `ticks`. Each counts like the slowest so far, but at most as T. */
+  /** LKI4, LKI6: three requests in a row may add to `ticks`. Each counts like the slowest so far, but at most as T/2. */
   #isReachedInTime(isReached: () => boolean, ticks: Ticks): boolean {
     const { clients, queue } = this.simulation;
     let slowest = 0;
@@ -158,7 +158,7 @@ class PrinterFuzzRun implements PrintingWithChecker {
       return isReached();
     };
     if (this.#runUntil(isReachedWhileTiming, ticks)) return true;
-    return this.#runUntil(isReached, 3 * Math.min(slowest, this.printing.ttl));
+    return this.#runUntil(isReached, 3 * Math.min(slowest, this.printing.ttl / 2));
   }
 
   /** Returns whether `isReached` holds in the end. If it does not although the cluster answers, the lock is stuck. */

@@ -92,7 +92,8 @@ export class ConvergenceCheck {
     load.calm();
     this.#load = null;
     const backlog = this.#simulation.clients.history.filter(({ result }) => !result).length;
-    this.#deadline = now + this.#ticks(boundTimeouts + Math.floor(backlog / backlogPerTimeout));
+    const extra = Math.min(boundTimeouts, Math.floor(backlog / backlogPerTimeout));
+    this.#deadline = now + this.#ticks(boundTimeouts + extra);
     return 'waiting';
   }
 

@@ -57,7 +57,7 @@ function promisesToLeader({ all, leader, seats }: ObservedCluster): StepPicture 
   return { panels: [tallyPanel('', [promises])] };
 }
 
-/** Reports arrive in any order. So a ballot stands at the first one that has it, from its leader or from another replica. */
+/** Reports arrive in any order. So a ballot stands at the first report of any replica that has promised at least as much. */
 function ballotSpansOf({ all, events, historyOf, stepMs }: ObservedCluster) {
   const reports = all.flatMap((one) => historyOf(one));
   return events('electionStarted')

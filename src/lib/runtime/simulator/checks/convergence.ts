@@ -14,7 +14,7 @@ const boundTimeouts = 60;
  * Time limit to catch up while clients write. The slowest of 3,000 runs took half of it; a liar led every fifth view.
  */
 const catchUpTimeouts = 50;
-/** After a load, so many requests without an answer add one timeout: replicas also order those of clients that are gone. */
+/** In a busy run, so many requests without an answer add one timeout: replicas also order those of clients that are gone. */
 const backlogPerTimeout = 4;
 /** How long it must stay converged: no leader may lose its place without a reason. */
 const stableTimeouts = 4;
@@ -47,7 +47,8 @@ export class ConvergenceCheck {
     this.#servedAt = isTangled ? simulation.queue.now + this.#ticks(servedTimeouts) : null;
     this.#nextPollAt = simulation.queue.now;
     this.#deadline =
-      simulation.queue.now + this.#ticks(this.#load ? catchUpTimeouts : boundTimeouts);
+      simulation.queue.now +
+      this.#ticks(this.#load ? this.#withBacklog(catchUpTimeouts) : boundTimeouts);
     this.#schedulePoll();
   }
 
@@ -76,6 +77,12 @@ export class ConvergenceCheck {
     return timeouts * this.#simulation.timing.electionTicksMax;
   }
 
+  /** A time limit, made up to twice as long by the requests that have no answer yet. */
+  #withBacklog(timeouts: number): number {
+    const backlog = this.#simulation.clients.history.filter(({ result }) => !result).length;
+    return timeouts + Math.min(timeouts, Math.floor(backlog / backlogPerTimeout));
+  }
+
   /** Schedules regular polls, so that time passes even if nothing else happens. */
   #schedulePoll(): void {
     this.#simulation.queue.after(pollEvery, () => {
@@ -91,9 +98,7 @@ export class ConvergenceCheck {
     if (text !== null) return now < this.#deadline ? 'waiting' : { id: 'I17', text };
     load.calm();
     this.#load = null;
-    const backlog = this.#simulation.clients.history.filter(({ result }) => !result).length;
-    const extra = Math.min(boundTimeouts, Math.floor(backlog / backlogPerTimeout));
-    this.#deadline = now + this.#ticks(boundTimeouts + extra);
+    this.#deadline = now + this.#ticks(this.#withBacklog(boundTimeouts));
     return 'waiting';
   }
 

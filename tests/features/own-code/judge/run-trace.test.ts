@@ -104,7 +104,7 @@ test('a healing folds its calls into a few steps, and loses none', () => {
   expect(steps.length).toBeLessThan(25);
   expect(Math.max(...folded)).toBeGreaterThan(50);
   expect(last.cutOff).toEqual([3]);
-  expect(last.replicas.map(({ committed }) => committed > 1)).toEqual([true, true, false]);
+  expect(last.replicas.map(({ committed }) => committed)).toEqual([3, 3, 0]);
 });
 
 test('a link cannot blame a right file with steps that make no sense', () => {

@@ -200,8 +200,6 @@ export const signalingErrors = {
   'no-webrtc':
     'WebRTC is off in this browser, and this room has no Synod server that could relay for it. ' +
     'Switch WebRTC on, use another browser, or join a room that has a Synod server.',
-  'code-taken':
-    'Somebody else uses this room code at the PeerServer. Start another room, or use another PeerServer.',
   'not-there': 'That member is not connected to the server right now.',
 } as const;
 export type SignalingError = keyof typeof signalingErrors;

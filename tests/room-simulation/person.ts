@@ -1,4 +1,4 @@
-/** Somebody with one device in a simulated room, who does what the screen asks for. */
+/** Somebody with one tab in a simulated room, who does what the screen asks for. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { HallGuest } from '#runtime/hall/guest.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
@@ -34,9 +34,14 @@ export class Person {
   readonly #world: SimulatedWorld;
   #pressedAt = -Infinity;
 
-  constructor(world: SimulatedWorld, browser: SimulatedBrowser, link: string) {
+  constructor(
+    world: SimulatedWorld,
+    browser: SimulatedBrowser,
+    link: string,
+    name = browser.device.name,
+  ) {
     this.#world = world;
-    this.name = browser.device.name;
+    this.name = name;
     this.browser = browser;
     this.link = link;
     this.tab = new SimulatedTab(world, browser, link);
@@ -111,8 +116,11 @@ export class Person {
     const code = roomCodeIn(address);
     if (place.at === 'name') return void app.join(code, this.name);
     switch (place.notice) {
-      case 'seatOffers':
-        return app.seatOffers[0] && void app.resume(app.seatOffers[0].id);
+      case 'seatOffers': {
+        // The tabs of a demo share one browser.
+        const own = app.seatOffers.find(({ name }) => name.startsWith(this.name));
+        return own ? void app.resume(own.id) : app.askName(code);
+      }
       case 'duplicatedTab':
         if (this.wish === 'twin') return void app.beTwin();
         return void app.takeOver({ code, founder: parseFounderId(address) });

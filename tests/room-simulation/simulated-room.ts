@@ -92,7 +92,9 @@ export class SimulatedRoom {
 
   /** Somebody new opens the room's link: to take part, or as a screen that only watches. */
   invite(traits: Partial<DeviceTraits> = {}, route: 'r' | 'watch' = 'r'): Person {
-    const browser = this.world.addBrowser(personNames[this.people.length] as string, traits);
+    const isFree = (name: string) => this.people.every((person) => person.name !== name);
+    const name = personNames.slice(this.people.length).find(isFree) as string;
+    const browser = this.world.addBrowser(name, traits);
     const person = new Person(this.world, browser, this.#link.replace('#/r/', `#/${route}/`));
     this.people.push(person);
     return person;
@@ -108,12 +110,18 @@ export class SimulatedRoom {
     const founder = this.invite(first);
     await this.#expect('the first page', () => founder.tab.app);
     void founder.tab.app?.startRoom(founder.name);
-    const { header } = await this.#expect('the lobby', () => founder.view);
-    this.#link = roomHash({ code: header.code, founder: founder.screen?.session.id ?? null }, null);
-    founder.link = this.#link;
+    await this.#expect('the lobby', () => founder.view);
+    this.shareLink();
     void this.facilitatorActions.keepWriting(keepWriting);
     if (!fillsSeats) void this.facilitatorActions.chooseSeats(1);
     await this.gather(guests, bots);
+  }
+
+  /** All people, also later ones, get the link of the room that the founder is in. */
+  shareLink(): void {
+    const { screen, tab } = this.founder;
+    if (screen) this.#link = roomHash(screen.session.options, tab.app?.rendezvous.place ?? null);
+    for (const person of this.people) person.link = this.#link;
   }
 
   /** Invites `guests` and adds `bots`, and waits until the founder has links with them. */

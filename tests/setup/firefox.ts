@@ -8,6 +8,8 @@ export interface BrowserEnginePage {
   evaluate<A extends string[], T>(run: (...args: A) => T, ...args: A): Promise<Awaited<T>>;
   /** Presses keys; `\n` is Enter. */
   type(text: string): Promise<void>;
+  /** A page behind the tabs that it has opened draws nothing. */
+  bringToFront(): Promise<void>;
   close(): Promise<void>;
 }
 
@@ -23,6 +25,7 @@ export async function openFirefox(url: string): Promise<BrowserEnginePage> {
   return {
     evaluate: (run, ...args) => page.evaluate(callExpressionOf(run, args)) as never,
     type: (text) => page.keyboard.type(text),
+    bringToFront: () => page.bringToFront(),
     close: () => browser.close(),
   };
 }

@@ -83,6 +83,11 @@ export class WebKitSession {
     await ask(`${this.session}/actions`, 'POST', { actions: [keyboard] });
   }
 
+  async bringToFront(): Promise<void> {
+    const handle = await ask<string>(`${this.session}/window`, 'GET');
+    await ask(`${this.session}/window`, 'POST', { handle });
+  }
+
   /** A screenshot of the window, as PNG. */
   async picture(): Promise<Buffer> {
     return Buffer.from(await ask<string>(`${this.session}/screenshot`, 'GET'), 'base64');

@@ -73,3 +73,43 @@ test(
     }
   },
 );
+
+/** Presses the first button whose text begins with `label`. A key counts as a person's press, so it may open tabs. */
+async function pressButton(page: BrowserEnginePage, label: string): Promise<void> {
+  const focus = (start: string): boolean => {
+    const buttons = [...document.querySelectorAll('button')];
+    const button = buttons.find(({ innerText }) => innerText.trim().startsWith(start));
+    button?.focus();
+    return button === document.activeElement;
+  };
+  await expect.poll(() => page.evaluate(focus, label), { message: label }).toBe(true);
+  await page.type('\n');
+}
+
+const engines = {
+  Firefox: { lacks: missingPackages(['firefox']), open: openFirefox },
+  WebKit: { lacks: missingWebKitPackages, open: (url: string) => WebKitSession.open(url) },
+};
+
+for (const [name, { lacks, open }] of Object.entries(engines)) {
+  test(
+    `in ${name}, a demo commits and convicts a liar`,
+    { tag: '@tabs' },
+    async ({ server, atEnd }) => {
+      test.skip(lacks !== '', `needs ${lacks}`);
+      const page: BrowserEnginePage = await open(`${server.url}/`);
+      atEnd(() => page.close());
+      await pressButton(page, 'Run PBFT');
+      await expect
+        .poll(() => page.evaluate(() => document.title))
+        .toMatch(/^Ana · (primary|backup)/);
+      await page.bringToFront();
+      const keys = () => page.evaluate(() => globalThis.synod?.screen?.view?.store.total ?? 0);
+      await expect.poll(keys).toBeGreaterThan(0);
+      await pressButton(page, 'Lie…');
+      await pressButton(page, 'Start lying');
+      await expect.poll(() => page.evaluate(() => document.title)).toContain('Ana · convicted');
+      expect(await page.evaluate(() => globalThis.synod?.screen?.view?.header.epoch)).toBe(1);
+    },
+  );
+}

@@ -2,6 +2,8 @@
  * Rooms without a server of ours: the page is on a static host, under a path, and uses a PeerServer elsewhere. Simulated
  * rooms have no PeerServer.
  */
+import type { Page } from '@playwright/test';
+import { runDemo, waitForFirstCommit } from '../helpers/demo.ts';
 import { expect, ServerProcess, test } from '../helpers/fixtures.ts';
 import { expectServerConnected } from '../helpers/health.ts';
 import {
@@ -13,26 +15,36 @@ import {
   namesWithJoiners,
   press,
   startEpoch,
+  tabAt,
   waitCommitted,
   waitForLeader,
   writeKey,
 } from '../helpers/room.ts';
-import { readMemberId } from '../helpers/screen.ts';
+import { readMemberId, readRoomView } from '../helpers/screen.ts';
 import { startStaticHost } from '../helpers/static-host.ts';
+
+const signalingOn = async (page: Page) => (await readRoomView(page, 'header')).signaling.state;
 
 test(
   'a room of Raft meets through a PeerServer, and outlives the tab that hosted signaling',
   { tag: '@tabs' },
-  async ({ context, consoleErrors, atEnd }) => {
+  async ({ browser, context, consoleErrors, atEnd }) => {
     // A static host cannot tell its address on the network.
     consoleErrors.expect(/404.*\/addresses/);
     const host = await startStaticHost('/some/sub/path/');
     atEnd(host.close);
     const peers = await ServerProcess.start({ PEERJS: '1', ORIGINS: host.origin });
     atEnd(() => peers.kill());
+    // The tabs of one browser would not need the PeerServer.
+    const otherDevice = async () => {
+      const device = await browser.newContext({ reducedMotion: 'reduce' });
+      consoleErrors.watch(device);
+      atEnd(() => device.close());
+      return device.newPage();
+    };
     // Signaling passes through a tab here, and must carry every valid name (T6).
     const ana = { name: 'Ana', page: await context.newPage() };
-    const ben = { name: namesWithJoiners[0], page: await context.newPage() };
+    const ben = { name: namesWithJoiners[0], page: await otherDevice() };
     const tabs = [ana, ben];
 
     await ana.page.goto(`${host.url}/#/rooms`);
@@ -45,6 +57,7 @@ test(
     await start.getByLabel('Your name').fill(ana.name);
     await press(start.getByRole('button'));
     await expect(ana.page).toHaveURL(/#\/r\/[0-9A-Z]{6}\?peers=/);
+    await expect.poll(() => signalingOn(ana.page)).toBe('connected');
     await ben.page.goto(ana.page.url());
     await enterName(ben.page, ben.name);
     for (const { page } of tabs) await expectLinked(page, 2);
@@ -69,7 +82,7 @@ test(
     await waitCommitted(tabs, 'after', 'the reload');
     expect(places[0]).toMatch(/^synod-[0-9A-Z]{6}-1$/);
 
-    const late = await context.newPage();
+    const late = await otherDevice();
     // A typed code does not name the PeerServer, so the guest chooses it.
     await late.goto(`${host.url}/#/rooms`);
     await late.getByLabel('PeerServer', { exact: true }).fill(`${peers.url}/peerjs`);
@@ -77,5 +90,53 @@ test(
     await enterCode(late, /#\/r\/(\w+)/.exec(ben.page.url())?.[1] ?? '');
     await enterName(late, namesWithJoiners[1]);
     await expect(late.getByText('You watch.')).toBeVisible();
+  },
+);
+
+test(
+  'a demo links its tabs by WebRTC while the PeerServer is down, and another device joins when it is back',
+  { tag: '@tabs' },
+  async ({ browser, page, consoleErrors, atEnd }) => {
+    consoleErrors.expect(/404.*\/addresses|WebSocket connection/);
+    const host = await startStaticHost('/');
+    atEnd(host.close);
+    const peers = await ServerProcess.start({ PEERJS: '1', ORIGINS: host.origin });
+    atEnd(() => peers.kill());
+    await peers.kill();
+    await page.goto(`${host.url}/#/rooms`);
+    await page.getByLabel('PeerServer', { exact: true }).fill(`${peers.url}/peerjs`);
+    await page.getByLabel('STUN').fill('');
+    const tabs = await runDemo(page, 'raft');
+    await waitForFirstCommit(page);
+    await tabAt(tabs, 1).reload();
+    await waitForFirstCommit(tabAt(tabs, 1));
+    const pathsOn = async (viewer: Page) =>
+      (await readRoomView(viewer, 'members')).flatMap(({ link }) => link?.path ?? []);
+    await expect.poll(() => pathsOn(page)).toEqual(['direct', 'direct']);
+
+    await peers.restart();
+    for (const tab of tabs) await expect.poll(() => signalingOn(tab)).toBe('connected');
+    const guest = await browser.newPage({ reducedMotion: 'reduce' });
+    atEnd(() => guest.close());
+    await guest.goto((await readRoomView(page, 'header')).inviteUrl);
+    await enterName(guest, 'Zoe');
+    await waitForFirstCommit(guest);
+    await expect.poll(() => pathsOn(guest)).toHaveLength(3);
+  },
+);
+
+test(
+  'without WebRTC and a server that relays, a demo closes its tabs, runs with bots, and says why',
+  { tag: '@tabs' },
+  async ({ context, page, consoleErrors, atEnd }) => {
+    consoleErrors.expect(/404.*\/addresses/);
+    const host = await startStaticHost('/');
+    atEnd(host.close);
+    await context.addInitScript(() => Reflect.deleteProperty(window, 'RTCPeerConnection'));
+    await page.goto(`${host.url}/`);
+    await press(page.getByRole('button', { name: /^Run Raft/ }));
+    await waitForFirstCommit(page);
+    await expect(page.getByText('WebRTC found no path between two tabs')).toBeVisible();
+    await expect.poll(() => context.pages()).toHaveLength(1);
   },
 );

@@ -14,7 +14,7 @@ import {
   waitForFirstCommit,
 } from '../helpers/demo.ts';
 import { expect, test as base } from '../helpers/fixtures.ts';
-import { tabAt, buttonNamed, press } from '../helpers/room.ts';
+import { tabAt, buttonNamed, press, waitCommitted, writeKey } from '../helpers/room.ts';
 import { readRoomView } from '../helpers/screen.ts';
 
 const test = base.extend<{ /** The first page, in a browser that blocks pop-ups. */ strict: Page }>(
@@ -41,6 +41,14 @@ async function expectAllCommit(tabs: readonly Page[]): Promise<void> {
     await waitForFirstCommit(tab);
     await expect(buttonNamed(tab, 'Freeze')).toBeVisible();
   }
+}
+
+/** The bots of `first` restart in `other`, in the same cluster. */
+async function expectSurvival(first: Page, other: Page): Promise<void> {
+  await first.close();
+  await writeKey(other, 'without', 'Ana');
+  await waitCommitted([{ name: 'Ben', page: other }], 'without', 'Ana');
+  expect((await readRoomView(other, 'header')).epoch).toBe(1);
 }
 
 async function expectLieConvicted(tabs: readonly Page[], liar: Page): Promise<void> {
@@ -79,7 +87,7 @@ test(
 );
 
 test(
-  'with the pop-up blocker, Raft runs with a bot, whose seat opens in a tab',
+  'with the pop-up blocker, Raft runs with a bot, which outlives the first tab, and whose seat opens in a tab',
   { tag: '@tabs' },
   async ({ strict }) => {
     const tabs = await runDemo(strict, 'raft', 2);
@@ -87,9 +95,10 @@ test(
     const ben = tabAt(tabs, 1);
     const note = ben.getByRole('status', { name: 'Blocked tabs' });
     await expect(note).toContainText('The browser blocked a tab');
-    const opening = strict.context().waitForEvent('page');
+    await expectSurvival(strict, ben);
+    const opening = ben.context().waitForEvent('page');
     await note.getByRole('button', { name: 'Open in a tab' }).click();
-    await expectAllCommit([await opening]);
+    await waitForFirstCommit(await opening);
     await expect.poll(() => seatsOn(ben)).toEqual(['Ana', 'Ben', 'Eva']);
     await expect(note).toBeHidden();
   },
@@ -108,13 +117,14 @@ for (const protocol of ['pbft', 'hotstuff'] as const) {
   );
 
   test(
-    `with the pop-up blocker, ${protocol} runs with bots, and two presses convict the first tab`,
+    `with the pop-up blocker, ${protocol} runs with bots, two presses convict the first tab, and the others go on without it`,
     { tag: '@tabs' },
     async ({ strict }) => {
       const tabs = await runDemo(strict, protocol, 2);
       await expectAllCommit(tabs);
       expect(await seatsOn(strict)).toEqual(['Ana', 'Ben', 'Bot 1', 'Bot 2']);
       await expectLieConvicted(tabs, strict);
+      await expectSurvival(strict, tabAt(tabs, 1));
     },
   );
 }

@@ -105,9 +105,21 @@ export interface FuzzStep {
   readonly pauseMs: number;
 }
 
+/** The acts begin after *Start*, before it, or in the running cluster of a demo, whose people are the tabs of one browser. */
+const beginnings = ['cluster', 'lobby', 'demo'] as const;
+type Beginning = (typeof beginnings)[number];
+
+/** These acts count as those of the theme. */
+const actsOfBeginning: Record<Beginning, readonly FuzzActionName[]> = {
+  cluster: [],
+  lobby: ['latecomer', 'add a bot', 'new epoch'],
+  demo: ['close', 'close', 'reload', 'open in a tab'],
+};
+
 interface FuzzSetup extends RoomSetup {
-  /** Whether the acts begin before anybody has pressed *Start*. */
-  readonly beginsInLobby: boolean;
+  readonly beginning: Beginning;
+  /** Whether pages stall until the acts begin, and the tabs of a demo load late. */
+  readonly isSlow: boolean;
 }
 
 export interface FuzzPlan {
@@ -128,7 +140,28 @@ export function protocolOfSeed(seed: number): RoomProtocolName {
 const keepsPromises = (protocol: RoomProtocolName, name: string): boolean =>
   !/^memory-only$|^without-|-by-hand$/.test(name) && seatsEnough(protocol, [name]) <= 5;
 
-export function roomSetupOfSeed(seed: number, protocol = protocolOfSeed(seed)): FuzzSetup {
+/** A script has its own way into the room, so it meets neither a demo nor a slow start. */
+export function roomSetupOfSeed(
+  seed: number,
+  options: { readonly protocol?: RoomProtocolName | undefined; readonly hasScript: boolean },
+): FuzzSetup {
+  const { protocol = protocolOfSeed(seed), hasScript } = options;
+  const random = new SeededRandom(seed, 'beginning');
+  const setup = drawRoom(seed, protocol);
+  const isSlow = !hasScript && random.chance(400);
+  if (themeOf(seed).beginsInLobby || random.chance(120))
+    return { ...setup, beginning: 'lobby', isSlow };
+  if (hasScript || !mainProtocols.includes(protocol) || random.chance(400))
+    return { ...setup, beginning: 'cluster', isSlow };
+  // A popup blocker lets one tab open.
+  const seats = seatsEnough(protocol);
+  const tabs = random.pick([1, 2, 2, 2, seats, seats]);
+  const people = [randomDeviceTraits(random), ...Array.from({ length: tabs - 1 }, () => ({}))];
+  const demo = { pace: 'wifi', switches: [], keepWriting: true, beginning: 'demo' } as const;
+  return { ...demo, protocol, people, bots: seats - tabs, isSlow };
+}
+
+function drawRoom(seed: number, protocol: RoomProtocolName): RoomSetup {
   const random = new SeededRandom(seed, 'setup');
   const offered = protocolNamed(protocol)
     .switches.map(({ name }) => name)
@@ -154,8 +187,7 @@ export function roomSetupOfSeed(seed: number, protocol = protocolOfSeed(seed)): 
     'fast',
   ] as const);
   const keepWriting = random.chance(500);
-  const { beginsInLobby = false } = themeOf(seed);
-  return { protocol, pace, switches, people, bots, keepWriting, beginsInLobby };
+  return { protocol, pace, switches, people, bots, keepWriting };
 }
 
 /** Beside a script, people do not lie: it alone uses what a protocol tolerates. */
@@ -190,13 +222,16 @@ function openingOf(random: SeededRandom, { opening = [] }: Theme): readonly Fuzz
 export function* fuzzStepsOfSeed(
   seed: number,
   script: ScriptSetup | null,
+  beginning: Beginning = 'cluster',
 ): Generator<FuzzStep, never> {
   const random = new SeededRandom(seed, 'steps');
   const theme = themeOf(seed);
   const careless = fuzzActionNames.filter((name) => !scriptActionNames.includes(name));
   const own = [
     ...weighted(careless.filter((name) => name === 'write' || random.chance(500))),
-    ...theme.acts.flatMap((name) => Array<FuzzActionName>(themeWeight).fill(name)),
+    ...[...theme.acts, ...actsOfBeginning[beginning]].flatMap((name) =>
+      Array<FuzzActionName>(themeWeight).fill(name),
+    ),
   ];
   const bag = script
     ? [
@@ -224,8 +259,8 @@ export function* fuzzStepsOfSeed(
 
 /** Among the switches of a plan: the room writes by itself. */
 const writingWord = 'writing';
-/** The same for a room whose acts begin in the lobby. */
-const lobbyWord = 'lobby';
+/** The same for a slow start. A beginning other than `cluster` stands there too. */
+const slowWord = 'slow';
 
 const traitWords = {
   isolated: { isIsolated: true },
@@ -247,8 +282,11 @@ function textOfPerson(traits: Partial<DeviceTraits>, index: number): string {
 
 export function formatFuzzPlan({ seed, setup, steps, script }: FuzzPlan): string {
   const writing = setup.keepWriting ? [writingWord] : [];
-  const lobby = setup.beginsInLobby ? [lobbyWord] : [];
-  const head = [seed, setup.protocol, setup.pace, ...writing, ...lobby, ...setup.switches].join(
+  const start = [
+    ...(setup.isSlow ? [slowWord] : []),
+    ...(setup.beginning === 'cluster' ? [] : [setup.beginning]),
+  ];
+  const head = [seed, setup.protocol, setup.pace, ...writing, ...start, ...setup.switches].join(
     ' ',
   );
   const seats = [...setup.people.map(textOfPerson), ...Array<string>(setup.bots).fill('bot')];
@@ -297,9 +335,10 @@ export function parseFuzzPlan(text: string): FuzzPlan {
     setup: {
       protocol: parseChoiceOption("A plan's protocol", protocol, roomProtocolNames),
       pace: parseChoiceOption("A plan's pace", pace, ['wifi', 'lecture', 'fast']),
-      switches: switches.filter((word) => word !== writingWord && word !== lobbyWord),
+      switches: switches.filter((word) => ![writingWord, slowWord, ...beginnings].includes(word)),
       keepWriting: switches.includes(writingWord),
-      beginsInLobby: switches.includes(lobbyWord),
+      beginning: beginnings.find((word) => switches.includes(word)) ?? 'cluster',
+      isSlow: switches.includes(slowWord),
       people,
       bots: seats.length - people.length,
     },

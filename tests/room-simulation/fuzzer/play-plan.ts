@@ -11,6 +11,7 @@ import { RecoveryCheck, type RecoveryResult } from './recovery.ts';
 import { ScriptCheck } from './script/script-check.ts';
 import { scriptSetupOfSeed, seedHasScript, type ScriptSetup } from './script/script-setup.ts';
 import { Script } from './script/script.ts';
+import { startDemo, withStalls } from './starts.ts';
 import { openRightFiles } from './student-files.ts';
 
 /** Somebody who is away comes back for their step, and waits this long for the screen, in ms. */
@@ -58,12 +59,18 @@ class Player {
   }
 
   /** Opens the room, and starts its first epoch unless the acts begin in the lobby. */
-  async start({ setup, script }: Pick<FuzzPlan, 'setup' | 'script'>): Promise<void> {
+  start({ setup, script }: Pick<FuzzPlan, 'setup' | 'script'>): Promise<void> {
+    const start = () =>
+      setup.beginning === 'demo' ? startDemo(this.#room, setup) : this.#startRoom(setup, script);
+    return setup.isSlow ? withStalls(this.#room, start) : start();
+  }
+
+  async #startRoom(setup: FuzzPlan['setup'], script: ScriptSetup | null): Promise<void> {
     const room = this.#room;
     if (script) await this.#openWithScript(setup, script);
     else await room.open(setup);
     if (setup.protocol === 'own') openRightFiles(room);
-    if (setup.beginsInLobby) room.chooseCluster(setup);
+    if (setup.beginning === 'lobby') room.chooseCluster(setup);
     else await room.startEpoch(setup);
     this.#oracle.script?.noteEarlier();
   }
@@ -200,11 +207,11 @@ export interface FuzzSeedOptions {
 /** Also resolves to the acts that happened. */
 export async function playFuzzSeed(seed: number, options: FuzzSeedOptions, narrate?: StepLogger) {
   const { protocol, hasScript = seedHasScript(seed) } = options;
-  const setup = roomSetupOfSeed(seed, protocol);
+  const setup = roomSetupOfSeed(seed, { protocol, hasScript });
   const script = hasScript ? scriptSetupOfSeed(seed, setup.people.length) : null;
   const happened: FuzzStep[] = [];
   const act = async (player: Player): Promise<void> => {
-    const steps = fuzzStepsOfSeed(seed, script);
+    const steps = fuzzStepsOfSeed(seed, script, setup.beginning);
     for (let draws = 0; happened.length < options.acts; draws++) {
       if (draws === drawsMax) throw new RoomFailure('stuck', 'nobody can do anything');
       const step = steps.next().value;

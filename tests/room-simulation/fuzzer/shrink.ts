@@ -33,6 +33,7 @@ function* smallerThan(plan: FuzzPlan): Generator<(plan: FuzzPlan) => FuzzPlan | 
         : null,
     );
   }
+  yield (now) => (now.setup.isSlow ? { ...now, setup: { ...now.setup, isSlow: false } } : null);
   yield withScript({ comesAfter: null });
   yield withScript({ isSeated: false });
   yield (now) => ({ ...now, setup: { ...now.setup, people: now.setup.people.map(() => ({})) } });

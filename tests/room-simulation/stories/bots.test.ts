@@ -1,10 +1,20 @@
 /** Bots in the facilitator's tab hold free seats until people take them over. */
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import { createSeat, listResumableSeats } from '#runtime/room/seats/seats.ts';
+import { SeatRecords } from '#runtime/tab/storage/seat-records.ts';
+import { describeGoneBots } from '#ui/cluster/status/status-text.ts';
 import { lobbyPlacesOf } from '#ui/screens/lobby/lobby-places.ts';
 import { present } from '../../setup/present.ts';
 import type { Person } from '../person.ts';
 import { press, writeKey } from './helpers/actions.ts';
-import { epochOn, storeKeysOn, nodeStatusOn, viewOf, quorumLineOn } from './helpers/screen.ts';
+import {
+  epochOn,
+  sessionOf,
+  storeKeysOn,
+  nodeStatusOn,
+  viewOf,
+  quorumLineOn,
+} from './helpers/screen.ts';
 import { expectOnScreens, inLobby, inRoom, plainDevices, waitFor } from './helpers/story.ts';
 
 const twoWithBots = { protocol: 'hotstuff', people: plainDevices(2), bots: 2 } as const;
@@ -41,3 +51,68 @@ test('a latecomer gets the seat of a bot in the next epoch', () =>
     expect(seats).toEqual(['Ana', 'Ben', 'a bot', 'Cleo']);
     await expectOnScreens(room, [ana], ({ sessions }) => sessions.length, 2);
   }, twoWithBots));
+
+test.each([
+  [
+    2,
+    2,
+    'Bot 1 and Bot 2 are gone with the tab of Ana, and come back with it. Or you can start an empty cluster.',
+    [],
+  ],
+  [
+    4,
+    1,
+    'Bot 1 is gone with the tab of Ana, and comes back with it. Or you can start a cluster with the same keys and values.',
+    ['before'],
+  ],
+])('%i people lose %i bots with the laptop, and the deputy goes on', (people, bots, text, kept) =>
+  inRoom(
+    async (room, [ana, ben]) => {
+      void room.facilitatorActions.delegate(sessionOf(ben).id);
+      await writeKey(room, ben, 'before', 15_000);
+      ana.tab.close();
+      room.world.server.stop('killed');
+      const gone = await waitFor(room, 15_000, () => viewOf(ben).header.facilitation.goneBots);
+      expect(describeGoneBots(gone, viewOf(ben).header)).toBe(text);
+      void present(ben.screen).facilitatorActions.changeCluster({ state: gone.state });
+      await expectOnScreens(room, [ben], epochOn, 2);
+      await writeKey(room, ben, 'after', 15_000);
+      await expectOnScreens(room, room.people.slice(1), storeKeysOn, ['after', ...kept]);
+      expect(viewOf(ben).header.facilitation.goneBots).toBeNull();
+    },
+    { people: plainDevices(people), bots },
+  ),
+);
+
+test('if the disk of one new bot fails, the others have their names', () =>
+  inLobby(
+    async (room, [ana]) => {
+      const create = vi.spyOn(SeatRecords, 'create');
+      const failure = { ok: false, why: 'failed', error: 'The disk is full.' } as const;
+      create.mockResolvedValueOnce(failure);
+      void room.facilitatorActions.addBots(2);
+      await room.pass(3_000);
+      create.mockRestore();
+      expect(viewOf(ana).members.map(({ name }) => name)).toEqual(['Ana', 'Bot 2']);
+      expect(viewOf(ana).header.problem).toBe(failure.error);
+    },
+    { people: plainDevices(1) },
+  ));
+
+test('a facilitator who calls a guest’s seat in another room a bot can neither run nor delete it', () =>
+  inLobby(async (room, [ana, ben]) => {
+    const { platform, seat: own } = sessionOf(ben).options;
+    const creating = createSeat(platform, { room: 'K7PQ2X', name: 'Ben', role: 'facilitator' });
+    await room.pass(500);
+    const created = await creating;
+    if (!created.ok) throw new Error(created.error);
+    created.seat.close();
+    for (const bots of [[{ id: created.seat.id, tab: own.id, name: 'Bot 1' }], []]) {
+      void sessionOf(ana).configStore.update(() => ({ bots }));
+      await room.pass(4_000);
+      expect(ben.sessions).toHaveLength(1);
+    }
+    const listing = listResumableSeats(platform, 'K7PQ2X');
+    await room.pass(500);
+    expect(await listing).toHaveLength(1);
+  }));

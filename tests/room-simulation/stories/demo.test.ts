@@ -1,10 +1,14 @@
 /** One press runs a cluster in the tabs of one browser. Bots take the seats of tabs that do not come. */
 import { expect, test } from 'vitest';
-import { protocolNames, seatsEnough, type RoomProtocolName } from '#protocols/registry.ts';
+import { protocolNames, seatsEnough } from '#protocols/registry.ts';
 import { sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
+import { ticketKey } from '#app/tabs/open-tab.ts';
 import { listAllSeatIds } from '#runtime/tab/storage/seat-index.ts';
 import { bothSidesLesson } from '#features/workshop/lessons/content/basics/both-sides.ts';
 import { present } from '../../setup/present.ts';
+import { loadTab, pressRun } from '../demo.ts';
+import { parseFuzzPlan } from '../fuzzer/plan.ts';
+import { playFuzzPlan } from '../fuzzer/play-plan.ts';
 import { Person } from '../person.ts';
 import { SimulatedRoom } from '../simulated-room.ts';
 import { performAction, writeKey } from './helpers/actions.ts';
@@ -18,27 +22,6 @@ import {
   screenWaitMsMax,
   waitFor,
 } from './helpers/story.ts';
-
-/** The browser of `opener` loads a tab with this ticket. */
-function loadTab(room: SimulatedRoom, opener: Person, ticket: string): Person {
-  const tab = new Person(room.world, opener.browser, `#/tabs/${ticket}`);
-  room.people.push(tab);
-  return tab;
-}
-
-/** Presses the button of a demo. A `slow` tab has opened, and does not load yet. The tickets are `t0`, `t1` and so on. */
-async function pressRun(
-  room: SimulatedRoom,
-  protocol: RoomProtocolName,
-  fates: readonly ('opens' | 'blocked' | 'slow')[],
-): Promise<Person> {
-  const ana = room.people[0] ?? room.invite();
-  const app = await waitFor(room, 1_000, () => ana.tab.app);
-  const tabs = fates.map((fate, i) => ({ ticket: `t${i}`, isBlocked: fate === 'blocked' }));
-  void app.tabs.runDemo({ protocol, seats: fates.length + 1, tabs });
-  for (const [i, fate] of fates.entries()) if (fate === 'opens') loadTab(room, ana, `t${i}`);
-  return ana;
-}
 
 const play = (story: (room: SimulatedRoom) => Promise<void>) => SimulatedRoom.play(1, story);
 const tabAt = (room: SimulatedRoom, index: number): Person => present(room.people[index]);
@@ -85,12 +68,12 @@ test('bots take the seats of blocked tabs without a wait, and a deputy opens one
     await expectOnScreens(room, [ana], ({ sessions }) => sessions.length, 2);
   }));
 
-test('tabs that come after bots got their seats take them back, also at the same moment', () =>
+test('blocked tabs that the person allows later replace their bots, also at the same moment', () =>
   play(async (room) => {
-    const ana = await pressRun(room, 'raft', ['slow', 'slow']);
+    const ana = await pressRun(room, 'raft', ['blocked', 'blocked']);
     await expectOnScreens(room, [ana], seatsOn, ['Ana', 'Bot 1', 'Bot 2']);
-    loadTab(room, ana, 't0');
-    loadTab(room, ana, 't1');
+    loadTab(room, ana, 'Ben');
+    loadTab(room, ana, 'Eva');
     await expectWithin(room, 30_000, () => seatsOn(ana)?.toSorted(), ['Ana', 'Ben', 'Eva']);
     await expectOnScreens(room, room.people, mayOrder, true);
   }));
@@ -103,7 +86,7 @@ test('a tab that comes during a lesson leaves its cluster alone', () =>
     await startLesson(room, ben, bothSidesLesson);
     await room.pass(5_000);
     const before = { epoch: epochOn(ana), seats: seatsOn(ana) };
-    const eva = loadTab(room, ana, 't1');
+    const eva = loadTab(room, ana, 'Eva');
     await expectOnScreens(room, [eva], mayOrder, true);
     await room.pass(5_000);
     expect({ epoch: epochOn(ana), seats: seatsOn(ana) }).toEqual(before);
@@ -140,7 +123,7 @@ test('a new tab keeps nothing of the storage that it got from its opener', () =>
     const ana = await pressRun(room, 'raft', ['blocked', 'blocked']);
     await expectOnScreens(room, [ana], hasCommitted, true);
     ana.tab.notes.set('synod-earlier', 'an agenda, or the seat in another room');
-    const ben = loadTab(room, ana, 't0');
+    const ben = loadTab(room, ana, 'Ben');
     for (const [key, value] of ana.tab.notes) ben.tab.notes.set(key, value);
     await expectOnScreens(room, room.people, seatsOn, ['Ana', 'Ben', 'Bot 2']);
     expect(ben.tab.notes.has('synod-earlier')).toBe(false);
@@ -153,11 +136,13 @@ test('a stranger with the code gets no seat and no right, and a guessed or used 
     const { options } = await waitFor(room, 5_000, () => ana.screen?.session);
     const stranger = new Person(room.world, room.world.addBrowser('Zoe'), `#/r/${options.code}`);
     room.people.push(stranger);
-    const elsewhere = loadTab(room, stranger, 't1');
+    const elsewhere = loadTab(room, stranger, 'Eva');
+    await waitFor(room, 5_000, () => stranger.view);
+    loadTab(room, ana, 'Eva').tab.close();
     await expectOnScreens(room, [ana, stranger], seatsOn, ['Ana', 'Ben', 'Bot 1']);
     expect(mayOrder(stranger)).toBe(false);
 
-    const refused = [elsewhere, loadTab(room, ana, 'guess'), loadTab(room, ana, 't0')];
+    const refused = [elsewhere, loadTab(room, ana, 'guess'), loadTab(room, ana, 'Ben')];
     await expectOnScreens(room, refused, ({ tab }) => tab.invited?.state, 'unknown');
     expect(refused.map(({ place }) => place?.at)).toEqual(['home', 'home', 'home']);
     expect(sessionOf(ana).facilitators).toHaveLength(2);
@@ -184,12 +169,144 @@ test('a reload keeps seat and rights, and without the founder a deputy changes t
     await expectStored(room, [ben, eva], { before: 'x', after: 'x' });
   }));
 
-test('without a server, the tab in front says why no room opens', () =>
+test('a tab that loads for a minute keeps its seat, and the others say that they wait', () =>
+  play(async (room) => {
+    const ana = await pressRun(room, 'pbft', ['opens', 'slow', 'blocked']);
+    await room.pass(60_000);
+    const waitOn = ({ tab }: Person) => tab.app?.tabs.skipsLobbyOf && tab.app.tabs.awaitedTabs;
+    expect(room.people.map(waitOn)).toEqual([1, 1]);
+    loadTab(room, ana, 'Eva');
+    await expectOnScreens(room, room.people, seatsOn, ['Ana', 'Ben', 'Eva', 'Bot 1']);
+    expect(epochOn(ana)).toBe(1);
+  }));
+
+test('a tab that comes after the demo has given up on it starts no new cluster', () =>
+  play(async (room) => {
+    const ana = await pressRun(room, 'raft', ['opens', 'slow']);
+    await expectWithin(room, 100_000, () => seatsOn(ana), ['Ana', 'Ben', 'Bot 1']);
+    const eva = loadTab(room, ana, 'Eva');
+    await room.pass(10_000);
+    expect(room.people.map(epochOn)).toEqual([1, 1, 1]);
+    expect(viewOf(eva).seatTransfers).toHaveLength(1);
+  }));
+
+test('a tab waits for an opener that is still busy, and a bot takes its seat if its person cancels', () =>
+  play(async (room) => {
+    const ana = await pressRun(room, 'raft', ['opens', 'blocked']);
+    const { tab } = tabAt(room, 1);
+    tab.notes.set(ticketKey, 'Ben');
+    ana.tab.stall(20_000);
+    await room.pass(19_000);
+    expect(tab.invited?.state).toBe('waiting');
+    tab.navigate('#/rooms');
+    await expectOnScreens(room, [ana], seatsOn, ['Ana', 'Bot 1', 'Bot 2']);
+  }));
+
+test.each([
+  '1 raft wifi slow demo; Ana, Ben, Cleo;',
+  '2 pbft wifi slow demo; Ana, Ben, bot, bot;',
+  '3 hotstuff wifi slow demo; Ana insecure, Ben, Cleo, Dan;',
+])('late and stalled tabs get their seats in the first cluster: %s', async (plan) => {
+  const { failure, reached } = await playFuzzPlan(parseFuzzPlan(plan));
+  expect([failure, reached.includes('a demo')]).toEqual([null, true]);
+});
+
+test('if the first tab closes before the start, another one shows the lobby, and starts with its bots', () =>
+  play(async (room) => {
+    const ana = await pressRun(room, 'raft', ['opens', 'slow', 'blocked']);
+    const ben = tabAt(room, 1);
+    await room.pass(3_000);
+    ana.tab.close();
+    await room.pass(5_000);
+    expect(ben.tab.app?.tabs.skipsLobbyOf).toBeNull();
+    void present(ben.screen).facilitatorActions.start();
+    await expectOnScreens(room, [ben], seatsOn, ['Ben', 'Bot 1', 'Bot 2']);
+  }));
+
+test.each([
+  ['raft', 'goodbye', { isSecure: false }],
+  ['pbft', 'goodbye', {}],
+  ['pbft', 'killed', { isSecure: false }],
+  ['hotstuff', 'killed', {}],
+] as const)(
+  'under %s, closing the first tab (%s, %j) crashes one replica: another tab restarts its bots',
+  (protocol, ending, device) =>
+    play(async (room) => {
+      room.invite(device);
+      const blocked = Array<'blocked'>(seatsEnough(protocol) - 2).fill('blocked');
+      const ana = await pressRun(room, protocol, ['opens', ...blocked]);
+      const ben = tabAt(room, 1);
+      await expectOnScreens(room, room.people, hasCommitted, true);
+      room.shareLink();
+      await writeKey(room, ben, 'before');
+      const botsOf = ({ sessions }: Person) => sessions.slice(1).map(({ id }) => id);
+      const bots = botsOf(ana);
+      ana.tab.close(ending);
+      // Without Web Locks and a goodbye, only the end of the link shows that the tab is gone.
+      await expectWithin(room, 'isSecure' in device ? 25_000 : 8_000, () => botsOf(ben), bots);
+      await writeKey(room, ben, 'after', 30_000);
+      expect(epochOn(ben)).toBe(1);
+
+      ben.tab.app?.tabs.expectTab('later', present(bots[0]));
+      const eva = loadTab(room, ben, 'later');
+      await expectWithin(room, 30_000, () => eva.view?.header.seated, true);
+      ana.comeBack();
+      await expectOnScreens(room, [ana, eva], (tab) => storeKeysOn(tab).includes('after'), true);
+      expect([botsOf(ana), botsOf(ben)]).toEqual([[], bots.slice(1)]);
+    }),
+);
+
+test.each([true, false])('a frozen or reloaded tab keeps its bots (Web Locks: %s)', (isSecure) =>
+  play(async (room) => {
+    room.invite({ isSecure });
+    const ana = await pressRun(room, 'raft', ['opens', 'blocked']);
+    await expectOnScreens(room, room.people, hasCommitted, true);
+    ana.tab.freeze();
+    await room.pass(15_000);
+    ana.tab.show();
+    await room.pass(3_000);
+    ana.tab.reload();
+    await room.pass(8_000);
+    expect(room.people.map(({ sessions }) => sessions.length)).toEqual([2, 1]);
+  }),
+);
+
+test('without any server, the tabs find each other: at the start, after a reload, and by the link', () =>
+  play(async (room) => {
+    room.world.server.stop('killed');
+    const ana = await pressRun(room, 'raft', ['opens', 'blocked']);
+    const ben = tabAt(room, 1);
+    await expectOnScreens(room, room.people, hasCommitted, true);
+    expect(viewOf(ben).members.find(({ name }) => name === 'Ana')?.link?.path).toBe('direct');
+    room.shareLink();
+    ben.tab.reload('killed');
+    await waitFor(room, 5_000, () => ben.view);
+    await writeKey(room, ben, 'reloaded', screenWaitMsMax);
+
+    ana.tab.close();
+    const openLink = (name: string): Person => {
+      room.people.push(new Person(room.world, ana.browser, ana.link, name));
+      return present(room.people.at(-1));
+    };
+    const zoe = openLink('Zoe');
+    const namesake = openLink('Ben');
+    await waitFor(room, 5_000, () => zoe.view?.header.phase === 'running');
+    await writeKey(room, zoe, 'late', screenWaitMsMax);
+    void present(ben.screen).facilitatorActions.setEntry('locked');
+    await room.pass(1_000);
+    const tooLate = openLink('Tom');
+    await room.pass(5_000);
+    expect([namesake.view, tooLate.view]).toEqual([null, null]);
+  }));
+
+test('without a network, the demo runs with bots in the first tab, and the other tabs are told', () =>
   play(async (room) => {
     room.invite().setNetwork('offline');
-    await pressRun(room, 'raft', ['opens', 'blocked']);
-    const problem = () => tabAt(room, 1).tab.invited?.problem ?? '';
-    expect(await waitFor(room, 5_000, problem)).toMatch(/^A room needs a network/);
+    const ana = await pressRun(room, 'raft', ['opens', 'blocked']);
+    await expectOnScreens(room, [ana], hasCommitted, true);
+    expect(seatsOn(ana)).toEqual(['Ana', 'Bot 1', 'Bot 2']);
+    expect(ana.tab.app?.tabs.hasNoPath(viewOf(ana).header.code)).toBe(true);
+    expect(tabAt(room, 1).tab.invited?.state).toBe('noPath');
   }));
 
 test('the title and the icon of a hidden tab follow its role and its fault', () =>

@@ -1,6 +1,7 @@
 /** One load of a page in a simulated browser: the {@link MemberPlatform} that the real code of a room runs on. */
 import type { WebRtcDriver } from '#runtime/mesh/webrtc/channel-attempt.ts';
 import type { MemberPlatform, Platform } from '#runtime/platform/platform.ts';
+import { delay } from '#runtime/tab/clock.ts';
 import type { TabEvent } from '#runtime/tab/lifecycle.ts';
 import { keyValueStorageOf, type SimulatedBrowser } from './browser.ts';
 import type { SimulatedSocket } from './server.ts';
@@ -61,6 +62,10 @@ export class SimulatedPage {
       createPorts: () =>
         SimulatedPort.pair(thread, thread) as unknown as [MessagePort, MessagePort],
       webRtc: this.#webRtc(),
+      claimPeerId: async () => {
+        await delay(thread, 20);
+        return { ok: false, taken: false, why: 'The PeerServer does not answer.' };
+      },
       deviceCapabilities: async () => {
         const secure = device.traits.isSecure;
         return { webRtc: true, candidates: ['host'], secure, persisted: false };

@@ -1,5 +1,5 @@
 /** A tab of a simulated browser, with the real {@link App} in its page. It does what the routes and components would do. */
-import { parseFounderId } from '#ui/base/addresses/addresses.ts';
+import { parseFounderId, parsePeerServerParams } from '#ui/base/addresses/addresses.ts';
 import { isRemoteInvitation } from '#ui/base/addresses/invitation-params.ts';
 import { App } from '#app/shell/app.svelte.ts';
 import * as memberCode from '#app/room/member-modules.ts';
@@ -86,6 +86,7 @@ export class SimulatedTab implements PageHost {
   navigate(address: string): void {
     const wasInRoom = roomIn(this.address) !== null;
     this.address = address;
+    this.invited?.close();
     if (roomIn(address) || wasInRoom) this.#route();
   }
 
@@ -117,6 +118,13 @@ export class SimulatedTab implements PageHost {
   freeze(): void {
     this.setHidden(true);
     this.#stop('frozen', { type: 'freeze' });
+  }
+
+  /** A busy machine does not run the page and its workers for `ms`. No event tells them. */
+  stall(ms: number): void {
+    const thread = this.page?.thread;
+    thread?.freeze();
+    this.#world.scheduler.after(ms, () => this.state === 'open' && thread?.resume());
   }
 
   /** Goes to another site. The browser closes the sockets of the page that it keeps. */
@@ -176,8 +184,9 @@ export class SimulatedTab implements PageHost {
     if (ticket) return;
     if (!code) return void this.app?.goHome();
     const link = { code, founder: parseFounderId(this.address) };
-    if (isRemoteInvitation(this.address)) return void this.app?.watch(link, null, true);
-    void (route === 'watch' ? this.app?.watch(link, null) : this.app?.arrive(link, null));
+    const peers = parsePeerServerParams(this.address);
+    if (isRemoteInvitation(this.address)) return void this.app?.watch(link, peers, true);
+    void (route === 'watch' ? this.app?.watch(link, peers) : this.app?.arrive(link, peers));
   }
 
   #unload(ending: UnloadMode): void {

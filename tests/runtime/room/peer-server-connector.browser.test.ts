@@ -25,7 +25,7 @@ import {
   peerSlotMax,
   type SignalingError,
 } from '#signaling/rules/messages.ts';
-import { browserPagePlatform } from '#runtime/platform/browser.ts';
+import { browserMemberPlatform as platform } from '#runtime/platform/browser-member.ts';
 import { waitUntil } from '../mesh/wait-until.ts';
 
 const server = new URL(inject('peerServer'));
@@ -61,6 +61,10 @@ class Tab {
     return this.events.findLast((event) => event.type === 'joined');
   }
 
+  found(): void {
+    this.client.enter({ type: 'resume', code: roomCodeOf(this.seat.id), founder: this.seat.id });
+  }
+
   /** The page closes without a goodbye. */
   disconnect(): void {
     this.connector.close();
@@ -84,7 +88,7 @@ afterEach(async () => {
   for (const tab of tabs) {
     tab.disconnect();
     tab.seat.close();
-    await forgetSeat(browserPagePlatform, tab.seat.id);
+    await forgetSeat(platform, tab.seat.id);
   }
   for (const connection of lines) connection.close();
   tabs = [];
@@ -92,12 +96,19 @@ afterEach(async () => {
 });
 
 async function newTab(name: string, at: URL = server): Promise<Tab> {
-  const created = await createSeat(browserPagePlatform, { room: '', name, role: 'member' });
+  const created = await createSeat(platform, { room: '', name, role: 'member' });
   if (!created.ok) throw new Error(created.error);
   const { seat } = created;
   const tab = new Tab(
     seat,
-    new PeerServerConnector({ seat, server: at, iceServers: [], clock, timeoutClock: clock }),
+    new PeerServerConnector({
+      platform,
+      seat,
+      server: at,
+      iceServers: [],
+      clock,
+      timeoutClock: clock,
+    }),
   );
   tabs.push(tab);
   return tab;
@@ -119,7 +130,7 @@ async function orderBy({ seat }: Tab, room: string, door: Door, number = 1): Pro
 async function openRoom(): Promise<{ ana: Tab; ben: Tab; code: string }> {
   const ana = await newTab('Ana');
   const ben = await newTab('Ben');
-  ana.client.enter({ type: 'create' });
+  ana.found();
   await ana.inside();
   const code = ana.joined?.code ?? '';
   ben.client.enter({ type: 'join', code, founder: ana.seat.id });
@@ -212,6 +223,7 @@ describe('by a PeerServer', () => {
     ben.disconnect();
     const { seat } = cleo;
     const connector = new PeerServerConnector({
+      platform,
       seat,
       server,
       iceServers: [],
@@ -224,13 +236,6 @@ describe('by a PeerServer', () => {
     again.client.enter({ type: 'resume', code, founder: ana.seat.id });
     await again.inside();
     expect(again.joined?.members.find(({ id }) => id === seat.id)).toMatchObject({ slot: 3 });
-  });
-
-  test('a code whose place 0 is taken opens no room', async () => {
-    const tab = await newTab('Ana');
-    await claim(peerIdOf(roomCodeOf(tab.seat.id), 0));
-    tab.client.enter({ type: 'create' });
-    expect(await tab.refused()).toBe('code-taken');
   });
 
   // In one test, since the PeerServer takes five seconds to say that nobody holds place 0.
@@ -248,7 +253,7 @@ describe('by a PeerServer', () => {
 
   test('a missing PeerServer is reported in words, and tried again', async () => {
     const tab = await newTab('Ana', new URL('http://localhost:9/'));
-    tab.client.enter({ type: 'create' });
+    tab.found();
     await waitUntil('it is said', () => tab.client.state.state === 'reconnecting');
     expect(tab.client.state).toMatchObject({ why: 'The PeerServer does not answer.' });
   });
@@ -258,7 +263,7 @@ describe('by a PeerServer', () => {
     Object.assign(globalThis, { RTCPeerConnection: undefined });
     try {
       const tab = await newTab('Ana');
-      tab.client.enter({ type: 'create' });
+      tab.found();
       const error = await tab.refused();
       expect(signalingErrors[error]).toContain('no Synod server');
     } finally {

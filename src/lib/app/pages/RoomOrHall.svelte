@@ -53,7 +53,7 @@
   </p>
 {:else if selected.type !== 'outside' && screen && memberCode}
   {@const mayWipe = !watching && app.screens.chosen === 0}
-  {#if isStarting}<StartingReplicas />{/if}
+  {#if isStarting}<StartingReplicas awaitedTabs={app.tabs.awaitedTabs} />{/if}
   <memberCode.RoomPage
     {screen}
     selected={selected.type === 'loading' || isStarting ? null : selected}

@@ -25,6 +25,11 @@
     return () => tab.close();
   });
 
+  // This shows the first tab again. A browser may refuse it.
+  $effect(() => {
+    if (invited?.state === 'noPath') window.close();
+  });
+
   const isOnItsWay = $derived.by(() => {
     if (!app || app.busy || app.place.at !== 'home') return true;
     return ticket !== '' && invited?.state !== 'unknown';
@@ -38,6 +43,10 @@
     detail={app.place.detail}
     onChoose={() => void goto('#/rooms')}
   />
+{:else if invited?.state === 'noPath'}
+  <Page title="The cluster runs in the first tab" section="rooms">
+    <p>WebRTC finds no path between the tabs of this browser. You can close this one.</p>
+  </Page>
 {:else if problem !== ''}
   <Page title="The room does not open" section="rooms">
     <div class="stack loose">

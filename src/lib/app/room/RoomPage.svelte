@@ -182,7 +182,7 @@
     </RunningRoom>
   {:else if selected.type === 'wallLobby'}
     <WallLobby code={view.header.code} url={view.header.inviteUrl} names={presentGuestNames(view)}>
-      {#snippet notes()}<RoomNotes header={view.header} actions={move} />{/snippet}
+      {#snippet notes()}<RoomNotes header={view.header} actions={room} />{/snippet}
       {#snippet foot()}
         <SlideFoot {screen} {view} actions={room} isWall>
           {#snippet roomItems()}<StartButton {view} onStart={lobby.start} quiet />{/snippet}

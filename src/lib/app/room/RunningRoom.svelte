@@ -97,6 +97,14 @@
       <Note text={workshop.view.caption} label="In the lesson" icon="book" tone="ok" />
     {/if}
     {#if blockedTabs}<Note {...blockedTabs} label="Blocked tabs" icon="bot" tone="ok" />{/if}
+    {#if tabs.hasNoPath(view.header.code) && view.bots.bots.length > 0}
+      <Note
+        text="WebRTC found no path between two tabs: it is off, or has no network. So bots in this tab took the other seats."
+        label="One tab"
+        icon="bot"
+        tone="ok"
+      />
+    {/if}
     <!-- The replicas of a demo share one device, and sleep together. -->
     {#if lifecycle.showsScreenNote && !tabs.isDemo(view.header.code)}
       <KeepScreenOnNote onRead={() => lifecycle.dismissScreenNote()} />

@@ -20,7 +20,9 @@ export function openInTabButtonOf(
   if (!person?.session.isFacilitator || seat.bot === '' || seat.membership !== 'voter') return null;
   // A lesson chooses its own seats, and a locked room or a group lets no new tab in.
   const isClosed = person.lessons.isOn || view.header.locked || view.header.group !== null;
-  if (isClosed || hiddenTabsSleep.current) return null;
+  if (isClosed || hiddenTabsSleep.current || app.tabs.hasNoPath(view.header.code)) return null;
+  // The running cluster must commit its end first.
+  if (view.header.alive + view.header.unheard < view.header.quorum) return null;
   const onPress = (): void => {
     const { ticket, isBlocked } = openTab();
     app.tabs.expectTab(ticket, seat.id);

@@ -145,9 +145,17 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     this.seatVersionProblem = await seatVersionProblem(this.platform);
   }
 
-  /** Opens a room, and calls `onOpen` inside it. Its code comes from the server, or from the facilitator's key. */
-  startRoom(name: string, onOpen: OnOpen | null = null): Promise<void> {
+  /**
+   * Opens a room, and calls `onOpen` inside it. Its code comes from the server, or from the facilitator's key. A room
+   * `for this browser` also opens if no server answers.
+   */
+  startRoom(
+    name: string,
+    onOpen: OnOpen | null = null,
+    use: 'for guests' | 'for this browser' = 'for guests',
+  ): Promise<void> {
     return this.#enterFromOutside(async () => {
+      if (use === 'for this browser') await this.rendezvous.allowWithoutServer();
       if (!(await this.#checkRendezvous())) return;
       this.#onOpen = onOpen;
       await this.#enterWithSeat(
@@ -429,7 +437,10 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     if (state.state === 'waiting' && seat) {
       this.#showNotice('waiting', `You are ${seat.name}, number ${applicantNumberOf(seat.id)}.`);
     }
-    if (state.state === 'reconnecting') this.problem = this.rendezvous.retryText(state.why);
+    // A tab that another one has invited needs no PeerServer.
+    const needsServer = this.rendezvous.place === null || this.tabs.skipsLobbyOf !== seat?.room;
+    if (state.state === 'reconnecting' && needsServer)
+      this.problem = this.rendezvous.retryText(state.why);
     if (state.state === 'refused') void this.#onRefused(state.error, state.why);
   }
 

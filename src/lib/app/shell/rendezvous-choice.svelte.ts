@@ -23,7 +23,7 @@ const publicPlace: PeerServerConfig = {
 const ownPlace: PeerServerConfig = { server: 'peerjs/', ice: '' };
 
 export const needsNetworkText =
-  'A room needs a network, and this device reaches no server. Lessons and “Try alone” work without one.';
+  'A room needs a network, and this device reaches no server. The demos, lessons and “Try alone” work without one.';
 
 export class RendezvousChoice {
   /** Whether the page came from a Synod server; `null` until that is known. */
@@ -66,10 +66,19 @@ export class RendezvousChoice {
     return this.hasOwnServer !== null || (this.place !== null && this.#platform.isOnline());
   }
 
-  /** Why no room can be entered at the chosen place; empty if one can. */
+  /**
+   * If this page's site does not answer now, chooses its PeerServer: the tabs of one browser do not wait for that. The
+   * public one would be a third party that nobody has asked for.
+   */
+  async allowWithoutServer(): Promise<void> {
+    if (this.place === null) await this.#discover();
+    if (this.hasOwnServer === null) this.place ??= ownPlace;
+  }
+
+  /** Why no room can be entered at the chosen place; empty if one can. With a PeerServer, another tab may let this one in. */
   async check(): Promise<string> {
-    const isReachable = await this.isReachable();
-    return this.problem ?? (isReachable ? '' : needsNetworkText);
+    const mayWork = this.place !== null || (await this.isReachable());
+    return this.problem ?? (mayWork ? '' : needsNetworkText);
   }
 
   /** The chosen place, or without a choice the one that `seat` used before. */
@@ -81,10 +90,10 @@ export class RendezvousChoice {
 
   /** The sentences for a tab that tries the server again. `why` is empty if the server gave no reason. */
   retryText(why: string): string {
-    const silence = this.#platform.isOnline()
-      ? 'The server does not answer yet.'
-      : needsNetworkText;
-    return `${why || silence} Trying again.`;
+    const isOnline = this.#platform.isOnline();
+    if (!isOnline && (why === '' || this.place !== null))
+      return `${needsNetworkText} Trying again.`;
+    return `${why || 'The server does not answer yet.'} Trying again.`;
   }
 
   /** Goes back to the default. */

@@ -5,6 +5,7 @@ import type { PeerServerConfig } from '#runtime/room/entry/rendezvous.ts';
 import { repeatOnClock } from '#runtime/tab/clock.ts';
 import { seatOfTab } from '#runtime/tab/storage/seat-index.ts';
 import { parsePeerServerParams } from '#ui/base/addresses/addresses.ts';
+import { ticketKey } from './open-tab.ts';
 import type { OwnTabs } from './own-tabs.svelte.ts';
 import { openOwnTabChannel, type OwnTabChannel, type OwnTabMessage } from './tab-channel.ts';
 
@@ -18,11 +19,12 @@ interface InvitedApp {
 
 /** The opener sends the invitation as soon as it can. Asking again only shows whether it is still there, and why it waits. */
 const askEveryMs = 1_000;
-const unansweredMax = 4;
+/** A tab that a press has opened waits longer, because its opener may still load its code. */
+const unansweredMax = { opened: 60, other: 4 };
 
 export class InvitedTab {
-  /** `unknown`: no tab of this browser answers to the ticket. */
-  state = $state<'waiting' | 'unknown' | 'invited'>('waiting');
+  /** `unknown`: no tab of this browser answers to the ticket. `noPath`: the demo runs without this tab. */
+  state = $state<'waiting' | 'unknown' | 'noPath' | 'invited'>('waiting');
   /** Why the opener has no room yet; empty if nothing is known. */
   problem = $state('');
   readonly #app: InvitedApp;
@@ -42,21 +44,27 @@ export class InvitedTab {
   /** An entry that is under way goes on. */
   close(): void {
     this.#stopAsking();
-    if (this.state !== 'invited') this.#channel.close();
+    if (this.state === 'invited') return;
+    this.#channel.send({ type: 'cancel', ticket: this.#ticket });
+    this.#channel.close();
   }
 
   #ask(): void {
-    if (this.#unanswered++ < unansweredMax)
-      return this.#channel.send({ type: 'ask', ticket: this.#ticket });
-    this.#stopAsking();
-    this.state = 'unknown';
+    const isOpened = this.#app.platform.tabStorage.get(ticketKey) === this.#ticket;
+    if (this.#unanswered++ >= unansweredMax[isOpened ? 'opened' : 'other']) this.state = 'unknown';
+    this.#channel.send({ type: 'ask', ticket: this.#ticket });
   }
 
   #onMessage(message: OwnTabMessage): void {
     const isOurs = 'ticket' in message && message.ticket === this.#ticket;
     if (!isOurs || this.state === 'invited') return;
     if (message.type === 'invitation') void this.#enter(message.address, message.name);
+    if (message.type === 'noPath') {
+      this.#stopAsking();
+      this.state = 'noPath';
+    }
     if (message.type !== 'wait') return;
+    this.state = 'waiting';
     this.#unanswered = 0;
     this.problem = message.problem;
   }

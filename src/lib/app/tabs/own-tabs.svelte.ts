@@ -8,13 +8,15 @@ import { SvelteMap } from 'svelte/reactivity';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { RoomProtocolName } from '#protocols/registry.ts';
 import { areNamesConfusable } from '#signaling/rules/names.ts';
+import { hasLocalPath } from '#runtime/mesh/webrtc/local-path.ts';
+import { repeatOnClock } from '#runtime/tab/clock.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
 import type { PeerServerConfig } from '#runtime/room/entry/rendezvous.ts';
 import { roomHash } from '#ui/base/addresses/addresses.ts';
 import { noticeTexts, type NoticeKind } from '#ui/base/kit/text/notices.ts';
 import type { OpenedTab } from './open-tab.ts';
 import { openOwnTabChannel, type OwnTabChannel, type OwnTabMessage } from './tab-channel.ts';
-import { botIdsOf, replaceBot, startDemoCluster, type SeatingHost } from './tab-seating.ts';
+import { botIdsOf, replaceBot, waitForTabs, type SeatingHost } from './tab-seating.ts';
 
 /** What this class needs of the app. */
 interface OpeningApp {
@@ -27,7 +29,11 @@ interface OpeningApp {
     | { readonly at: 'home' | 'name' | 'entering' | 'room' | 'hall' | 'moving' };
   readonly busy: boolean;
   readonly problem: string;
-  startRoom(name: string, onOpen: (host: SeatingHost) => void): Promise<void>;
+  startRoom(
+    name: string,
+    onOpen: (host: SeatingHost) => void,
+    use: 'for this browser',
+  ): Promise<void>;
 }
 
 export interface DemoPlan {
@@ -41,10 +47,11 @@ export interface DemoPlan {
 
 /** A tab that was opened, or that the browser has blocked. */
 interface ExpectedTab {
-  /** `null` until the room is open. */
+  /** `null` until the room can invite it. */
   host: SeatingHost | null;
-  /** The bot whose seat it is to get; `null`: any. */
-  readonly bot: MemberId | null;
+  /** It gets a seat in the first cluster of a demo, or else that of a bot. That starts a new cluster, so it needs a press. */
+  readonly seat: 'first cluster' | 'any bot' | { readonly bot: MemberId };
+  state: 'coming' | 'cancelled' | 'noPath';
   /** Empty until it is invited. */
   name: string;
   member: MemberId | null;
@@ -53,43 +60,55 @@ interface ExpectedTab {
 const founderName = 'Ana';
 const tabNames = ['Ben', 'Eva', 'Leo', 'Ida', 'Max', 'Noa', 'Kim', 'Uma'];
 
-/** If a demo has no cluster after this long, in ms, its tabs show the lobby. */
-const startMsMax = 20_000;
+/** A tab shows the lobby if the first tab of its demo is silent for so many seconds. A stall of this tab counts as one. */
+const silentSecondsMax = 20;
 
 /** A tab that does not take a file within this time, in ms, is gone or asleep. */
 const fileAnswerMsMax = 700;
 
-/** All tabs of the browser read these: the code of the newest demo's room, and its bots that stand in for blocked tabs. */
+/**
+ * All tabs of the browser read these: the code of the newest demo's room, its bots that stand in for blocked tabs, and
+ * the code again if WebRTC could not link its tabs.
+ */
 const demoKey = 'synod-demo';
 const standInsKey = 'synod-demo-bots';
+const noPathKey = 'synod-demo-no-path';
 
 export class OwnTabs {
   /** The code of the room in which this tab shows no lobby, because the cluster starts by itself. */
   skipsLobbyOf = $state<string | null>(null);
+  /** For how many tabs that cluster waits. */
+  awaitedTabs = $state(0);
   readonly #platform: PagePlatform;
   readonly #app: OpeningApp;
   readonly #channel: OwnTabChannel;
   /** By ticket. */
   readonly #expected = new SvelteMap<string, ExpectedTab>();
+  /** The room whose demo this tab is starting. */
+  #starting: SeatingHost | null = null;
+  #stopCountingSilence: () => void = () => undefined;
 
   constructor(app: OpeningApp) {
     this.#app = app;
     this.#platform = app.platform;
     this.#channel = openOwnTabChannel(app.platform, (message) => this.#onMessage(message));
+    app.platform.onTabEvent(({ type }) => type === 'pagehide' && this.#endStart());
   }
 
   /** Opens a room, and starts its cluster when the tabs have come. */
-  runDemo(plan: DemoPlan): Promise<void> {
-    for (const { ticket } of plan.tabs) this.#expect(ticket, null, null);
-    return this.#app.startRoom(
+  async runDemo(plan: DemoPlan): Promise<void> {
+    for (const { ticket, isBlocked } of plan.tabs)
+      this.#expect(ticket, null, isBlocked ? 'any bot' : 'first cluster');
+    await this.#app.startRoom(
       plan.name ?? founderName,
       (host) => void this.#startDemo(host, plan),
+      'for this browser',
     );
   }
 
   /** Gives the seat of `bot` to the tab with this ticket, when it comes. */
   expectTab(ticket: string, bot: MemberId): void {
-    this.#expect(ticket, this.#host, bot);
+    this.#expect(ticket, this.#host, { bot });
   }
 
   /** Gives `source` to the seats that other tabs have in a room of files. Resolves to the room's code; `null` without one. */
@@ -119,12 +138,22 @@ export class OwnTabs {
     return this.#platform.browserStorage.get(standInsKey)?.includes(bot) ?? false;
   }
 
-  /** Another tab, or this one, is about to start the cluster of the room `code`. */
-  skipLobby(code: string): void {
+  /** Whether the demo in the room `code` has only bots because WebRTC could not link two tabs. */
+  hasNoPath(code: string): boolean {
+    return this.#platform.browserStorage.get(noPathKey) === code;
+  }
+
+  /** Another tab is about to start the cluster of the room `code`, and waits for `awaited` tabs. */
+  skipLobby(code: string, awaited = 0): void {
     this.skipsLobbyOf = code;
-    this.#platform.clock.setTimeout(() => {
+    this.awaitedTabs = awaited;
+    this.#stopCountingSilence();
+    let seconds = 0;
+    this.#stopCountingSilence = repeatOnClock(this.#platform.clock, 1_000, () => {
+      if (++seconds < silentSecondsMax) return;
+      this.#stopCountingSilence();
       if (this.skipsLobbyOf === code && !this.#host?.session.run) this.skipsLobbyOf = null;
-    }, startMsMax);
+    });
   }
 
   /** The person of this tab; `null` outside a room. */
@@ -135,36 +164,83 @@ export class OwnTabs {
   /** Why this tab is not in its room yet: empty while it is on its way, and `null` if it does not try. */
   get #entryProblem(): string | null {
     const { place, problem, busy } = this.#app;
-    if (place.at !== 'notice') return problem || (busy ? '' : null);
+    if (place.at !== 'notice') return problem || (busy || this.#host ? '' : null);
     const { title, text } = noticeTexts[place.notice];
     return `${title}. ${text} ${place.detail}`.trim();
   }
 
-  #expect(ticket: string, host: SeatingHost | null, bot: MemberId | null): void {
-    this.#expected.set(ticket, { host, bot, name: '', member: null });
+  #expect(ticket: string, host: SeatingHost | null, seat: ExpectedTab['seat']): void {
+    this.#expected.set(ticket, { host, seat, state: 'coming', name: '', member: null });
   }
 
-  async #startDemo(host: SeatingHost, { protocol, seats, tabs }: DemoPlan): Promise<void> {
-    const { session, facilitatorActions } = host;
-    const { browserStorage } = this.#platform;
-    this.skipLobby(session.options.code);
-    browserStorage.set(demoKey, session.options.code);
+  async #startDemo(host: SeatingHost, plan: DemoPlan): Promise<void> {
+    const { code, clock } = host.session.options;
+    this.#starting = host;
+    this.skipsLobbyOf = code;
+    this.awaitedTabs = 0;
+    this.#platform.browserStorage.set(demoKey, code);
     // An agenda that this tab still holds would make it a wall.
     host.seatChoice.choose(true);
-    for (const { ticket } of tabs) this.#expect(ticket, host, null);
-    const opened = tabs.filter(({ isBlocked }) => !isBlocked).map(({ ticket }) => ticket);
-    const coming = opened.flatMap((ticket) => this.#expected.get(ticket) ?? []);
-    for (const ticket of opened) this.#answer(ticket);
-    await facilitatorActions.chooseProtocol(protocol);
-    await facilitatorActions.addBots(seats - 1 - opened.length);
-    if (opened.length < tabs.length) browserStorage.set(standInsKey, botIdsOf(session).join());
-    await startDemoCluster(host, protocol, coming);
+    const stopReporting = repeatOnClock(clock, 1_000, () =>
+      this.#channel.send({ type: 'starting', code, awaited: this.awaitedTabs }),
+    );
+    await host.facilitatorActions.chooseProtocol(plan.protocol);
+    const others = await this.#gatherTabs(host, plan.tabs);
+    await host.facilitatorActions.startWith([host.session.id, ...others], plan.seats);
+    stopReporting();
+    if (this.#starting === host) this.#endStart();
+  }
+
+  /** Invites the tabs of a demo, and resolves to the members of those that have come. */
+  async #gatherTabs(host: SeatingHost, tabs: readonly OpenedTab[]): Promise<readonly MemberId[]> {
+    const { session, facilitatorActions } = host;
+    const { platform, clock, code } = session.options;
+    if (tabs.length === 0) return [];
+    // A server of ours relays where WebRTC finds no path.
+    const hasPath = this.#app.rendezvous.place === null || (await hasLocalPath(platform, clock));
+    for (const { ticket } of tabs) {
+      const tab = this.#expected.get(ticket);
+      if (!tab) continue;
+      if (hasPath) tab.host = host;
+      else tab.state = 'noPath';
+      if (tab.seat === 'first cluster') this.#answer(ticket);
+    }
+    if (!hasPath) {
+      platform.browserStorage.set(noPathKey, code);
+      return [];
+    }
+    const opened = tabs.filter(({ isBlocked }) => !isBlocked);
+    await facilitatorActions.addBots(tabs.length - opened.length);
+    platform.browserStorage.set(standInsKey, botIdsOf(session).join());
+    const awaited = opened.map(({ ticket, window }) => ({
+      member: () => this.#expected.get(ticket)?.member ?? null,
+      isGivenUp: () => window?.closed || this.#expected.get(ticket)?.state === 'cancelled',
+    }));
+    return waitForTabs(session, awaited, (count) => (this.awaitedTabs = count));
+  }
+
+  /** If the demo has no cluster, all its tabs show the lobby, where each can start one. */
+  #endStart(): void {
+    const session = this.#starting?.session;
+    this.#starting = null;
+    if (!session || session.roomConfig?.genesis) return;
+    this.skipsLobbyOf = null;
+    this.#channel.send({ type: 'notStarting', code: session.options.code });
   }
 
   #onMessage(message: OwnTabMessage): void {
     if (message.type === 'ask') this.#answer(message.ticket);
     if (message.type === 'entering') this.#onEntering(message);
     if (message.type === 'file') this.#takeFile(message.source);
+    if (message.type === 'cancel') this.#onCancel(message.ticket);
+    if (!('code' in message) || message.code !== this.skipsLobbyOf) return;
+    if (message.type === 'notStarting') this.skipsLobbyOf = null;
+    if (message.type === 'starting') this.skipLobby(message.code, message.awaited);
+  }
+
+  #onCancel(ticket: string): void {
+    const tab = this.#expected.get(ticket);
+    if (tab?.state === 'coming') tab.state = 'cancelled';
   }
 
   #takeFile(source: string): void {
@@ -178,8 +254,9 @@ export class OwnTabs {
 
   #answer(ticket: string): void {
     const tab = this.#expected.get(ticket);
-    if (!tab) return;
-    if (!tab.host) {
+    if (!tab || tab.member) return;
+    if (tab.state === 'noPath') this.#channel.send({ type: 'noPath', ticket });
+    else if (!tab.host) {
       const problem = this.#entryProblem;
       if (problem !== null) this.#channel.send({ type: 'wait', ticket, problem });
     } else if (tab.host === this.#host) {
@@ -198,7 +275,8 @@ export class OwnTabs {
     const tab = this.#expected.get(ticket);
     if (tab?.host !== host) return;
     tab.member = member;
-    void replaceBot(host, member, tab.bot).then(() => this.#expected.delete(ticket));
+    if (tab.seat !== 'first cluster')
+      void replaceBot(host, member, tab.seat === 'any bot' ? null : tab.seat.bot);
   }
 
   #freeName(host: SeatingHost): string {

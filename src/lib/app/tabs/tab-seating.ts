@@ -1,7 +1,8 @@
 /** Gives seats to the tabs that this tab has opened: in the first cluster of a demo, or later in place of a bot. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { RoomProtocolName } from '#protocols/registry.ts';
 import { hasProvedKeyOverLink } from '#runtime/room/entry/guest-list.ts';
+import { isReachableMember } from '#runtime/room/entry/promote-guests.ts';
+import { waitUntil } from '#runtime/room/wait-until.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
 
@@ -12,66 +13,55 @@ export interface SeatingHost {
   readonly seatChoice: { choose(wantsSeat: boolean): void };
 }
 
-/** How long the first cluster waits for tabs that the browser has opened, in ms. Then bots take their seats. */
-const tabWaitMsMax = 6_000;
-/** For the link to a bot or a late tab, and for a change of the cluster, in ms. */
+/** A tab that the browser has opened for a demo. */
+export interface AwaitedTab {
+  /** `null` until the tab has said it. */
+  member(): MemberId | null;
+  /** Whether its person has closed it, or has gone to another page. */
+  isGivenUp(): boolean;
+}
+
+const roundMs = 1_000;
+/** An open tab keeps its seat until no tab has come for so many rounds. A stall of this tab counts as one round. */
+const idleRoundsMax = 90;
+/** For the link to a tab, and for a change of the cluster, in ms. */
 const stepMsMax = 120_000;
 /** Of orders that were given at the same moment, one holds. So each tab that comes at that moment may cost one try. */
 const seatTriesMax = 5;
-
-/** Resolves to `true` as soon as `holds()`, or to `false` after `msMax`. It also works in a hidden tab. */
-function waitUntil(session: RoomSession, msMax: number, holds: () => boolean): Promise<boolean> {
-  if (holds()) return Promise.resolve(true);
-  const { clock } = session.options;
-  return new Promise((resolve) => {
-    const end = (hasHeld: boolean): void => {
-      stopListening();
-      clock.clear(deadline);
-      resolve(hasHeld);
-    };
-    const stopListening = session.listen(() => holds() && end(true));
-    const deadline = clock.setTimeout(() => end(false), msMax);
-  });
-}
 
 export const botIdsOf = ({ roomConfig }: RoomSession): MemberId[] =>
   roomConfig?.bots.map(({ id }) => id) ?? [];
 
 /**
- * Starts the first cluster with the founder, its tabs and its bots. Nobody else gets a seat. Does nothing if a deputy has
- * started a cluster meanwhile.
+ * Waits for the tabs of a demo and for the bots that it has, or until a deputy has started a cluster.
  *
- * @param tabs the member of each tab that the browser has opened; `null` until that tab has said it
+ * @param onRound gets the number of tabs that are missing, about once a second
+ * @returns the members of the tabs that have come
  */
-export async function startDemoCluster(
-  { session, facilitatorActions }: SeatingHost,
-  protocol: RoomProtocolName,
-  tabs: readonly { readonly member: MemberId | null }[],
-): Promise<void> {
+export async function waitForTabs(
+  session: RoomSession,
+  tabs: readonly AwaitedTab[],
+  onRound: (awaited: number) => void,
+): Promise<readonly MemberId[]> {
   const isLinked = (id: MemberId | null): id is MemberId =>
-    id !== null && hasProvedKeyOverLink(session, id);
-  const linkedTabs = () => tabs.map(({ member }) => member).filter(isLinked);
-  await waitUntil(session, tabWaitMsMax, () => linkedTabs().length === tabs.length);
-  if (session.roomConfig?.genesis) return;
-  const people = [session.id, ...linkedTabs()];
-  const late = 1 + tabs.length - people.length;
-  if (late > 0) await facilitatorActions.addBots(late);
-  await waitUntil(session, stepMsMax, () => botIdsOf(session).every(isLinked));
-  if (session.roomConfig?.genesis) return;
-  await facilitatorActions.newEpoch({
-    protocol,
-    // The first commit would take ten seconds with Lecture, and busy tabs elect without end with Fast.
-    profile: 'wifi',
-    seats: [...people, ...botIdsOf(session)],
-    state: 'empty',
-    bug: null,
-    switches: [],
-  });
+    id !== null && isReachableMember(session, id);
+  const awaited = () => tabs.filter((tab) => !isLinked(tab.member()) && !tab.isGivenUp()).length;
+  const isOver = () =>
+    session.run !== null || (awaited() === 0 && botIdsOf(session).every(isLinked));
+  let fewest = awaited();
+  for (let idleRounds = 0; idleRounds < idleRoundsMax; idleRounds++) {
+    if (await waitUntil(session, roundMs, isOver)) break;
+    onRound(awaited());
+    if (awaited() < fewest) idleRounds = 0;
+    fewest = Math.min(fewest, awaited());
+  }
+  onRound(0);
+  return tabs.map((tab) => tab.member()).filter(isLinked);
 }
 
 /**
  * Gives `member` the seat of the bot `wanted`, or else of another bot. The cluster keeps its state. Does nothing if
- * `member` has a seat in the first cluster, if no bot is left, or during a lesson, which chooses its own seats.
+ * `member` has a seat, if no bot is left, or during a lesson, which chooses its own seats.
  */
 export async function replaceBot(
   { session, facilitatorActions }: SeatingHost,

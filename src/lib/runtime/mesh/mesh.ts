@@ -82,6 +82,11 @@ export class Mesh implements MeshTransport {
     for (const peer of this.#peers.values()) peer.restart(how);
   }
 
+  /** The same for one link, whose other end has moved. */
+  restartLink(peer: MemberId, how: 'at once' | 'unless it lives'): void {
+    this.#peers.get(peer)?.restart(how);
+  }
+
   /** Closes the link to `peer` with a reason. It is dialled again only when announced again. */
   drop(peer: MemberId, reason: CloseReason): void {
     this.#peers.get(peer)?.leave(reason);

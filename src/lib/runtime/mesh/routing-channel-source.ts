@@ -34,6 +34,10 @@ export class RoutingChannelSource implements ChannelSource {
     for (const source of this.sources) source.onFailed(failed);
   }
 
+  steppedAt(peer: MemberId): number {
+    return this.to(peer).steppedAt?.(peer) ?? -Infinity;
+  }
+
   has(peer: MemberId): boolean {
     return this.to(peer).has(peer);
   }

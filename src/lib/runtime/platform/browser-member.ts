@@ -1,5 +1,6 @@
 /** The platform of a member's page in a browser. */
 import { surveyIceAddresses } from '#runtime/mesh/webrtc/ice-survey.ts';
+import { claimPeerId } from '#runtime/mesh/webrtc/peer-server-connection.ts';
 import { simplePeerWebRtc } from '#runtime/mesh/webrtc/simple-peer-channel.ts';
 import { startWorker } from './browser-workers.ts';
 import { browserPagePlatform, isStoragePersisted } from './browser.ts';
@@ -13,6 +14,7 @@ export const browserMemberPlatform: MemberPlatform = {
     return [port1, port2];
   },
   webRtc: simplePeerWebRtc,
+  claimPeerId,
   async deviceCapabilities(iceServers) {
     const { webRtc, kinds } = await surveyIceAddresses(iceServers);
     const persisted = await isStoragePersisted();

@@ -6,6 +6,10 @@
  */
 import type { Cryptography } from '#runtime/host/crypto/cryptography.ts';
 import type { WebRtcDriver } from '#runtime/mesh/webrtc/channel-attempt.ts';
+import type {
+  PeerIdClaimOptions,
+  PeerIdOutcome,
+} from '#runtime/mesh/webrtc/peer-server-connection.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
 import type { TabEvent } from '#runtime/tab/lifecycle.ts';
 
@@ -100,5 +104,7 @@ export interface MemberPlatform extends PagePlatform {
   /** Two connected ports, which can be given to workers. */
   createPorts(): readonly [MessagePort, MessagePort];
   readonly webRtc: WebRtcDriver;
+  /** Connects to a PeerServer. */
+  claimPeerId(options: PeerIdClaimOptions): Promise<PeerIdOutcome>;
   deviceCapabilities(iceServers: readonly RTCIceServer[]): Promise<DeviceCapabilities>;
 }

@@ -24,7 +24,7 @@ export interface ConnectedMemberOptions extends Omit<SessionOptions, 'mesh' | 'k
   readonly source: ChannelSource;
   /** Clock for timeouts of others. */
   readonly timeoutClock: Clock;
-  /** Whether `member` runs in this tab. A new bot needs its first link before a room config names it. */
+  /** Whether `member` runs in this tab. A bot needs its first link before it has the newest room config. */
   readonly isInTab?: (member: MemberId) => boolean;
   /** Decides about members that the door lets in; admits all if absent. */
   readonly admits?: AdmissionCheck;

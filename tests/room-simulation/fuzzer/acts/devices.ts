@@ -1,10 +1,16 @@
 /** What happens to tabs, devices, the network and the server. */
 import type { SeededRandom } from '#runtime/simulator/random.ts';
 import { roomAbandonedAfterMs } from '#runtime/room/config/facilitator-presence.ts';
+import { demoTickets, loadTab } from '../../demo.ts';
 import type { Person } from '../../person.ts';
 import type { DeviceTraits } from '../../world/device.ts';
 import { roomsPageHash, type UnloadMode } from '../../world/tab.ts';
-import { withRandomItem, type FuzzAction, type FuzzActionContext } from './fuzz-action.ts';
+import {
+  facilitatorFuzzAction,
+  withRandomItem,
+  type FuzzAction,
+  type FuzzActionContext,
+} from './fuzz-action.ts';
 
 /** The most people with a tab in a room of the fuzzer. */
 export const fuzzPeopleMax = 7;
@@ -138,8 +144,18 @@ export const deviceFuzzActions = {
   /** Not the founder: that browser has the only key of the room. */
   'clear the site data': onPage(
     1,
-    ({ person, room }) => person !== room.founder && person.browser.clearData(),
+    ({ person, room }) => person.browser !== room.founder.browser && person.browser.clearData(),
   ),
+  'open in a tab': facilitatorFuzzAction(1, ({ room, person, screen, view, random }) => {
+    const isClosed = screen.lessons.isOn || view.header.locked || view.header.group !== null;
+    const ticket = demoTickets.find((name) => room.people.every((one) => one.name !== name));
+    if (isClosed || person.hasMoved || !ticket || room.people.length >= fuzzPeopleMax) return false;
+    const bots = view.seats.filter(({ bot }) => bot !== '');
+    return withRandomItem(random, bots, ({ id }) => {
+      person.tab.app?.tabs.expectTab(ticket, id);
+      loadTab(room, person, ticket);
+    });
+  }),
   latecomer: { weight: 4, by: 'whoever', run: (context) => invite(context, 'r') },
   'late screen': { weight: 1, by: 'whoever', run: (context) => invite(context, 'watch') },
   'restart the server': {

@@ -40,7 +40,7 @@ export function roomConnectorFor(
   { platform, seat, clock, timeoutClock }: RoomConnectorOptions,
 ): RoomConnector {
   if (rendezvous.via === 'peers')
-    return new PeerServerConnector({ ...rendezvous, seat, clock, timeoutClock });
+    return new PeerServerConnector({ ...rendezvous, platform, seat, clock, timeoutClock });
   return {
     open: signalingOverWebSocket(platform, rendezvous.url),
     mayBeFounder: () => true,

@@ -2,7 +2,7 @@
  * Connects through a PeerServer, without a server of ours. Each tab holds a slot of its room there, the lowest that is
  * free, and keeps it over reloads by its token. Slot 0 is for signaling: the first tab that claims it hosts signaling
  * for all (signaling-host.ts). When that tab goes, the others find the slot free, and the first to claim it takes
- * over.
+ * over. A new room needs no answer from here, because its code follows from its founder's key: the founder resumes it.
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, concatBytes, utf8ToBytes } from '@noble/hashes/utils.js';
@@ -15,16 +15,15 @@ import {
   type SignalingError,
   type IceServers,
 } from '#signaling/rules/messages.ts';
-import { hasWebRtc } from '#runtime/mesh/rtc-connection.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import type { PeerCall } from '#runtime/mesh/webrtc/peerjs-call.ts';
 import {
   peerAbsentReason,
-  claimPeerId,
   type PeerIdOutcome,
   type PeerServerConnection,
 } from '#runtime/mesh/webrtc/peer-server-connection.ts';
 import { PeerJsSource, type PeerJsDialer } from '#runtime/mesh/webrtc/peerjs-source.ts';
+import type { MemberPlatform } from '#runtime/platform/platform.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
 import { SignalingHost, slotOfPeerId } from './signaling-host.ts';
 import type {
@@ -39,6 +38,7 @@ import type { SignalingEntryRequest, SignalingEvent } from './signaling-events.t
 import type { RoomConnector } from './connector.ts';
 
 export interface PeerServerConnectorOptions {
+  readonly platform: Pick<MemberPlatform, 'webRtc' | 'claimPeerId'>;
   readonly seat: Seat;
   readonly server: URL;
   readonly iceServers: IceServers;
@@ -46,6 +46,8 @@ export interface PeerServerConnectorOptions {
   /** Clock for timeouts of others. */
   readonly timeoutClock: Clock;
 }
+
+type RequestWithCode = Exclude<SignalingEntryRequest, { type: 'create' }>;
 
 const slotRecord = (code: string): string => `place/${code}`;
 const slotSchema = v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(peerSlotMax));
@@ -76,6 +78,7 @@ export class PeerServerConnector implements RoomConnector, PeerJsDialer {
   }
 
   readonly open: OpenSignalingConnection = (entry, events) => {
+    if (entry.type === 'create') throw new Error('a PeerServer gives out no codes');
     const attempt = new Attempt(events);
     this.#current = attempt;
     void this.#connect(entry, attempt);
@@ -125,22 +128,20 @@ export class PeerServerConnector implements RoomConnector, PeerJsDialer {
     this.#connection?.close();
   }
 
-  async #connect(entry: SignalingEntryRequest, attempt: Attempt): Promise<void> {
-    if (!hasWebRtc()) {
+  async #connect(entry: RequestWithCode, attempt: Attempt): Promise<void> {
+    if (!this.#options.platform.webRtc.isAvailable()) {
       await Promise.resolve();
       return attempt.refuse('no-webrtc');
     }
-    this.#code = entry.type === 'create' ? roomCodeOf(this.#options.seat.id) : entry.code;
+    this.#code = entry.code;
     const ownSlot = await this.#claimOwnSlot();
     if (attempt.isOver) return;
     if (!ownSlot.ok) return ownSlot.taken ? attempt.refuse('room-full') : attempt.end(ownSlot.why);
-    if (entry.type !== 'join' && !this.#host?.isOpen) {
+    if (entry.type === 'resume' && !this.#host?.isOpen) {
       const claimed = await this.#claim(0);
-      const founder = entry.type === 'create' ? this.#options.seat.id : entry.founder;
-      if (claimed.ok) this.#startHosting(claimed.connection, founder);
+      if (claimed.ok) this.#startHosting(claimed.connection, entry.founder);
       if (attempt.isOver) return;
       if (!claimed.ok && !claimed.taken) return attempt.end(claimed.why);
-      if (!claimed.ok && entry.type === 'create') return attempt.refuse('code-taken');
     }
     const { connection } = ownSlot;
     if (this.#host?.isOpen) attempt.attach(this.#host.open(slotOfPeerId(connection.id), attempt));
@@ -191,10 +192,10 @@ export class PeerServerConnector implements RoomConnector, PeerJsDialer {
   }
 
   async #claim(slot: number): Promise<PeerIdOutcome> {
-    const { server, iceServers, clock } = this.#options;
+    const { platform, server, iceServers, clock } = this.#options;
     const id = peerIdOf(this.#code, slot);
     const servers = iceServers as readonly RTCIceServer[];
-    const outcome = await claimPeerId({
+    const outcome = await platform.claimPeerId({
       server,
       id,
       token: this.#token,
@@ -212,7 +213,7 @@ export class PeerServerConnector implements RoomConnector, PeerJsDialer {
     this.#host = new SignalingHost({ connection, room, iceServers, clock });
   }
 
-  #dial(connection: PeerServerConnection, entry: SignalingEntryRequest, attempt: Attempt): void {
+  #dial(connection: PeerServerConnection, entry: RequestWithCode, attempt: Attempt): void {
     const call = connection.call(peerIdOf(this.#code, 0), null, { member: this.#options.seat.id });
     if (!call) return attempt.end('This browser refuses another connection: reload the page.');
     call.watch({

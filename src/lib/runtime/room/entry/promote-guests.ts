@@ -5,6 +5,7 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { fullMeshMembersMax } from '../relays/relay-manager.ts';
 import type { RoomSession } from '../session.ts';
+import { waitUntil } from '../wait-until.ts';
 import { hasProvedKeyOverLink } from './guest-list.ts';
 import type { RoomHandle } from './room-entry.ts';
 import { chooseSubstitutes, type UncalledGuest } from './substitutes.ts';
@@ -68,8 +69,8 @@ export async function promoteGuests(handle: Handle, call: SeatCall): Promise<rea
 
   const isReady = (id: MemberId): boolean => members.includes(id) || isReachableMember(session, id);
   const startedAt = clock.now();
-  const waitForFirst = (untilMs: number): Promise<void> =>
-    waitUntil(session, () => first.every(isReady), startedAt + untilMs - clock.now());
+  const waitForFirst = (untilMs: number): Promise<boolean> =>
+    waitUntil(session, startedAt + untilMs - clock.now(), () => first.every(isReady));
   await door.bringIn([...called]);
   for (const { atMs, guestsPerSeat, silentShare } of substituteRounds) {
     await waitForFirst(atMs);
@@ -132,33 +133,5 @@ export function watchCalls({ session, door, hall }: Handle, isHost: () => boolea
     for (const id of called) calledAt.set(id, now);
     const unanswered = (): MemberId[] => called.filter((id) => calledAt.get(id) === now);
     clock.setTimeout(() => void expire(unanswered()), callMsMax + usualLinkMs);
-  });
-}
-
-/** Resolves to those of `ids` who hear this tab: when all do, when `isObsolete`, or after {@link callMsMax}. */
-export async function waitForMembers(
-  session: RoomSession,
-  ids: readonly MemberId[],
-  isObsolete: () => boolean,
-): Promise<readonly MemberId[]> {
-  const arrived = (): MemberId[] => ids.filter((id) => isReachableMember(session, id));
-  await waitUntil(session, () => arrived().length === ids.length || isObsolete(), callMsMax);
-  return arrived();
-}
-
-/** Resolves when `holds`, or after `msMax`. */
-async function waitUntil(session: RoomSession, holds: () => boolean, msMax: number): Promise<void> {
-  const { clock } = session.options;
-  if (holds()) return;
-  return new Promise((resolve) => {
-    const done = (): void => {
-      stopListening();
-      clock.clear(deadline);
-      resolve();
-    };
-    const stopListening = session.listen(({ type }) => {
-      if (type === 'changed' && holds()) done();
-    });
-    const deadline = clock.setTimeout(done, Math.max(0, msMax));
   });
 }

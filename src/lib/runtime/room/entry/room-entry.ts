@@ -5,11 +5,16 @@ import { admissionOf, isInHall, type SignedPolicy } from '#signaling/rules/signe
 import {
   signalingErrors,
   signalingLimits,
+  type IceServers,
   type PresentMember,
   type MessageToTab,
 } from '#signaling/rules/messages.ts';
+import { areNamesConfusable } from '#signaling/rules/names.ts';
 import type { HallHost } from '#runtime/hall/host.ts';
 import type { Mesh } from '#runtime/mesh/mesh.ts';
+import type { ChannelSource } from '#runtime/mesh/channel.ts';
+import { RoutingChannelSource } from '#runtime/mesh/routing-channel-source.ts';
+import { SimplePeerSource } from '#runtime/mesh/webrtc/simple-peer-source.ts';
 import { WorkerClock } from '#runtime/tab/clock.ts';
 import { UptimeClock } from '#runtime/tab/uptime-clock.ts';
 import type { TabState } from '#runtime/tab/lifecycle.ts';
@@ -17,6 +22,8 @@ import { LagMeter } from '#runtime/tab/lag-meter.ts';
 import { Bots } from '../seats/bots.ts';
 import { DoorController } from './door-controller.ts';
 import { createHallHost, automateHallDoor } from './hall-hosting.ts';
+import { LocalSignaling, type LocalSignalingEvent } from './local-signaling.ts';
+import { toRtcIceServer } from './signaling-events.ts';
 import { loadRoomRecord, saveRoomRecord, type RoomRecord } from './room-record.ts';
 import type { RoomConfigUpdate } from '../config/config-store.ts';
 import { Facilitator } from '../config/facilitator.ts';
@@ -42,6 +49,18 @@ const elsewhere = 'it went to the room of its group';
 const isMemberBy = (policy: SignedPolicy | null, id: MemberId): boolean =>
   admissionOf(policy, id) === 'admitted' && !isInHall(policy, id);
 
+const presentMemberOf = ({ id, name, signer }: Seat): PresentMember => ({
+  id,
+  name,
+  publicKey: bytesToHex(signer.publicKey),
+});
+
+/** Whether signaling would let `newcomer` in without a question. */
+const mayEnter = ({ policy, members }: RoomSession, newcomer: PresentMember): boolean =>
+  policy !== null &&
+  isMemberBy(policy, newcomer.id as MemberId) &&
+  !members.present().some(({ name }) => areNamesConfusable(name, newcomer.name));
+
 export interface RoomEntryOptions extends Pick<
   SessionOptions,
   'platform' | 'activities' | 'draft'
@@ -59,6 +78,8 @@ export interface RoomEntryOptions extends Pick<
   /** The group that this room belongs to; `null` for any other room. */
   readonly group: GroupPlacement | null;
 }
+
+type KnownRoom = Pick<RoomRecord, 'facilitator' | 'wantsSeat'>;
 
 export type MemberEntryEvent =
   /** The session runs. Sent once; the state of signaling may still change later. */
@@ -100,6 +121,8 @@ export class RoomEntry {
   readonly #clock: WorkerClock;
   readonly #timeoutClock: UptimeClock;
   readonly #signaling: SignalingClient;
+  /** `null` in a room at a server of ours, which introduces the tabs of one browser too. */
+  #local: LocalSignaling | null = null;
   readonly #connector: RoomConnector;
   readonly #meter: LagMeter;
   readonly #bots: Bots;
@@ -107,7 +130,7 @@ export class RoomEntry {
   readonly #arrivals = new SerialQueue();
   #mesh: Mesh | null = null;
   #handle: RoomHandle | null = null;
-  /** The members who are connected to the signaling server, this one included. */
+  /** The members that signaling announces, this one included. */
   readonly #present = new Set<MemberId>();
   /** The members who keep links with everybody; `null`: everybody does. */
   #allowedPeers: readonly MemberId[] | null = null;
@@ -124,7 +147,6 @@ export class RoomEntry {
     this.#options = options;
     this.#emit = emit;
     const { platform, seat, rendezvous } = options;
-    const { id, name, signer } = seat;
     const clock = (this.#clock = new WorkerClock(platform));
     this.#meter = new LagMeter({ worker: clock, page: platform.clock }, (ms) => {
       this.#slept = { sleeps: this.#slept.sleeps + 1, sleptMs: ms };
@@ -133,15 +155,14 @@ export class RoomEntry {
     const timeoutClock = (this.#timeoutClock = new UptimeClock(clock, () => this.#meter.uptimeMs));
     this.#connector = roomConnectorFor(rendezvous, { platform, seat, clock, timeoutClock });
     const { open } = this.#connector;
-    const member = { id, name, publicKey: bytesToHex(signer.publicKey) };
     const isLinkAllowed = (other: MemberId): boolean => this.#isWanted(other);
     const lag = (): TabLagReport => this.#lag();
     this.#bots = new Bots({ platform, seat, clock, lag, isLinkAllowed });
     const policy = (): SignedPolicy | null => this.#handle?.session.policy ?? null;
     this.#signaling = new SignalingClient({
       open,
-      member,
-      signer,
+      member: presentMemberOf(seat),
+      signer: seat.signer,
       clock: timeoutClock,
       policy,
       random: platform.random,
@@ -171,13 +192,15 @@ export class RoomEntry {
 
   /** Enters the room. A seat that was in it before comes back, even if the server no longer knows the room. */
   async start(): Promise<void> {
-    const { code, founder, cameBackWiped } = this.#options;
+    const { seat, rendezvous, founder, cameBackWiped } = this.#options;
     if (this.#hasLeft) return;
-    if (code === null) return this.#signaling.enter({ type: 'create' });
+    if (this.#options.code === null && rendezvous.via === 'server')
+      return this.#signaling.enter({ type: 'create' });
+    const code = this.#options.code ?? this.#connector.codeFor(seat.id);
     const known = await this.#known(code);
-    if (known) await this.#startSession(code, known.facilitator, known.wantsSeat);
     if (this.#hasLeft) return;
-    if (known) return this.#signaling.enter({ type: 'resume', code, founder: known.facilitator });
+    if (rendezvous.via === 'peers') this.#startLocalSignaling(code, rendezvous.iceServers);
+    if (known) return this.#arrivals.run(() => this.#resume(code, known));
     this.#signaling.enter({
       type: 'join',
       code,
@@ -186,11 +209,43 @@ export class RoomEntry {
     });
   }
 
-  /** What this tab knows of the room before signaling answers: from an earlier page load, or from the draw of groups. */
-  async #known(code: string): Promise<Pick<RoomRecord, 'facilitator' | 'wantsSeat'> | null> {
+  /**
+   * What this tab knows of the room before signaling answers: as its founder, from an earlier page load, or from the draw
+   * of groups.
+   */
+  async #known(code: string): Promise<KnownRoom | null> {
     const { seat, group, wantsSeat } = this.#options;
+    if (this.#options.code === null) return { facilitator: seat.id, wantsSeat };
     const drawn = group && { facilitator: groupFounderOf(group.group).id, wantsSeat };
     return (await loadRoomRecord(seat, code)) ?? drawn;
+  }
+
+  /** Starts the session without waiting for a server. */
+  async #resume(code: string, { facilitator, wantsSeat }: KnownRoom): Promise<void> {
+    await this.#startSession(code, facilitator, wantsSeat);
+    if (!this.#hasLeft) this.#signaling.enter({ type: 'resume', code, founder: facilitator });
+  }
+
+  #startLocalSignaling(code: string, iceServers: IceServers): void {
+    const { platform, seat } = this.#options;
+    this.#local = new LocalSignaling({
+      platform,
+      clock: this.#clock,
+      code,
+      member: presentMemberOf(seat),
+      page: seat.pageIncarnation,
+      iceServers: iceServers.map(toRtcIceServer),
+      emit: (event) => void this.#arrivals.run(() => this.#onLocalSignaling(code, event)),
+    });
+  }
+
+  async #onLocalSignaling(code: string, event: LocalSignalingEvent): Promise<void> {
+    if (event.type !== 'welcome') return this.#onSignaling(event);
+    const { founder, wantsSeat } = this.#options;
+    if (this.#handle || event.founder !== (founder ?? event.founder)) return;
+    // The PeerServer's answer to the `join` no longer matters.
+    this.#signaling.close();
+    await this.#resume(code, { facilitator: event.founder, wantsSeat });
   }
 
   /** Keeps only the links with the members of `allowedPeers`; `null`: with everybody again. */
@@ -241,8 +296,9 @@ export class RoomEntry {
   /** The page is closing: notifies everybody at once. The signaling server sees the connection close. */
   disconnect(): void {
     const reason = 'its tab was closed or reloaded';
-    this.#bots.disconnect(reason);
+    this.#bots.leave(reason, 'kept');
     this.#handle?.session.leave(reason);
+    this.#local?.close();
     this.#connector.close();
   }
 
@@ -254,6 +310,7 @@ export class RoomEntry {
     this.#mesh?.leave(reason);
     if (reason === 'it went to the hall') this.#signaling.close();
     else this.#signaling.leave();
+    this.#local?.close();
     this.#connector.close();
     this.#meter.close();
     this.#clock.close();
@@ -269,12 +326,13 @@ export class RoomEntry {
   ): Promise<void> {
     switch (event.type) {
       case 'joined': {
-        const { code, founder, members } = event;
+        const { code, founder } = event;
         if (!isMemberId(founder)) return;
         if (!this.#connector.mayBeFounder(founder, code)) return this.#rejectFounder();
         if (!this.#handle) await this.#startSession(code, founder, this.#options.wantsSeat);
         if (event.delegation)
           void this.#handle?.session.configStore.acceptDelegation(event.delegation);
+        const members = [...event.members, ...(this.#local?.members ?? [])];
         // Those who went while this tab had no server.
         const gone = [...this.#present].filter((id) => !members.some((one) => one.id === id));
         for (const id of gone) this.#handle?.session.noteMember(id, { present: false });
@@ -291,7 +349,7 @@ export class RoomEntry {
         this.#note(event.member);
         return this.#dial(event.member.id as MemberId);
       case 'departed':
-        if (!isMemberId(event.member)) return;
+        if (!isMemberId(event.member) || this.#local?.has(event.member)) return;
         this.#present.delete(event.member);
         this.#mesh?.withdraw(event.member);
         return this.#handle?.session.noteMember(event.member, { present: false });
@@ -358,6 +416,16 @@ export class RoomEntry {
     if (this.#present.has(id) && isAdmitted && this.#isWanted(id)) this.#mesh?.announce(id);
   }
 
+  /** Channels to the other people. */
+  #source(): ChannelSource {
+    const { platform, seat } = this.#options;
+    const local = this.#local;
+    const far = this.#connector.source(this.#signaling);
+    if (!local) return far;
+    const near = new SimplePeerSource(seat.id, local, this.#timeoutClock, platform.webRtc);
+    return new RoutingChannelSource([far, near], (peer) => (local.has(peer) ? near : far));
+  }
+
   async #startSession(code: string, founder: MemberId, wantsSeat: boolean): Promise<void> {
     const { platform, seat, rendezvous, draft } = this.#options;
     if (seat.room === '') await seat.setRoom(code);
@@ -371,7 +439,7 @@ export class RoomEntry {
     if (this.#handle || this.#hasLeft) return;
     const member = openConnectedMember({
       platform,
-      source: this.#bots.source(this.#connector.source(this.#signaling)),
+      source: this.#bots.source(this.#source()),
       seat,
       clock: this.#clock,
       timeoutClock: this.#timeoutClock,
@@ -417,6 +485,7 @@ export class RoomEntry {
     await session.begin();
     if (this.#hasLeft) return;
     this.#emit({ type: 'inside', handle });
+    this.#local?.enter({ founder, admits: (newcomer) => mayEnter(session, newcomer) });
     await this.#bots.begin(member, handle);
   }
 }

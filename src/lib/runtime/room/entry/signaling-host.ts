@@ -82,7 +82,7 @@ interface Client {
   end(code: number, why: string): void;
 }
 
-type Entry = Extract<MessageToServer, { type: 'create' | 'join' | 'resume' }>;
+type Entry = Extract<MessageToServer, { type: 'join' | 'resume' }>;
 type DistributiveOmit<E, Keys extends PropertyKey> = E extends unknown ? Omit<E, Keys> : never;
 /** An event without its room, time and connection. */
 type PartialEvent = DistributiveOmit<DirectoryEvent, keyof RoomIdentity | 'at' | 'connection'>;
@@ -204,9 +204,9 @@ export class SignalingHost {
     const message =
       text.length > signalingLimits.messageBytesMax ? null : parseMessageToServer(text);
     if (message === null) return this.#refuse(id, 'bad-message');
-    if (message.type === 'create' || message.type === 'join' || message.type === 'resume') {
-      this.#admit(id, client, message);
-    } else if (message.type === 'signal') this.#forwardSignal(id, message);
+    if (message.type === 'create') this.#refuse(id, 'not-allowed');
+    else if (message.type === 'join' || message.type === 'resume') this.#admit(id, client, message);
+    else if (message.type === 'signal') this.#forwardSignal(id, message);
     else if (message.type === 'policy') this.#onPolicy(id, client, message.policy);
     else if (message.type === 'ping') this.#sendTo(id, { type: 'pong' });
     else this.#step(id, message);
@@ -214,20 +214,16 @@ export class SignalingHost {
 
   #admit(id: ConnectionId, client: Client, message: Entry): void {
     const { clock, room } = this.#options;
-    const { type, member, proof, version } = message;
+    const { type, code, member, proof, version } = message;
     if (
       !spendTokens(this.#slot(client.slot).entries, signalingRates.entriesPerSocket, clock.now())
     ) {
       return this.#refuse(id, 'too-fast');
     }
-    const code = type === 'create' ? '' : message.code;
     if (!isKeyProved(client.nonce, { member, code, proof }, verifyWithNoble)) {
       return this.#refuse(id, 'bad-proof');
     }
-    const isMeant =
-      type === 'create'
-        ? member.id === room.founder
-        : code === room.code && (message.founder ?? room.founder) === room.founder;
+    const isMeant = code === room.code && (message.founder ?? room.founder) === room.founder;
     if (!isMeant) return this.#refuse(id, 'no-such-room');
     const policy =
       type === 'resume' && message.policy && this.#isNewer(message.policy) ? message.policy : null;

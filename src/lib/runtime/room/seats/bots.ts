@@ -3,23 +3,36 @@
  * any other. Its links go over those of the tab's person (mesh/member-multiplexer.ts). The room config says which members are
  * bots and in whose tab they run, so that everybody can reach them.
  *
- * A bot's key never leaves its tab. A person who takes over its seat uses a new key: the old key with another disk
- * could vote twice.
+ * A bot's key never leaves its browser. If its tab closes, another facilitator's tab of that browser restarts it from its
+ * disk, under the lock of its seat (entry/seat-claim.ts). A person who takes over its seat uses a new key: the old key
+ * with another disk could vote twice.
  */
-import { type MemberId, isMemberId } from '#protocols/shared/contract/ids.ts';
-import type { Clock } from '#runtime/tab/clock.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { periodicCheckSlackMs, type Clock } from '#runtime/tab/clock.ts';
 import type { ChannelSource } from '#runtime/mesh/channel.ts';
 import { MemberMultiplexer } from '#runtime/mesh/member-multiplexer.ts';
 import { botsMax, type RoomConfig } from '../config/room-config.ts';
+import type { RoomConfigUpdate } from '../config/config-store.ts';
+import { isReachableMember } from '../entry/promote-guests.ts';
+import { isSeatHeld } from '../entry/seat-claim.ts';
 import type { RoomHandle } from '../entry/room-entry.ts';
 import { openConnectedMember, type ConnectedMember } from '../connected-member.ts';
 import type { TabLagReport } from '../messages.ts';
-import { createSeat, forgetSeat, openSeat, type Seat } from './seats.ts';
+import { createSeat, forgetSeat, hasBotSeat, openSeat, type Seat } from './seats.ts';
 import type { RoomSession } from '../session.ts';
 import type { SessionEvent } from '../session-events.ts';
 import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
 import type { MemberPlatform } from '#runtime/platform/platform.ts';
 import { SerialQueue } from '#runtime/tab/serial-queue.ts';
+
+/** How often a tab looks for bots that run nowhere, in ms. */
+const checkEveryMs = 1_000;
+/** Time for a reloaded tab to restart its own bots before another tab does, in ms. */
+const takeOverAfterMs = 2_000;
+/** If a bot is still missing after this long, in ms, no tab has restarted it. */
+const goneAfterMs = 10_000;
+
+type ConfiguredBot = RoomConfig['bots'][number];
 
 export interface BotsOptions {
   readonly platform: MemberPlatform;
@@ -50,6 +63,8 @@ export class Bots {
   #changed: () => void = () => undefined;
   /** Bots are added and removed one after the other. */
   readonly #working = new SerialQueue();
+  /** The bots of the room config that this tab does not hear. `hasDisk`: in this browser; `null` until that is known. */
+  #missing = new Map<MemberId, { readonly since: number; hasDisk: boolean | null }>();
   #left = false;
   /** The newest instance of this epoch for which somebody has given an input. */
   #begun = 0;
@@ -83,6 +98,15 @@ export class Bots {
     return this.#bots.map(({ handle }) => handle);
   }
 
+  /** The bots whose tab has left the room, and that no other tab has restarted. */
+  get gone(): readonly ConfiguredBot[] {
+    const now = this.#options.clock.now();
+    return this.#configuredBots().filter(({ id, tab }) => {
+      const missingMs = now - (this.#missing.get(id)?.since ?? now);
+      return missingMs >= goneAfterMs && !this.#person?.session.members.get(tab)?.present;
+    });
+  }
+
   /** Whether `member` is this tab's person or one of its bots. */
   isInTab(member: MemberId): boolean {
     return member === this.#options.seat.id || this.#ids().includes(member);
@@ -100,13 +124,7 @@ export class Bots {
     person.mesh.onLink(({ peer, state }) => {
       if (state === 'up') this.#dial(this.#membersInTabOf(peer));
     });
-    await this.#working.run(async () => {
-      for (const id of await loadBotIds(this.#options.seat, handle.code)) {
-        const opened = await openSeat(this.#options.platform, id);
-        if (opened.ok) await this.#startBot(opened.seat);
-      }
-      if (this.#bots.length > 0) await this.#publishBots();
-    });
+    await this.#keepRestarting(person.session);
     person.session.listen((event) => this.#onEvent(event));
     this.dialAll();
   }
@@ -114,21 +132,14 @@ export class Bots {
   /** Adds `n` bots to this tab. Resolves to what went wrong, empty if nothing did. */
   add(n: number): Promise<string> {
     return this.#working.run(async () => {
-      const { seat } = this.#options;
-      const code = this.#person?.handle.code ?? '';
-      const elsewhere = this.#configuredBots().filter(({ tab }) => tab !== seat.id).length;
-      for (let i = 0; i < n && elsewhere + this.#bots.length < botsMax; i++) {
-        const created = await createSeat(this.#options.platform, {
-          room: code,
-          name: this.#freeName(),
-          role: 'bot',
-        });
-        if (!created.ok) return created.error;
-        await saveBotIds(seat, code, [...this.#ids(), created.seat.id]);
-        await this.#startBot(created.seat);
-      }
-      await this.#publishBots();
-      return '';
+      const { platform } = this.#options;
+      const room = this.#person?.handle.code ?? '';
+      const count = Math.min(n, botsMax - this.#configuredBots().length);
+      const outcomes = await Promise.all(
+        this.#freeNames(count).map((name) => createSeat(platform, { room, name, role: 'bot' })),
+      );
+      await this.#start(outcomes.flatMap((outcome) => (outcome.ok ? outcome.seat : [])));
+      return outcomes.find((outcome) => !outcome.ok)?.error ?? '';
     });
   }
 
@@ -137,31 +148,74 @@ export class Bots {
     const bot = this.#bots.find(({ seat }) => seat.id === id);
     if (!bot) return false;
     await this.#working.run(async () => {
-      this.#bots = this.#bots.filter((other) => other !== bot);
-      this.#changed();
-      bot.session.leave('it was taken away');
-      bot.seat.close();
-      await saveBotIds(this.#options.seat, bot.handle.code, this.#ids());
+      this.#stop(bot, 'it was taken away');
       await forgetSeat(this.#options.platform, id);
-      await this.#publishBots();
+      await this.#updateConfig((bots) => bots.filter((other) => other.id !== id));
     });
     return true;
   }
 
-  /** Bots leave with their tab, and come back with it unless their seats are `forgotten`. */
+  /** Bots stop with their tab. It or another tab can restart them, unless their seats are `forgotten`. */
   leave(reason: CloseReason, seats: 'kept' | 'forgotten'): void {
-    this.disconnect(reason);
-    for (const { seat } of this.#bots) {
+    this.#left = true;
+    for (const { session, seat } of this.#bots) {
+      session.leave(reason);
       seat.close();
       if (seats === 'forgotten') void forgetSeat(this.#options.platform, seat.id);
     }
     this.#bots = [];
   }
 
-  /** The page is closing: notifies everybody at once. */
-  disconnect(reason: CloseReason): void {
-    this.#left = true;
-    for (const { session } of this.#bots) session.leave(reason);
+  /** Restarts the bots that run nowhere: now, and again until the tab leaves. */
+  async #keepRestarting(session: RoomSession): Promise<void> {
+    const { clock } = this.#options;
+    if (this.#left) return;
+    await this.#working.run(async () => {
+      const missing = this.#configuredBots().filter(
+        ({ id }) => !this.isInTab(id) && !isReachableMember(session, id),
+      );
+      const stateOf = (id: MemberId) =>
+        this.#missing.get(id) ?? { since: clock.now(), hasDisk: null };
+      this.#missing = new Map(missing.map(({ id }) => [id, stateOf(id)]));
+      const seats = await Promise.all(missing.map((bot) => this.#openIfFree(session, bot)));
+      await this.#start(seats.filter((seat) => seat !== null));
+    });
+    clock.setTimeout(() => void this.#keepRestarting(session), checkEveryMs, periodicCheckSlackMs);
+  }
+
+  /** The seat of a missing bot; `null` unless this tab may restart it now. */
+  async #openIfFree(session: RoomSession, { id, tab }: ConfiguredBot): Promise<Seat | null> {
+    const { platform, clock } = this.#options;
+    const missing = this.#missing.get(id);
+    if (!missing) return null;
+    if (tab !== session.id) {
+      // Only a facilitator can tell the room where the bot runs.
+      if (!session.isFacilitator || clock.now() - missing.since < takeOverAfterMs) return null;
+      // Without Web Locks, the seats of a busy tab seem free.
+      if (!platform.locks() && session.members.get(tab)?.present) return null;
+    }
+    missing.hasDisk ??= await hasBotSeat(platform, id, session.options.code);
+    if (!missing.hasDisk || (await isSeatHeld(platform, id))) return null;
+    const opened = await openSeat(platform, id);
+    if (!opened.ok) missing.hasDisk = null;
+    return opened.ok ? opened.seat : null;
+  }
+
+  /** The room config names the bots before they make a link. Otherwise a screen would show people without names. */
+  async #start(seats: readonly Seat[]): Promise<void> {
+    if (seats.length === 0) return;
+    for (const seat of seats) await this.#startBot(seat);
+    await this.#publishBots();
+    this.#dial([this.#options.seat.id]);
+    this.dialAll();
+    this.#changed();
+  }
+
+  #stop(bot: Bot, reason: CloseReason): void {
+    this.#bots = this.#bots.filter((other) => other !== bot);
+    this.#changed();
+    bot.session.leave(reason);
+    bot.seat.close();
   }
 
   async #startBot(seat: Seat): Promise<void> {
@@ -184,7 +238,7 @@ export class Bots {
       facts: null,
       isInTab: (id) => this.isInTab(id),
     });
-    const { session, mesh } = member;
+    const { session } = member;
     session.moderation.follow(person.session.moderation);
     const leave = (reason: CloseReason): void => session.leave(reason);
     const handle: RoomHandle = { ...person.handle, session, leave };
@@ -196,10 +250,7 @@ export class Bots {
     }
     session.listen((event) => this.#watch(bot, event));
     this.#bots = [...this.#bots, bot];
-    mesh.announce(this.#options.seat.id);
-    this.#dial([seat.id]);
-    this.dialAll();
-    this.#changed();
+    seat.onGone(() => this.#stop(bot, 'its seat moved to another tab'));
   }
 
   /** Dials everybody who is present: their links were dropped, or nobody in this tab knew them. */
@@ -231,24 +282,35 @@ export class Bots {
       this.#begun = Math.max(this.#begun, Math.min(this.#open + 1, last?.instance ?? 0));
       this.#proposeInputs();
     }
-    if (event.type === 'roomConfig') {
-      const known = new Set(event.before?.bots.map(({ id }) => id));
-      this.#dial(event.roomConfig.bots.map(({ id }) => id).filter((id) => !known.has(id)));
-      // A facilitator has removed the bot, or has withdrawn this tab's right to have one.
-      const named = new Set(event.roomConfig.bots.map(({ id }) => id));
-      const mayAdd = this.#person?.session.isFacilitator ?? false;
-      for (const id of this.#ids()) {
-        const isOut = event.policy.door.removed.includes(id) || (!mayAdd && !named.has(id));
-        if (isOut) void this.remove(id);
-      }
-      // The order of another facilitator may have dropped a bot that still runs here. Nobody else could reach it.
-      if (mayAdd && this.#ids().some((id) => !named.has(id)))
-        void this.#working.run(() => this.#publishBots());
-    }
+    if (event.type === 'roomConfig') this.#onRoomConfig(event);
     // The next step of a lesson may need a bot that has no seat now.
     if (event.type !== 'epoch' || this.#person?.session.presenter) return;
     const { voters } = event.run.setting;
     for (const id of this.#ids()) if (!voters.includes(id)) void this.remove(id);
+  }
+
+  #onRoomConfig({ roomConfig, before, policy }: RoomConfigUpdate): void {
+    const person = this.#person;
+    if (!person) return;
+    for (const { id, tab } of roomConfig.bots) {
+      const tabBefore = before?.bots.find((bot) => bot.id === id)?.tab;
+      if (tab === tabBefore) continue;
+      // A link through the old tab may be dead without a goodbye.
+      if (tabBefore)
+        for (const { mesh } of [person, ...this.#bots]) mesh.restartLink(id, 'unless it lives');
+      this.#dial([id]);
+    }
+    for (const bot of this.#bots) {
+      const { id } = bot.seat;
+      const tab = roomConfig.bots.find((named) => named.id === id)?.tab;
+      if (policy.door.removed.includes(id)) void this.remove(id);
+      else if (tab === person.session.id) continue;
+      // The order of another facilitator has dropped a bot that still runs here. Nobody else could reach it.
+      else if (person.session.isFacilitator) void this.#working.run(() => this.#publishBots());
+      // This tab's right to have the bot was withdrawn.
+      else if (tab === undefined) void this.remove(id);
+      else this.#stop(bot, 'its seat moved to another tab');
+    }
   }
 
   /** Removes a bot whose seat was given away, but only once that change is committed: its vote may be needed for it. */
@@ -307,38 +369,30 @@ export class Bots {
   }
 
   /** Orders a room config that names the bots of this tab. */
-  async #publishBots(): Promise<void> {
-    if (this.#left) return;
+  #publishBots(): Promise<void> {
     const tab = this.#options.seat.id;
-    const own = this.#bots.map(({ seat: { id, name } }) => ({ id, tab, name }));
     // Bots keep their places in the list, so that a reload needs no order.
-    await this.#person?.session.configStore.update(({ bots }) => {
-      const kept = bots.filter((bot) => bot.tab !== tab || own.some(({ id }) => id === bot.id));
-      const added = own.filter(({ id }) => !kept.some((bot) => bot.id === id));
-      return { bots: [...kept, ...added].slice(0, botsMax) };
+    return this.#updateConfig((bots) => {
+      const own = this.#bots.map(({ seat: { id, name } }) => ({ id, tab, name }));
+      const kept = bots.map((bot) => own.find(({ id }) => id === bot.id) ?? bot);
+      return [...new Set([...kept, ...own])].slice(0, botsMax);
     });
   }
 
-  #freeName(): string {
+  async #updateConfig(change: (bots: RoomConfig['bots']) => RoomConfig['bots']): Promise<void> {
+    if (this.#left) return;
+    await this.#person?.session.configStore.update(({ bots }) => ({ bots: change(bots) }));
+  }
+
+  #freeNames(count: number): readonly string[] {
     const { run } = this.#person?.session ?? {};
     const taken = new Set([
       ...this.#configuredBots().map(({ name }) => name),
       ...(run?.genesis.roster.map(({ name }) => name) ?? []),
       ...this.#bots.map(({ seat }) => seat.name),
     ]);
-    for (let n = 1; ; n++) if (!taken.has(`Bot ${n}`)) return `Bot ${n}`;
+    const names: string[] = [];
+    for (let n = 1; names.length < count; n++) if (!taken.has(`Bot ${n}`)) names.push(`Bot ${n}`);
+    return names;
   }
-}
-
-/** The list of a room's bots is stored with the seat of the tab's person. */
-const recordKey = (code: string): string => `bots/${code}`;
-
-async function loadBotIds(seat: Seat, code: string): Promise<readonly MemberId[]> {
-  const kept = await seat.get(recordKey(code));
-  const ids = kept.ok && Array.isArray(kept.value) ? (kept.value as readonly unknown[]) : [];
-  return ids.filter((id): id is MemberId => typeof id === 'string' && isMemberId(id));
-}
-
-async function saveBotIds(seat: Seat, code: string, ids: readonly MemberId[]): Promise<void> {
-  await seat.put(recordKey(code), [...ids]);
 }

@@ -126,8 +126,21 @@ export async function resumeSeat(platform: PagePlatform, room: string): Promise<
 }
 
 /**
- * The seats that no tab holds, of one room or of all, last used first. Without bots: they follow their tab's person.
+ * Whether this browser has the disk of `id`, as that of a bot in `room`; `null` if it cannot tell now. A room config may
+ * call any key a bot, also that of a person in another room.
  */
+export async function hasBotSeat(
+  platform: PagePlatform,
+  id: MemberId,
+  room: string,
+): Promise<boolean | null> {
+  const opened = await SeatRecords.open(platform, id);
+  if (!opened.ok) return opened.why === 'failed' ? null : false;
+  opened.records.close();
+  return opened.facts.role === 'bot' && opened.facts.room === room;
+}
+
+/** The seats that no tab holds, of one room or of all, last used first. Without bots: see bots.ts. */
 export async function listResumableSeats(
   platform: PagePlatform,
   room?: string,

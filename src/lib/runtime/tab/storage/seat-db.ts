@@ -36,8 +36,11 @@ export type OpenDbOutcome = { readonly ok: true; readonly db: SeatDb } | OpenDbF
 /** The same in all versions, so that each finds the seats of the others. */
 const namePrefix = 'synod-seat-';
 
-/** Milliseconds. Safari sometimes never answers an `open`; then a person should read why nothing happens. */
-const openMsMax = 10_000;
+/**
+ * Milliseconds. Safari sometimes never answers an `open`; then a person should read why nothing happens. The limit is
+ * high, because a busy machine must not reach it.
+ */
+const openMsMax = 30_000;
 /** Milliseconds that other tabs have to close the database when it is being deleted. */
 const deleteMsMax = 2_000;
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { RoomHeader } from './room-header.ts';
-  import type { RoomMoveActions } from './facilitation.ts';
+  import type { GoneBotsView, RoomMoveActions } from './facilitation.ts';
   import MoveToNewRoom from './MoveToNewRoom.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
@@ -8,19 +8,22 @@
     describeClusterChange,
     describeFacilitatorAbsence,
     describeFreeze,
+    describeGoneBots,
   } from './status-text.ts';
 
   /** Important notes for everybody: problems, and what blocks the room, until when, and who can end it. */
   interface Props {
     readonly header: RoomHeader;
-    readonly actions: RoomMoveActions;
+    readonly actions: RoomMoveActions & {
+      changeCluster(change: Pick<GoneBotsView, 'state'>): unknown;
+    };
     /** The screen has a headline, which tells of a freeze and of a change of the cluster. */
     readonly hasHeadline?: boolean;
     /** A wall says that the room is frozen or changes, and leaves the reason to the other screens. */
     readonly isWall?: boolean;
   }
   const { header, actions, hasHeadline = false, isWall = false }: Props = $props();
-  const { absences, frozenUntil, isByHand } = $derived(header.facilitation);
+  const { absences, goneBots, frozenUntil, isByHand } = $derived(header.facilitation);
   const change = $derived(hasHeadline ? null : describeClusterChange(header));
   const freeze = $derived(hasHeadline || frozenUntil === null ? null : describeFreeze(header));
 </script>
@@ -41,6 +44,19 @@
       />{/if}
   </div>
 {/each}
+{#if goneBots}
+  <div class="note gone row wrap">
+    <Icon name="bot" size={18} />
+    <span role="status"><Text value={describeGoneBots(goneBots, header)} /></span>
+    {#if header.facilitator}
+      <button type="button" onclick={() => actions.changeCluster({ state: goneBots.state })}>
+        <Text
+          value={goneBots.state === 'empty' ? 'Start empty with new bots' : 'Go on with new bots'}
+        />
+      </button>
+    {/if}
+  </div>
+{/if}
 {#if change}
   <p class="note gone row wrap" role="status">
     <Icon name="epoch" size={18} /><span>

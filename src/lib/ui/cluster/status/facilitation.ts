@@ -2,6 +2,7 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { policyLimits } from '#signaling/rules/signed-policy.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
+import { stateAfterRemoval } from '#runtime/room/epoch/removed-seats.ts';
 import type { Invitation } from '#runtime/room/invitations.ts';
 import type { PairingState } from '#runtime/room/config/device-pairing.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
@@ -19,6 +20,15 @@ export interface FacilitatorAbsenceView {
   /** Whether they have left bots or a freeze behind. */
   readonly hadBots: boolean;
   readonly hadFrozen: boolean;
+}
+
+/** Bots with seats are gone with their tab, while a facilitator is still here. */
+export interface GoneBotsView {
+  readonly names: readonly string[];
+  /** The people in whose tabs they ran. */
+  readonly hosts: readonly string[];
+  /** How a cluster without them can begin. */
+  readonly state: 'carried' | 'empty';
 }
 
 export interface FacilitatorView {
@@ -56,6 +66,7 @@ export interface FacilitationView {
   readonly mayAddDeputy: boolean;
   readonly pairing: PairingView;
   readonly absences: readonly FacilitatorAbsenceView[];
+  readonly goneBots: GoneBotsView | null;
   /** Whether people may move to a new room. Not from a group whose big room can still call it back. */
   readonly mayMove: boolean;
   /** To other rooms; none while a facilitator is here. */
@@ -85,7 +96,8 @@ export function facilitationOf({
   session,
   home,
   facilitator,
-}: Pick<RoomHandle, 'session' | 'home' | 'facilitator'>): FacilitationView {
+  bots,
+}: Pick<RoomHandle, 'session' | 'home' | 'facilitator' | 'bots'>): FacilitationView {
   const { facilitatorPresence, invitations, freeze, run, options } = session;
   const end = run && facilitator.epochs.agreedEnd(run);
   const away = home && absenceOf(home.session, home.code);
@@ -113,6 +125,7 @@ export function facilitationOf({
         ? { type: 'invitation', code: bigRoom.code, founder: bigRoom.founder }
         : null,
     absences: [...(own ? [own] : []), ...(away ? [away] : [])],
+    goneBots: own ? null : goneBotsOf({ session, bots }),
     isBetweenEpochs: end !== null && options.clock.now() - end.receivedAt >= shownAfterMs,
     frozenUntil: freeze.until,
     isByHand: freeze.isByHand,
@@ -128,6 +141,20 @@ function pairingOf(session: RoomSession): PairingView {
   const only =
     first && !isContested ? { name: memberNameTag(first.id), number: first.number } : null;
   return { step, code, only, isContested };
+}
+
+/** `null` in a lesson, which chooses its own seats. */
+function goneBotsOf({ session, bots }: Pick<RoomHandle, 'session' | 'bots'>): GoneBotsView | null {
+  const { run, members, presenter } = session;
+  const gone = bots.gone.filter(({ id }) => run?.membership.voters.includes(id));
+  if (gone.length === 0 || presenter) return null;
+  const isAbsent = (id: MemberId): boolean =>
+    !members.get(id)?.present || gone.some((bot) => bot.id === id);
+  return {
+    names: gone.map(({ id }) => memberNameTag(id)),
+    hosts: [...new Set(gone.map(({ tab }) => tab))].map((id) => memberNameTag(id)),
+    state: stateAfterRemoval(session, isAbsent) ?? 'carried',
+  };
 }
 
 function absenceOf(session: RoomSession, home: string): FacilitatorAbsenceView | null {

@@ -10,7 +10,7 @@ import {
   isVotingSeat,
   type SeatView,
 } from '#ui/cluster/model/seat-view.ts';
-import type { FacilitatorAbsenceView, FacilitationView } from './facilitation.ts';
+import type { FacilitatorAbsenceView, FacilitationView, GoneBotsView } from './facilitation.ts';
 import type { RoomHeader } from './room-header.ts';
 
 type QuorumCounts = Pick<RoomHeader, 'voters' | 'learners' | 'alive' | 'quorum' | 'unheard'>;
@@ -54,6 +54,19 @@ export function describeFacilitatorAbsence(
     ...(hadFrozen ? ['The freeze has ended.'] : []),
     'The cluster runs on while it has a quorum.',
   ].join(' ');
+}
+
+/** `Bot 1 and Bot 2 are gone with the tab of Ana, and come back with it.` */
+export function describeGoneBots(
+  { names, hosts, state }: GoneBotsView,
+  { facilitator, facilitatorName }: Pick<RoomHeader, 'facilitator' | 'facilitatorName'>,
+): string {
+  const [are, come] = names.length === 1 ? ['is', 'comes'] : ['are', 'come'];
+  const [tab, it] = hosts.length === 1 ? ['tab', 'it'] : ['tabs', 'them'];
+  const gone = `${formatShortList(names)} ${are} gone with the ${tab} of ${formatShortList(hosts)}, and ${come} back with ${it}.`;
+  const cluster =
+    state === 'carried' ? 'a cluster with the same keys and values' : 'an empty cluster';
+  return `${gone} Or ${facilitator ? 'you' : facilitatorName} can start ${cluster}.`;
 }
 
 /** `Ana and Ben`: the founder first. */

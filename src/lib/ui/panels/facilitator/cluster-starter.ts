@@ -1,9 +1,10 @@
 /** Starts the first cluster of a room, or changes the running one. Both add the bots that are missing. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { protocolNamed, seatsEnough } from '#protocols/registry.ts';
-import { promoteGuests, waitForMembers } from '#runtime/room/entry/promote-guests.ts';
+import { isReachableMember, promoteGuests } from '#runtime/room/entry/promote-guests.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import { stateAfterRemoval } from '#runtime/room/epoch/removed-seats.ts';
+import { waitUntil } from '#runtime/room/wait-until.ts';
 import { hallStatusOf } from '#ui/cluster/status/hall-status.ts';
 import { seatOrder } from '#ui/panels/bots/bot-seats.ts';
 import {
@@ -23,6 +24,9 @@ export interface ClusterChange extends Partial<EpochChoice> {
   /** Bots fill it up to this many seats. By default it does not shrink, and tolerates a fault. */
   readonly size?: number;
 }
+
+/** A new bot links within its tab, so only a very busy machine needs this long, in ms. */
+const botLinkMsMax = 120_000;
 
 export class ClusterStarter {
   readonly #handle: RoomHandle;
@@ -55,6 +59,19 @@ export class ClusterStarter {
         ...firstEpochChoice(session),
         // A guest who has come meanwhile takes the seat of a bot.
         seats: [...people(), ...bots, ...added].slice(0, Math.max(size, people().length)),
+      }));
+    });
+  }
+
+  /** Starts the first cluster with exactly these `people`, and with bots up to `size` seats. */
+  startWith(people: readonly MemberId[], size: number): Promise<void> {
+    return this.#once(async () => {
+      const { session, bots } = this.#handle;
+      if (this.#epoch > 0) return;
+      const seats = [...people, ...bots.handles.map((bot) => bot.session.id)].slice(0, size);
+      await this.#orderWithBots(0, size - seats.length, (added) => ({
+        ...firstEpochChoice(session),
+        seats: [...seats, ...added],
       }));
     });
   }
@@ -120,8 +137,10 @@ export class ClusterStarter {
     if (problem !== '') return this.#onProblem(problem);
     const added = bots.handles.filter((bot) => !before.includes(bot)).map((bot) => bot.session.id);
     // The tab's person signs the roster, also if a bot's screen is shown.
-    const linked = await waitForMembers(bots.sessions[0] ?? session, added, isObsolete);
-    if (!isObsolete()) return this.order(choose(linked));
+    const person = bots.sessions[0] ?? session;
+    const isLinked = (id: MemberId): boolean => isReachableMember(person, id);
+    await waitUntil(person, botLinkMsMax, () => added.every(isLinked) || isObsolete());
+    if (!isObsolete()) return this.order(choose(added.filter(isLinked)));
     const seated = plannedVoters(session);
     for (const id of added) if (!seated.includes(id)) await bots.remove(id);
   }

@@ -33,6 +33,8 @@ export interface FacilitatorActions extends DoorActions, ModerationActions, Seat
   start(): Promise<void>;
   /** The same for an empty epoch in place of the running one. */
   startAnew(): Promise<void>;
+  /** Starts the first epoch with exactly these people, and with bots up to `size` seats. */
+  startWith(people: readonly MemberId[], size: number): Promise<void>;
   /** Orders the next epoch, and adds the bots that it needs. Resolves as {@link newEpoch} does. */
   changeCluster(change: ClusterChange): Promise<void>;
   /** The same people under PBFT, with the bots that it needs. It starts empty: logs that differ have no one state. */
@@ -114,6 +116,7 @@ export function facilitatorActionsOf(
     remove,
     start: () => starter.start(choices),
     startAnew: () => starter.startAnew(choices),
+    startWith: (people, size) => starter.startWith(people, size),
     changeCluster: (change) => starter.change(change),
     switchToPbft: () => starter.switchToPbft(),
     newEpoch: (choice) => starter.order(choice),

@@ -34,6 +34,7 @@ async function openChromium(url: string, page: Page): Promise<BrowserEnginePage>
   return {
     evaluate: (run, ...args) => page.evaluate(callExpressionOf(run, args)),
     type: (text) => page.keyboard.type(text),
+    bringToFront: () => page.bringToFront(),
     close: () => page.close(),
   };
 }

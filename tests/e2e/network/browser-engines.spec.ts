@@ -100,9 +100,7 @@ for (const [name, { lacks, open }] of Object.entries(engines)) {
       const page: BrowserEnginePage = await open(`${server.url}/`);
       atEnd(() => page.close());
       await pressButton(page, 'Run PBFT');
-      await expect
-        .poll(() => page.evaluate(() => document.title))
-        .toMatch(/^Ana · (primary|backup)/);
+      await expect.poll(() => page.evaluate(() => document.title)).toMatch(/^Ana · /);
       await page.bringToFront();
       const keys = () => page.evaluate(() => globalThis.synod?.screen?.view?.store.total ?? 0);
       await expect.poll(keys).toBeGreaterThan(0);

@@ -189,8 +189,9 @@ export interface Put {
   readonly value: string;
 }
 
-/** Sends `put key = value` from the screen of `person`. */
-export function sendPut(person: Person, put: Put): void {
+/** Sends `put key = value` from the screen of `person`. A key alone gets the value `x`. */
+export function sendPut(person: Person, write: Put | string): void {
+  const put = typeof write === 'string' ? { key: write, value: 'x' } : write;
   person.screen?.session.controls.perform({ type: 'send', command: { op: 'put', ...put } });
 }
 

@@ -8,6 +8,9 @@ import type { ClientCommand } from '#runtime/controls/actions.ts';
 import type { LinkFault } from '#runtime/controls/link-fault.ts';
 import { replicaPanelViewInRoom } from '#ui/panels/controls/replica-buttons.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
+import { epochLossOf } from '#runtime/room/config/concurrent-epochs.ts';
+import { hasGenesis } from '#runtime/room/config/next-epoch.ts';
+import type { Genesis } from '#runtime/room/epoch/genesis.ts';
 import type { RoomConfigUpdate } from '#runtime/room/config/config-store.ts';
 import { firstFacilitatorOf } from '#runtime/room/entry/hall-hosting.ts';
 import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
@@ -109,6 +112,8 @@ export class RoomScreen {
   readonly #stop: (() => void)[] = [];
   #signaling: SignalingView = { state: 'none', text: '' };
   #problem = '';
+  /** The last epoch whose loss this screen has reported. */
+  #lostEpoch: Genesis | null = null;
   #storage = '';
   readonly #redraw: RedrawScheduler;
 
@@ -221,6 +226,19 @@ export class RoomScreen {
     void this.facilitatorActions.dropRemovedSeats();
   }
 
+  #reportEpochLoss({ before, roomConfig }: RoomConfigUpdate): void {
+    if (!before?.genesis) return;
+    const loss = epochLossOf(before, roomConfig, this.#platform.clock.wallClock());
+    // A facilitator's tab repeats a recent order that has lost. Its epoch then comes back with its disks.
+    if (loss !== 'undone' && this.#lostEpoch && hasGenesis(roomConfig, this.#lostEpoch)) {
+      this.#lostEpoch = null;
+      this.#problem = '';
+    } else if (loss) {
+      this.#lostEpoch = before.genesis.genesis;
+      this.#problem = this.#eventLogger.lostEpoch(loss);
+    }
+  }
+
   #onSent(id: number | null, command: ClientCommand): void {
     const self = this.session.id;
     this.#problem = id === null ? 'No cluster runs yet, so nothing can be written.' : '';
@@ -247,8 +265,7 @@ export class RoomScreen {
         break;
       }
       case 'roomConfig': {
-        const loss = this.#eventLogger.lostEpoch(event);
-        if (loss !== '') this.#problem = loss;
+        this.#reportEpochLoss(event);
         this.#eventLogger.roomConfig(event);
         this.#freeSeatsAfterRemoval(event);
         // In the lobby, the next press builds on what is drawn: *One seat more* counts on from the shown number.

@@ -14,7 +14,10 @@ export function messageRoutesOf(
     session.forensics.receive(from, message);
   return {
     // The room and its people.
-    roomConfig: (_from, { signed }) => session.configStore.offer(signed),
+    roomConfig: (from, { signed }) => {
+      session.echoes.onConfigFrom(from, signed.roomConfig);
+      return session.configStore.offer(signed);
+    },
     member: (from, message) => session.presence.onIntroduction(from, message),
     device: (from, report) => session.presence.onDevice(from, report),
     pairRequest: (from, message) => session.pairing.onMessage(from, message),

@@ -17,6 +17,7 @@ import { periodicCheckSlackMs } from '#runtime/tab/clock.ts';
 import { otherPartitionSide, type RoomConfig } from './config/room-config.ts';
 import { FacilitatorPresence } from './config/facilitator-presence.ts';
 import { RoomConfigStore, type RoomConfigUpdate } from './config/config-store.ts';
+import { EchoCounter } from './config/concurrent-epochs.ts';
 import { DevicePairing } from './config/device-pairing.ts';
 import { MemberReplicaControls } from './member-replica-controls.ts';
 import { RoomForensics } from './accountability/forensics.ts';
@@ -80,6 +81,7 @@ export class RoomSession {
   readonly invitations: Invitations;
   readonly moderation: Moderation = new Moderation(this);
   readonly configStore: RoomConfigStore;
+  readonly echoes: EchoCounter;
   readonly pairing: DevicePairing;
 
   readonly baseStates: BaseStateStore;
@@ -141,6 +143,7 @@ export class RoomSession {
       onNewest: (signed) => broadcast({ type: 'roomConfig', signed }),
       adopted: (event) => this.#adopt(event),
     });
+    this.echoes = new EchoCounter({ ...parts, configStore: this.configStore });
     this.pairing = new DevicePairing({ ...parts, configStore: this.configStore });
     this.baseStates = new BaseStateStore(seat, clock, (state) =>
       broadcast({ type: 'stateWanted', state }),

@@ -30,6 +30,7 @@ import {
   signedPolicyProblem,
   textSignerOf,
 } from './room-config.ts';
+import { numberStepOf } from './concurrent-epochs.ts';
 import { type RoomConfigAndDoor, withoutRemovedSeats } from './next-epoch.ts';
 import type { Activity } from '../activity.ts';
 import type { Seat } from '../seats/seats.ts';
@@ -40,12 +41,6 @@ const recordKey = (room: string): string => `config/${room}`;
 
 /** A change that lost against another facilitator's is made again if it is at most this old, in ms. */
 export const configRetryWindowMs = 60_000;
-
-/**
- * A change that begins an epoch skips this many numbers. Otherwise a facilitator who makes a few changes without a
- * network would outrank it later, and undo an epoch that has writes.
- */
-const epochStep = 1_000;
 
 export interface RoomConfigStoreOptions {
   readonly platform: Pick<Platform, 'crypto' | 'randomBytes'>;
@@ -211,8 +206,7 @@ export class RoomConfigStore {
     };
     const terms = consistent({ ...before, ...own.change(before) }, this.#options);
     if (newest && canonical(terms) === canonical(before)) return;
-    const beginsEpoch = terms.roomConfig.genesis !== before.roomConfig.genesis;
-    const step = beginsEpoch ? epochStep : 1;
+    const step = numberStepOf(before.roomConfig, terms.roomConfig, seat.id);
     const rank = await this.#rankAfter(newest?.policy ?? null, terms.deputies, step);
     if (!rank) return;
     const count = nextConfigCounterValue(countOf(terms.roomConfig, seat.id));

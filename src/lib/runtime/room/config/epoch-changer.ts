@@ -103,7 +103,7 @@ export class EpochChanger {
     } else if (protocolNamed(running.protocol).instances) {
       // An epoch without clients cannot change the state. It passes on the one that it got.
       const carried = running.carried && carriedFrom(running, running.carried);
-      await this.#startNow(running, { ...draft, carried }, toHall);
+      await this.#startNow(running, { ...draft, carried, createdAt: running.createdAt }, toHall);
     } else {
       const bots = roster.flatMap(({ id }) =>
         roomConfig.bots.some((bot) => bot.id === id) ? id : [],

@@ -7,8 +7,19 @@ import { isSame } from '#protocols/shared/kit/same.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { Door } from '#signaling/rules/signed-policy.ts';
 import { createThresholdKeyDeal } from '#runtime/host/crypto/threshold-bls.ts';
-import { type Genesis, isSameEpochPlan, rosterProblem, type RosterSeat } from '../epoch/genesis.ts';
-import type { RoomConfig, NextEpoch, SignedGenesis } from './room-config.ts';
+import {
+  clusterIdOf,
+  type Genesis,
+  isSameEpochPlan,
+  rosterProblem,
+  type RosterSeat,
+} from '../epoch/genesis.ts';
+import {
+  earlierClustersMax,
+  type RoomConfig,
+  type NextEpoch,
+  type SignedGenesis,
+} from './room-config.ts';
 import { promotedGuestsMax, withHall } from './door-changes.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 
@@ -89,11 +100,23 @@ export function withEpochStarted(
   const { genesis } = signed;
   const { protocol, profile, switches } = genesis;
   const bots = roomConfig.bots.filter(({ id, tab }) => tab === self || hasSeat(genesis, id));
+  const last = roomConfig.genesis ? [clusterIdOf(roomConfig.genesis.genesis)] : [];
+  const earlierClusters = [...roomConfig.earlierClusters, ...last].slice(-earlierClustersMax);
   const ended = { next: null, frozen: null, byHand: false, partition: null };
   const leaving = [...(roomConfig.next?.toHall ?? []), ...toHall];
   const members = door.hall?.members.filter((id) => hasSeat(genesis, id) || !leaving.includes(id));
   return {
-    roomConfig: { ...roomConfig, genesis: signed, protocol, profile, switches, bots, ...ended },
+    roomConfig: {
+      ...roomConfig,
+      genesis: signed,
+      earlierClusters,
+      echoes: 0,
+      protocol,
+      profile,
+      switches,
+      bots,
+      ...ended,
+    },
     door: withHall(door, members ?? null),
   };
 }

@@ -12,7 +12,7 @@ import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/clien
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { canonical } from '#protocols/shared/kit/encoding/canonical.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
-import { idsSchema } from '#protocols/shared/contract/summary.ts';
+import { idsSchema, shortDigestSchema } from '#protocols/shared/contract/summary.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { defaultProtocol } from '#protocols/registry.ts';
 import {
@@ -54,6 +54,9 @@ export const freezeMsMax = 600_000;
 /** Maximum of bots in a room: each costs its tab two workers and a disk, and everybody else a link. */
 export const botsMax = 15;
 
+/** A room config names so many of the epochs before the running one. */
+export const earlierClustersMax = 16;
+
 const signatureSchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{128}$/));
 
 /** A genesis with the key and the signature of the facilitator who started its epoch. */
@@ -63,6 +66,9 @@ const signedGenesisSchema = v.strictObject({
   signature: signatureSchema,
 });
 export type SignedGenesis = v.InferOutput<typeof signedGenesisSchema>;
+
+export const epochSignerOf = ({ publicKey }: SignedGenesis): MemberId =>
+  memberIdOf(hexToBytes(publicKey));
 
 /** An epoch that is ordered, and begins with the state of the running one when that has committed its `stop`. */
 const nextEpochSchema = v.strictObject({
@@ -92,6 +98,10 @@ const roomConfigEntries = {
   seats: v.nullable(v.pipe(integerSchema, v.minValue(1), v.maxValue(limits.votersMax))),
   /** The running epoch; `null` in the lobby. */
   genesis: v.nullable(signedGenesisSchema),
+  /** The cluster ids of the epochs that have led to the running one, the newest last. */
+  earlierClusters: v.pipe(v.array(shortDigestSchema), v.maxLength(earlierClustersMax)),
+  /** How many other tabs have passed the running epoch back to its signer; 0 until it has counted, which needs a deputy. */
+  echoes: integerSchema,
   /** `null` unless an epoch waits for the end of the running one. */
   next: v.nullable(nextEpochSchema),
   /** Since when the room is frozen, by the facilitator's clock; `null`: it is not. */
@@ -110,6 +120,8 @@ const roomConfigEntries = {
   keepWriting: v.boolean(),
   /** Whether the guests of the hall may write to the cluster. */
   hallWrites: v.boolean(),
+  /** Whether the hall is open only because the room was full. It then closes by itself. */
+  isOverflowHall: v.boolean(),
   /** Whether the tabs record what their replicas do. */
   recorded: v.boolean(),
   /**
@@ -173,6 +185,8 @@ export function initialRoomConfig(room: string): RoomConfig {
     switches: [],
     seats: null,
     genesis: null,
+    earlierClusters: [],
+    echoes: 0,
     next: null,
     frozen: null,
     byHand: false,
@@ -182,6 +196,7 @@ export function initialRoomConfig(room: string): RoomConfig {
     lies: true,
     keepWriting: true,
     hallWrites: true,
+    isOverflowHall: false,
     recorded: true,
     presenter: null,
     activities: {},

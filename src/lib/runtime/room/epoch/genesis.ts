@@ -88,7 +88,7 @@ export const genesisSchema = v.pipe(
     /** The protocol's switches that are on, by name. */
     switches: switchNamesSchema,
     /**
-     * Milliseconds since 1970 on the facilitator's machine. An epoch that waits for a `stop` keeps the time of the one
+     * Milliseconds since 1970 on the facilitator's machine. An epoch that carries the state keeps the time of the one
      * before, so that two facilitators who order the same one name the same cluster.
      */
     createdAt: integerSchema,

@@ -10,6 +10,7 @@ import type { LinkFault } from '#runtime/controls/link-fault.ts';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
 import { type Door, type SignedPolicy, policySignerOf } from '#signaling/rules/signed-policy.ts';
 import { otherPartitionSide, type PartitionSides } from '#runtime/room/config/room-config.ts';
+import type { EpochLoss } from '#runtime/room/config/concurrent-epochs.ts';
 import type { RoomConfigUpdate } from '#runtime/room/config/config-store.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
 import type { SessionEvent } from '#runtime/room/session-events.ts';
@@ -43,6 +44,13 @@ const conditions: Readonly<Record<ReplicaCondition, string | null>> = {
 };
 
 type SeatState = Pick<SeatTracker, 'condition' | 'lag' | 'settings'>;
+
+const epochLossTexts: Readonly<Record<EpochLoss, string>> = {
+  undone:
+    'Two facilitators gave orders without hearing each other, and a change of the cluster was undone. What was written since that change may be lost.',
+  emptied:
+    'A facilitator has started an empty cluster. What was written in the cluster before it is gone.',
+};
 
 const entryLabels: Readonly<Record<Door['entry'], string>> = {
   open: 'unlocked the room',
@@ -246,17 +254,10 @@ export class EventLogger {
     if (state === 'up') this.#eventLog.add(`Linked with ${name}${how}`, 'plain', [peer]);
   }
 
-  /** Logs an epoch that a concurrent room config has undone. Returns that sentence; empty if there is none. */
-  lostEpoch({ before, roomConfig }: RoomConfigUpdate): string {
-    const ended = before?.genesis;
-    const goesOn = roomConfig.genesis;
-    // Two facilitators may sign the same genesis, and one that waits again comes back with its disks.
-    if (!ended || isSame(ended.genesis, goesOn?.genesis)) return '';
-    if (isSame({ ...ended.genesis, carried: null }, roomConfig.next?.draft)) return '';
-    if (goesOn && goesOn.genesis.epoch > ended.genesis.epoch) return '';
-    const loss = `Two facilitators gave orders at the same time, and a change of the cluster was undone. What was written since then may be lost.`;
-    this.#eventLog.add(loss, 'warning', []);
-    return loss;
+  /** Logs that this screen has lost its epoch, and returns that text. */
+  lostEpoch(loss: EpochLoss): string {
+    this.#eventLog.add(epochLossTexts[loss], 'warning', []);
+    return epochLossTexts[loss];
   }
 
   roomConfig({ before, roomConfig: after, policy, policyBefore }: RoomConfigUpdate): void {

@@ -1,0 +1,99 @@
+/**
+ * Facilitators who do not hear each other can start different epochs. The config with the higher number holds, so the
+ * numbers are chosen in favour of the epoch that people use. A tab whose epoch loses can tell that from the config.
+ */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import { clusterIdOf, type Genesis } from '../epoch/genesis.ts';
+import type { RoomConfigStore } from './config-store.ts';
+import { hasGenesis } from './next-epoch.ts';
+import { earlierClustersMax, epochSignerOf, type RoomConfig } from './room-config.ts';
+import type { Clock } from '#runtime/tab/clock.ts';
+
+/** An echo outweighs any likely number of plain orders, and a new epoch outweighs all echoes of the one before. */
+const numberSteps = { order: 1, echo: 1_000, epoch: 100_000 } as const;
+const echoesMax = 64;
+
+/** Echoes are counted for this long after the first, in ms. */
+const echoWaitMs = 500;
+/** An order reaches a connected tab in less than this, in ms. */
+const usualDelayMs = 3_000;
+
+/** By how much the number of the policy grows when the facilitator `self` changes the config. */
+export function numberStepOf(before: RoomConfig, after: RoomConfig, self: MemberId): number {
+  if (after.genesis === before.genesis) {
+    return numberSteps.order + numberSteps.echo * (after.echoes - before.echoes);
+  }
+  // So all the epochs that a facilitator starts without a network count as one.
+  return awaitsEchoes(before, self) ? numberSteps.order : numberSteps.epoch;
+}
+
+const awaitsEchoes = ({ genesis, echoes }: RoomConfig, self: MemberId): boolean =>
+  echoes === 0 && genesis !== null && epochSignerOf(genesis) === self;
+
+interface EchoCounterOptions {
+  readonly self: MemberId;
+  readonly clock: Pick<Clock, 'setTimeout'>;
+  readonly configStore: Pick<RoomConfigStore, 'newest' | 'facilitators' | 'update'>;
+}
+
+/**
+ * Each tab passes on a config that it adopts, also to its signer: that is an echo. The tab that has started an epoch
+ * counts the echoes, and writes their number into the config once. A false echo can only favour a facilitator's epoch.
+ */
+export class EchoCounter {
+  readonly #options: EchoCounterOptions;
+  #count: { readonly genesis: Genesis; readonly senders: Set<MemberId> } | null = null;
+
+  constructor(options: EchoCounterOptions) {
+    this.#options = options;
+  }
+
+  onConfigFrom(sender: MemberId, theirs: RoomConfig): void {
+    const { self, clock, configStore } = this.#options;
+    const own = configStore.newest?.roomConfig;
+    if (!own?.genesis || configStore.facilitators.length === 1 || !awaitsEchoes(own, self)) return;
+    if (theirs.genesis?.signature !== own.genesis.signature) return;
+    // A bot hears its tab without a network.
+    if (sender === self || own.bots.some(({ id }) => id === sender)) return;
+    if (!this.#count || !hasGenesis(own, this.#count.genesis)) {
+      const count = { genesis: own.genesis.genesis, senders: new Set<MemberId>() };
+      this.#count = count;
+      clock.setTimeout(() => this.#write(count.genesis, count.senders.size), echoWaitMs);
+    }
+    this.#count.senders.add(sender);
+  }
+
+  #write(genesis: Genesis, senders: number): void {
+    if (this.#count?.genesis === genesis) this.#count = null;
+    const echoes = Math.min(senders, echoesMax);
+    void this.#options.configStore.update((now) =>
+      now.echoes === 0 && hasGenesis(now, genesis) ? { echoes } : {},
+    );
+  }
+}
+
+/**
+ * - `undone`: the new config does not descend from the epoch that ran here
+ * - `emptied`: an order for an empty epoch has come late, so people may have written after it
+ */
+export type EpochLoss = 'undone' | 'emptied';
+
+/**
+ * How a tab loses the epoch of `before` when it adopts `after`; `null` if it keeps it, or changes in the usual way.
+ *
+ * @param now in ms since 1970
+ */
+export function epochLossOf(before: RoomConfig, after: RoomConfig, now: number): EpochLoss | null {
+  const ended = before.genesis?.genesis;
+  const running = after.genesis?.genesis;
+  // Two facilitators may sign the same genesis, and one that waits again comes back with its disks.
+  if (!ended || hasGenesis(after, ended)) return null;
+  if (isSame({ ...ended, carried: null }, after.next?.draft)) return null;
+  if (!running) return 'undone';
+  const isRecent = running.epoch - ended.epoch <= earlierClustersMax;
+  if (isRecent && !after.earlierClusters.includes(clusterIdOf(ended))) return 'undone';
+  // People expect that a lesson starts empty, and ends so.
+  if (before.presenter || running.createdAt === ended.createdAt) return null;
+  return now - running.createdAt > usualDelayMs ? 'emptied' : null;
+}

@@ -1,7 +1,8 @@
 /** What keys that never make a link can cause without a facilitator's press, and that it ends. Ana's screen is the wall. */
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { whoseValueWinsLesson } from '#features/workshop/lessons/content/crashes/whose-value-wins.ts';
+import { hallCloseDelayMs } from '#runtime/room/entry/hall-overflow.ts';
 import { callMsMax } from '#runtime/room/entry/promote-guests.ts';
 import { fullMeshMembersMax } from '#runtime/room/relays/relay-manager.ts';
 import { present } from '../../setup/present.ts';
@@ -12,7 +13,7 @@ import type { SimulatedRoom } from '../simulated-room.ts';
 import { SilentSocket } from './helpers/guests.ts';
 import { becomeWall, offerPairing, pairRemote, roomLessonsOf } from './helpers/lessons.ts';
 import { enterWithKeys, type ScriptedKey } from './helpers/scripted-keys.ts';
-import { sessionOf, viewOf } from './helpers/screen.ts';
+import { memberNamesOn, sessionOf, viewOf } from './helpers/screen.ts';
 import {
   expectOnScreens,
   expectWithin,
@@ -214,4 +215,75 @@ test('sockets without a link do not make the room use relays', () =>
       expect(isRelayed()).toBe(false);
     },
     { people: plainDevices(1) },
+  ));
+
+/** So many sockets enter, and stay for five seconds. Resolves to a function that lets them leave. */
+async function crowdIn(room: SimulatedRoom, count = 64): Promise<() => void> {
+  const sockets = Array.from(
+    { length: count },
+    (_, i) => new SilentSocket(room, testIdentity(`Key ${i} ${Math.floor(room.now / 1_000)}`)),
+  );
+  await room.pass(5_000);
+  return () => {
+    for (const { link } of sockets) link.close();
+  };
+}
+
+const isHallOpen = ({ founder }: SimulatedRoom): boolean => viewOf(founder).hall.isOpen;
+const closeMs = hallCloseDelayMs.first + 5_000;
+
+test('a hall that strangers forced open closes when they have left, also after a reload, and later the next time', () =>
+  inLobby(async (room, [ana]) => {
+    const leave = await crowdIn(room);
+    await room.pass(closeMs);
+    expect(isHallOpen(room)).toBe(true);
+    leave();
+    ana.tab.reload();
+    await room.pass(closeMs);
+    await expectOnScreens(room, room.people, memberNamesOn, ['Ana', 'Ben', 'Cleo']);
+
+    const leaveAgain = await crowdIn(room);
+    leaveAgain();
+    await room.pass(closeMs);
+    expect(isHallOpen(room)).toBe(true);
+    await room.pass(closeMs);
+    void room.facilitatorActions.start();
+    await expectOnScreens(room, room.people, ({ view }) => view?.header.seated, true);
+    expect(isHallOpen(room)).toBe(false);
+  }));
+
+test('a deputy closes that hall if the founder has gone', () =>
+  inLobby(async (room, [ana, ben, cleo]) => {
+    void room.facilitatorActions.delegate(sessionOf(ben).id);
+    const leave = await crowdIn(room);
+    await waitFor(room, screenWaitMsMax, () => cleo.guest);
+    ana.tab.close();
+    leave();
+    await room.pass(closeMs);
+    await expectOnScreens(room, [ben, cleo], memberNamesOn, ['Ben', 'Cleo']);
+  }));
+
+test('a hall that the lecturer opened stays when strangers have left', () =>
+  inHall(async (room) => {
+    const leave = await crowdIn(room);
+    leave();
+    await room.pass(closeMs);
+    expect(isHallOpen(room)).toBe(true);
+  }));
+
+test('relays that strangers caused end when they have left, also after a reload', () =>
+  inLobby(
+    async (room, [ana]) => {
+      const isRelayed = () => ana.view?.header.relayed;
+      // So the sockets count as linked. As many real tabs would take a minute.
+      const { relays, options } = sessionOf(ana);
+      vi.spyOn(relays, 'keyOf').mockReturnValue(options.seat.signer.publicKey);
+      const leave = await crowdIn(room, fullMeshMembersMax);
+      leave();
+      ana.tab.reload();
+      await room.pass(10_000);
+      expect(isRelayed()).toBe(true);
+      await expectWithin(room, 50_000, isRelayed, false);
+    },
+    { people: plainDevices(2) },
   ));

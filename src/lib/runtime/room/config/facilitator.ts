@@ -28,12 +28,17 @@ export type RoomCodeGenerator = (runner: MemberId) => string;
 /** The members of each group. */
 type GroupAssignment = readonly (readonly GroupMember[])[];
 
+/** Relays end when so few people have been present for this long, in ms. A network that fails is often back by then. */
+const fewPresentMs = 40_000;
+
 export class Facilitator {
   readonly epochs: EpochChanger;
   readonly #session: RoomSession;
   readonly #codeFor: RoomCodeGenerator;
-  /** Whether this tab has ordered relays. */
+  /** Whether this tab has ordered relays, or is the founder's and has found them when it loaded. */
   #relays = false;
+  /** Since when few people are present in a room with relays; `null` otherwise. */
+  #fewSince: number | null = null;
   /** Whether the order that ends them is being written. */
   #isEndingRelays = false;
   /** Whether an order that draws names is being written. */
@@ -43,8 +48,11 @@ export class Facilitator {
     this.#session = session;
     this.#codeFor = codeFor;
     this.epochs = new EpochChanger(session);
-    session.listen(() => {
+    session.listen((event) => {
       if (!session.isFacilitator) return;
+      if (event.type === 'roomConfig' && !event.before && session.id === session.founder) {
+        this.#relays = event.roomConfig.relayed;
+      }
       this.#relayWhenMany();
       this.#linkAllWhenFew();
       this.#drawForNewcomers();
@@ -197,7 +205,7 @@ export class Facilitator {
   }
 
   /**
-   * Undoes that if the crowd is in the hall, or was removed. Absent people still count: they come
+   * Undoes that if the crowd is in the hall, was removed, or has left. Absent people count for a while: they may come
    * back, and links should not be made and dropped for each of them. Only the founder decides, so that two facilitators
    * with different lists do not take turns.
    */
@@ -209,7 +217,12 @@ export class Facilitator {
     const people = members
       .all()
       .filter(({ id, present }) => present || !(session.isInHall(id) || moderation.isRemoved(id)));
-    if (people.length - roomConfig.bots.length > fullMeshMembersMax / 2) return;
+    const areFew = (count: number) => count - roomConfig.bots.length <= fullMeshMembersMax / 2;
+    const now = session.options.clock.now();
+    this.#fewSince = areFew(members.present().length) ? (this.#fewSince ?? now) : null;
+    const hasCrowdLeft = this.#fewSince !== null && now - this.#fewSince >= fewPresentMs;
+    if (!hasCrowdLeft && !areFew(people.length)) return;
+    this.#fewSince = null;
     this.#relays = false;
     this.#isEndingRelays = true;
     void this.#update(() => ({ relayed: false })).finally(() => (this.#isEndingRelays = false));

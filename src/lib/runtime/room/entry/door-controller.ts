@@ -57,6 +57,9 @@ const termsOf = ({ delegation, door }: SignedPolicy): string =>
 type DoorChange = (door: Door, listed: readonly MemberId[]) => Door;
 type Order = (before: RoomConfigAndDoor) => RoomConfigAndDoor;
 
+/** A facilitator's press, or the number of people. An `overflow` leaves a hall alone that a press has opened. */
+type HallCause = 'press' | 'overflow';
+
 /** The order counts the removal in the room config. The tab that hosts the hall sees that, and frees the seats. */
 function removalOfMany(change: (door: Door) => Door): Order {
   return ({ roomConfig, door }) => {
@@ -189,19 +192,28 @@ export class DoorController {
   }
 
   /** Opens the hall. Whoever has a place in this epoch, the next or a group stays a member; the others go there. */
-  openHall(): Promise<void> {
+  openHall(cause: HallCause): Promise<void> {
     const { run, roomConfig } = this.#session;
     const bots = new Set(roomConfig?.bots.map(({ id }) => id));
     const drawn = roomConfig?.split?.groups.flatMap(({ members }) => members.map(({ id }) => id));
     const planned = roomConfig?.next?.draft.roster.map(({ id }) => id) ?? [];
     const seats = [...(run?.membership.members ?? []), ...planned];
     const seated = (drawn ?? seats).filter((id) => !bots.has(id));
-    return this.#change((door) => (door.hall ? door : withHall(door, seated)));
+    return this.#session.configStore.updateWithDoor((now) => {
+      if (now.door.hall && cause === 'overflow') return {};
+      return {
+        roomConfig: { ...now.roomConfig, isOverflowHall: cause === 'overflow' },
+        door: withHall(now.door, now.door.hall?.members ?? seated),
+      };
+    });
   }
 
   /** The guests of the hall become members, as far as there are places. */
-  closeHall(): Promise<void> {
-    return this.#change((door) => withHall(door, null));
+  closeHall(cause: HallCause): Promise<void> {
+    return this.#session.configStore.updateWithDoor(({ roomConfig, door }) => {
+      if (cause === 'overflow' && !roomConfig.isOverflowHall) return {};
+      return { roomConfig: { ...roomConfig, isOverflowHall: false }, door: withHall(door, null) };
+    });
   }
 
   /** Makes guests of the hall members, up to `promotedGuestsMax` in all. Does nothing while the hall is closed. */

@@ -6,11 +6,6 @@ import type { HallConnection } from '#runtime/hall/connection.ts';
 import type { HallPut } from '#runtime/hall/messages.ts';
 import type { ProxyLog } from '../moderation/proxy-log.ts';
 import type { RoomSession } from '../session.ts';
-import { watchCalls } from './promote-guests.ts';
-import type { RoomHandle } from './room-entry.ts';
-
-/** A hall that was just closed has guests until the server has the policy. That takes less than this, in ms. */
-const overflowMs = 4_000;
 
 /** The hall of this session. It runs until the session's clock is closed. */
 export function createHallHost(
@@ -91,28 +86,4 @@ function submit(session: RoomSession, put: HallPut, writer: MemberId): number {
   moderation.writers.recordProxied(put.key, 'key', { writer, reporter: id });
   moderation.writers.recordProxied(put.value, 'value', { writer, reporter: id });
   return run.submit({ op: 'put', ...put });
-}
-
-/** Opens the hall for guests who found no place, and takes back those who were called and made no link. */
-export function automateHallDoor({
-  session,
-  hall,
-  door,
-}: Pick<RoomHandle, 'session' | 'hall' | 'door'>): void {
-  const { clock } = session.options;
-  watchCalls({ session, hall, door }, () => rankOf(session) !== null);
-  const isOverflowing = (): boolean => hall.isHost && !session.door.hall;
-  let isDue = false;
-  const openSoon = (): void => {
-    if (isDue || !isOverflowing()) return;
-    isDue = true;
-    clock.setTimeout(() => {
-      isDue = false;
-      if (isOverflowing()) void door.openHall();
-    }, overflowMs);
-  };
-  session.listen(({ type }) => type === 'roomConfig' && openSoon());
-  hall.listen((event) => {
-    if (event.type === 'changed') openSoon();
-  });
 }

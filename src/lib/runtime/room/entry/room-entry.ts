@@ -16,7 +16,9 @@ import type { TabState } from '#runtime/tab/lifecycle.ts';
 import { LagMeter } from '#runtime/tab/lag-meter.ts';
 import { Bots } from '../seats/bots.ts';
 import { DoorController } from './door-controller.ts';
-import { createHallHost, automateHallDoor } from './hall-hosting.ts';
+import { createHallHost, firstFacilitatorOf } from './hall-hosting.ts';
+import { closeHallWhenAllFit, openHallWhenFull } from './hall-overflow.ts';
+import { watchCalls } from './promote-guests.ts';
 import { loadRoomRecord, saveRoomRecord, type RoomRecord } from './room-record.ts';
 import type { RoomConfigUpdate } from '../config/config-store.ts';
 import { Facilitator } from '../config/facilitator.ts';
@@ -412,7 +414,9 @@ export class RoomEntry {
       // Later, because the session is in the middle of a step.
       if (this.#hallFounder) this.#clock.setTimeout(() => this.#followIntoHall(), 0);
     });
-    automateHallDoor(handle);
+    watchCalls(handle, () => firstFacilitatorOf(session) === session.id);
+    openHallWhenFull(handle);
+    closeHallWhenAllFit(handle, this.#signaling);
     for (const part of [proxyLog, hall, door, handle.rollCall]) await part.begin();
     await session.begin();
     if (this.#hasLeft) return;

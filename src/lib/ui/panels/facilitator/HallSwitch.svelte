@@ -25,7 +25,7 @@
   <p {id} class="small soft">
     <Text
       value={hall.fixedBecause ??
-        'People without a seat vote, watch and raise a hand, and need no links to the others. The hall opens by itself when the room is full.'}
+        'People without a seat vote, watch and raise a hand, and need no links to the others. A full room opens the hall by itself, until the crowd has left.'}
     />
   </p>
 </div>

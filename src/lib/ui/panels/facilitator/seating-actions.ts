@@ -79,7 +79,7 @@ export function seatingActionsOf(handle: RoomHandle): SeatingActions {
   if (brought.length > 0) void bringAndSeat(brought);
 
   return {
-    setHall: (isOpen) => (isOpen ? door.openHall() : door.closeHall()),
+    setHall: (isOpen) => (isOpen ? door.openHall('press') : door.closeHall('press')),
     async giveSeats(guests, substitutes) {
       const rules = plannedRules(session);
       const protocol = rules && protocolNamed(rules.protocol);

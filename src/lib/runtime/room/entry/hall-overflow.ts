@@ -1,0 +1,70 @@
+/** Opens the hall when the room is full, and closes that hall when the crowd has left. A facilitator's hall stays. */
+import { signalingLimits } from '#signaling/rules/messages.ts';
+import { fullMeshMembersMax } from '../relays/relay-manager.ts';
+import { firstFacilitatorOf } from './hall-hosting.ts';
+import type { RoomHandle } from './room-entry.ts';
+import type { SignalingClient } from './signaling-client.ts';
+
+type Handle = Pick<RoomHandle, 'session' | 'hall' | 'door'>;
+
+/** A hall that was just closed has guests until the server has the policy. That takes less than this, in ms. */
+const overflowMs = 4_000;
+
+/** Everybody must have fitted for this long, in ms. It doubles with each closing, against a crowd that comes and goes. */
+export const hallCloseDelayMs = { first: 20_000, max: 320_000 } as const;
+const pollMs = 1_000;
+
+/** Places that must stay free, so that the next few newcomers do not open the hall again. */
+const sparePlaces = 8;
+
+export function openHallWhenFull({ session, hall, door }: Handle): void {
+  const { clock } = session.options;
+  const isOverflowing = (): boolean => hall.isHost && !session.door.hall;
+  let isDue = false;
+  const openSoon = (): void => {
+    if (isDue || !isOverflowing()) return;
+    isDue = true;
+    clock.setTimeout(() => {
+      isDue = false;
+      if (isOverflowing()) void door.openHall('overflow');
+    }, overflowMs);
+  };
+  session.listen(({ type }) => type === 'roomConfig' && openSoon());
+  hall.listen(({ type }) => type === 'changed' && openSoon());
+}
+
+export function closeHallWhenAllFit(
+  handle: Handle,
+  signaling: Pick<SignalingClient, 'connected'>,
+): void {
+  const { session, door } = handle;
+  const { clock } = session.options;
+  let delayMs: number = hallCloseDelayMs.first;
+  let isPolling = false;
+  // It counts polls, because a tab that has slept has seen nothing meanwhile.
+  const poll = (fittedMs: number): void => {
+    isPolling = session.isFacilitator && session.roomConfig?.isOverflowHall === true;
+    if (!isPolling) return;
+    const mayClose =
+      signaling.connected && firstFacilitatorOf(session) === session.id && doAllFit(handle);
+    const isDue = mayClose && fittedMs >= delayMs;
+    if (isDue) {
+      delayMs = Math.min(2 * delayMs, hallCloseDelayMs.max);
+      void door.closeHall('overflow');
+    }
+    clock.setTimeout(() => poll(mayClose && !isDue ? fittedMs + pollMs : 0), pollMs);
+  };
+  session.listen(({ type }) => type === 'roomConfig' && !isPolling && poll(0));
+}
+
+function doAllFit({ session, hall, door }: Handle): boolean {
+  const members = session.members.all().filter(({ isAtServer }) => isAtServer);
+  const guests = hall.guests.filter(({ isPresent }) => isPresent);
+  const here = members.length + guests.length;
+  const places = signalingLimits.membersPerRoomMax;
+  if (here > places) return false;
+  const formerMembers = new Set(door.guests.flatMap(({ id, hasLinked }) => (hasLinked ? id : [])));
+  if (guests.every(({ id }) => formerMembers.has(id))) return true;
+  // In a lecture, most phones sleep between two questions.
+  return here <= (session.presenter ? fullMeshMembersMax : places - sparePlaces);
+}

@@ -114,6 +114,12 @@ describe('sides', () => {
     expect(moveForecastOf(ringSidesOf(seats, partition), present(seats[moved]), quorum)).toBe(text);
   });
 
+  test('the forecast of a move does not count on a silent replica', () => {
+    const seats = seatsOf(5, { 0: { stale: true } });
+    const forecast = moveForecastOf(ringSidesOf(seats, twoAndThree), present(seats[4]), 3);
+    expect(forecast).toBe('too few replicas send news');
+  });
+
   test('a press on a link cuts it, and the next one restores it', () => {
     const seats = seatsOf(3, { 0: { mine: true, ...cutTo(1) } });
     expect(seats.slice(1).map((peer) => linkToggleOf(seats, peer).cut)).toEqual([null, 'both']);

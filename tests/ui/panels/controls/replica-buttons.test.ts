@@ -11,8 +11,13 @@ const healthy: ReplicaPanelState = {
   quorum: 3,
   others: 4,
   liars: 0,
+  unknown: 0,
+  awaited: 0,
+  canCommit: true,
+  isSynchronous: false,
+  lacksCommander: false,
   peers: 4,
-  isVoter: true,
+  withSelf: 5,
   machine: { condition: 'running' },
   waitMs: 0,
   farSide: null,
@@ -25,7 +30,7 @@ const healthy: ReplicaPanelState = {
   terms: protocolNamed('raft').terms,
 };
 const viewWith = (state: Partial<ReplicaPanelState>) =>
-  replicaPanelViewOf({ ...healthy, ...state });
+  replicaPanelViewOf({ ...healthy, withSelf: 1 + (state.others ?? healthy.others), ...state });
 function buttonWith(state: Partial<ReplicaPanelState>, name: string) {
   const { buttons, moreButtons } = viewWith(state);
   return present([...buttons, ...moreButtons].find(({ control }) => control === name));
@@ -116,7 +121,7 @@ describe('the forecast', () => {
   test('of a replica that is away counts its vote, if it has one', () => {
     const away = { ...cutFrom(4), others: 0, farSide: { name: 'Eva', present: 2 } };
     expect(line(away)).toContain('3 reachable, 3 needed');
-    expect(line({ ...away, isVoter: false })).toContain('2 reachable, 3 needed');
+    expect(line({ ...away, withSelf: 0 })).toContain('2 reachable, 3 needed');
   });
 
   test('in a partition is about the side that can go on', () => {

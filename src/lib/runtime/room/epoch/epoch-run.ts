@@ -58,6 +58,8 @@ type BaseLoader = (stopped: AbortSignal) => Promise<StoreSnapshot | null>;
 export class EpochRun {
   readonly genesis: Genesis;
   readonly setting: EpochConfig;
+  /** When this tab entered the epoch, in ms of the page's clock. */
+  readonly enteredAt: number;
   readonly membership: Membership;
   readonly traceDecoder: TraceDecoder;
   readonly lostWrites: LostWriteTracker;
@@ -89,6 +91,7 @@ export class EpochRun {
   ) {
     this.genesis = genesis;
     this.setting = epochSettingOf(genesis);
+    this.enteredAt = platform.clock.now();
     this.traceDecoder = new TraceDecoder(this.setting);
     this.membership = new Membership(this.setting.voters);
     this.#platform = platform;

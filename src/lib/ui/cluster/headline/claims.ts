@@ -12,6 +12,12 @@ import { mayTakePart, type Reach } from './reach.ts';
 
 export type ClusterPicture = Pick<StagePicture, 'header' | 'seats'>;
 
+/** The part of a picture that claims follow from. */
+interface ClaimBasis {
+  readonly header: Pick<ClusterPicture['header'], 'protocol' | 'switches' | 'quorum'>;
+  readonly seats: readonly SeatView[];
+}
+
 /** They hold while time runs and the faults stay as they are. Without a log, "commit" means to decide or to store. */
 export interface ClusterClaims {
   /** It leads, and a quorum follows it. Always `null` where leaders take turns, or nobody leads. */
@@ -30,7 +36,7 @@ export function leadershipOf({ terms, instances }: AnyOutline): 'stable' | 'rota
   return terms.stillLeads ? 'stable' : 'rotating';
 }
 
-export const liarsToleratedIn = ({ header, seats }: ClusterPicture): number =>
+export const liarsToleratedIn = ({ header, seats }: ClaimBasis): number =>
   liarsTolerated(header, seats.filter(isVotingSeat).length);
 
 /** Whether it lies, has lied, or has forgotten what it had promised. */
@@ -51,11 +57,7 @@ export function followersOf(leader: SeatView, { up, sides }: Reach): readonly Se
 }
 
 /** @param keepsRules `false` if the replicas may not do what their protocol says, or their cluster is being changed */
-export function claimsOf(
-  picture: ClusterPicture,
-  reach: Reach,
-  keepsRules: boolean,
-): ClusterClaims {
+export function claimsOf(picture: ClaimBasis, reach: Reach, keepsRules: boolean): ClusterClaims {
   const { seats, header } = picture;
   const idsOf = (some: readonly SeatView[]) => some.map(({ id }) => id);
   const hasChance = (side: readonly SeatView[]): boolean =>
@@ -72,7 +74,7 @@ export function claimsOf(
   };
 }
 
-function leaderOf({ header }: ClusterPicture, reach: Reach): SeatView | undefined {
+function leaderOf({ header }: ClaimBasis, reach: Reach): SeatView | undefined {
   if (leadershipOf(protocolNamed(header.protocol)) !== 'stable') return undefined;
   return reach.up.find(
     (seat) => isConfirmedLeader(reach.up, seat) && followersOf(seat, reach).length >= header.quorum,
@@ -80,7 +82,7 @@ function leaderOf({ header }: ClusterPicture, reach: Reach): SeatView | undefine
 }
 
 /** Whether one quorum of the voters is all that a commit needs, and nothing commits without one. */
-function isQuorumDecisive(picture: ClusterPicture, { absences, sides }: Reach): boolean {
+function isQuorumDecisive(picture: ClaimBasis, { absences, sides }: Reach): boolean {
   const { seats, header } = picture;
   if (seats.filter(isUntrusted).length > liarsToleratedIn(picture)) return false;
   if (absences.size === 0 && sides.length === 1) return true;
@@ -92,7 +94,7 @@ function isQuorumDecisive(picture: ClusterPicture, { absences, sides }: Reach): 
 /** None if a faulty link, or a leader that lies or is slow, may keep the side from committing. */
 function committersOf(
   side: readonly SeatView[],
-  { header }: ClusterPicture,
+  { header }: ClaimBasis,
   { up, faultyLinks }: Reach,
 ): readonly SeatView[] {
   const isSound = (seat: SeatView): boolean =>

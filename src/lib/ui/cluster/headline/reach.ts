@@ -32,6 +32,10 @@ export interface Reach {
 export const mayTakePart = (absence: Absence | undefined): boolean =>
   absence === undefined || ['starting', 'silent', 'awaited'].includes(absence);
 
+/** Whether it votes, or this screen cannot rule that out. */
+export const mayVote = (seat: SeatView): boolean =>
+  isVotingSeat(seat) && mayTakePart(absenceOf(seat) ?? undefined);
+
 /**
  * @param isBehindCuts whether traces stop at the cut links of this screen's replica. Then what it last knew of the
  * replicas behind them counts no more, although it takes seconds until they are marked as stale.

@@ -1,7 +1,7 @@
 /** How many tolerated faults are left, given the declared faults and the replicas that are not reachable. */
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import type { FaultBudgetView } from './forensics.ts';
-import { type SeatView, isSeatAlive, isAwaitingFirstReport } from '#ui/cluster/model/seat-view.ts';
+import { type SeatView, isVotingNow, isAwaitingFirstReport } from '#ui/cluster/model/seat-view.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 
 export interface FaultBudgetUsage {
@@ -37,7 +37,7 @@ export function faultBudgetUsageOf(
   const away = seats.filter(
     (seat) =>
       seat.membership === 'voter' &&
-      !isSeatAlive(seat) &&
+      !isVotingNow(seat) &&
       !isAwaitingFirstReport(seat) &&
       !declaredIds.includes(seat.id),
   );
@@ -46,7 +46,8 @@ export function faultBudgetUsageOf(
     ...away.map(({ name }) => `${name} is away`),
   ];
   const spent = [...declared.map(() => 'declared' as const), ...away.map(() => 'away' as const)];
-  const faults = who.length === 0 ? 'Nobody is faulty now' : formatShortList(who, 4);
+  const none = seats.some(isAwaitingFirstReport) ? 'No fault is known yet' : 'Nobody is faulty now';
+  const faults = who.length === 0 ? none : formatShortList(who, 4);
   const past = exceededText(budget, away.length, title);
   const text = `${toleratedText(budget)}. ${faults}${past}.`;
   return { tolerated: crashes, spent, isPast: past !== '', text };
@@ -75,6 +76,6 @@ export function countActiveLiars(
   budget: FaultBudgetView | null,
   seats: readonly SeatView[],
 ): number {
-  const reachable = seats.filter((seat) => isSeatAlive(seat)).map(({ id }) => id);
+  const reachable = seats.filter(isVotingNow).map(({ id }) => id);
   return (budget?.declared ?? []).filter(({ id }) => reachable.includes(id)).length;
 }

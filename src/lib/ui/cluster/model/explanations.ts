@@ -7,7 +7,7 @@ import {
   explainFailingFile,
   failingFilesOf,
 } from '#ui/cluster/protocols/own/failing-files.ts';
-import { type SeatView, isSeatAlive, isLeading } from './seat-view.ts';
+import { type SeatView, isSeatAlive, isLeading, isVotingNow } from './seat-view.ts';
 
 /** Why a command has no answer, as far as this screen can tell. */
 export function explainPendingCommand(
@@ -15,7 +15,9 @@ export function explainPendingCommand(
   quorum: number,
   protocol: RoomProtocolName,
 ): Why {
-  const heard = seats.filter((seat) => seat.membership !== 'learner' && isSeatAlive(seat));
+  const heard = seats.filter(
+    (seat) => isVotingNow(seat) || (seat.membership === 'leaving' && isSeatAlive(seat)),
+  );
   if (heard.some(({ condition }) => condition === 'frozen')) {
     const text = 'Time stands still, so the messages about this command wait too.';
     return { lesson: 'keep-them-from-deciding', text };

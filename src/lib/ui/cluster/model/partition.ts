@@ -4,7 +4,7 @@ import type { Terms } from '#protocols/shared/contract/terms.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import { faultyLinksOf } from './link-faults.ts';
 import {
-  isExpectedToVote,
+  isVotingNow,
   isLeading,
   isReplicaDown,
   isSeatAlive,
@@ -31,7 +31,7 @@ export function partitionSidesOf(seats: readonly SeatView[]): readonly (readonly
 /** The replicas that take part on the side of this screen's own replica. */
 export function reachedIds(seats: readonly SeatView[]): readonly ReplicaId[] {
   const own = partitionSidesOf(seats).find((side) => side.some(({ mine }) => mine)) ?? seats;
-  return own.filter(isExpectedToVote).map(({ id }) => id);
+  return own.filter(isVotingNow).map(({ id }) => id);
 }
 
 /** A side is named after its leader. If leaders take turns, or it has none, after its first replica. */

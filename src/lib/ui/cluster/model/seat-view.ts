@@ -59,7 +59,7 @@ export interface SeatView extends ClaimSource, ReplicaSettings {
   readonly hasLostWrites: boolean;
   /** The fork of its cluster that digests show, the same in all seats; `null`: there is none. */
   readonly fork: ReportedFork | null;
-  /** It has been silent for too long, so its picture is out of date. */
+  /** It has been silent for too long, so its picture is out of date, or there is none. */
   readonly stale: boolean;
   /** How long ago the last trace came, in ms; `null` before the first. Own seat: 0. */
   readonly heardAgoMs: number | null;
@@ -129,9 +129,9 @@ export function liarStatusOf(
 export const isSeatAlive = (seat: SeatView): boolean =>
   !seat.stale && (seat.condition === 'running' || seat.condition === 'frozen');
 
-/** Whether this screen knows nothing of the seat yet. This is normal at every start. */
-export const isAwaitingFirstReport = ({ summary, condition }: SeatView): boolean =>
-  summary === null && (condition === 'unknown' || condition === 'starting');
+/** Whether this screen knows nothing of the seat yet. This is normal at every start, until the seat is stale. */
+export const isAwaitingFirstReport = ({ summary, condition, stale }: SeatView): boolean =>
+  !stale && summary === null && (condition === 'unknown' || condition === 'starting');
 
 /** Whether it has a vote. A learner has none, and one that leaves counts only in the old configuration. */
 export const isVotingSeat = ({ membership }: SeatView): boolean => membership === 'voter';
@@ -140,12 +140,17 @@ export const isVotingSeat = ({ membership }: SeatView): boolean => membership ==
 export const isVotingNow = (seat: SeatView): boolean =>
   isVotingSeat(seat) &&
   isSeatAlive(seat) &&
+  seat.summary?.role !== 'stopped' &&
   !seat.summary?.isRecovering &&
   !seat.summary?.assumptionBroken;
 
-/** The same, or it is only starting. A forecast counts on it. */
-export const isExpectedToVote = (seat: SeatView): boolean =>
-  isVotingNow(seat) || (isVotingSeat(seat) && isAwaitingFirstReport(seat));
+/** Whether it has left the term or view of a leader that still runs. It votes again only after a change of leader. */
+export function hasLeftLeader({ summary }: SeatView, seats: readonly SeatView[]): boolean {
+  if (summary?.role !== 'candidate') return false;
+  return seats.some(
+    (one) => isLeading(one) && !one.stale && (one.summary?.term ?? 0) < summary.term,
+  );
+}
 
 /** Whether this seat leads or believes that it leads: it is up, and its role is leader. */
 export function isLeading(seat: SeatView): boolean {

@@ -1,48 +1,99 @@
-/** What a fault will do to the room: how long commands wait. */
+/** What a fault will do to the room: whether the others go on, and how long commands wait. */
 import { ticksOfSilence } from '#protocols/shared/client/core.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import { timingOf } from '#protocols/shared/contract/timing.ts';
-import { protocolNamed } from '#protocols/registry.ts';
+import { isBuiltIn, protocolNamed } from '#protocols/registry.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
-import { isExpectedToVote, isVotingSeat, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import { claimsOf } from '#ui/cluster/headline/claims.ts';
+import { mayVote, reachOf } from '#ui/cluster/headline/reach.ts';
+import { failingFilesOf } from '#ui/cluster/protocols/own/failing-files.ts';
+import {
+  hasLeftLeader,
+  isAwaitingFirstReport,
+  isVotingNow,
+  isVotingSeat,
+  type SeatView,
+} from '#ui/cluster/model/seat-view.ts';
 import { partitionSidesOf, sideNameOf } from '#ui/cluster/model/partition.ts';
 
 /** What is left of the cluster if one replica goes away. */
 export interface OutageRemainder {
-  readonly isVoter: boolean;
-  /** The other voters that take part, on its side of a partition. */
+  /** The voters that take part on its side while it runs, itself included. */
+  readonly withSelf: number;
+  /** The other voters that take part and reach each other without it, on its side of a partition. */
   readonly others: number;
   /** How many of `others` are known to lie. */
   readonly liars: number;
+  /** Further voters on its side, which may take part or not: they are silent, or start. */
+  readonly unknown: number;
+  /** How many of `unknown` have had no time for their first report. */
+  readonly awaited: number;
+  /** Whether a headline would claim that some replicas can commit without it. */
+  readonly canCommit: boolean;
+  /** Whether rounds end by the clock, with or without a quorum. */
+  readonly isSynchronous: boolean;
+  /** Whether only one replica gives inputs, and it is this one or is down. */
+  readonly lacksCommander: boolean;
   /** The other side with the most voters that take part; `null` without a partition. */
   readonly farSide: { readonly name: string; readonly present: number } | null;
   /** How long commands wait, in ms; 0 if they do not. */
   readonly waitMs: number;
 }
 
+type Rules = Pick<Genesis, 'protocol' | 'profile' | 'switches'>;
+
 export function outageOf(
   seats: readonly SeatView[],
   { self, summary }: Pick<OutageContext, 'self' | 'summary'>,
-  genesis: Pick<Genesis, 'protocol' | 'profile' | 'switches'>,
+  genesis: Rules,
 ): OutageRemainder {
   const sides = partitionSidesOf(seats);
   const own = sides.find((side) => side.some(({ id }) => id === self)) ?? [];
-  const [far] = sides
-    .filter((side) => side !== own)
-    .sort((a, b) => b.filter(isExpectedToVote).length - a.filter(isExpectedToVote).length);
+  const [far] = largestFirst(sides.filter((side) => side !== own));
   const voters = seats.filter(isVotingSeat).map(({ id }) => id);
-  const present = own.filter(isExpectedToVote).map(({ id }) => id);
-  const { terms } = protocolNamed(genesis.protocol);
+  // Its side falls apart if it alone connects the others.
+  const [peers = []] = largestFirst(partitionSidesOf(own.filter(({ id }) => id !== self)));
+  const others = peers.filter(isVotingNow);
+  const unknown = own.filter((seat) => seat.id !== self && !isVotingNow(seat) && mayVote(seat));
+  const { terms, timing, instances, quorum: quorumOf } = protocolNamed(genesis.protocol);
+  const quorum = quorumOf(voters.length, genesis.switches);
+  const commander = instances?.inputs === 'first' ? seats[0] : undefined;
+  // If the quorum needs a replica that has left the leader, commands wait as if the leader were gone.
+  const keepsLeader = others.filter((seat) => !hasLeftLeader(seat, own)).length >= quorum;
+  const present = others.map(({ id }) => id).filter((id) => keepsLeader || id !== summary?.leader);
+  const isVoter = voters.includes(self) && !summary?.isRecovering;
   return {
-    isVoter: voters.includes(self),
-    others: present.filter((id) => id !== self).length,
-    liars: own.filter((seat) => seat.id !== self && seat.liar && isExpectedToVote(seat)).length,
-    farSide: far
-      ? { name: sideNameOf(far, terms), present: far.filter(isExpectedToVote).length }
-      : null,
+    withSelf: Number(isVoter) + own.filter((seat) => seat.id !== self && isVotingNow(seat)).length,
+    others: others.length,
+    liars: others.filter(({ liar }) => liar).length,
+    unknown: unknown.length,
+    awaited: unknown.filter(isAwaitingFirstReport).length,
+    canCommit: canCommitWithout(self, seats, { ...genesis, quorum }),
+    isSynchronous: timing === 'synchronous',
+    lacksCommander: commander !== undefined && (commander.id === self || !mayVote(commander)),
+    farSide: far ? { name: sideNameOf(far, terms), present: far.filter(isVotingNow).length } : null,
     waitMs: outageWaitMs({ self, summary, voters, present }, genesis),
   };
+}
+
+const largestFirst = (sides: readonly (readonly SeatView[])[]) =>
+  sides.toSorted((a, b) => b.filter(isVotingNow).length - a.filter(isVotingNow).length);
+
+function canCommitWithout(
+  self: ReplicaId,
+  before: readonly SeatView[],
+  header: Rules & { readonly quorum: number },
+): boolean {
+  const failing = isBuiltIn(header.protocol) ? [] : failingFilesOf(before);
+  const gone = [self, ...failing.map(({ seat }) => seat.id)];
+  const seats = before.map((seat): SeatView =>
+    gone.includes(seat.id) ? { ...seat, condition: 'crashed' } : seat,
+  );
+  const isBroken =
+    before.some(({ fork }) => fork) ||
+    failing.some(({ seat, stopsAll }) => stopsAll && seat.id !== self);
+  return claimsOf({ header, seats }, reachOf(seats, false), !isBroken).canCommit.length > 0;
 }
 
 /** A replica that may go away; the voters in the order of the roster; and those of them that take part now. */
@@ -56,7 +107,7 @@ export interface OutageContext {
 /** How long commands wait, in ms, once `self` is gone too. */
 export function outageWaitMs(
   { self, summary, voters, present }: OutageContext,
-  { protocol: name, profile, switches }: Pick<Genesis, 'protocol' | 'profile' | 'switches'>,
+  { protocol: name, profile, switches }: Rules,
 ): number {
   const protocol = protocolNamed(name);
   const timing = timingOf(profile);

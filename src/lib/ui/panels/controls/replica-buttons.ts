@@ -202,32 +202,56 @@ function memoryOf({ unstoredWrites: lost, terms }: ReplicaPanelState): string {
 }
 
 function awayLine(main: string, state: ReplicaPanelState): DockLine {
-  const { others, farSide, isVoter, quorum } = state;
+  const { withSelf, farSide, quorum } = state;
   if (isCutOff(state) && !farSide?.present) {
     return { main, after: 'You get no news of the others.', tone: 'unknown' };
   }
-  const voting = Number(isVoter) + (isCutOff(state) ? (farSide?.present ?? 0) : others);
+  const voting = withSelf + (isCutOff(state) ? (farSide?.present ?? 0) : 0);
   const after = `With you back: ${voting} reachable, ${quorum} needed.`;
   return { main, after, tone: 'unknown' };
 }
 
+function withoutYou(main: string, after = ''): DockLine {
+  return { before: 'Without you,', main, after, tone: 'plain' };
+}
+
+const subjectOf = ({ farSide }: ReplicaPanelState): string =>
+  farSide ? 'your side' : 'the cluster';
+
+/** It counts on a replica only if this screen knows that it votes. */
 function forecastOf(state: ReplicaPanelState): DockLine {
-  const { others, liars, isVoter, quorum, waitMs, farSide, terms } = state;
-  const without = (main: string, after = ''): DockLine => {
-    return { before: 'Without you,', main, after, tone: 'plain' };
+  const { others, liars, quorum, canCommit, waitMs, farSide, terms } = state;
+  const leaderless: DockLine = {
+    main: 'Without you:',
+    after: terms.withoutLeader(waitMs),
+    tone: 'plain',
   };
-  const who = farSide ? 'your side' : 'the cluster';
+  if (state.lacksCommander) return leaderless;
+  const outlook = canCommit ? 'goes on' : 'may go on';
   if (others >= quorum) {
-    if (others - liars < quorum) return without(`${who} depends on a liar.`);
-    const wait = waitMs > 0 ? terms.withoutLeader(waitMs) : '';
-    if (wait === '') return without(`${who} goes on.`);
-    return { main: 'Without you:', after: wait, tone: 'plain' };
+    if (others - liars < quorum) return withoutYou(`${subjectOf(state)} depends on a liar.`);
+    if (canCommit && waitMs > 0 && leaderless.after !== '') return leaderless;
+    return withoutYou(`${subjectOf(state)} ${outlook}.`);
   }
-  if (farSide && farSide.present >= quorum) return without(`${farSide.name}’s side goes on.`);
-  const voting = others + Number(isVoter);
-  if (voting >= quorum) return without(`${who} stops:`, `${others} left, ${quorum} needed.`);
-  const after = `${voting} reachable, ${quorum} needed.`;
-  return { before: 'Even with you,', main: `${who} waits:`, after, tone: 'plain' };
+  if (farSide && farSide.present >= quorum) return withoutYou(`${farSide.name}’s side ${outlook}.`);
+  return shortageLineOf(state);
+}
+
+/** Too few others are known to vote. A silent replica may still work, so the line does not count it as failed either. */
+function shortageLineOf(state: ReplicaPanelState): DockLine {
+  const { others, unknown, awaited, withSelf, isSynchronous, quorum } = state;
+  if (others + awaited >= quorum) {
+    return { main: `No news of ${pluralize(awaited, 'replica')} yet.`, tone: 'plain' };
+  }
+  const isCertain = (known: number): boolean => !isSynchronous && known + unknown < quorum;
+  if (withSelf >= quorum) {
+    return isCertain(others)
+      ? withoutYou(`${subjectOf(state)} stops:`, `${others} left, ${quorum} needed.`)
+      : withoutYou('too few answer:', `${others} reachable, ${quorum} needed.`);
+  }
+  const main = isCertain(withSelf) ? `${subjectOf(state)} waits:` : 'too few answer:';
+  const after = `${withSelf} reachable, ${quorum} needed.`;
+  return { before: 'Even with you,', main, after, tone: 'plain' };
 }
 
 // In a room

@@ -21,6 +21,9 @@ import {
 } from '#ui/cluster/model/seat-view.ts';
 import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
 
+/** A seat that has sent nothing this long after the tab entered the epoch is stale, in ms. Links and workers need time. */
+const firstReportMsMax = 10_000;
+
 export function liveSeatViewsOf(
   session: RoomSession,
   seatTrackers: SeatTrackers,
@@ -40,6 +43,7 @@ export function liveSeatViewsOf(
     const isAway = link?.state === 'suspect' || !session.members.get(id)?.present;
     const running = tracker.condition === 'running' || tracker.condition === 'paused';
     const condition = conditionOf(session, id, tracker);
+    const isOverdue = condition === 'unknown' && now - run.enteredAt > firstReportMsMax;
     // A screen that came after the removal cannot know what the seat had declared.
     const declared = condition === 'removed' ? [] : forensics.declarationOf(id).behaviours;
     const known: SeatViewInput = {
@@ -54,7 +58,7 @@ export function liveSeatViewsOf(
       unstored: tracker.unstored,
       hasLostWrites: forensics.declarationOf(id).lostWrites,
       fork,
-      stale: isSilent && heardAgoMs !== null,
+      stale: heardAgoMs === null ? isOverdue : isSilent,
       heardAgoMs,
       silence: tracker.silence,
       slow: seatSlownessOf({ lag: tracker.lag, stale: isSilent, heardAgoMs, link }),

@@ -4,10 +4,10 @@ import { majority } from '#protocols/shared/contract/quorum.ts';
 import type { LinkFaultChange } from '#runtime/controls/link-fault.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import { isUntrusted } from '#ui/cluster/headline/claims.ts';
-import { absenceOf, mayTakePart } from '#ui/cluster/headline/reach.ts';
+import { mayVote } from '#ui/cluster/headline/reach.ts';
 import { faultyLinksOf } from '#ui/cluster/model/link-faults.ts';
 import { partitionSidesOf } from '#ui/cluster/model/partition.ts';
-import { isVotingSeat, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import { isVotingNow, isVotingSeat, type SeatView } from '#ui/cluster/model/seat-view.ts';
 import type { ProtocolUi } from '#ui/cluster/protocols/protocol-ui.ts';
 
 export interface RingSide {
@@ -50,12 +50,6 @@ export const cutOffIdsOf = (sides: readonly RingSide[]): ReadonlySet<ReplicaId> 
     ),
   );
 
-const votes = (seat: SeatView): boolean => isVotingSeat(seat) && absenceOf(seat) === null;
-
-/** A replica of which this screen has no news may well be running, also if it had crashed before. */
-const mayVote = (seat: SeatView): boolean =>
-  isVotingSeat(seat) && mayTakePart(absenceOf(seat) ?? undefined);
-
 const voterCountOf = (sides: readonly RingSide[]): number =>
   sides.flatMap(({ seats }) => seats).filter(isVotingSeat).length;
 
@@ -76,7 +70,7 @@ export function sideHeadingsOf(
     const most = (counts: (seat: SeatView) => boolean, among = groups): number =>
       Math.max(0, ...among.map((group) => group.filter(counts).length));
     const possible = most(mayVote);
-    const known = most(votes);
+    const known = most(isVotingNow);
     const heading = (count: number, outlook: string, tone: SideHeading['tone']) => ({
       text: `${count} of ${voters}: ${outlook}`,
       tone,
@@ -85,7 +79,7 @@ export function sideHeadingsOf(
     if (timing === 'synchronous') return heading(possible, 'may go on', 'unknown');
     if (possible < quorum) return heading(possible, 'must wait', 'unknown');
     if (known < quorum) return heading(possible, 'no news', 'grey');
-    return most(votes, groups.filter(isSound)) < quorum
+    return most(isVotingNow, groups.filter(isSound)) < quorum
       ? heading(known, 'may go on', 'unknown')
       : heading(known, 'goes on', 'ok');
   });
@@ -93,7 +87,7 @@ export function sideHeadingsOf(
 
 /** A liar or a faulty link can hold up a group that has a quorum. */
 function isSound(group: readonly SeatView[]): boolean {
-  const voting = group.filter(votes);
+  const voting = group.filter(isVotingNow);
   return !voting.some(isUntrusted) && faultyLinksOf(voting).length === 0;
 }
 
@@ -102,9 +96,14 @@ export function moveForecastOf(sides: readonly RingSide[], seat: SeatView, quoru
   const from = sides.find(({ seats }) => seats.includes(seat))?.seats ?? [];
   const to = sides.find(({ seats }) => !seats.includes(seat))?.seats ?? [];
   if (from.length === 1) return 'the network heals';
-  const hasQuorum = (some: readonly SeatView[]) => some.filter(mayVote).length >= quorum;
-  const here = hasQuorum([...to, seat]);
-  const there = hasQuorum(from.filter((one) => one !== seat));
+  const hasQuorum = (some: readonly SeatView[]) => some.filter(isVotingNow).length >= quorum;
+  const isUnknown = (some: readonly SeatView[]) =>
+    !hasQuorum(some) && some.filter(mayVote).length >= quorum;
+  const joined = [...to, seat];
+  const left = from.filter((one) => one !== seat);
+  if (isUnknown(joined) || isUnknown(left)) return 'too few replicas send news';
+  const here = hasQuorum(joined);
+  const there = hasQuorum(left);
   const enough = quorum === majority(voterCountOf(sides)) ? 'the majority' : 'enough replicas';
   if (here && there) return 'both sides go on';
   if (here) return `this side ${hasQuorum(to) ? 'still has' : 'has'} ${enough}`;

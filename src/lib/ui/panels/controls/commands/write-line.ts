@@ -10,7 +10,7 @@ import { clientOfMember } from '#runtime/simulator/client-members.ts';
 import { typedCommandText } from '#ui/cluster/model/batch-text.ts';
 import type { CommandHistoryEntry } from '#ui/cluster/model/events/command-history.ts';
 import type { PeopleDirectory } from '#ui/cluster/model/people-context.ts';
-import { isExpectedToVote, isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import { isVotingNow, isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
 import type { LostWrite, LostWritesFinder } from '#ui/cluster/protocols/protocol-ui.ts';
 import type { StageHistory } from '#ui/cluster/time/stage-history.ts';
 import { partitionSidesOf } from '#ui/cluster/model/partition.ts';
@@ -76,7 +76,7 @@ function whyWaiting({ header, seats }: WriteView): string {
   const { quorum, terms } = protocolNamed(header.protocol);
   const side = partitionSidesOf(seats).find((one) => one.some(({ mine }) => mine)) ?? seats;
   const isApart = side.length < seats.length;
-  const present = side.filter(isExpectedToVote);
+  const present = side.filter(isVotingNow);
   if (present.length < quorum(header.voters, header.switches)) {
     if (!isApart) return 'too few replicas are reachable.';
     return side.length === 1 ? 'you are cut off.' : 'your side has too few replicas.';

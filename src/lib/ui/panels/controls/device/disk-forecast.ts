@@ -3,7 +3,13 @@ import type { DiskFault } from '#protocols/shared/contract/disk-fault.ts';
 import { delayBoundOf, timingOf } from '#protocols/shared/contract/timing.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
-import { isExpectedToVote, isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import {
+  hasLeftLeader,
+  isVotingNow,
+  isLeading,
+  type SeatView,
+} from '#ui/cluster/model/seat-view.ts';
+import { partitionSidesOf } from '#ui/cluster/model/partition.ts';
 import { formatDiskWriteTime } from '#ui/cluster/model/seat-text.ts';
 import type { ControlsView } from '../controls-view.ts';
 
@@ -47,7 +53,8 @@ function slowForecast(writeMs: number, { header, seats }: Room, seat: SeatView):
     return { effect, outcome, isSafe: false };
   }
   const quorum = protocol.quorum(header.voters, header.switches);
-  const fast = seats.filter((other) => other.id !== seat.id && votesAtOnce(other)).length;
+  const side = partitionSidesOf(seats).find((one) => one.some(({ id }) => id === seat.id)) ?? seats;
+  const fast = side.filter((other) => other.id !== seat.id && votesAtOnce(other, seats)).length;
   const tally = `${pluralize(fast, 'other fast disk')}, ${quorum} needed`;
   if (fast < quorum) {
     // A vote may wait behind two writes. If they outlast the timeout, no change of leader ends.
@@ -66,8 +73,8 @@ function slowForecast(writeMs: number, { header, seats }: Room, seat: SeatView):
   );
 }
 
-const votesAtOnce = (seat: SeatView): boolean =>
-  isExpectedToVote(seat) && seat.disk?.type !== 'slow';
+const votesAtOnce = (seat: SeatView, seats: readonly SeatView[]): boolean =>
+  isVotingNow(seat) && !hasLeftLeader(seat, seats) && seat.disk?.type !== 'slow';
 
 function lyingForecast({ header, forensics }: Room, seat: SeatView): DiskForecast {
   const { signed, isUnordered, instances } = protocolNamed(header.protocol);

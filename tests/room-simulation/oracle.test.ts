@@ -11,6 +11,7 @@ import { FuzzOracle } from './fuzzer/oracle.ts';
 import { parseFuzzPlan } from './fuzzer/plan.ts';
 import { playFuzzPlan } from './fuzzer/play-plan.ts';
 import { WriteLedger } from './fuzzer/write-ledger.ts';
+import { Person } from './person.ts';
 import { inRoom } from './stories/helpers/story.ts';
 
 afterEach(() => vi.restoreAllMocks());
@@ -84,6 +85,24 @@ test.each([
     expect(() => new FuzzOracle(room).noteLesson()).toThrow(`${kind}: Ana sees`);
   }),
 );
+
+test.each([
+  ['after the faults', 'Ana, Ben; write 1 0 500', 'the cores say otherwise'],
+  [
+    'beside a crash',
+    'Ana, Ben, Cleo; crash 1 0 500, read the headlines 0 0 0',
+    'the cores say otherwise',
+  ],
+  ['beside a cut', 'Ana, Ben, Cleo; cut 1 0 500, read the headlines 0 0 0', 'no write commits'],
+])('a dock that always says “goes on” is found %s', async (_, plan, truth) => {
+  const line = { before: 'Without you,', main: 'the cluster goes on.', tone: 'plain' } as const;
+  vi.spyOn(Person.prototype, 'view', 'get').mockImplementation(function (this: Person) {
+    const { view } = this.tab;
+    return view?.replica?.line.before ? { ...view, replica: { ...view.replica, line } } : view;
+  });
+  const { failure } = await play(`1 raft wifi; ${plan}`);
+  expect(failure?.message).toMatch(new RegExp(`^forecast: .*${truth}$`));
+});
 
 test('without a planted fault the same room passes, and the report counts it as excused', async () => {
   const run = await afterWrite(lesson);

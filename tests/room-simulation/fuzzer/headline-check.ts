@@ -13,7 +13,7 @@ import { RoomFailure, type Put, type SimulatedRoom } from '../simulated-room.ts'
 import type { FuzzOracle } from './oracle.ts';
 
 /** In ms. */
-const deadlines = {
+export const deadlines = {
   /** Screens have noticed who is silent, and messages from before the faults have arrived. */
   settleMs: 6_000,
   /** Elections have ended, and screens show that. */
@@ -39,7 +39,7 @@ interface Reading {
   readonly claims: ClusterClaims;
 }
 
-function readingsIn({ people }: SimulatedRoom): readonly Reading[] {
+export function readingsIn({ people }: SimulatedRoom): readonly Reading[] {
   return people.flatMap((viewer) => {
     const session = viewer.screen?.session;
     const isShown = viewer.isLooking && viewer.tab.app?.screen === viewer.screen;
@@ -50,7 +50,10 @@ function readingsIn({ people }: SimulatedRoom): readonly Reading[] {
   });
 }
 
-const replicasOf = ({ world }: SimulatedRoom, cluster: string): readonly InspectedReplica[] =>
+export const replicasOf = (
+  { world }: SimulatedRoom,
+  cluster: string,
+): readonly InspectedReplica[] =>
   world.inspectReplicas().filter((replica) => replica.cluster === cluster);
 
 /** Whether the core of `id` leads, and the cores of a quorum of its voters follow it in its term. */
@@ -98,7 +101,7 @@ interface Probe {
   readonly isCommitted: () => boolean;
 }
 
-function startProbe(room: SimulatedRoom, session: RoomSession, put: Put): Probe | null {
+export function startProbe(room: SimulatedRoom, session: RoomSession, put: Put): Probe | null {
   const { run, controls } = session;
   if (!run?.seated) return null;
   const { cluster } = run.setting;

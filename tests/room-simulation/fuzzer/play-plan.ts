@@ -3,6 +3,7 @@ import { SeededRandom } from '#runtime/simulator/random.ts';
 import { SimulatedRoom, RoomFailure, type RoomSetup } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
 import { fuzzActions } from './acts/index.ts';
+import { checkForecasts } from './forecast-check.ts';
 import { FuzzOracle, type Harm } from './oracle.ts';
 import { describeScreen } from './screen-snapshots.ts';
 import { roomSetupOfSeed, fuzzStepsOfSeed, type FuzzPlan, type FuzzStep } from './plan.ts';
@@ -110,11 +111,14 @@ class Player {
     for (const step of steps) await this.take(step);
   }
 
-  recover(): Promise<RecoveryResult> {
+  async recover(): Promise<RecoveryResult> {
     this.#tell('the faults end');
     const { script } = this.#oracle;
-    if (!script) return new RecoveryCheck(this.#room, this.#oracle).run();
-    return new ScriptCheck(script, this.#oracle, (line) => this.#tell(line)).run();
+    const recovered = script
+      ? await new ScriptCheck(script, this.#oracle, (line) => this.#tell(line)).run()
+      : await new RecoveryCheck(this.#room, this.#oracle).run();
+    this.#tell(`the forecast that was tried: ${await checkForecasts(this.#room, this.#oracle)}`);
+    return recovered;
   }
 
   tellScreens(): void {

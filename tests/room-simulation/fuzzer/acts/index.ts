@@ -1,4 +1,5 @@
 /** Every act of the fuzzer, by name. */
+import { checkForecasts } from '../forecast-check.ts';
 import { checkHeadlines } from '../headline-check.ts';
 import type { FuzzAction } from './fuzz-action.ts';
 import { activityFuzzActions } from './activities.ts';
@@ -16,7 +17,11 @@ const all = {
     weight: 4,
     by: 'whoever',
     run: () => true,
-    check: ({ room, oracle }) => checkHeadlines(room, oracle),
+    async check({ room, oracle }) {
+      await checkHeadlines(room, oracle);
+      // A lesson's faults may be secret, and a liar's harm may not show.
+      if (!oracle.isHarmed) await checkForecasts(room, oracle);
+    },
   } satisfies FuzzAction,
   ...scriptFuzzActions,
 };

@@ -143,19 +143,23 @@ describe('connections that die without an event', () => {
       expect([dan, eva].map(({ guest }) => guest?.state.isHostReachable)).toEqual([true, true]);
     }));
 
-  test('page and replica open their database again, and lose nothing', () =>
-    inRoom(
-      async (room, [ana]) => {
-        await writeKey(room, ana, 'before');
-        ana.browser.dropConnections(() => true);
-        await writeKey(room, ana, 'after');
-        performAction(ana, { type: 'crash' });
-        performAction(ana, { type: 'restart' });
-        await writeKey(room, ana, 'restarted', 10_000);
-        await expectWithin(room, 2_000, () => storeKeysOn(ana), ['after', 'before', 'restarted']);
-      },
-      { people: plainDevices(1) },
-    ));
+  test.each(['closed', 'broken'])(
+    'page and replica reopen a %s database, and lose nothing',
+    (how) =>
+      inRoom(
+        async (room, [ana]) => {
+          await writeKey(room, ana, 'before');
+          if (how === 'closed') ana.browser.dropConnections(() => true);
+          else ana.browser.breakConnections();
+          await writeKey(room, ana, 'after');
+          performAction(ana, { type: 'crash' });
+          performAction(ana, { type: 'restart' });
+          await writeKey(room, ana, 'restarted', 10_000);
+          await expectWithin(room, 2_000, () => storeKeysOn(ana), ['after', 'before', 'restarted']);
+        },
+        { people: plainDevices(1) },
+      ),
+  );
 });
 
 describe('links', () => {

@@ -85,6 +85,15 @@ export class SimulatedBrowser {
     for (const [db, thread] of this.#connections) if (isMeant(thread)) db.close();
   }
 
+  /** The open connections refuse all further transactions, as in a Safari that has lost its storage process. */
+  breakConnections(): void {
+    for (const db of this.#connections.keys()) {
+      db.transaction = () => {
+        throw new DOMException('Connection to Indexed Database server lost.', 'UnknownError');
+      };
+    }
+  }
+
   /** Clears the site's data, as a person does in the browser's settings. Open connections get a `close` event. */
   clearData(): void {
     this.notes.clear();

@@ -272,3 +272,41 @@ describe('a disk that fails', () => {
     expect((await startOnDisk({ open })).found).toEqual([]);
   });
 });
+
+describe("Safari's UnknownError", () => {
+  const loseConnection = (): never => {
+    throw new DOMException('Connection to Indexed Database server lost.', 'UnknownError');
+  };
+  const advisesReload = { ok: false, error: expect.stringContaining('reload the tab') };
+  afterEach(() => void vi.restoreAllMocks());
+
+  test('does not stop a start, or a transaction that has begun', async () => {
+    const { id, open } = await seat();
+    vi.spyOn(IDBDatabase.prototype, 'transaction').mockImplementationOnce(loseConnection);
+    const { storage } = await startOnDisk({ open });
+    vi.spyOn(IDBTransaction.prototype, 'commit').mockImplementationOnce(loseConnection);
+    expect(await persistAsync(storage, [putWrite('term', 1)])).toEqual({ ok: true });
+    storage.close();
+    expect(await journalKeys(id)).toHaveLength(1);
+  });
+
+  test('after a commit stores nothing twice, and blames no second replica', async () => {
+    const { id, open } = await seat();
+    const { storage } = await startOnDisk({ open });
+    vi.spyOn(IDBTransaction.prototype, 'commit').mockImplementationOnce(function (
+      this: IDBTransaction,
+    ) {
+      this.commit();
+      this.oncomplete = this.onabort;
+      loseConnection();
+    });
+    expect(await persistAsync(storage, [putWrite('term', 1)])).toEqual(advisesReload);
+    expect(await journalKeys(id)).toHaveLength(1);
+  });
+
+  test('on the new connection too ends with the advice to reload', async () => {
+    const { storage } = await startOnDisk(await seat());
+    vi.spyOn(IDBDatabase.prototype, 'transaction').mockImplementation(loseConnection);
+    expect(await persistAsync(storage, [putWrite('term', 1)])).toEqual(advisesReload);
+  });
+});

@@ -15,9 +15,9 @@ import {
 } from '#runtime/host/storage.ts';
 import { compactJournalIfLong, readJournal, writeJournal } from './journal-store.ts';
 import { journalBodiesOf, createJournalRecord } from './journal.ts';
-import { openSeatDb, describeStorageError } from './seat-db.ts';
+import { describeStorageError, errorNameOf } from './seat-db.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
-import { isConnectionClosedError, SeatConnection } from './seat-connection.ts';
+import { isConnectionLostError, SeatConnection } from './seat-connection.ts';
 
 interface PendingWrite {
   readonly writes: readonly Write[];
@@ -63,14 +63,17 @@ export class SeatDisk implements Storage {
     if (!opened.ok)
       return this.#refuse(opened.error, opened.why === 'lost' ? 'damaged' : 'unreadable');
     const { connection } = opened;
-    const { db } = connection;
     try {
-      const read = await readJournal(db, this.#cluster);
+      const read = await connection.use((db) => readJournal(db, this.#cluster));
       if (!read.ok) {
         connection.close();
         return this.#refuse(read.error, 'damaged');
       }
-      const { durable, base, next } = await compactJournalIfLong(db, this.#cluster, read);
+      const { durable, base, next } = await compactJournalIfLong(
+        connection.db,
+        this.#cluster,
+        read,
+      );
       // Closed or deleted while it was being read.
       if (this.#state.name !== 'new') {
         connection.close();
@@ -101,11 +104,8 @@ export class SeatDisk implements Storage {
     this.#state = { name: 'closed' };
   }
 
-  #write(
-    state: Loaded,
-    batch: readonly PendingWrite[],
-    attempt: 'first' | 'second' = 'first',
-  ): void {
+  /** @param firstError why the first attempt failed, if this is the second */
+  #write(state: Loaded, batch: readonly PendingWrite[], firstError?: unknown): void {
     this.#writing = true;
     let number = state.next;
     const append = (journal: IDBObjectStore): void => {
@@ -126,12 +126,17 @@ export class SeatDisk implements Storage {
         state.next = number;
         return this.#settle(batch, { ok: true });
       }
-      if (attempt === 'second' || !isConnectionClosedError(problem.error))
-        return fail(problem.error);
-      // Nothing was written, so the same records go through a new connection.
+      if (firstError !== undefined) {
+        // The first attempt may have committed after all, so a conflict proves no second replica.
+        return fail(errorNameOf(problem.error) === 'ConstraintError' ? firstError : problem.error);
+      }
+      if (!isConnectionLostError(problem.error)) return fail(problem.error);
+      // The records keep their numbers, so none is stored twice.
       void state.connection
         .reopen()
-        .then((isOpen) => (isOpen ? this.#write(state, batch, 'second') : fail(problem.error)));
+        .then((isOpen) =>
+          isOpen ? this.#write(state, batch, problem.error) : fail(problem.error),
+        );
     });
   }
 
@@ -169,10 +174,11 @@ export async function readDurableState(
   member: MemberId,
   cluster: string,
 ): Promise<DurableState> {
-  const opened = await openSeatDb(platform, member, 'existing');
+  const opened = await SeatConnection.open(platform, member, 'existing');
   if (!opened.ok) return new Map();
-  const read = await readJournal(opened.db, cluster).catch(() => null);
-  opened.db.close();
+  const { connection } = opened;
+  const read = await connection.use((db) => readJournal(db, cluster)).catch(() => null);
+  connection.close();
   return read?.ok ? read.durable : new Map();
 }
 

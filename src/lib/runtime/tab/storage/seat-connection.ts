@@ -1,18 +1,30 @@
 /**
  * A connection to a seat's database that opens itself again. A browser may close a connection without an event, as
- * iPhones do while a tab sleeps. The data is still there, and the next transaction fails before it has begun.
+ * iPhones do while a tab sleeps. The data is still there, but every transaction on that connection fails.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
-import { openSeatDb, type OpenDbFailure, type OpenDbOutcome, type SeatDb } from './seat-db.ts';
+import {
+  errorNameOf,
+  openSeatDb,
+  type OpenDbFailure,
+  type OpenDbOutcome,
+  type SeatDb,
+} from './seat-db.ts';
 
 export type SeatConnectionOutcome =
   | { readonly ok: true; readonly connection: SeatConnection }
   | OpenDbFailure;
 
-/** Whether `error` says that a transaction could not begin, because its connection is closed. */
-export const isConnectionClosedError = (error: unknown): boolean =>
-  error instanceof Error && error.name === 'InvalidStateError';
+/**
+ * A closed connection throws `InvalidStateError`. Safari reports `UnknownError` when it has lost its storage process,
+ * also in the middle of a transaction. The open requests of such a transaction may get `AbortError`.
+ */
+const lostConnectionErrors = ['InvalidStateError', 'UnknownError', 'AbortError'];
+
+/** Whether a new connection may help against `error`. */
+export const isConnectionLostError = (error: unknown): boolean =>
+  lostConnectionErrors.includes(errorNameOf(error));
 
 export class SeatConnection {
   #db: SeatDb;
@@ -51,12 +63,15 @@ export class SeatConnection {
     return this.#db;
   }
 
-  /** Runs `work`, which begins one transaction. If that finds the connection closed, it runs again on a new one. */
+  /**
+   * Runs `work`, and once more on a new connection if this one is lost. The first run may have committed, so a
+   * repetition must do no harm.
+   */
   async use<T>(work: (db: SeatDb) => Promise<T>): Promise<T> {
     try {
       return await work(this.#db);
     } catch (error) {
-      if (!isConnectionClosedError(error) || !(await this.reopen())) throw error;
+      if (!isConnectionLostError(error) || !(await this.reopen())) throw error;
       return work(this.#db);
     }
   }

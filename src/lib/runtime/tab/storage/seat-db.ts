@@ -121,16 +121,20 @@ export async function listSeatDatabases(platform: Platform): Promise<MemberId[] 
   }
 }
 
+export const errorNameOf = (error: unknown): string =>
+  error instanceof Error || error instanceof DOMException ? error.name : '';
+
 /** Explains an error to a person, with the browser's own message if that may help. */
 export function describeStorageError(error: unknown): string {
-  const name = error instanceof Error || error instanceof DOMException ? error.name : '';
-  switch (name) {
+  switch (errorNameOf(error)) {
     case 'QuotaExceededError':
       return 'The disk of this browser is full: free some space, then restart the replica.';
     case 'ConstraintError':
       return 'Another replica writes to this disk: close the other one.';
     case 'InvalidStateError':
       return 'The disk of this replica was closed: reload the tab.';
+    case 'UnknownError':
+      return 'The browser lost its connection to the disk of this replica: reload the tab.';
     default:
       return `The browser could not use the disk of this replica (${String(error)}).`;
   }

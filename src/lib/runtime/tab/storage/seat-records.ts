@@ -68,8 +68,10 @@ export class SeatRecords {
     if (!opened.ok) return opened;
     const records = new SeatRecords(opened.connection);
     try {
-      const transaction = opened.connection.db.transaction('identity', 'readwrite', strict);
-      await Promise.all([transaction.store.add(facts, metadataKey), transaction.done]);
+      await opened.connection.use(async (db) => {
+        const transaction = db.transaction('identity', 'readwrite', strict);
+        await Promise.all([transaction.store.add(facts, metadataKey), transaction.done]);
+      });
       return { ok: true, records, facts };
     } catch (error) {
       records.close();
@@ -87,7 +89,8 @@ export class SeatRecords {
     if (!opened.ok) return opened;
     const records = new SeatRecords(opened.connection);
     try {
-      const facts = metadataOf(member, await opened.connection.db.get('identity', metadataKey));
+      const record = await opened.connection.use((db) => db.get('identity', metadataKey));
+      const facts = metadataOf(member, record);
       if (facts) return { ok: true, records, facts };
       records.close();
       return { ok: false, why: 'lost', error: 'The key of this replica cannot be read any more.' };
@@ -97,7 +100,7 @@ export class SeatRecords {
     }
   }
 
-  /** Reads, changes and writes the metadata in one transaction. */
+  /** Reads, changes and writes the metadata in one transaction. After a lost connection, a counter may skip a number. */
   update(change: (facts: SeatMetadata) => SeatMetadata): Promise<SeatUpdateOutcome> {
     return this.#use(async (db): Promise<SeatUpdateOutcome> => {
       const transaction = db.transaction('identity', 'readwrite', strict);

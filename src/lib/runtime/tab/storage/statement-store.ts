@@ -54,16 +54,18 @@ export class StatementStore {
     if (!opened.ok) return [];
     this.#connection = opened.connection;
     try {
-      const transaction = opened.connection.db.transaction('statements', 'readwrite');
-      const { store } = transaction;
-      for (const key of await store.getAllKeys()) {
-        if (key[0] !== this.#cluster) void store.delete(key);
-      }
-      const records = (await store.getAll()).flatMap((record) => {
+      const stored = await opened.connection.use(async (db) => {
+        const { store, done } = db.transaction('statements', 'readwrite');
+        for (const key of await store.getAllKeys()) {
+          if (key[0] !== this.#cluster) void store.delete(key);
+        }
+        const [kept] = await Promise.all([store.getAll(), done]);
+        return kept;
+      });
+      const records = stored.flatMap((record) => {
         const parsed = v.safeParse(recordSchema, record);
         return parsed.success ? [parsed.output] : [];
       });
-      await transaction.done;
       records.sort((a, b) => a.number - b.number);
       this.#next = (records.at(-1)?.number ?? -1) + 1;
       return records.flatMap(({ body }) => this.#read(body));

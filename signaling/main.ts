@@ -39,7 +39,8 @@ function printBanner({ local, lan }: ReturnType<typeof serverUrlsOf>): void {
     print(renderUnicodeCompact(first, { border: 2 }));
   }
   print('');
-  print('  Ctrl+C stops it. Running rooms go on without it.');
+  print('  Ctrl+C stops it. Direct links between devices work without it.');
+  print('  Links through this server, halls and newcomers need it.');
 }
 
 async function openBus(url: string, log: ServerLog): Promise<RoomBus> {

@@ -13,6 +13,7 @@ import { runCommand, writeKey } from './helpers/actions.ts';
 import { eventsOn, storeKeysOn, seatOn, sessionOf, viewOf } from './helpers/screen.ts';
 import {
   expectOnScreens,
+  expectText,
   expectWithin,
   inLobby,
   inRoom,
@@ -21,13 +22,17 @@ import {
   waitFor,
 } from './helpers/story.ts';
 
-test('a room goes on without its server, and people can join again when it is back', () =>
+const serverNoteOn = (person: Person) =>
+  viewOf(person).header.signaling.text.replaceAll(/\p{Cf}/gu, '');
+
+test('direct links work without the server, and people can join again when it is back', () =>
   inRoom(
     async (room, [ana, ben]) => {
       const both = [ana, ben];
       const serverOn = (person: Person) => viewOf(person).header.signaling.state;
       room.world.server.stop('killed');
       await expectOnScreens(room, both, serverOn, 'reconnecting');
+      expect(serverNoteOn(ana)).toContain('Direct links work without it.');
       for (const person of both) await writeKey(room, person, person.name);
       await expectOnScreens(room, both, storeKeysOn, ['Ana', 'Ben']);
 
@@ -42,6 +47,39 @@ test('a room goes on without its server, and people can join again when it is ba
       expect(both.flatMap(eventsOn).join('\n')).not.toContain('is gone');
     },
     { people: plainDevices(2) },
+  ));
+
+test.each(['killed', 'vanished'] as const)(
+  'relayed links stop with a %s server, and each notice names them',
+  (how) =>
+    inRoom(
+      async (room, [ana, ben, cleo]) => {
+        await writeKey(room, cleo, 'before', screenWaitMsMax);
+        room.world.server.stop(how);
+        for (const waitMs of [25_000, 120_000]) {
+          await room.pass(waitMs);
+          expect(serverNoteOn(ana)).toContain('has no link to Cleo.');
+          expect(serverNoteOn(cleo)).toMatch(/has no link to (Ana and Ben|Ben and Ana)\./);
+        }
+        await writeKey(room, ben, 'direct', screenWaitMsMax);
+        expect(storeKeysOn(cleo)).toEqual(['before']);
+
+        room.world.server.start();
+        await writeKey(room, cleo, 'after', 60_000);
+        await expectOnScreens(room, room.people, serverNoteOn, '');
+      },
+      { people: [{}, {}, { isIsolated: true }] },
+    ),
+);
+
+test('the notice says that a hall needs the server', () =>
+  inLobby(
+    async (room, [ana]) => {
+      void room.facilitatorActions.setHall(true);
+      room.world.server.stop('killed');
+      await expectText(room, () => serverNoteOn(ana), 'The hall needs it');
+    },
+    { people: plainDevices(1) },
   ));
 
 test('a tab whose network changes replaces its links, and nobody sees one go down', () =>

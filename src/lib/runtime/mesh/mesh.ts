@@ -1,5 +1,5 @@
 /**
- * The full mesh: one link to every announced member. Faults never close links; see faults.ts. Existing links go on
+ * The full mesh: one link to every announced member. Faults never close links; see faults.ts. Direct links go on
  * without the signaling server.
  */
 import { memberIdOf } from '#protocols/shared/contract/keys.ts';
@@ -72,7 +72,7 @@ export class Mesh implements MeshTransport {
     if (peer !== this.self && !this.#left) this.#peer(peer)?.announce();
   }
 
-  /** The signaling server lost `peer`: its link goes on, but it is not dialled again. */
+  /** The signaling server lost `peer`: a direct link goes on, but it is not dialled again. */
   withdraw(peer: MemberId): void {
     this.#peers.get(peer)?.withdraw();
   }

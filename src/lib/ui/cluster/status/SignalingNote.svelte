@@ -3,7 +3,7 @@
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** Whether the signaling server is reachable. Newcomers need it to join; a running room does not. */
+  /** Whether the signaling server is reachable. Newcomers, relayed links and the hall need it. */
   interface Props {
     readonly signaling: SignalingView;
   }

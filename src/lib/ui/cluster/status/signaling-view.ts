@@ -8,7 +8,6 @@ export interface SignalingView {
 }
 
 const noAnswer = 'The signaling server does not answer.';
-const goesOn = 'The room goes on without it; nobody new can join until it is back.';
 
 export function signalingView(state: SignalingState): SignalingView {
   switch (state.state) {
@@ -25,7 +24,7 @@ export function signalingView(state: SignalingState): SignalingView {
     default:
       return {
         state: 'reconnecting',
-        text: `${state.state === 'reconnecting' && state.why !== '' ? state.why : noAnswer} ${goesOn}`,
+        text: state.state === 'reconnecting' && state.why !== '' ? state.why : noAnswer,
       };
   }
 }

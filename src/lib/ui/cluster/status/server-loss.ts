@@ -1,0 +1,31 @@
+/**
+ * What the loss of its server means for one member. Direct links survive it; relayed links and the hall do not. A tab
+ * knows only its own links, and the others may still reach the server. So nothing here speaks of the whole room.
+ */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { RoomSession } from '#runtime/room/session.ts';
+import { formatShortList } from '#ui/base/kit/text/names.ts';
+import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
+import { linksByPeer } from '#ui/cluster/model/members.ts';
+import type { SignalingView } from './signaling-view.ts';
+
+/** Adds those sentences to `signaling`, while the server does not answer. */
+export function withServerLoss(signaling: SignalingView, session: RoomSession): SignalingView {
+  if (signaling.state !== 'reconnecting') return signaling;
+  const names = membersWithoutDirectLink(session).map(memberNameTag);
+  const links =
+    names.length > 0
+      ? `Without it, this device has no link to ${formatShortList(names)}.`
+      : 'Direct links work without it.';
+  const others = session.door.hall
+    ? 'The hall needs it to watch, vote and write, and newcomers need it to join.'
+    : 'Newcomers need it to join.';
+  return { ...signaling, text: `${signaling.text} ${links} ${others}` };
+}
+
+function membersWithoutDirectLink(session: RoomSession): MemberId[] {
+  return [...linksByPeer(session).values()]
+    .filter(({ state, path }) => state !== 'up' || path === 'relayed')
+    .map(({ peer }) => peer)
+    .filter((peer) => session.members.get(peer)?.present);
+}

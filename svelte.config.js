@@ -70,6 +70,8 @@ export default {
         // Svelte sets style attributes.
         'style-src': ['self', 'unsafe-inline'],
         'img-src': ['self', 'data:'],
+        // The silent video that keeps a phone awake over plain http.
+        'media-src': ['self'],
         'font-src': ['self'],
         'manifest-src': ['self'],
         // A page on a static host may use any signaling server.

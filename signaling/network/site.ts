@@ -99,8 +99,7 @@ export function createSiteHandler({
     if (!existsSync(join(folder, 'index.html'))) {
       return answer(response, 503, 'The page is not built yet. Run "npm run build", then reload.');
     }
-    // Ranges are not needed here, and sirv would throw at a range that ends before it starts.
-    delete request.headers.range;
+    if (!isSimpleRange(request.headers.range)) delete request.headers.range;
     const missing = (): void => answerMissing(request, response, folder);
     // A path without a file extension is the page, which finds its files by relative addresses.
     const isPage = !own.includes('.', own.lastIndexOf('/'));
@@ -109,6 +108,12 @@ export function createSiteHandler({
     response.once('pipe', (file: Readable) => closeTogether(file, request));
     serveFile(request, response, missing);
   };
+}
+
+/** Safari plays a video only from a server that answers ranges. sirv would throw at one that ends before it starts. */
+function isSimpleRange(range = ''): boolean {
+  const [, first, last] = /^bytes=(\d{1,9})-([1-9]\d{0,8})?$/.exec(range) ?? [];
+  return first !== undefined && Number(first) <= Number(last ?? first);
 }
 
 /** A person who has opened the address gets a page with ways to go on. */

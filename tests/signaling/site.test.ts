@@ -165,6 +165,13 @@ test('nothing outside the folder is served, however the path is written', async 
   expect(await ask('/')).toContain('the page');
 });
 
+test('a range is answered, as Safari needs it for a video', async () => {
+  const part = (range: string) => ask('/favicon.svg', 'GET', `Range: bytes=${range}\r\n`);
+  expect(await part('0-1')).toMatch(/^HTTP\/1.1 206[^]*bytes 0-1\/6[^]*\n<s$/);
+  expect(await part('4-99')).toMatch(/bytes 4-5\/6/);
+  expect(await part('99-')).toMatch(/^HTTP\/1.1 416/);
+});
+
 test('an invalid range gets the whole file', async () => {
   for (const range of ['bytes=5-2', 'bytes=a-b', 'bytes=-1', 'x']) {
     expect(await ask('/favicon.svg', 'GET', `Range: ${range}\r\n`)).toContain('<svg/>');

@@ -56,6 +56,8 @@
   });
 </script>
 
+<svelte:window onclickcapture={() => app?.lifecycle.onPress()} />
+
 {#if app || page.route.id !== '/watch/[code]'}
   {@render children()}
 {/if}

@@ -51,6 +51,10 @@ export class TabLifecycle {
     this.#screen.setWanted(held);
   }
 
+  onPress(): void {
+    this.#screen.onPress();
+  }
+
   dismissScreenNote(): void {
     this.#platform.browserStorage.set(noteReadKey, 'read');
     this.showsScreenNote = false;

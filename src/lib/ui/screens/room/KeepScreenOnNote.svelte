@@ -1,7 +1,7 @@
 <script lang="ts">
   import Note from '#ui/base/kit/Note.svelte';
 
-  /** Asks a person once to keep the screen on, when the browser cannot do it by itself. */
+  /** Asks a person once to keep the screen on, when the browser gives no wake lock. */
   const { onRead }: { readonly onRead: () => void } = $props();
 </script>
 

@@ -30,7 +30,7 @@
     readonly hall: HallStatus;
     readonly members: readonly LobbyMember[];
     readonly isWallBlank: boolean;
-    /** Whether this browser cannot keep the screen on. */
+    /** Whether this browser gives no wake lock. */
     readonly maySleep: boolean;
   }
   const { screen, header, hall, members, isWallBlank, maySleep }: Props = $props();
@@ -133,7 +133,7 @@
       </section>
       {#if maySleep}
         <p class="small soft">
-          This browser cannot keep the screen on. After a sleep, the remote connects again.
+          This browser may let the screen turn off. After a sleep, the remote connects again.
         </p>
       {/if}
       <button class="quiet" type="button" onclick={() => controls.setRemote(false)}>

@@ -1,19 +1,22 @@
 /** `npm start`: the page and the signaling server in one process. Its options are in options.ts. */
-import { createServer, type Server } from 'node:http';
+import { createServer, type IncomingMessage, type Server } from 'node:http';
 import { fileURLToPath } from 'node:url';
-import { renderUnicodeCompact } from 'uqr';
+import { bannerOf } from './banner.ts';
 import { MemoryBusHub, type RoomBus } from './cluster/bus.ts';
 import { openJsonLog, textLog, type ServerLog } from './server/log.ts';
+import { addressChangedText } from './rules/lan-address.ts';
+import { isLocalRequest } from './network/client-address.ts';
 import type { IceServers } from './rules/messages.ts';
 import { limitConnections, serveWithRateLimit, httpServerOptions } from './network/connections.ts';
 import { stunServersAt, turnServersFor } from './network/ice.ts';
+import { errorCodeOf, isPortBusy, listenOnPort, type ListenOptions } from './network/listen.ts';
 import {
-  errorCodeOf,
-  isPortBusy,
-  listenOnPort,
-  serverUrlsOf,
-  type ListenOptions,
-} from './network/listen.ts';
+  lanAddressesOf,
+  localNameOf,
+  serverUrlOf,
+  watchAddresses,
+  type AddressWatcher,
+} from './network/lan-addresses.ts';
 import { mountPeerServer } from './network/peer-server.ts';
 import { createSiteHandler } from './network/site.ts';
 import { openStunServer, type StunServer } from './network/stun.ts';
@@ -26,21 +29,13 @@ function fail(line: string): never {
   process.exit(1);
 }
 
-function printBanner({ local, lan }: ReturnType<typeof serverUrlsOf>): void {
-  const print = (line: string): void => console.log(line);
-  print('');
-  print(`  Synod is open on this machine:  ${local}`);
-  for (const url of lan) print(`  and on this network:            ${url}`);
-  const [first] = lan;
-  if (first === undefined) {
-    print('  No network address found: phones cannot come in.');
-  } else {
-    print('');
-    print(renderUnicodeCompact(first, { border: 2 }));
-  }
-  print('');
-  print('  Ctrl+C stops it. Direct links between devices work without it.');
-  print('  Links through this server, halls and newcomers need it.');
+/** Prints the banner now, and again whenever its address has changed. */
+function printBanners(addresses: AddressWatcher, banner: () => string): void {
+  console.log(banner());
+  addresses.onChange = () => {
+    console.log(banner());
+    if (addresses.current.length > 0) console.log(`\n  ${addressChangedText}`);
+  };
 }
 
 async function openBus(url: string, log: ServerLog): Promise<RoomBus> {
@@ -62,13 +57,15 @@ async function stunOf(
 type IceOptions = Pick<SignalingServerOptions, 'iceServersFor' | 'turnFor'>;
 
 function iceOptionsOf(
-  { ice, host }: ServerOptions,
+  { ice }: ServerOptions,
+  addresses: AddressWatcher,
   stun: StunServer | null,
   log: ServerLog,
 ): IceOptions {
-  const iceServersFor = (name: string | undefined): IceServers => {
-    const [lan] = serverUrlsOf(0, host).lan.map((url) => new URL(url).hostname);
-    return stun ? [...stunServersAt(stun.port, name, lan), ...ice.stun] : ice.stun;
+  const iceServersFor = (request: IncomingMessage): IceServers => {
+    // Any guest can claim that it has opened `localhost`.
+    const lan = isLocalRequest(request) ? addresses.current[0]?.address : undefined;
+    return stun ? [...stunServersAt(stun.port, request.headers.host, lan), ...ice.stun] : ice.stun;
   };
   if (ice.turn.length === 0) return { iceServersFor };
   if (ice.secret === '') {
@@ -90,6 +87,7 @@ async function main(): Promise<void> {
   if (typeof server === 'string') fail(server);
   limitConnections(server, isProxy);
   const stun = await stunOf(options, log);
+  const addresses = await watchAddresses(host);
   const bus = await openBus(options.bus, log);
   const signaling = createSignalingServer({
     server,
@@ -99,16 +97,13 @@ async function main(): Promise<void> {
     isProxy,
     firstLetters,
     otherUpgrades: options.peerjs ? 'leave' : 'end',
-    ...iceOptionsOf(options, stun, log),
+    ...iceOptionsOf(options, addresses, stun, log),
   });
   const peers = options.peerjs ? await mountPeerServer({ server, origins, isProxy }) : null;
   const folder = fileURLToPath(new URL('../build', import.meta.url));
-  const urlsAt = (port: number) => serverUrlsOf(port, host, tls ? 'https' : 'http');
-  serveWithRateLimit(
-    server,
-    isProxy,
-    createSiteHandler({ folder, ...signaling, lanUrls: (port) => urlsAt(port).lan }),
-  );
+  const scheme = tls ? 'https' : 'http';
+  const lanAddresses = (port: number) => lanAddressesOf(addresses.current, scheme, port);
+  serveWithRateLimit(server, isProxy, createSiteHandler({ folder, ...signaling, lanAddresses }));
   let stopping = false;
   const stop = async () => {
     // npm forwards a Ctrl+C that the terminal has already sent us. Stopping takes two seconds at most.
@@ -131,7 +126,8 @@ async function main(): Promise<void> {
   process.on('uncaughtException', (error) =>
     log.error('The server goes on after an error:', error),
   );
-  if (!options.json) printBanner(urlsAt(port));
+  const local = serverUrlOf(scheme, localNameOf(host), port);
+  if (!options.json) printBanners(addresses, () => bannerOf(local, lanAddresses(port)));
   log.info('listening', { port, stunPort: stun?.port ?? 0, bus: bus.status.kind });
 }
 

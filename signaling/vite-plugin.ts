@@ -1,7 +1,10 @@
 /** The signaling server inside Vite's dev server, so that `npm run dev` needs no other process. */
 import { Server } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import type { Plugin, ViteDevServer } from 'vite';
 import { createSignalingServer } from './server/server.ts';
+import { isLocalRequest } from './network/client-address.ts';
+import { findAddresses, lanAddressesOf } from './network/lan-addresses.ts';
 import { serverAddressesPath, respondWithJson } from './network/site.ts';
 
 /** Only upgrades for `/signal` are taken: Vite's hot reload keeps its own. */
@@ -10,9 +13,13 @@ function mount(vite: ViteDevServer): void {
   if (!(server instanceof Server)) return;
   const signaling = createSignalingServer({ server, otherUpgrades: 'leave' });
   server.once('close', () => void signaling.close());
-  vite.middlewares.use(serverAddressesPath, (_request, response) =>
-    respondWithJson(response, vite.resolvedUrls?.network ?? []),
-  );
+  vite.middlewares.use(serverAddressesPath, (request, response) => {
+    if (!isLocalRequest(request)) return respondWithJson(response, []);
+    const { address, port } = server.address() as AddressInfo;
+    void findAddresses(address).then((found) =>
+      respondWithJson(response, lanAddressesOf(found, 'http', port)),
+    );
+  });
 }
 
 export function signalingPlugin(): Plugin {

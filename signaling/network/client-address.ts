@@ -56,8 +56,15 @@ const comesFrom = (entries: readonly string[]) => {
     headers['x-forwarded-for'] === undefined && includes(socket.remoteAddress);
 };
 
-/** Whether a request comes from this machine, and not through a proxy on it. */
-export const isLocalRequest = comesFrom(loopback);
+const comesFromLoopback = comesFrom(loopback);
+const loopbackHost = /^(([\w-]+\.)*localhost|127(\.\d+){3}|0\.0\.0\.0|\[::1\])(:\d+)?$/i;
+
+/**
+ * Whether a request comes from this machine, and not through a proxy on it. A tunnel adds no header, and neither does
+ * a foreign page whose name resolves to this machine, but both name another host.
+ */
+export const isLocalRequest = (request: IncomingMessage): boolean =>
+  comesFromLoopback(request) && loopbackHost.test(request.headers.host ?? '');
 
 /** Whether a request comes from a private network (RFC 1918, RFC 4193), and not through a proxy in it. */
 export const isPrivateRequest = comesFrom([

@@ -1,7 +1,6 @@
-/** Finds a port, and the addresses at which others reach this server. */
+/** Finds a port, and listens on it. */
 import type { Server } from 'node:http';
 import { createServer } from 'node:net';
-import { networkInterfaces } from 'node:os';
 
 const defaultPort = 3000;
 /** How many ports are tried, before the system chooses one. */
@@ -66,23 +65,4 @@ async function bind(server: Server, port: number, host: string | undefined): Pro
       resolve(typeof address === 'object' && address ? address.port : port);
     });
   });
-}
-
-const anyHost = ['0.0.0.0', '::'];
-const ownHost = ['localhost', '127.0.0.1', '::1'];
-
-/** URLs for this machine and for others on the network. `lan` is empty when only this machine can connect. */
-export function serverUrlsOf(
-  port: number,
-  host?: string,
-  scheme = 'http',
-): { local: string; lan: string[] } {
-  const url = (name: string) => `${scheme}://${name.includes(':') ? `[${name}]` : name}:${port}/`;
-  if (host !== undefined && ownHost.includes(host)) return { local: url(host), lan: [] };
-  if (host !== undefined && !anyHost.includes(host)) return { local: url(host), lan: [url(host)] };
-  const lan = Object.values(networkInterfaces())
-    .flatMap((addresses) => addresses ?? [])
-    .filter(({ family, internal }) => family === 'IPv4' && !internal)
-    .map(({ address }) => url(address));
-  return { local: url('localhost'), lan };
 }

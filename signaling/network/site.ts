@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { TLSSocket } from 'node:tls';
 import sirv from 'sirv';
+import type { LanAddress } from '../rules/lan-address.ts';
 import { momentQuery } from '../rules/moment-query.ts';
 import { metricsContentType } from '../server/metrics.ts';
 import { isLocalRequest, isPrivateRequest } from './client-address.ts';
@@ -16,12 +17,12 @@ export interface SiteOptions {
   readonly stats: () => object;
   /** In Prometheus' text format. */
   readonly metrics: () => string;
-  /** URLs under which other devices reach this server at `port`. */
-  readonly lanUrls: (port: number) => readonly string[];
+  /** Where other devices reach this server at `port`. */
+  readonly lanAddresses: (port: number) => readonly LanAddress[];
 }
 
 /**
- * Tells a page that was opened as `localhost` which address to put into an invitation: a JSON array of URLs, best
+ * Tells a page that was opened as `localhost` which address to put into an invitation: a JSON array of {@link LanAddress}, best
  * first. It is empty for pages on other machines, and for requests through a mapped port (Docker): our own network
  * addresses may not work there.
  */
@@ -56,7 +57,7 @@ export function createSiteHandler({
   folder,
   stats,
   metrics,
-  lanUrls,
+  lanAddresses,
 }: SiteOptions): RequestListener {
   // `dev` looks at the disk for each request, so that a new build is served without a restart.
   const serveFile = sirv(folder, {
@@ -93,7 +94,7 @@ export function createSiteHandler({
     if (own === serverAddressesPath) {
       return respondWithJson(
         response,
-        isLocalRequest(request) ? lanUrls(request.socket.localPort ?? 0) : [],
+        isLocalRequest(request) ? lanAddresses(request.socket.localPort ?? 0) : [],
       );
     }
     if (!existsSync(join(folder, 'index.html'))) {

@@ -62,8 +62,8 @@ export interface SignalingServerOptions {
   readonly server: Server;
   /** What to do with other upgrades: end them, or leave them to others on the same server (Vite's hot reload). */
   readonly otherUpgrades?: 'end' | 'leave';
-  /** The STUN servers for a tab that reached us under the header `host`; none, if absent. */
-  readonly iceServersFor?: (host: string | undefined) => IceServers;
+  /** The STUN servers for the tab that sent `request`; none, if absent. */
+  readonly iceServersFor?: (request: IncomingMessage) => IceServers;
   /** The TURN servers for a member of a room, with fresh credentials; none, if absent. */
   readonly turnFor?: (member: string) => IceServers;
   /** Which pages may connect; all, if absent. */
@@ -203,7 +203,7 @@ function receive(context: SocketsContext, upgrade: UpgradeRequest): void {
   }
   sockets.accept(upgrade, (socket) => {
     const client = addClient(context, socket, upgrade.stream, address);
-    const iceServers = options.iceServersFor?.(host) ?? [];
+    const iceServers = options.iceServersFor?.(upgrade.request) ?? [];
     const hasTurn = options.turnFor !== undefined;
     sendToClient(client, { type: 'welcome', nonce: client.nonce, iceServers, hasTurn });
     return client.meter;

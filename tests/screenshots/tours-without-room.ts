@@ -6,6 +6,7 @@ import { families, type ProtocolName } from '#protocols/registry.ts';
 import { scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
 import { runningClusterSetup, loadScenario } from '#ui/screens/alone/scenarios.ts';
 import { controlReplica } from '../e2e/helpers/alone.ts';
+import { readSharedLink } from '../e2e/helpers/navigation.ts';
 import {
   pressInFileMenu,
   setEditorText,
@@ -236,7 +237,7 @@ const code: ScreenshotTour = async (context, screenshotter) => {
   await screenshotter.screen(page, 'code-failure');
   await pressInFileMenu(page, 'Share a link');
   await screenshotter.screen(page, 'live-code-link');
-  const link = await page.getByLabel('Link to this file').inputValue();
+  const link = await readSharedLink(page, 'Link to this file');
   await press(buttonNamed(page, 'Close'));
   await setEditorText(page, '// Another text');
   await pressInFileMenu(page, 'Earlier texts');

@@ -79,7 +79,7 @@ describe('requests', () => {
       folder,
       stats: () => ({}),
       metrics: () => '',
-      lanUrls: () => [],
+      lanAddresses: () => [],
     });
     const files: Readable[] = [];
     const { port } = await listening((request, response) => {

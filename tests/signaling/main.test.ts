@@ -4,7 +4,6 @@ import { createServer } from 'node:net';
 import type { ChildProcess } from 'node:child_process';
 import { networkInterfaces } from 'node:os';
 import { afterEach, expect, test } from 'vitest';
-import { serverUrlsOf } from '#signaling/network/listen.ts';
 import { spawnServer, type ServerEnv } from '../setup/server-process.ts';
 import { isFullSize } from '../setup/suite-size.ts';
 
@@ -89,6 +88,7 @@ test('it names the LAN address and draws it as a QR code, and ends well when ask
     .flat()
     .some((address) => address?.family === 'IPv4' && !address.internal);
   expect(text).toMatch(hasLan ? /network: {2,}http:\/\/\d+\.\d+\.\d+\.\d+:\d+\// : /No network/);
+  expect(text).toContain('Links through this server, halls and newcomers need it.');
   expect(text.includes('█▀')).toBe(hasLan);
   child.kill('SIGTERM');
   // Windows has no such signal: there, `kill` ends a process at once.
@@ -112,9 +112,3 @@ if (isFullSize) {
     expect(await once(child, 'exit')).toEqual([0, null]);
   });
 }
-
-test('a server for this machine alone offers nothing to the network', () => {
-  expect(serverUrlsOf(3000, '127.0.0.1')).toEqual({ local: 'http://127.0.0.1:3000/', lan: [] });
-  expect(serverUrlsOf(3000, '192.0.2.1').lan).toEqual(['http://192.0.2.1:3000/']);
-  expect(serverUrlsOf(3000).local).toBe('http://localhost:3000/');
-});

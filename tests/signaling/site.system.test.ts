@@ -3,24 +3,24 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
-import { serverUrlsOf } from '#signaling/network/listen.ts';
+import { findAddresses } from '#signaling/network/lan-addresses.ts';
 import { createSiteHandler } from '#signaling/network/site.ts';
 
-const [ownUrl] = serverUrlsOf(0).lan;
+const [own] = await findAddresses();
 
-test.skipIf(!ownUrl)(
+test.skipIf(!own)(
   '/addresses is empty for requests through a mapped port, as into a container',
   async () => {
     const site = createSiteHandler({
       folder: 'static',
       stats: () => ({ rooms: 0, connections: 0 }),
       metrics: () => '',
-      lanUrls: (port) => [`http://192.0.2.1:${port}/`],
+      lanAddresses: (port) => [{ url: `http://192.0.2.1:${port}/`, name: 'wlan0', kind: 'wifi' }],
     });
     const server = createServer(site).listen(0);
     onTestFinished(() => void server.close());
     await once(server, 'listening');
-    const url = new URL('addresses', ownUrl);
+    const url = new URL(`http://${own?.address}/addresses`);
     url.port = String((server.address() as AddressInfo).port);
     const answer = await fetch(url);
     expect(await answer.json()).toEqual([]);

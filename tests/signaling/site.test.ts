@@ -10,7 +10,9 @@ import { createSiteHandler } from '#signaling/network/site.ts';
 
 const stats = () => ({ rooms: 2, connections: 3 });
 const metrics = () => 'synod_rooms 2\n';
-const lanUrls = (at: number) => [`http://192.0.2.1:${at}/`];
+const lanAddresses = (at: number) => [
+  { url: `http://192.0.2.1:${at}/`, name: 'wlan0', kind: 'wifi' } as const,
+];
 
 let parent: string;
 let server: Server;
@@ -35,7 +37,7 @@ beforeAll(async () => {
   writeFileSync(`${script}.br`, 'in brotli');
   writeFileSync(join(parent, 'secret.txt'), 'SECRET');
   writeFileSync(join(parent, 'build-secret/secret.txt'), 'SECRET');
-  server = createServer(createSiteHandler({ folder, stats, metrics, lanUrls }));
+  server = createServer(createSiteHandler({ folder, stats, metrics, lanAddresses }));
   server.listen(0);
   await once(server, 'listening');
   port = (server.address() as AddressInfo).port;
@@ -47,9 +49,9 @@ afterAll(() => {
 });
 
 /** The whole answer, head and body, as text. */
-async function ask(path: string, method = 'GET', head = ''): Promise<string> {
+async function ask(path: string, method = 'GET', head = '', host = 'localhost'): Promise<string> {
   const socket = connect(port, 'localhost');
-  socket.write(`${method} ${path} HTTP/1.1\r\nHost: x\r\nConnection: close\r\n${head}\r\n`);
+  socket.write(`${method} ${path} HTTP/1.1\r\nHost: ${host}\r\nConnection: close\r\n${head}\r\n`);
   let answer = '';
   for await (const chunk of socket) answer += String(chunk);
   return answer;
@@ -198,12 +200,19 @@ test('/metrics is text for Prometheus', async () => {
 });
 
 test('/addresses tells this machine how others reach this server', async () => {
-  expect(await ask('/addresses')).toContain(`["http://192.0.2.1:${port}/"]`);
+  expect(await ask('/addresses')).toContain(JSON.stringify(lanAddresses(port)));
 });
+
+test.each(['tunnel.example', 'localhost.example', '127.0.0.1.example'])(
+  '/addresses is empty for a page at %s, although it connects from this machine',
+  async (host) => {
+    expect(await ask('/addresses', 'GET', '', host)).toMatch(/\r\n\[\]$/);
+  },
+);
 
 test('without a build, a sentence says what to do', async () => {
   const bare = createServer(
-    createSiteHandler({ folder: join(parent, 'nowhere'), stats, metrics, lanUrls }),
+    createSiteHandler({ folder: join(parent, 'nowhere'), stats, metrics, lanAddresses }),
   ).listen(0);
   await once(bare, 'listening');
   const response = await fetch(`http://localhost:${(bare.address() as AddressInfo).port}/`);

@@ -2,6 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import type { Page } from '@playwright/test';
 import { playFastest } from '../helpers/controls.ts';
+import { readSharedLink } from '../helpers/navigation.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { buttonNamed, press } from '../helpers/room.ts';
@@ -32,7 +33,7 @@ async function stateOf(page: Page): Promise<{ link: string; digest: string }> {
   // The choice is there until a changed run has got its own address.
   for (const moment of await page.getByRole('radio', { name: 'This moment' }).all())
     await press(moment);
-  const link = await page.getByLabel('This link plays').inputValue();
+  const link = await readSharedLink(page, 'This link plays');
   const digest = await page.getByText(/has the digest\s+[0-9a-f]{16}/).innerText();
   await page.keyboard.press('Escape');
   return { link, digest };

@@ -14,7 +14,7 @@ import {
   sourceWithoutHeartbeats,
 } from '../helpers/code-page.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { followLink, loadFresh } from '../helpers/navigation.ts';
+import { followLink, loadFresh, readSharedLink } from '../helpers/navigation.ts';
 import { buttonNamed, press } from '../helpers/room.ts';
 import { expectEnglishText, pressByEnglishText, translatePage } from '../helpers/translator.ts';
 
@@ -121,7 +121,7 @@ test('a link loses no text, and runs only after a press, also after an edit and 
   await page.goto('/#/code');
   await setEditorText(page, '// Shared');
   await pressInFileMenu(page, 'Share a link');
-  const shared = await page.getByLabel('Link to this file').inputValue();
+  const shared = await readSharedLink(page, 'Link to this file');
   await press(buttonNamed(page, 'Close'));
   await setEditorText(page, '// Mine');
   await loadFresh(page, shared);

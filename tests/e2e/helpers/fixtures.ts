@@ -24,8 +24,8 @@ export const mutedMemberWarning = /sent too much/;
 /** Console errors, uncaught exceptions and muted members of every page of the contexts it watches, popups too. */
 export class ConsoleErrorCollector {
   readonly #errors: string[] = [];
-  /** A facilitator's tab asks for the newest version at any time, also while a test stops the server. */
-  readonly #expected: RegExp[] = [/net::ERR_.*\/_app\/version\.json/];
+  /** A tab asks for the newest version and the server's addresses at any time, also while a test stops the server. */
+  readonly #expected: RegExp[] = [/net::ERR_.*\/(_app\/version\.json|addresses)/];
 
   watch(context: BrowserContext): void {
     context.on('console', (message) => {

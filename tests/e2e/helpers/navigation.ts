@@ -14,3 +14,9 @@ export async function loadFresh(page: Page, url: string): Promise<void> {
   await page.goto('about:blank');
   await page.goto(url);
 }
+
+/** The shared link in the field `label`, at the page's own origin. At the network's address, a browser has other storage. */
+export async function readSharedLink(page: Page, label: string): Promise<string> {
+  const { pathname, hash } = new URL(await page.getByLabel(label).inputValue());
+  return new URL(pathname + hash, page.url()).href;
+}

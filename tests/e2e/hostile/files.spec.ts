@@ -55,7 +55,7 @@ async function serveSite() {
     folder: 'build',
     stats: () => ({}),
     metrics: () => '',
-    lanUrls: () => [],
+    lanAddresses: () => [],
   });
   const server = createServer((request, response) => {
     requests.push(request.url ?? '');

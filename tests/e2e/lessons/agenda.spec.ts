@@ -5,6 +5,7 @@ import { oneListLesson } from '#features/workshop/lessons/content/basics/one-lis
 import { threeOfFiveLesson } from '#features/workshop/lessons/content/crashes/three-of-five.ts';
 import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { agendaItems, makeAgenda, startAgenda, startRoomWithAgenda } from '../helpers/agenda.ts';
+import { readSharedLink } from '../helpers/navigation.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { jumpToResult } from '../helpers/lessons.ts';
@@ -70,7 +71,7 @@ test('an agenda is made in the page, and becomes a file, a handout, a link and h
 
   const file = await saved(page, 'Save as a file');
   await tap(page, 'Links and homework');
-  const link = await page.getByLabel('Link for students').inputValue();
+  const link = await readSharedLink(page, 'Link for students');
   await page.goto('/#/agendas');
   const open = (buffer: Buffer) =>
     page

@@ -2,12 +2,14 @@
 import { once } from 'node:events';
 import { connect, createServer, type AddressInfo } from 'node:net';
 import type { Page } from '@playwright/test';
-import { serverUrlsOf } from '#signaling/network/listen.ts';
+import { findAddresses } from '#signaling/network/lan-addresses.ts';
+import { pressInFileMenu } from '../helpers/code-page.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { loadFresh } from '../helpers/navigation.ts';
 import { expectLinked, openLobbyDetails, startRoom } from '../helpers/room.ts';
 import { readMemberId } from '../helpers/screen.ts';
 import { startStaticHost } from '../helpers/static-host.ts';
+import { expectReadableWall } from '../helpers/wall.ts';
 
 /** Forwards another port of this machine to `port`, like Docker's `-p` and local proxies. */
 async function mapPort(
@@ -50,7 +52,7 @@ test('an invitation has the port that the page was opened with', async ({
   await expectWayBack(page, link);
 });
 
-const [lan] = serverUrlsOf(0).lan.map((url) => new URL(url).hostname);
+const [lan] = (await findAddresses()).map(({ address }) => address);
 
 test('an invitation from localhost has the address that others can reach', async ({
   page,
@@ -89,4 +91,47 @@ test('the page runs under any path of our server, with or without the last slash
   const link = new URL(await inviteLink(page));
   expect(link.pathname).toBe('/some/synod/');
   await expectWayBack(page, `${url}/${link.hash}`);
+});
+
+test('the lecturer chooses an address, the wall follows a change, and an empty lobby helps', async ({
+  page,
+}) => {
+  let wifi = '192.168.77.10';
+  await page.route('**/addresses', (route) => {
+    const { port } = new URL(route.request().url());
+    const json = [
+      { url: `http://${wifi}:${port}/`, name: 'wlan0', kind: 'wifi' },
+      { url: `http://10.8.0.2:${port}/`, name: 'tun0', kind: 'vpn' },
+    ];
+    return route.fulfill({ json });
+  });
+  const picker = page.getByRole('combobox', { name: 'Address' });
+  const note = page.getByText('People who scan again come as new guests.');
+  const help = page.getByText('Some Wi-Fi networks isolate their clients.');
+  await page.clock.install();
+  await startRoom(page, 'Ana');
+  expect(await inviteLink(page)).toContain(wifi);
+  await picker.selectOption('tun0');
+  await expect(page.getByLabel('Invite link')).toHaveValue(/10\.8\.0\.2/);
+  await expect(page.getByText('seems to belong to a VPN')).toBeVisible();
+  await expect(note).toBeVisible();
+  await page.clock.fastForward(30_000);
+  await expect(help).toBeVisible();
+  await picker.selectOption('wlan0');
+  await expect(note).toBeHidden();
+
+  await page.evaluate(() => globalThis.synod.screens.chooseSeat(false));
+  await expectReadableWall(page);
+  wifi = '192.168.78.20';
+  await page.clock.fastForward(30_000);
+  await expect(page.getByRole('img', { name: `QR code of http://${wifi}` })).toBeVisible();
+  await expect(note).toBeVisible();
+  await expect(help).toBeVisible();
+  await expectReadableWall(page);
+  await page.getByRole('button', { name: 'Got it' }).click();
+  await expect(note).toBeHidden();
+
+  await page.goto('/#/code');
+  await pressInFileMenu(page, 'Share a link');
+  await expect(page.getByLabel('Link to this file')).toHaveValue(/^http:..192\.168\.78\.20:/);
 });

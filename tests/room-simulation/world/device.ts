@@ -19,6 +19,8 @@ export interface DeviceTraits {
   readonly isSecure: boolean;
   /** Whether its window is larger than a phone's. */
   readonly isLarge: boolean;
+  /** Whether its tabs open the page as `localhost`, like those of a lecturer's laptop. */
+  readonly runsServer: boolean;
 }
 
 export const defaultDeviceTraits: DeviceTraits = {
@@ -27,6 +29,7 @@ export const defaultDeviceTraits: DeviceTraits = {
   countsSleep: true,
   isIsolated: false,
   isSecure: true,
+  runsServer: false,
 };
 
 /** A `put` that has succeeded, as its client's worker reports it. */

@@ -107,7 +107,8 @@ export class SimulatedPage {
     return new Promise((resolve, reject) => {
       this.thread.post(20, () => {
         const isAnswered = this.#world.server.isUp && this.thread.device.isReachable;
-        if (isAnswered) resolve({ status: 200, json: async () => [] });
+        const addresses = this.thread.device.traits.runsServer ? this.#world.server.addresses : [];
+        if (isAnswered) resolve({ status: 200, json: async () => addresses });
         else reject(new TypeError('Failed to fetch'));
       });
     });

@@ -4,6 +4,7 @@ import type { IncomingMessage, Server as HttpServer } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { WebSocket } from 'ws';
 import type { UpgradeRequest } from '#signaling/network/socket-scheduler.ts';
+import type { LanAddress } from '#signaling/rules/lan-address.ts';
 import { signalingLimits, signalingSocketPath } from '#signaling/rules/messages.ts';
 import type { ServerPlatform } from '#signaling/server/platform.ts';
 import { createSignalingServer } from '#signaling/server/server.ts';
@@ -127,6 +128,8 @@ export class SimulatedSocket implements Socket {
 export class SimulatedServer {
   readonly #world: SimulatedWorld;
   readonly #device: SimulatedDevice;
+  /** What it tells a page on its own machine, best first. */
+  addresses: readonly LanAddress[] = [];
   thread: SimulatedThread;
   #http = new EventEmitter();
   #sockets: SimulatedSocket[] = [];

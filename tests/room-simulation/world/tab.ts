@@ -15,6 +15,7 @@ import { SimulatedPage, type PageHost } from './page.ts';
 import type { SimulatedWorld } from './world.ts';
 
 const site = 'https://synod.test/';
+const localSite = 'http://localhost:3000/';
 export const roomsPageHash = '#/rooms';
 /** Time from a press to the first script of the next page, in ms. */
 const pageLoadMs = 250;
@@ -53,7 +54,7 @@ export class SimulatedTab implements PageHost {
   }
 
   get href(): string {
-    return site + this.address;
+    return (this.browser.device.traits.runsServer ? localSite : site) + this.address;
   }
 
   /** `null` while no page is loaded. */

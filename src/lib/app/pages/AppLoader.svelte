@@ -4,6 +4,7 @@
   import { afterNavigate, goto } from '$app/navigation';
   import { page } from '$app/state';
   import { upgradeMonitor } from '#ui/base/upgrade/upgrade-monitor.svelte.ts';
+  import { setSiteAddress } from '#ui/base/addresses/site-address-context.ts';
   import { setLessonTitleLoader } from '#ui/base/kit/glossary/lesson-titles.ts';
   import { loadLessonTitle } from '#app/lesson-title.ts';
   import type { App } from '#app/shell/app.svelte.ts';
@@ -12,6 +13,7 @@
   /** Loads the app for all pages. All but a screen that watches a room are drawn before it is there. */
   const { children }: { children: Snippet } = $props();
   let app = $state.raw<App | null>(null);
+  setSiteAddress(() => app?.rendezvous.site ?? null);
   setLessonTitleLoader(loadLessonTitle);
 
   const isRoom = (route: string | null | undefined): boolean =>

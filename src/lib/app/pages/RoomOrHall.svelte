@@ -2,7 +2,7 @@
   import { untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { goto } from '$app/navigation';
-  import { inviteUrl } from '#ui/base/addresses/addresses.ts';
+  import { roomHash } from '#ui/base/addresses/addresses.ts';
   import { hallInvitationUrl } from '#ui/base/addresses/invitation-params.ts';
   import HallPage from '#features/workshop/ui/hall/HallPage.svelte';
   import { media } from '#ui/base/kit/styles/media.ts';
@@ -36,7 +36,7 @@
 {#if selected.type === 'hall'}
   <HallPage
     handle={selected.handle}
-    inviteUrl={hallInvitationUrl(inviteUrl(app.platform, selected.handle, null))}
+    inviteUrl={hallInvitationUrl(app.rendezvous.site.url + roomHash(selected.handle, null))}
     signaling={app.signaling}
     isWall={selected.isWall}
     onHandRaised={() => untrack(() => void app.loadMembers())}

@@ -15,6 +15,7 @@
   import PairingSheet from '#ui/panels/people/PairingSheet.svelte';
   import RollCallForm from '#ui/panels/people/RollCallForm.svelte';
   import RollCallSheet from '#ui/panels/people/RollCallSheet.svelte';
+  import EmptyLobbyHelp from '#ui/screens/lobby/EmptyLobbyHelp.svelte';
   import Lobby from '#ui/screens/lobby/Lobby.svelte';
   import { presentGuestNames } from '#ui/screens/lobby/lobby-text.ts';
   import StartButton from '#ui/screens/lobby/StartButton.svelte';
@@ -182,6 +183,7 @@
     </RunningRoom>
   {:else if selected.type === 'wallLobby'}
     <WallLobby code={view.header.code} url={view.header.inviteUrl} names={presentGuestNames(view)}>
+      <EmptyLobbyHelp {view} />
       {#snippet notes()}<RoomNotes header={view.header} actions={move} />{/snippet}
       {#snippet foot()}
         <SlideFoot {screen} {view} actions={room} isWall>

@@ -94,7 +94,9 @@ export class RoomScreen {
   readonly activities: ActivityControllers;
   readonly applications: RoomApplications;
   readonly #handle: RoomHandle;
-  readonly #inviteUrl: string;
+  /** The invitation, from `#` on. */
+  readonly #inviteHash: string;
+  #siteUrl = '';
   readonly #platform: MemberPlatform;
   readonly #eventLog = new EventLog(
     () => this.#platform.clock.now(),
@@ -112,11 +114,11 @@ export class RoomScreen {
   #storage = '';
   readonly #redraw: RedrawScheduler;
 
-  constructor(handle: RoomHandle, inviteUrl: string) {
+  constructor(handle: RoomHandle, inviteHash: string) {
     this.#handle = handle;
     this.session = handle.session;
     this.#platform = handle.session.options.platform;
-    this.#inviteUrl = inviteUrl;
+    this.#inviteHash = inviteHash;
     this.seatChoice = new SeatChoice(handle);
     this.timeTravel = new TimeTravel({
       run: () => this.filterText(this.#history.run),
@@ -183,6 +185,12 @@ export class RoomScreen {
 
   setSignaling(signaling: SignalingView): void {
     this.#signaling = signaling;
+    this.#redraw.soon();
+  }
+
+  /** `url`: where other devices open this page. */
+  setSiteUrl(url: string): void {
+    this.#siteUrl = url;
     this.#redraw.soon();
   }
 
@@ -379,9 +387,10 @@ export class RoomScreen {
     const nextEpoch = nextEpochOf(this.#handle);
     const context = { signaling, problem, mayOrder, group, facilitation, nextEpoch };
     const known = roomHeaderOf(session, seats, context);
-    const url = session.door.hall ? hallInvitationUrl(this.#inviteUrl) : this.#inviteUrl;
+    const link = this.#siteUrl + this.#inviteHash;
+    const url = session.door.hall ? hallInvitationUrl(link) : link;
     const inviteUrl = withFacilitatorName(url, this.#filter()(known.facilitatorName));
-    const header = { ...known, inviteUrl, tabUrl: this.#inviteUrl.replace(/^[^#]*/, '') };
+    const header = { ...known, inviteUrl, tabUrl: this.#inviteHash };
     const { forensics = null, lie = null } = this.#lies?.at(now, seats) ?? {};
     const liar = forensics?.liar ?? null;
     const hall = hallStatusOf(this.#handle);

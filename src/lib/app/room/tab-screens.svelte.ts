@@ -18,6 +18,7 @@ export class TabScreens {
   wantsControls = $state(false);
   #signaling: SignalingView = { state: 'none', text: '' };
   #storage = '';
+  #siteUrl = '';
 
   /** The visible screen. */
   get current(): RoomScreen | null {
@@ -79,9 +80,15 @@ export class TabScreens {
     for (const screen of this.all) screen.setStorage(storage);
   }
 
+  setSiteUrl(url: string): void {
+    this.#siteUrl = url;
+    for (const screen of this.all) screen.setSiteUrl(url);
+  }
+
   #initialize(screen: RoomScreen): RoomScreen {
     screen.setSignaling(this.#signaling);
     screen.setStorage(this.#storage);
+    screen.setSiteUrl(this.#siteUrl);
     return screen;
   }
 }

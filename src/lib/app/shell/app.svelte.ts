@@ -23,7 +23,6 @@ import { RoomConnection, type RoomConnectionOptions } from '#runtime/room/entry/
 import { skipOfflineCopy } from '#runtime/version/offline-copy.ts';
 import { dropSeatOfTab, seatOfTab, setSeatOfTab } from '#runtime/tab/storage/seat-index.ts';
 import {
-  inviteUrl,
   parseFounderId,
   roomLinkOf,
   roomHash,
@@ -112,6 +111,9 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     this.platform = platform;
     this.#importMembers = importMembers;
     this.rendezvous = new RendezvousChoice(platform);
+    const { site } = this.rendezvous;
+    this.screens.setSiteUrl(site.url);
+    site.onChange = () => this.screens.setSiteUrl(site.url);
     this.tabs = new OwnTabs(this);
     this.lifecycle = new TabLifecycle(platform, {
       session: () => this.#session?.side ?? null,
@@ -336,6 +338,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     if (!outcome.ok)
       return this.#showNotice(...(await noticeForSeatFailure(this.platform, outcome)));
     this.#seat = outcome.seat;
+    this.rendezvous.site.acknowledge();
     if (how !== 'to watch') noteRoomEntered(this.platform.browserStorage);
     outcome.seat.onGone(() => void this.#enterAgain());
     this.#stopListening = onHandoverRequest(this.platform, outcome.seat.id, (request) => {
@@ -454,7 +457,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     const code = this.memberCode;
     if (!code) return;
     const open = (one: RoomHandle): RoomScreen =>
-      new code.RoomScreen(one, inviteUrl(this.platform, roomLinkOf(one), this.rendezvous.place));
+      new code.RoomScreen(one, roomHash(roomLinkOf(one), this.rendezvous.place));
     this.#handle = handle;
     this.screens.sync([handle], open);
     handle.bots.onChange(() => {

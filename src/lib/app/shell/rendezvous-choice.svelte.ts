@@ -6,12 +6,12 @@ import { parseRoomCode } from '#signaling/rules/messages.ts';
 import {
   parseFounderId,
   findOtherSiteInvitation,
-  fetchLanAddress,
   parsePeerServerParams,
   roomHash,
   rendezvousFor,
   hasOwnPeerServer,
 } from '#ui/base/addresses/addresses.ts';
+import { SiteAddress } from '#ui/base/addresses/site-address.svelte.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
 
 /** The public PeerServer of the PeerJS project, and a STUN server, without which a room works on one LAN only. */
@@ -30,11 +30,13 @@ export class RendezvousChoice {
   hasOwnServer = $state<boolean | null>(null);
   /** `null`: the page's own server. */
   place = $state.raw<PeerServerConfig | null>(null);
+  readonly site: SiteAddress;
   readonly #platform: PagePlatform;
   #discovery: Promise<void> | null = null;
 
   constructor(platform: PagePlatform) {
     this.#platform = platform;
+    this.site = new SiteAddress(platform);
   }
 
   /** Probes for a Synod server, until the site has answered. On a static host, chooses a PeerServer. */
@@ -44,7 +46,7 @@ export class RendezvousChoice {
 
   /** The address that a typed code or a pasted link leads to; `null` if `typed` is neither. */
   async addressOf(typed: string): Promise<string | null> {
-    const elsewhere = findOtherSiteInvitation(this.#platform, typed);
+    const elsewhere = findOtherSiteInvitation(this.site.allUrls, typed);
     const code = parseRoomCode(typed);
     if (elsewhere !== null || code === null) return elsewhere;
     await this.discover();
@@ -55,7 +57,7 @@ export class RendezvousChoice {
   }
 
   async #discover(): Promise<void> {
-    this.hasOwnServer = await fetchLanAddress(this.#platform);
+    this.hasOwnServer = await this.site.refresh();
     if (this.hasOwnServer === null) this.#discovery = null;
     if (this.hasOwnServer === false) this.place ??= publicPlace;
   }

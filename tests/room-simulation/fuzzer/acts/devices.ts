@@ -21,6 +21,7 @@ export const randomDeviceTraits = (random: SeededRandom): DeviceTraits => ({
   isIsolated: random.chance(150),
   isSecure: random.chance(500),
   isLarge: true,
+  runsServer: false,
 });
 
 const drawEnding = (random: SeededRandom): UnloadMode =>

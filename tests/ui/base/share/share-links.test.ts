@@ -1,12 +1,11 @@
 import { expect, test } from 'vitest';
-import { embedIframeHtml, shareUrl } from '#ui/base/share/share-links.ts';
+import { embedIframeHtml } from '#ui/base/share/share-links.ts';
 
 test.each(['https://a.example/synod/#/learn', 'https://a.example/synod/index.html?x=1#/'])(
   'the frame of the page %s lies beside it',
   (page) => {
     const src = 'src="https://a.example/synod/embed.html#/lessons/x"';
     expect(embedIframeHtml(page, '#/lessons/x', 'X')).toContain(src);
-    expect(shareUrl(page, '#/lessons/x')).toBe(page.replace(/#.*/, '#/lessons/x'));
   },
 );
 

@@ -86,18 +86,6 @@ export function parsePeerServerParams(invitation: string): PeerServerConfig | nu
   return place.success ? place.output : null;
 }
 
-/** The invitation link. If the page was opened as `localhost`, it has the server's address on the network. */
-export function inviteUrl(page: Page, link: RoomLink, place: PeerServerConfig | null): string {
-  const url = new URL(pageUrl(page));
-  if (lanOrigin) {
-    const lan = new URL(lanOrigin);
-    url.protocol = lan.protocol;
-    url.host = lan.host;
-  }
-  url.hash = roomHash(link, place);
-  return url.href;
-}
-
 /** The invitation link for a second device of the founder, with the code that it must send. */
 export const pairingUrl = (invitation: string, code: string): string =>
   `${invitation}${invitation.includes('?') ? '&' : '?'}${deviceParameter}=${code}`;
@@ -109,37 +97,10 @@ export const parseDeviceCode = (link: string): string | null =>
 export const withoutDeviceCode = (link: string): string =>
   link.replace(new RegExp(`[?&]${deviceParameter}=[^&]*$`), '');
 
-/** The invitation in `pasted`, if it leads to another address than this page's. */
-export function findOtherSiteInvitation(page: Page, pasted: string): string | null {
+/** The invitation in `pasted`, if it leads to none of the addresses `own` of this page. */
+export function findOtherSiteInvitation(own: readonly string[], pasted: string): string | null {
   const [link = null] = /https?:\/\/\S+?#\/r\/\S+/i.exec(pasted) ?? [];
-  const own = [
-    pageUrl(page),
-    inviteUrl(page, { code: '', founder: null }, null).replace(/#.*/, ''),
-  ];
   return link === null || own.some((url) => link.startsWith(`${url}#`)) ? null : link;
-}
-
-/**
- * Asks the server for its address on the network, for a page opened as `localhost`. Resolves to whether the server is
- * ours: a static host does not answer this. `null`: no server answers, so the page came from the browser's copy.
- */
-export async function fetchLanAddress(page: Page): Promise<boolean | null> {
-  const answer = await page.fetch(new URL('addresses', pageUrl(page))).catch(() => null);
-  // A proxy answers like this for a server that is down.
-  if (!answer || answer.status >= 500) return null;
-  try {
-    const addresses: unknown = await answer.json();
-    if (!Array.isArray(addresses)) return false;
-    const [first] = addresses.filter((address) => typeof address === 'string');
-    // If the port differs from the page's, there is a proxy, and only the proxy knows the right address.
-    const here = page.href();
-    if (first && isLocalhostUrl(here) && new URL(first).port === new URL(here).port)
-      lanOrigin = first;
-    return true;
-  } catch {
-    // No server of ours: use the page's own address.
-    return false;
-  }
 }
 
 /** Whether the page's own server also runs a PeerServer. */
@@ -156,8 +117,7 @@ export async function hasOwnPeerServer(page: Page): Promise<boolean> {
 export const isLocalhostUrl = (url: string): boolean =>
   /^(.+\.)?localhost$|^127\.|^\[::1\]$|^0\.0\.0\.0$/.test(new URL(url).hostname);
 
-let lanOrigin: string | null = null;
-
-function pageUrl(page: Page): string {
+/** The address of the page, without its query and its hash. */
+export function pageUrl(page: Page): string {
   return page.href().replace(/[#?].*$/, '');
 }

@@ -1,6 +1,7 @@
 <script lang="ts">
+  import { getShareUrl } from '#ui/base/addresses/site-address-context.ts';
   import CopyField from '#ui/base/kit/CopyField.svelte';
-  import { embedIframeHtml, shareUrl } from './share-links.ts';
+  import { embedIframeHtml } from './share-links.ts';
 
   /** The link and the iframe for one address. */
   interface Props {
@@ -11,10 +12,11 @@
     readonly label: string;
   }
   const { hash, title, label }: Props = $props();
+  const shareUrl = getShareUrl();
 </script>
 
 {#key hash}
-  <CopyField {label} text={shareUrl(location.href, hash)} />
+  <CopyField {label} text={shareUrl(hash)} />
   <CopyField
     label="This HTML shows it in your slides or your course page"
     text={embedIframeHtml(location.href, hash, title)}

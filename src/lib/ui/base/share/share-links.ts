@@ -1,6 +1,4 @@
-/** The two ways to pass on a scenario, a lesson or a run. `page`: this page's address; `hash`: the part from `#` on. */
-
-export const shareUrl = (page: string, hash: string): string => new URL(hash, page).href;
+/** Embeds a scenario, a lesson or a run. `page`: this page's address; `hash`: the part from `#` on. */
 
 /** The title of a run may come from a stranger's link, and this text goes into somebody's page. */
 const attribute = (text: string): string =>

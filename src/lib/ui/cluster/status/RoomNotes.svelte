@@ -2,6 +2,7 @@
   import type { RoomHeader } from './room-header.ts';
   import type { RoomMoveActions } from './facilitation.ts';
   import MoveToNewRoom from './MoveToNewRoom.svelte';
+  import AddressChangeNote from '#ui/base/addresses/AddressChangeNote.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import {
@@ -28,6 +29,7 @@
 {#if header.problem !== ''}<p class="note problem row wrap" role="alert">
     <Text value={header.problem} />
   </p>{/if}
+<AddressChangeNote />
 {#each absences as absence (absence.home)}
   <!-- Not read aloud at each change: it counts the seconds. -->
   <div class="note gone row wrap">

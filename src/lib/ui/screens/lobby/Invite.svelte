@@ -1,10 +1,11 @@
 <script lang="ts">
   import type { Attachment } from 'svelte/attachments';
-  import { isLocalhostUrl } from '#ui/base/addresses/addresses.ts';
+  import { getSiteAddress } from '#ui/base/addresses/site-address-context.ts';
   import CopyField from '#ui/base/kit/CopyField.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
   import QrCode from '#ui/base/kit/QrCode.svelte';
   import Text from '#ui/base/translation/Text.svelte';
+  import AddressPicker from './AddressPicker.svelte';
   import RoomCode from './RoomCode.svelte';
 
   /** The room code and its QR code, readable from the back of a room. A tap enlarges the QR code to the full screen. */
@@ -17,6 +18,8 @@
     readonly fillsCard?: boolean;
   }
   const { code, url, tabUrl = url, fillsCard = false }: Props = $props();
+  const siteAddress = getSiteAddress();
+  const site = $derived(siteAddress());
   let full = $state(false);
 
   const modal: Attachment<HTMLDialogElement> = (dialog) => {
@@ -37,15 +40,9 @@
       <QrCode text={url} label="QR code of {url}" />
     </button>
   </div>
-  {#if isLocalhostUrl(url)}
-    <p class="warning small tone-unknown">
-      <Text
-        value="Other devices cannot open this link. Open Synod at this device’s network address,
-        and start the room there."
-      />
-    </p>
-  {/if}
+  {#if site?.warning}<p class="warning small tone-unknown"><Text value={site.warning} /></p>{/if}
   <div class="link"><CopyField text={url} label="Invite link" /></div>
+  {#if site && site.choices.length > 1}<div class="address"><AddressPicker {site} /></div>{/if}
   <a class="tab button quiet" href={tabUrl} target="_blank" rel="noopener">
     <Icon name="open" />Open a replica in a new tab
   </a>
@@ -131,6 +128,10 @@
 
     .card .code {
       font-size: min(11cqi, 3rem);
+    }
+
+    .card .address {
+      grid-area: 5 / 1 / auto / span 2;
     }
 
     .card .warning {

@@ -6,6 +6,8 @@
   import SignalingNote from '#ui/cluster/status/SignalingNote.svelte';
   import SeatStepper from '#ui/panels/epoch/SeatStepper.svelte';
   import { getPeopleSheetOpener } from '#ui/panels/people/people-sheet-context.ts';
+  import EmptyLobbyHelp from './EmptyLobbyHelp.svelte';
+  import JoinHelp from './JoinHelp.svelte';
   import { linkSummaryOf, membersWithOwnDevice, pairLinkQualitiesOf } from './link-quality.ts';
   import LobbyLinkQuality from './LobbyLinkQuality.svelte';
   import LobbyMembers from './LobbyMembers.svelte';
@@ -49,6 +51,7 @@
       />
     </p>
   </div>
+  <EmptyLobbyHelp {view} />
   {#if door && door.waiting > 0}
     <button class="door wash-unknown" type="button" aria-haspopup="dialog" onclick={door.open}>
       <Icon name="hand" size={18} />
@@ -83,6 +86,7 @@
     {#if devices.length > 1}
       <LobbyLinkQuality {header} members={devices} onAdopt={actions.chooseProfile} />
     {/if}
+    {#if header.facilitator}<JoinHelp url={header.inviteUrl} open={false} />{/if}
     <div class="row wrap spread">
       <a class="button" href="#/preflight" target="_blank">Check this device</a>
       <SignalingNote signaling={header.signaling} />

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { isLocalhostUrl } from '#ui/base/addresses/addresses.ts';
+  import { getSiteAddress } from '#ui/base/addresses/site-address-context.ts';
   import { fitToHeight } from '#ui/base/kit/fit-to-height.ts';
   import QrCode from '#ui/base/kit/QrCode.svelte';
   import Text from '#ui/base/translation/Text.svelte';
@@ -15,8 +15,12 @@
     readonly names: readonly string[];
     /** How many have come, for a screen that does not know their names. */
     readonly people?: number;
+    /** Below the names. */
+    readonly children?: Snippet;
   }
-  const { code, url, names, people = names.length, notes, foot }: Props = $props();
+  const { code, url, names, people = names.length, notes, foot, children }: Props = $props();
+  const site = getSiteAddress();
+  const warning = $derived(site()?.warning);
 
   /** More never fit. */
   const namesMax = 40;
@@ -39,19 +43,13 @@
           <li class="ellipsis" data-spare={-i}><bdi translate="no">{name}</bdi></li>
         {/each}
       </ul>
+      {@render children?.()}
     </div>
     <div class="address">
       <p class="mono" translate="no">
         {address}<span class="soft">{url.slice(address.length)}</span>
       </p>
-      {#if isLocalhostUrl(url)}
-        <p class="small tone-unknown">
-          <Text
-            value="Other devices cannot open this address. Open Synod at this device’s network
-            address."
-          />
-        </p>
-      {/if}
+      {#if warning}<p class="small tone-unknown"><Text value={warning} /></p>{/if}
     </div>
   </div>
 </SlideLayout>

@@ -3,6 +3,7 @@
 </script>
 
 <script lang="ts">
+  import AddressChangeNote from '#ui/base/addresses/AddressChangeNote.svelte';
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import Legend from '#ui/cluster/stage/legend/Legend.svelte';
@@ -27,6 +28,7 @@
 {#if sheet === 'invite'}
   <Sheet title="Invite" {onClose}>
     <Invite code={header.code} url={header.inviteUrl} tabUrl={header.tabUrl} />
+    <AddressChangeNote />
   </Sheet>
 {:else if sheet === 'legend'}
   <Legend {onClose} />

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { codeLink, type CodeLinkPayload } from '#features/own-code/judge/code-link.ts';
+  import { getShareUrl } from '#ui/base/addresses/site-address-context.ts';
   import CopyField from '#ui/base/kit/CopyField.svelte';
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
@@ -10,6 +11,7 @@
     readonly onClose: () => void;
   }
   const { code, onClose }: Props = $props();
+  const shareUrl = getShareUrl();
   const link = $derived(codeLink(code));
 </script>
 
@@ -23,10 +25,7 @@
         No server stores it. The text runs only when its reader presses a button."
       />
     </p>
-    <CopyField
-      label={code.run ? 'Link to this run' : 'Link to this file'}
-      text={new URL(link, location.href).href}
-    />
+    <CopyField label={code.run ? 'Link to this run' : 'Link to this file'} text={shareUrl(link)} />
   {:else}
     <p role="alert">This text is too long for a link. Download the file, and send that.</p>
   {/if}

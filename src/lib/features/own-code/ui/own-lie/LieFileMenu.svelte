@@ -2,6 +2,7 @@
   import type { CodeDraft } from '#features/own-code/ui/editor/draft.svelte.ts';
   import FileMenu from '#features/own-code/ui/editor/FileMenu.svelte';
   import { readSourceFile } from '#features/own-code/ui/editor/file-io.ts';
+  import { getShareUrl } from '#ui/base/addresses/site-address-context.ts';
   import CopyField from '#ui/base/kit/CopyField.svelte';
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
@@ -14,6 +15,7 @@
     readonly declarations: string;
   }
   const { draft, about, declarations }: Props = $props();
+  const shareUrl = getShareUrl();
   let showsLink = $state(false);
   let problem = $state('');
 
@@ -42,7 +44,7 @@
         The link contains your text as it is now. No server stores it. The text runs only when its
         reader presses a button.
       </p>
-      <CopyField label="Link to this lie" text={new URL(link, location.href).href} />
+      <CopyField label="Link to this lie" text={shareUrl(link)} />
     {:else}
       <p role="alert">This text is too long for a link. Download the file, and send that.</p>
     {/if}

@@ -1,17 +1,18 @@
 <script lang="ts">
   import { withoutPrivateNotes } from '#features/workshop/lessons/agenda.ts';
+  import { getShareUrl } from '#ui/base/addresses/site-address-context.ts';
   import CopyField from '#ui/base/kit/CopyField.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import { agendaProblem } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
   import { agendaFile, agendaLink } from '#features/workshop/ui/lessons/agendas/agenda-link.ts';
   import type { OpenedAgenda } from '#features/workshop/ui/lessons/agendas/stored-agendas.ts';
-  import { shareUrl } from '#ui/base/share/share-links.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { downloadWithTitle, startRoomWithAgenda } from '../actions.ts';
 
   /** Beside the editor: the room, the links, the handout and the file. An unfinished agenda can only be saved. */
   const { opened, onHandout }: { opened: OpenedAgenda; onHandout: () => void } = $props();
+  const shareUrl = getShareUrl();
   const { agenda } = $derived(opened);
   const problem = $derived(agendaProblem(agenda));
   const disabled = $derived(problem !== '');
@@ -20,7 +21,7 @@
 
 {#snippet link(hash: string | null, label: string)}
   {#if hash}
-    <CopyField text={shareUrl(location.href, hash)} {label} />
+    <CopyField text={shareUrl(hash)} {label} />
   {:else}
     <p class="tone-fail">
       The agenda is too long for a link. Save it as a file, or shorten its texts.

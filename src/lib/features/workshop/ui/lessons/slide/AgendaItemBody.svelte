@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { getShareUrl } from '#ui/base/addresses/site-address-context.ts';
   import { fitToHeight } from '#ui/base/kit/fit-to-height.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import Predictions from './Predictions.svelte';
@@ -14,6 +15,7 @@
     readonly scenario?: Snippet<[route: string]> | undefined;
   }
   const { view, isWall, scenario }: Props = $props();
+  const shareUrl = getShareUrl();
   const { item, poll, topScores } = $derived(view);
   const own = $derived(isWall ? null : view.own);
   const text = $derived(poll?.text ?? view.caption);
@@ -32,7 +34,7 @@
         <h2>Play this one alone</h2>
       {/if}
       {#if isWall}
-        <p class="mono" translate="no">{location.host}{location.pathname}{href}</p>
+        <p class="mono" translate="no">{shareUrl(href)}</p>
       {:else}
         <p><a class="button" {href} target="_blank">Play it in a new tab</a></p>
       {/if}

@@ -1,0 +1,131 @@
+/**
+ * The addresses of this machine, with the one first that guests most likely reach. Node does not say what an interface
+ * is, so its name and its MAC address decide. The default route only breaks a tie, because a VPN often owns it.
+ */
+import { createSocket } from 'node:dgram';
+import { once } from 'node:events';
+import { networkInterfaces, type NetworkInterfaceInfo } from 'node:os';
+import { networkKinds, type LanAddress, type NetworkKind } from '../rules/lan-address.ts';
+
+/** The first match counts. Linux and macOS have short prefixes, and Windows has the names of products. */
+const kindsByName: readonly (readonly [RegExp, NetworkKind])[] = [
+  [/^(u?tun|tap|wg|ppp|ipsec|zt|feth|gpd|cscotun)/i, 'vpn'],
+  [/vpn|wireguard|tailscale|zerotier|nordlynx|mullvad|proton|warp|hamachi/i, 'vpn'],
+  [
+    /^(br-|bridge\d{3}|veth|virbr|vnet|vnic|vmenet|lx[cd]|incus|mpqemu|cni|flannel|cali)/i,
+    'virtual',
+  ],
+  [/docker|podman|vmnet|vmware|vbox|virtualbox|wsl|hyper-v|loopback/i, 'virtual'],
+  [/^(wl|wi-?fi|wireless)/i, 'wifi'],
+  // macOS calls its Wi-Fi `en0` or `en1`.
+  [/^(en|eth|em\d|usb|bond|br\d)/i, 'physical'],
+];
+
+/** Windows calls many of these just `Ethernet 2`, and WSL calls its own `eth0`. */
+const kindsByMac: readonly (readonly [RegExp, NetworkKind])[] = [
+  // TAP-Windows, Cisco, Fortinet, GlobalProtect
+  [/^(00:ff|00:05:9a|00:09:0f|02:50:41)/, 'vpn'],
+  // Hyper-V, and the host's side of VirtualBox and VMware
+  [/^(00:15:5d|0a:00:27|00:50:56:c0)/, 'virtual'],
+];
+
+function kindOf(name: string, { address, mac, netmask }: NetworkInterfaceInfo): NetworkKind {
+  if (address.startsWith('169.254.')) return 'linkLocal';
+  const known =
+    kindsByMac.find(([pattern]) => pattern.test(mac)) ??
+    kindsByName.find(([pattern]) => pattern.test(name));
+  if (known) return known[1];
+  // A tunnel can have any name, but it has no hardware, or no neighbours.
+  return mac === '00:00:00:00:00:00' || netmask === '255.255.255.255' ? 'vpn' : 'unknown';
+}
+
+export interface InterfaceAddress extends Omit<LanAddress, 'url'> {
+  readonly address: string;
+}
+
+/** @param routed the source address of the default route; `null` without one */
+export function rankAddresses(
+  interfaces: ReturnType<typeof networkInterfaces>,
+  routed: string | null,
+): InterfaceAddress[] {
+  const all = Object.entries(interfaces).flatMap(([name, infos = []]) =>
+    infos
+      .filter(({ family, internal }) => family === 'IPv4' && !internal)
+      .map((info, i) => ({
+        address: info.address,
+        name: i === 0 ? name : `${name} #${i + 1}`,
+        kind: kindOf(name, info),
+      })),
+  );
+  return all.toSorted(
+    (a, b) =>
+      networkKinds.indexOf(a.kind) - networkKinds.indexOf(b.kind) ||
+      Number(b.address === routed) - Number(a.address === routed),
+  );
+}
+
+/** Reserved for documentation (RFC 5737), so only the default route leads there. */
+const distantAddress = '203.0.113.1';
+
+/** Connecting a UDP socket chooses a route, and sends nothing. */
+async function findRoutedAddress(): Promise<string | null> {
+  const socket = createSocket('udp4');
+  try {
+    socket.connect(9, distantAddress);
+    await once(socket, 'connect');
+    return socket.address().address;
+  } catch {
+    return null;
+  } finally {
+    socket.close();
+  }
+}
+
+const anyHost = ['0.0.0.0', '::'];
+const ownHost = ['localhost', '127.0.0.1', '::1'];
+
+/** Where others reach a server that listens at `host`, best first. Empty if only this machine can connect. */
+export async function findAddresses(host = '::'): Promise<InterfaceAddress[]> {
+  if (ownHost.includes(host)) return [];
+  if (!anyHost.includes(host)) return [{ address: host, name: '--host', kind: 'unknown' }];
+  return rankAddresses(networkInterfaces(), await findRoutedAddress());
+}
+
+/** The name by which this machine reaches a server that listens at `host`. */
+export const localNameOf = (host = '::'): string => (anyHost.includes(host) ? 'localhost' : host);
+
+export const serverUrlOf = (scheme: string, name: string, port: number): string =>
+  `${scheme}://${name.includes(':') ? `[${name}]` : name}:${port}/`;
+
+export const lanAddressesOf = (
+  addresses: readonly InterfaceAddress[],
+  scheme: string,
+  port: number,
+): LanAddress[] =>
+  addresses.map(({ address, name, kind }) => ({
+    url: serverUrlOf(scheme, address, port),
+    name,
+    kind,
+  }));
+
+/** Node has no event for a change of network, so we look this often. */
+const refreshMs = 3_000;
+
+export interface AddressWatcher {
+  /** As from {@link findAddresses}. */
+  current: readonly InterfaceAddress[];
+  /** Called when another address has become the best, or none is left. */
+  onChange: () => void;
+}
+
+/** Follows the addresses for as long as the process runs. */
+export async function watchAddresses(host: string | undefined): Promise<AddressWatcher> {
+  const watcher: AddressWatcher = { current: await findAddresses(host), onChange: () => undefined };
+  const refresh = async (): Promise<void> => {
+    const [before] = watcher.current;
+    watcher.current = await findAddresses(host);
+    if (watcher.current[0]?.address !== before?.address) watcher.onChange();
+  };
+  setInterval(() => void refresh(), refreshMs).unref();
+  return watcher;
+}

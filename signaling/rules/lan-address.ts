@@ -1,0 +1,35 @@
+/** What `/addresses` tells a page on the server's own machine. */
+import * as v from 'valibot';
+
+/** In the order in which guests are likely to reach them. */
+export const networkKinds = ['wifi', 'physical', 'unknown', 'virtual', 'vpn', 'linkLocal'] as const;
+export type NetworkKind = (typeof networkKinds)[number];
+
+export const lanAddressSchema = v.object({
+  url: v.pipe(v.string(), v.url()),
+  /** The network interface, such as `wlan0`. Its further addresses are `wlan0 #2` and so on. */
+  name: v.string(),
+  /** A guess. */
+  kind: v.picklist(networkKinds),
+});
+export type LanAddress = Readonly<v.InferOutput<typeof lanAddressSchema>>;
+
+const unreachableKindLabels: Partial<Record<NetworkKind, string>> = {
+  virtual: 'a virtual network',
+  vpn: 'a VPN',
+  linkLocal: 'a network without a router',
+};
+
+/** `wlan0`, or `docker0, a virtual network`. */
+export const describeInterface = ({ name, kind }: LanAddress): string =>
+  [name, unreachableKindLabels[kind]].filter(Boolean).join(', ');
+
+/** Empty if nothing speaks against `address`. */
+export function addressWarning({ kind }: LanAddress): string {
+  const label = unreachableKindLabels[kind];
+  return label ? `This address seems to belong to ${label}. Phones may not reach it.` : '';
+}
+
+/** A browser keeps its keys apart for each address. */
+export const addressChangedText =
+  'The address has changed. People who scan again come as new guests.';

@@ -1,0 +1,30 @@
+<script lang="ts">
+  import { describeInterface } from '#signaling/rules/lan-address.ts';
+  import type { SiteAddress } from '#ui/base/addresses/site-address.svelte.ts';
+
+  /** Chooses the address in all invitations. It may stand on a projector, so the others show only while it is open. */
+  const { site }: { readonly site: SiteAddress } = $props();
+  const id = $props.id();
+</script>
+
+<div class="row">
+  <label for={id}>Address</label>
+  <select
+    {id}
+    translate="no"
+    value={site.chosen?.name}
+    onchange={({ currentTarget }) => site.choose(currentTarget.value)}
+  >
+    {#each site.choices as address (address.name)}
+      <option value={address.name}>
+        {new URL(address.url).hostname} ({describeInterface(address)})
+      </option>
+    {/each}
+  </select>
+</div>
+
+<style>
+  label {
+    flex: none;
+  }
+</style>

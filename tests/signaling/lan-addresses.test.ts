@@ -1,0 +1,60 @@
+/** Which address of a laptop goes into the invitation. */
+import { expect, test } from 'vitest';
+import { findAddresses, localNameOf, rankAddresses } from '#signaling/network/lan-addresses.ts';
+
+const noMac = '00:00:00:00:00:00';
+const at = (address: string, mac = '3c:22:fb:01:02:03') => [
+  { address, mac, netmask: '255.255.255.0', family: 'IPv4', internal: false, cidr: null } as const,
+];
+const real = '172.20.10.2';
+const vpn = '192.168.200.2';
+
+const laptops = {
+  Linux: {
+    docker0: at('172.17.0.1'),
+    'br-3f2a': at('172.18.0.1'),
+    virbr0: at('192.168.122.1'),
+    tun0: at(vpn, noMac),
+    wlp3s0: at(real),
+  },
+  'Linux with names of its own': { campus: at(vpn, noMac), lxdbr0: at('10.0.3.1'), lan: at(real) },
+  macOS: {
+    en5: at('169.254.7.7'),
+    bridge100: at('192.168.64.1'),
+    utun4: at(vpn, noMac),
+    en0: at(real),
+  },
+  'Windows on Wi-Fi': {
+    'Ethernet 3': at(vpn),
+    'vEthernet (WSL (Hyper-V firewall))': at('172.29.0.1'),
+    'VMware Network Adapter VMnet8': at('192.168.80.1'),
+    WLAN: at(real),
+  },
+  'Windows in Japanese, on a cable': {
+    'イーサネット 2': at(vpn, '00:05:9a:3c:7a:00'),
+    'イーサネット 3': at('192.168.56.1', '0a:00:27:00:00:0c'),
+    イーサネット: at(real),
+  },
+};
+
+test.each(Object.entries(laptops))(
+  '%s: the real network is first, wherever the default route leads',
+  (_, interfaces) => {
+    for (const routed of [vpn, real, null]) {
+      const ranked = rankAddresses(interfaces, routed);
+      expect(ranked[0]?.address).toBe(real);
+      expect(ranked).toHaveLength(Object.keys(interfaces).length);
+    }
+  },
+);
+
+test('the default route decides between equals, and each address has a name of its own', () => {
+  const ranked = rankAddresses({ eth0: [...at('10.0.0.1'), ...at(real)] }, real);
+  expect(ranked.map(({ name }) => name)).toEqual(['eth0 #2', 'eth0']);
+});
+
+test('a server offers only the address at which it listens', async () => {
+  expect(await findAddresses('127.0.0.1')).toEqual([]);
+  expect(await findAddresses('192.0.2.1')).toMatchObject([{ address: '192.0.2.1' }]);
+  expect([localNameOf(), localNameOf('127.0.0.1')]).toEqual(['localhost', '127.0.0.1']);
+});

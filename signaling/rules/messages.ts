@@ -1,7 +1,7 @@
 /**
  * Messages between a tab and the signaling server: JSON texts, one per WebSocket message, and binary messages for pairs
- * without a direct link (relay.ts). The server introduces tabs. It orders nothing and holds no log, and a running room
- * survives its death.
+ * without a direct link (relay.ts). The server introduces tabs. It orders nothing and holds no log, and direct links
+ * survive its death.
  *
  * A tab proves its key once per connection: it signs {@link keyProofText} with the nonce of `welcome`. So nobody can take
  * another member's seat, and a member that comes back replaces its own stale connection.

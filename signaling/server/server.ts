@@ -1,7 +1,7 @@
 /**
  * The sockets of the signaling server: accepts connections, keeps them alive and closes them. Messages go through
- * `dispatch.ts` and `room-service.ts` to `directory.ts`, which decides. It holds no log and orders nothing: a running room
- * survives its death.
+ * `dispatch.ts` and `room-service.ts` to `directory.ts`, which decides. It holds no log and orders nothing: direct links
+ * survive its death.
  */
 import type { IncomingMessage, Server } from 'node:http';
 import type { Duplex } from 'node:stream';

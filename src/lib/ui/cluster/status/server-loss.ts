@@ -23,9 +23,10 @@ export function withServerLoss(signaling: SignalingView, session: RoomSession): 
   return { ...signaling, text: `${signaling.text} ${links} ${others}` };
 }
 
+/** Among those whom the server had last. */
 function membersWithoutDirectLink(session: RoomSession): MemberId[] {
   return [...linksByPeer(session).values()]
     .filter(({ state, path }) => state !== 'up' || path === 'relayed')
     .map(({ peer }) => peer)
-    .filter((peer) => session.members.get(peer)?.present);
+    .filter((peer) => session.members.get(peer)?.isAtServer);
 }

@@ -33,7 +33,7 @@ test('terminal and page get the Wi-Fi and follow it, and a guest learns no other
   let output = '';
   for (const stream of [server.stdout, server.stderr])
     stream.on('data', (text) => (output += text));
-  const enter = ['-Un', '--preserve-credentials', '-t', String(server.pid)];
+  const enter = ['--user', '--net', '--preserve-credentials', '-t', String(server.pid)];
   const run = (...command: string[]) => String(execFileSync('nsenter', [...enter, ...command]));
   const patience = { timeout: 40_000 };
   await expect.poll(() => output, patience).toMatch(/this network: +http:..192.168.77.10:/);

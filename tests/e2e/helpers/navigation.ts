@@ -1,4 +1,4 @@
-/** Two ways to another address of the site. */
+/** Ways to another address of the site. */
 import type { Page } from '@playwright/test';
 
 /** Follows a link to `hash`. If the address were changed in another way, the router would load the page anew. */

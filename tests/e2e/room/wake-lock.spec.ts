@@ -1,5 +1,6 @@
 /** The silent video, under the page's real policy. Whether it keeps a screen on, only a real phone can show. */
 import { expect, test } from '../helpers/fixtures.ts';
+import { followLink } from '../helpers/navigation.ts';
 import { startEpoch, startRoom } from '../helpers/room.ts';
 
 test('without a wake lock, a video plays for as long as the tab has a seat', async ({ page }) => {
@@ -17,7 +18,7 @@ test('without a wake lock, a video plays for as long as the tab has a seat', asy
   expect(events).toEqual([]);
   await startEpoch({ tabs: [{ name: 'Ana', page }] });
   await expect.poll(() => events).toEqual(expect.arrayContaining(['playing', 'seeked']));
-  events.length = 0;
-  await page.goto('/#/rooms');
+  expect(events).not.toContain('pause');
+  await followLink(page, '#/rooms');
   await expect.poll(() => events).toContain('pause');
 });

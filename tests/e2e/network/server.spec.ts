@@ -1,8 +1,9 @@
-/** What a page shows of its server. The stories of `room-simulation` have a room that goes on without it. */
+/** What a page shows of its server. The stories of `room-simulation` show what works without it. */
 import { expect, test } from '../helpers/fixtures.ts';
 import { expectServerConnected } from '../helpers/health.ts';
 import { loadFresh } from '../helpers/navigation.ts';
 import { enterCode, startEpoch, startRoom, waitCommitted, writeKey } from '../helpers/room.ts';
+import { expectReadableWall } from '../helpers/wall.ts';
 
 test('a room shows that its server is gone and that it is back, and then its code works again', async ({
   server,
@@ -40,4 +41,15 @@ test('the cluster starts although the server has gone while the room was in its 
   await startEpoch({ tabs: [{ name: 'Ana', page }] });
   await writeKey(page, 'lunch', 'soup');
   await waitCommitted([{ name: 'Ana', page }], 'lunch', 'soup');
+});
+
+test('a wall says that its hall needs the lost server', async ({ server, page, consoleErrors }) => {
+  consoleErrors.expect(/WebSocket connection to .* failed|net::ERR_/);
+  await startRoom(page, 'Ana', server.url);
+  await startEpoch({ tabs: [{ name: 'Ana', page }] });
+  await page.evaluate(() => globalThis.synod.screen?.facilitatorActions.setHall(true));
+  await page.evaluate(() => globalThis.synod.screens.chooseSeat(false));
+  await server.kill();
+  await expect(page.getByText('The hall needs it')).toBeVisible();
+  await expectReadableWall(page);
 });

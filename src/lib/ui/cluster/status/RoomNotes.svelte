@@ -2,6 +2,7 @@
   import type { RoomHeader } from './room-header.ts';
   import type { RoomMoveActions } from './facilitation.ts';
   import MoveToNewRoom from './MoveToNewRoom.svelte';
+  import SignalingNote from './SignalingNote.svelte';
   import AddressChangeNote from '#ui/base/addresses/AddressChangeNote.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
@@ -57,8 +58,15 @@
     </span>
   </p>
 {/if}
+{#if header.signaling.text !== ''}
+  <p class="server"><SignalingNote signaling={header.signaling} /></p>
+{/if}
 
 <style>
+  .server {
+    padding: var(--s1) var(--s2);
+  }
+
   .note {
     gap: var(--s1) var(--s2);
     padding: var(--s1) var(--s2);

@@ -1,7 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import RoomNotes from '#ui/cluster/status/RoomNotes.svelte';
-  import SignalingNote from '#ui/cluster/status/SignalingNote.svelte';
   import Invite from './Invite.svelte';
   import LobbyBar from './LobbyBar.svelte';
   import LobbyGroups from './LobbyGroups.svelte';
@@ -29,9 +28,6 @@
   <LobbyBar {view} {actions} {lessonButtons} {menuItems} />
   <main>
     <RoomNotes {header} {actions} />
-    {#if header.signaling.text !== ''}
-      <p class="server"><SignalingNote signaling={header.signaling} /></p>
-    {/if}
     {#if isJoining}
       <section class="joining surface" aria-label="People">
         <LobbyPeople {view} {actions} {files} />
@@ -85,10 +81,6 @@
   main {
     flex: 1;
     overflow: auto;
-  }
-
-  .server {
-    padding: var(--s2) var(--s4) 0;
   }
 
   .joining {

@@ -3,7 +3,6 @@
   import Note from '#ui/base/kit/Note.svelte';
   import LinearizabilityCheckOffer from '#ui/cluster/measure/LinearizabilityCheckOffer.svelte';
   import RoomNotes from '#ui/cluster/status/RoomNotes.svelte';
-  import SignalingNote from '#ui/cluster/status/SignalingNote.svelte';
   import type { InspectorState } from '#ui/panels/inspector/inspector-state.svelte.ts';
   import type { RoomActions, RoomView } from './room-view.ts';
 
@@ -17,7 +16,6 @@
   }
   const { view, actions, inspector, children }: Props = $props();
   const { header, files } = $derived(view);
-  const isServerLost = $derived(['reconnecting', 'refused'].includes(header.signaling.state));
   const isFileOffered = $derived(
     header.protocol === 'own' &&
       header.seated &&
@@ -32,7 +30,6 @@
 </script>
 
 <RoomNotes {header} {actions} hasHeadline />
-{#if isServerLost}<SignalingNote signaling={header.signaling} />{/if}
 {#if isFileOffered && !(inspector.isOpen && inspector.tab === 'Replica')}
   <Note
     text="A facilitator offers you a file for your replica."

@@ -8,6 +8,7 @@ import {
 } from '#runtime/room/entry/rendezvous.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import * as v from 'valibot';
+import { lanAddressSchema, type LanAddress } from '#signaling/rules/lan-address.ts';
 import { parseRoomCode } from '#signaling/rules/messages.ts';
 import { isMemberId, type MemberId } from '#protocols/shared/contract/ids.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
@@ -102,6 +103,25 @@ export function findOtherSiteInvitation(own: readonly string[], pasted: string):
   const [link = null] = /https?:\/\/\S+?#\/r\/\S+/i.exec(pasted) ?? [];
   return link === null || own.some((url) => link.startsWith(`${url}#`)) ? null : link;
 }
+
+/** The addresses of the page's server in its networks, best first. */
+export async function fetchLanAddresses(
+  page: Page,
+): Promise<LanAddress[] | 'no answer' | 'static host'> {
+  const here = new URL(pageUrl(page));
+  const answer = await page.fetch(new URL('addresses', here)).catch(() => null);
+  // A proxy answers like this for a server that is down.
+  if (!answer || answer.status >= 500) return 'no answer';
+  const listed: unknown = await answer.json().catch(() => null);
+  if (!Array.isArray(listed)) return 'static host';
+  const addresses = listed.filter((address) => v.is(lanAddressSchema, address));
+  // If the port differs from the page's, there is a proxy, and only the proxy knows the right address.
+  return addresses.filter(({ url }) => new URL(url).port === here.port);
+}
+
+/** The address of the page at another address of its server. */
+export const pageUrlAt = (page: Page, { url }: LanAddress): string =>
+  new URL(url).origin + new URL(page.href()).pathname;
 
 /** Whether the page's own server also runs a PeerServer. */
 export async function hasOwnPeerServer(page: Page): Promise<boolean> {

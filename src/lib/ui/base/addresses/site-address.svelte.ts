@@ -2,10 +2,9 @@
  * The address at which other devices open this page. That is the page's own, unless it was opened as `localhost`. Then
  * the server lists the addresses of this machine, and the person may choose among them.
  */
-import * as v from 'valibot';
-import { addressWarning, lanAddressSchema, type LanAddress } from '#signaling/rules/lan-address.ts';
+import { addressWarning, type LanAddress } from '#signaling/rules/lan-address.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
-import { isLocalhostUrl, pageUrl } from './addresses.ts';
+import { fetchLanAddresses, isLocalhostUrl, pageUrl, pageUrlAt } from './addresses.ts';
 
 /** The name of the chosen interface, for all tabs of this browser. It outlasts a change of that interface's address. */
 const choiceKey = 'synod-interface';
@@ -30,12 +29,15 @@ export class SiteAddress {
 
   /** Without a query or a hash. */
   get url(): string {
-    return this.chosen ? this.#urlAt(this.chosen) : pageUrl(this.#platform);
+    return this.chosen ? pageUrlAt(this.#platform, this.chosen) : pageUrl(this.#platform);
   }
 
   /** Every known address of this page. */
   get allUrls(): string[] {
-    return [pageUrl(this.#platform), ...this.choices.map((address) => this.#urlAt(address))];
+    return [
+      pageUrl(this.#platform),
+      ...this.choices.map((address) => pageUrlAt(this.#platform, address)),
+    ];
   }
 
   /** Why other devices may not reach {@link url}; empty if nothing speaks against it. */
@@ -67,16 +69,11 @@ export class SiteAddress {
    * a static host does not answer this. `null`: no server answers, so the page came from the browser's copy.
    */
   async refresh(): Promise<boolean | null> {
-    const here = new URL(pageUrl(this.#platform));
-    const answer = await this.#platform.fetch(new URL('addresses', here)).catch(() => null);
-    // A proxy answers like this for a server that is down.
-    if (!answer || answer.status >= 500) return null;
-    const listed: unknown = await answer.json().catch(() => null);
-    if (!Array.isArray(listed)) return false;
-    if (!isLocalhostUrl(here.href)) return true;
-    const addresses = listed.filter((address) => v.is(lanAddressSchema, address));
-    // If the port differs from the page's, there is a proxy, and only the proxy knows the right address.
-    this.#update(addresses.filter(({ url }) => new URL(url).port === here.port));
+    const addresses = await fetchLanAddresses(this.#platform);
+    if (addresses === 'no answer') return null;
+    if (addresses === 'static host') return false;
+    if (!isLocalhostUrl(this.#platform.href())) return true;
+    this.#update(addresses);
     if (!this.#isFollowing) this.#follow();
     return true;
   }
@@ -96,9 +93,5 @@ export class SiteAddress {
     this.chosen = choices.find(({ name }) => name === wanted) ?? choices[0] ?? null;
     this.#announced ??= this.chosen;
     if (this.url !== before) this.onChange();
-  }
-
-  #urlAt({ url }: LanAddress): string {
-    return new URL(url).origin + new URL(this.#platform.href()).pathname;
   }
 }

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { TLSSocket } from 'node:tls';
 import sirv from 'sirv';
+import type { LanAddress } from '../rules/lan-address.ts';
 import { momentQuery } from '../rules/moment-query.ts';
 import { metricsContentType } from '../server/metrics.ts';
 import { isLocalRequest, isPrivateRequest } from './client-address.ts';
@@ -16,12 +17,12 @@ export interface SiteOptions {
   readonly stats: () => object;
   /** In Prometheus' text format. */
   readonly metrics: () => string;
-  /** URLs under which other devices reach this server at `port`. */
-  readonly lanUrls: (port: number) => readonly string[];
+  /** Where other devices reach this server at `port`. */
+  readonly lanAddresses: (port: number) => readonly LanAddress[];
 }
 
 /**
- * Tells a page that was opened as `localhost` which address to put into an invitation: a JSON array of URLs, best
+ * Tells a page that was opened as `localhost` which address to put into an invitation: a JSON array of {@link LanAddress}, best
  * first. It is empty for pages on other machines, and for requests through a mapped port (Docker): our own network
  * addresses may not work there.
  */
@@ -56,7 +57,7 @@ export function createSiteHandler({
   folder,
   stats,
   metrics,
-  lanUrls,
+  lanAddresses,
 }: SiteOptions): RequestListener {
   // `dev` looks at the disk for each request, so that a new build is served without a restart.
   const serveFile = sirv(folder, {
@@ -93,14 +94,13 @@ export function createSiteHandler({
     if (own === serverAddressesPath) {
       return respondWithJson(
         response,
-        isLocalRequest(request) ? lanUrls(request.socket.localPort ?? 0) : [],
+        isLocalRequest(request) ? lanAddresses(request.socket.localPort ?? 0) : [],
       );
     }
     if (!existsSync(join(folder, 'index.html'))) {
       return answer(response, 503, 'The page is not built yet. Run "npm run build", then reload.');
     }
-    // Ranges are not needed here, and sirv would throw at a range that ends before it starts.
-    delete request.headers.range;
+    if (!isSimpleRange(request.headers.range)) delete request.headers.range;
     const missing = (): void => answerMissing(request, response, folder);
     // A path without a file extension is the page, which finds its files by relative addresses.
     const isPage = !own.includes('.', own.lastIndexOf('/'));
@@ -109,6 +109,12 @@ export function createSiteHandler({
     response.once('pipe', (file: Readable) => closeTogether(file, request));
     serveFile(request, response, missing);
   };
+}
+
+/** Safari plays a video only from a server that answers ranges. sirv would throw at one that ends before it starts. */
+function isSimpleRange(range = ''): boolean {
+  const [, first, last] = /^bytes=(\d{1,9})-([1-9]\d{0,8})?$/.exec(range) ?? [];
+  return first !== undefined && Number(first) <= Number(last ?? first);
 }
 
 /** A person who has opened the address gets a page with ways to go on. */

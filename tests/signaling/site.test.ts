@@ -10,7 +10,9 @@ import { createSiteHandler } from '#signaling/network/site.ts';
 
 const stats = () => ({ rooms: 2, connections: 3 });
 const metrics = () => 'synod_rooms 2\n';
-const lanUrls = (at: number) => [`http://192.0.2.1:${at}/`];
+const lanAddresses = (at: number) => [
+  { url: `http://192.0.2.1:${at}/`, name: 'wlan0', kind: 'wifi' } as const,
+];
 
 let parent: string;
 let server: Server;
@@ -35,7 +37,7 @@ beforeAll(async () => {
   writeFileSync(`${script}.br`, 'in brotli');
   writeFileSync(join(parent, 'secret.txt'), 'SECRET');
   writeFileSync(join(parent, 'build-secret/secret.txt'), 'SECRET');
-  server = createServer(createSiteHandler({ folder, stats, metrics, lanUrls }));
+  server = createServer(createSiteHandler({ folder, stats, metrics, lanAddresses }));
   server.listen(0);
   await once(server, 'listening');
   port = (server.address() as AddressInfo).port;
@@ -47,9 +49,9 @@ afterAll(() => {
 });
 
 /** The whole answer, head and body, as text. */
-async function ask(path: string, method = 'GET', head = ''): Promise<string> {
+async function ask(path: string, method = 'GET', head = '', host = 'localhost'): Promise<string> {
   const socket = connect(port, 'localhost');
-  socket.write(`${method} ${path} HTTP/1.1\r\nHost: x\r\nConnection: close\r\n${head}\r\n`);
+  socket.write(`${method} ${path} HTTP/1.1\r\nHost: ${host}\r\nConnection: close\r\n${head}\r\n`);
   let answer = '';
   for await (const chunk of socket) answer += String(chunk);
   return answer;
@@ -165,6 +167,13 @@ test('nothing outside the folder is served, however the path is written', async 
   expect(await ask('/')).toContain('the page');
 });
 
+test('a range is answered, as Safari needs it for a video', async () => {
+  const part = (range: string) => ask('/favicon.svg', 'GET', `Range: bytes=${range}\r\n`);
+  expect(await part('0-1')).toMatch(/^HTTP\/1.1 206[^]*bytes 0-1\/6[^]*\n<s$/);
+  expect(await part('4-99')).toMatch(/bytes 4-5\/6/);
+  expect(await part('99-')).toMatch(/^HTTP\/1.1 416/);
+});
+
 test('an invalid range gets the whole file', async () => {
   for (const range of ['bytes=5-2', 'bytes=a-b', 'bytes=-1', 'x']) {
     expect(await ask('/favicon.svg', 'GET', `Range: ${range}\r\n`)).toContain('<svg/>');
@@ -191,12 +200,19 @@ test('/metrics is text for Prometheus', async () => {
 });
 
 test('/addresses tells this machine how others reach this server', async () => {
-  expect(await ask('/addresses')).toContain(`["http://192.0.2.1:${port}/"]`);
+  expect(await ask('/addresses')).toContain(JSON.stringify(lanAddresses(port)));
 });
+
+test.each(['tunnel.example', 'localhost.example', '127.0.0.1.example'])(
+  '/addresses is empty for a page at %s, although it connects from this machine',
+  async (host) => {
+    expect(await ask('/addresses', 'GET', '', host)).toMatch(/\r\n\[\]$/);
+  },
+);
 
 test('without a build, a sentence says what to do', async () => {
   const bare = createServer(
-    createSiteHandler({ folder: join(parent, 'nowhere'), stats, metrics, lanUrls }),
+    createSiteHandler({ folder: join(parent, 'nowhere'), stats, metrics, lanAddresses }),
   ).listen(0);
   await once(bare, 'listening');
   const response = await fetch(`http://localhost:${(bare.address() as AddressInfo).port}/`);

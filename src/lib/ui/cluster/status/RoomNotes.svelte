@@ -2,6 +2,8 @@
   import type { RoomHeader } from './room-header.ts';
   import type { GoneBotsView, RoomMoveActions } from './facilitation.ts';
   import MoveToNewRoom from './MoveToNewRoom.svelte';
+  import SignalingNote from './SignalingNote.svelte';
+  import AddressChangeNote from '#ui/base/addresses/AddressChangeNote.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import {
@@ -31,6 +33,7 @@
 {#if header.problem !== ''}<p class="note problem row wrap" role="alert">
     <Text value={header.problem} />
   </p>{/if}
+<AddressChangeNote />
 {#each absences as absence (absence.home)}
   <!-- Not read aloud at each change: it counts the seconds. -->
   <div class="note gone row wrap">
@@ -71,8 +74,15 @@
     </span>
   </p>
 {/if}
+{#if header.signaling.text !== ''}
+  <p class="server"><SignalingNote signaling={header.signaling} /></p>
+{/if}
 
 <style>
+  .server {
+    padding: var(--s1) var(--s2);
+  }
+
   .note {
     gap: var(--s1) var(--s2);
     padding: var(--s1) var(--s2);

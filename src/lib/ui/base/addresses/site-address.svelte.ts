@@ -1,0 +1,97 @@
+/**
+ * The address at which other devices open this page. That is the page's own, unless it was opened as `localhost`. Then
+ * the server lists the addresses of this machine, and the person may choose among them.
+ */
+import { addressWarning, type LanAddress } from '#signaling/rules/lan-address.ts';
+import type { PagePlatform } from '#runtime/platform/platform.ts';
+import { fetchLanAddresses, isLocalhostUrl, pageUrl, pageUrlAt } from './addresses.ts';
+
+/** The name of the chosen interface, for all tabs of this browser. It outlasts a change of that interface's address. */
+const choiceKey = 'synod-interface';
+/** Pause between two questions to the server. */
+const refreshMs = 3_000;
+
+export class SiteAddress {
+  /** Best first. Empty on every machine but the server's. */
+  choices = $state.raw<readonly LanAddress[]>([]);
+  /** `null` without choices. */
+  chosen = $state.raw<LanAddress | null>(null);
+  /** Called after {@link url} has changed. */
+  onChange: () => void = () => undefined;
+  readonly #platform: PagePlatform;
+  /** The address that guests may have scanned. */
+  #announced = $state.raw<LanAddress | null>(null);
+  #isFollowing = false;
+
+  constructor(platform: PagePlatform) {
+    this.#platform = platform;
+  }
+
+  /** Without a query or a hash. */
+  get url(): string {
+    return this.chosen ? pageUrlAt(this.#platform, this.chosen) : pageUrl(this.#platform);
+  }
+
+  /** Every known address of this page. */
+  get allUrls(): string[] {
+    return [
+      pageUrl(this.#platform),
+      ...this.choices.map((address) => pageUrlAt(this.#platform, address)),
+    ];
+  }
+
+  /** Why other devices may not reach {@link url}; empty if nothing speaks against it. */
+  get warning(): string {
+    if (this.chosen) return addressWarning(this.chosen);
+    if (!isLocalhostUrl(this.url)) return '';
+    return 'Other devices cannot open this link. Join a network, or open Synod at this device’s network address.';
+  }
+
+  /** Whether the address differs from that at the last call of {@link acknowledge}. */
+  get hasChanged(): boolean {
+    return this.chosen !== null && this.chosen.url !== this.#announced?.url;
+  }
+
+  acknowledge(): void {
+    this.#announced = this.chosen;
+  }
+
+  /** Choosing the best address leaves the choice to the server again. */
+  choose(name: string): void {
+    const { browserStorage } = this.#platform;
+    if (name === this.choices[0]?.name) browserStorage.drop(choiceKey);
+    else browserStorage.set(choiceKey, name);
+    this.#update(this.choices);
+  }
+
+  /**
+   * Asks the server for its addresses; a page at `localhost` then keeps asking. Resolves to whether the server is ours:
+   * a static host does not answer this. `null`: no server answers, so the page came from the browser's copy.
+   */
+  async refresh(): Promise<boolean | null> {
+    const addresses = await fetchLanAddresses(this.#platform);
+    if (addresses === 'no answer') return null;
+    if (addresses === 'static host') return false;
+    if (!isLocalhostUrl(this.#platform.href())) return true;
+    this.#update(addresses);
+    if (!this.#isFollowing) this.#follow();
+    return true;
+  }
+
+  #follow(): void {
+    this.#isFollowing = true;
+    this.#platform.clock.setTimeout(
+      () => void this.refresh().then(() => this.#follow()),
+      refreshMs,
+    );
+  }
+
+  #update(choices: readonly LanAddress[]): void {
+    const before = this.url;
+    const wanted = this.#platform.browserStorage.get(choiceKey);
+    this.choices = choices;
+    this.chosen = choices.find(({ name }) => name === wanted) ?? choices[0] ?? null;
+    this.#announced ??= this.chosen;
+    if (this.url !== before) this.onChange();
+  }
+}

@@ -114,6 +114,10 @@ test(
       (await readRoomView(viewer, 'members')).flatMap(({ link }) => link?.path ?? []);
     await expect.poll(() => pathsOn(page)).toEqual(['direct', 'direct']);
 
+    const note = page.getByText('The PeerServer does not answer.');
+    await expect(note).toBeHidden();
+    await press(page.getByRole('button', { name: (await readRoomView(page, 'header')).code }));
+    await expect(note).toBeVisible();
     await peers.restart();
     for (const tab of tabs) await expect.poll(() => signalingOn(tab)).toBe('connected');
     const guest = await browser.newPage({ reducedMotion: 'reduce' });

@@ -56,7 +56,7 @@ test.each([
   [
     2,
     2,
-    'Bot 1 and Bot 2 are gone with the tab of Ana, and come back with it. Or you can start an empty cluster.',
+    'This tab reaches no other. If its network works, Bot 1 and Bot 2 are gone with the tab of Ana, and come back with it. Or you can start an empty cluster.',
     [],
   ],
   [

@@ -211,6 +211,21 @@ test.each([
   expect([failure, reached.includes('a demo')]).toEqual([null, true]);
 });
 
+test('nobody waits for a tab whose person has pressed Cancel, also if it is the first', () =>
+  play(async (room) => {
+    const ana = await pressRun(room, 'pbft', ['opens', 'opens', 'slow']);
+    await room.pass(3_000);
+    tabAt(room, 1).tab.navigate('#/rooms');
+    await room.pass(3_000);
+    expect(ana.tab.app?.tabs.awaitedTabs).toBe(1);
+    ana.tab.navigate('#/rooms');
+    await room.pass(500);
+    expect([ana, tabAt(room, 2)].map(({ tab }) => tab.app?.tabs.skipsLobbyOf)).toEqual([
+      null,
+      null,
+    ]);
+  }));
+
 test('if the first tab closes before the start, another one shows the lobby, and starts with its bots', () =>
   play(async (room) => {
     const ana = await pressRun(room, 'raft', ['opens', 'slow', 'blocked']);

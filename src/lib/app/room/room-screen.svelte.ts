@@ -28,6 +28,7 @@ import { RoomLies } from '#ui/cluster/lies/room-lies.ts';
 import { EventLog } from '#ui/cluster/model/events/event-log.ts';
 import { doorViewOf } from '#ui/panels/people/door-view.ts';
 import { rollCallViewOf } from '#ui/panels/people/roll-call-view.ts';
+import { withServerLoss } from '#ui/cluster/status/server-loss.ts';
 import { facilitationOf } from '#ui/cluster/status/facilitation.ts';
 import { pendingStepsInRoom } from '#ui/panels/controls/by-hand/room-steps.ts';
 import { RoomApplications } from '#features/workshop/in-room/room-applications.ts';
@@ -398,7 +399,7 @@ export class RoomScreen {
     const seats = liveSeatViewsOf(session, seatTrackers, now, this.#cluster?.forks.found);
     const { facilitator, group, bots } = this.#handle;
     const mayOrder = facilitator.isOpen;
-    const signaling = this.#signaling;
+    const signaling = withServerLoss(this.#signaling, this.#handle);
     const problem = this.#problem;
     const facilitation = facilitationOf(this.#handle);
     const nextEpoch = nextEpochOf(this.#handle);

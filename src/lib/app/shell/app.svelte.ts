@@ -157,6 +157,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     use: 'for guests' | 'for this browser' = 'for guests',
   ): Promise<void> {
     return this.#enterFromOutside(async () => {
+      this.problem = '';
       if (use === 'for this browser') await this.rendezvous.allowWithoutServer();
       if (!(await this.#checkRendezvous())) return;
       this.#onOpen = onOpen;
@@ -483,6 +484,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
 
   #leave(reason: CloseReason): void {
     this.#stopListening();
+    this.tabs.onLeave();
     this.screens.close();
     if (this.place.at === 'hall') this.place = { at: 'entering' };
     this.#session?.leave(reason);

@@ -2,6 +2,7 @@
 import type { PeerServerConfig } from '#runtime/room/entry/rendezvous.ts';
 import { loadPeerServerConfig } from '#runtime/room/entry/room-record.ts';
 import type { Seat } from '#runtime/room/seats/seats.ts';
+import { delay } from '#runtime/tab/clock.ts';
 import { parseRoomCode } from '#signaling/rules/messages.ts';
 import {
   parseFounderId,
@@ -21,6 +22,9 @@ const publicPlace: PeerServerConfig = {
 };
 /** The optional PeerServer of our own server, relative to the page. */
 const ownPlace: PeerServerConfig = { server: 'peerjs/', ice: '' };
+
+/** A network that drops all packets lets a request wait for minutes. A demo waits this long, in ms. */
+const siteAnswerMsMax = 10_000;
 
 export const needsNetworkText =
   'A room needs a network, and this device reaches no server. The demos, lessons and “Try alone” work without one.';
@@ -73,7 +77,8 @@ export class RendezvousChoice {
    * public one would be a third party that nobody has asked for.
    */
   async allowWithoutServer(): Promise<void> {
-    if (this.place === null) await this.#discover();
+    if (this.place === null)
+      await Promise.race([this.#discover(), delay(this.#platform.clock, siteAnswerMsMax)]);
     if (this.hasOwnServer === null) this.place ??= ownPlace;
   }
 
@@ -100,7 +105,9 @@ export class RendezvousChoice {
 
   /** Goes back to the default. */
   reset(): void {
-    this.place = this.hasOwnServer === false ? (this.place ?? publicPlace) : null;
+    // A demo may have chosen the site's own PeerServer, which a static host does not have.
+    const chosen = this.place?.server === ownPlace.server ? null : this.place;
+    this.place = this.hasOwnServer === false ? (chosen ?? publicPlace) : null;
   }
 
   readonly actions = {

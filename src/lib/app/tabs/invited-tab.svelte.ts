@@ -12,7 +12,7 @@ import { openOwnTabChannel, type OwnTabChannel, type OwnTabMessage } from './tab
 /** What this class needs of the app. */
 interface InvitedApp {
   readonly platform: PagePlatform;
-  readonly tabs: Pick<OwnTabs, 'skipLobby'>;
+  readonly tabs: Pick<OwnTabs, 'onInvited'>;
   readonly rendezvous: { place: PeerServerConfig | null };
   join(address: string, name: string): Promise<void>;
 }
@@ -77,7 +77,7 @@ export class InvitedTab {
     this.problem = '';
     // The browser has given this tab a copy of its opener's storage: its seats, its agenda, the state of its games.
     for (const key of platform.tabStorage.keys()) platform.tabStorage.drop(key);
-    tabs.skipLobby(code);
+    tabs.onInvited(this.#ticket, code);
     rendezvous.place = parsePeerServerParams(address);
     await this.#app.join(address, name);
     const member = seatOfTab(platform, code);

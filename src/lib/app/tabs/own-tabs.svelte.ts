@@ -9,6 +9,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { RoomProtocolName } from '#protocols/registry.ts';
 import { areNamesConfusable } from '#signaling/rules/names.ts';
 import { hasLocalPath } from '#runtime/mesh/webrtc/local-path.ts';
+import { hasProvedKeyOverLink } from '#runtime/room/entry/guest-list.ts';
 import { repeatOnClock } from '#runtime/tab/clock.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
 import type { PeerServerConfig } from '#runtime/room/entry/rendezvous.ts';
@@ -67,12 +68,13 @@ const silentSecondsMax = 20;
 const fileAnswerMsMax = 700;
 
 /**
- * All tabs of the browser read these: the code of the newest demo's room, its bots that stand in for blocked tabs, and
- * the code again if WebRTC could not link its tabs.
+ * All tabs of the browser read these lists: the codes of the demos' rooms, their bots that stand in for blocked tabs, and
+ * the codes of those whose tabs WebRTC could not link. Each keeps its newest entries.
  */
 const demoKey = 'synod-demo';
 const standInsKey = 'synod-demo-bots';
 const noPathKey = 'synod-demo-no-path';
+const listedMax = 32;
 
 export class OwnTabs {
   /** The code of the room in which this tab shows no lobby, because the cluster starts by itself. */
@@ -86,6 +88,8 @@ export class OwnTabs {
   readonly #expected = new SvelteMap<string, ExpectedTab>();
   /** The room whose demo this tab is starting. */
   #starting: SeatingHost | null = null;
+  /** The ticket with which this tab came into its room. */
+  #ticket: string | null = null;
   #stopCountingSilence: () => void = () => undefined;
 
   constructor(app: OpeningApp) {
@@ -130,21 +134,34 @@ export class OwnTabs {
 
   /** Whether the room with this code began as a demo in this browser. */
   isDemo(code: string): boolean {
-    return this.#platform.browserStorage.get(demoKey) === code;
+    return this.#list(demoKey).includes(code);
   }
 
   /** Whether `bot` has its seat because the browser blocked a tab. */
   isStandIn(bot: MemberId): boolean {
-    return this.#platform.browserStorage.get(standInsKey)?.includes(bot) ?? false;
+    return this.#list(standInsKey).includes(bot);
   }
 
   /** Whether the demo in the room `code` has only bots because WebRTC could not link two tabs. */
   hasNoPath(code: string): boolean {
-    return this.#platform.browserStorage.get(noPathKey) === code;
+    return this.#list(noPathKey).includes(code);
+  }
+
+  /** This tab follows the invitation for `ticket` into the room `code`. */
+  onInvited(ticket: string, code: string): void {
+    this.#ticket = ticket;
+    this.#skipLobby(code, 0);
+  }
+
+  /** This tab leaves its room, so no other tab must wait for it. */
+  onLeave(): void {
+    this.#endStart();
+    if (this.#ticket) this.#channel.send({ type: 'cancel', ticket: this.#ticket });
+    this.#ticket = null;
   }
 
   /** Another tab is about to start the cluster of the room `code`, and waits for `awaited` tabs. */
-  skipLobby(code: string, awaited = 0): void {
+  #skipLobby(code: string, awaited: number): void {
     this.skipsLobbyOf = code;
     this.awaitedTabs = awaited;
     this.#stopCountingSilence();
@@ -169,6 +186,17 @@ export class OwnTabs {
     return `${title}. ${text} ${place.detail}`.trim();
   }
 
+  #list(key: string): readonly string[] {
+    return this.#platform.browserStorage.get(key)?.split(',') ?? [];
+  }
+
+  #addToList(key: string, entries: readonly string[]): void {
+    this.#platform.browserStorage.set(
+      key,
+      [...this.#list(key), ...entries].slice(-listedMax).join(),
+    );
+  }
+
   #expect(ticket: string, host: SeatingHost | null, seat: ExpectedTab['seat']): void {
     this.#expected.set(ticket, { host, seat, state: 'coming', name: '', member: null });
   }
@@ -178,7 +206,7 @@ export class OwnTabs {
     this.#starting = host;
     this.skipsLobbyOf = code;
     this.awaitedTabs = 0;
-    this.#platform.browserStorage.set(demoKey, code);
+    this.#addToList(demoKey, [code]);
     // An agenda that this tab still holds would make it a wall.
     host.seatChoice.choose(true);
     const stopReporting = repeatOnClock(clock, 1_000, () =>
@@ -206,12 +234,12 @@ export class OwnTabs {
       if (tab.seat === 'first cluster') this.#answer(ticket);
     }
     if (!hasPath) {
-      platform.browserStorage.set(noPathKey, code);
+      this.#addToList(noPathKey, [code]);
       return [];
     }
     const opened = tabs.filter(({ isBlocked }) => !isBlocked);
     await facilitatorActions.addBots(tabs.length - opened.length);
-    platform.browserStorage.set(standInsKey, botIdsOf(session).join());
+    this.#addToList(standInsKey, botIdsOf(session));
     const awaited = opened.map(({ ticket, window }) => ({
       member: () => this.#expected.get(ticket)?.member ?? null,
       isGivenUp: () => window?.closed || this.#expected.get(ticket)?.state === 'cancelled',
@@ -235,7 +263,7 @@ export class OwnTabs {
     if (message.type === 'cancel') this.#onCancel(message.ticket);
     if (!('code' in message) || message.code !== this.skipsLobbyOf) return;
     if (message.type === 'notStarting') this.skipsLobbyOf = null;
-    if (message.type === 'starting') this.skipLobby(message.code, message.awaited);
+    if (message.type === 'starting') this.#skipLobby(message.code, message.awaited);
   }
 
   #onCancel(ticket: string): void {
@@ -254,7 +282,9 @@ export class OwnTabs {
 
   #answer(ticket: string): void {
     const tab = this.#expected.get(ticket);
-    if (!tab || tab.member) return;
+    // A ticket is used up when its tab has linked. Until then, a reload asks again.
+    if (!tab || (tab.host && tab.member && hasProvedKeyOverLink(tab.host.session, tab.member)))
+      return;
     if (tab.state === 'noPath') this.#channel.send({ type: 'noPath', ticket });
     else if (!tab.host) {
       const problem = this.#entryProblem;

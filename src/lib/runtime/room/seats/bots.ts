@@ -129,17 +129,21 @@ export class Bots {
     this.dialAll();
   }
 
-  /** Adds `n` bots to this tab. Resolves to what went wrong, empty if nothing did. */
-  add(n: number): Promise<string> {
+  /** Adds `n` bots to this tab. If places are short, it takes those of bots that are gone. `problem` is empty if all went well. */
+  add(n: number): Promise<{ readonly added: readonly MemberId[]; readonly problem: string }> {
     return this.#working.run(async () => {
       const { platform } = this.#options;
       const room = this.#person?.handle.code ?? '';
+      const gone = n > botsMax - this.#configuredBots().length ? this.gone.map(({ id }) => id) : [];
+      await this.#updateConfig((bots) => bots.filter(({ id }) => !gone.includes(id)));
       const count = Math.min(n, botsMax - this.#configuredBots().length);
       const outcomes = await Promise.all(
         this.#freeNames(count).map((name) => createSeat(platform, { room, name, role: 'bot' })),
       );
-      await this.#start(outcomes.flatMap((outcome) => (outcome.ok ? outcome.seat : [])));
-      return outcomes.find((outcome) => !outcome.ok)?.error ?? '';
+      const seats = outcomes.flatMap((outcome) => (outcome.ok ? outcome.seat : []));
+      await this.#start(seats);
+      const problem = outcomes.find((outcome) => !outcome.ok)?.error ?? '';
+      return { added: seats.map(({ id }) => id), problem };
     });
   }
 

@@ -4,6 +4,7 @@
   import MoveToNewRoom from './MoveToNewRoom.svelte';
   import SignalingNote from './SignalingNote.svelte';
   import AddressChangeNote from '#ui/base/addresses/AddressChangeNote.svelte';
+  import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import {
@@ -51,11 +52,15 @@
   <div class="note gone row wrap">
     <Icon name="bot" size={18} />
     <span role="status"><Text value={describeGoneBots(goneBots, header)} /></span>
-    {#if header.facilitator}
-      <button type="button" onclick={() => actions.changeCluster({ state: goneBots.state })}>
-        <Text
-          value={goneBots.state === 'empty' ? 'Start empty with new bots' : 'Go on with new bots'}
-        />
+    {#if header.facilitator && goneBots.state === 'empty'}
+      <ConfirmButton
+        label="Start empty with new bots"
+        confirm="Lose all keys and values?"
+        onConfirm={() => actions.changeCluster({ state: 'empty' })}
+      />
+    {:else if header.facilitator}
+      <button type="button" onclick={() => actions.changeCluster({ state: 'carried' })}>
+        Go on with new bots
       </button>
     {/if}
   </div>
@@ -74,7 +79,7 @@
     </span>
   </p>
 {/if}
-{#if header.signaling.text !== ''}
+{#if header.signaling.text !== '' && !header.signaling.isOnlyForInvitation}
   <p class="server"><SignalingNote signaling={header.signaling} /></p>
 {/if}
 

@@ -9,6 +9,7 @@
   }
   const { signaling }: Props = $props();
   const words = {
+    connecting: 'connecting to the server',
     connected: 'server connected',
     reconnecting: 'server unreachable',
     refused: 'server refused this tab',

@@ -27,6 +27,8 @@ export interface GoneBotsView {
   readonly names: readonly string[];
   /** The people in whose tabs they ran. */
   readonly hosts: readonly string[];
+  /** This device reaches no other person, so it may be the one that is gone. */
+  readonly isAlone: boolean;
   /** How a cluster without them can begin. */
   readonly state: 'carried' | 'empty';
 }
@@ -153,6 +155,7 @@ function goneBotsOf({ session, bots }: Pick<RoomHandle, 'session' | 'bots'>): Go
   return {
     names: gone.map(({ id }) => memberNameTag(id)),
     hosts: [...new Set(gone.map(({ tab }) => tab))].map((id) => memberNameTag(id)),
+    isAlone: members.present().every(({ id }) => bots.isInTab(id)),
     state: stateAfterRemoval(session, isAbsent) ?? 'carried',
   };
 }

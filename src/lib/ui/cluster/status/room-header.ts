@@ -14,7 +14,6 @@ import type { WritingBlocker, WritingState } from '#runtime/room/writing/room-wr
 import { isVotingSeat, type SeatView } from '#ui/cluster/model/seat-view.ts';
 import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
 import { type FacilitationView, displayedFacilitatorOf } from './facilitation.ts';
-import { withServerLoss } from './server-loss.ts';
 import type { SignalingView } from './signaling-view.ts';
 import { quorumCountsOf } from './status-text.ts';
 
@@ -140,7 +139,7 @@ export function roomHeaderOf(
     recorded: roomConfig?.recorded ?? true,
     relayed: roomConfig?.relayed ?? false,
     ...quorumCountsOf(seats, protocol.quorum(voters.length, switches)),
-    signaling: withServerLoss(signaling, session),
+    signaling,
     seated: run?.seated ?? false,
     unseatedBecause: unseatedBecause(session),
     group: groupView(group),

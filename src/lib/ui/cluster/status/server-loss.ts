@@ -3,6 +3,7 @@
  * knows only its own links, and the others may still reach the server. So nothing here speaks of the whole room.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
@@ -10,7 +11,11 @@ import { linksByPeer } from '#ui/cluster/model/members.ts';
 import type { SignalingView } from './signaling-view.ts';
 
 /** Adds those sentences to `signaling`, while the server does not answer. */
-export function withServerLoss(signaling: SignalingView, session: RoomSession): SignalingView {
+export function withServerLoss(
+  signaling: SignalingView,
+  { session, via }: Pick<RoomHandle, 'session' | 'via'>,
+): SignalingView {
+  if (via === 'peers') return withPeerServerLoss(signaling, session);
   if (signaling.state !== 'reconnecting') return signaling;
   const names = membersWithoutDirectLink(session).map(memberNameTag);
   const links =
@@ -21,6 +26,17 @@ export function withServerLoss(signaling: SignalingView, session: RoomSession): 
     ? 'The hall needs it to watch, vote and write, and newcomers need it to join.'
     : 'Newcomers need it to join.';
   return { ...signaling, text: `${signaling.text} ${links} ${others}` };
+}
+
+/** No link runs through a PeerServer, and the tabs of one browser do not need it at all. */
+function withPeerServerLoss(
+  signaling: SignalingView,
+  { run, members }: RoomSession,
+): SignalingView {
+  const more =
+    signaling.state === 'reconnecting' ? ' No new link to another device can be made now.' : '';
+  const isOnlyForInvitation = run !== null && members.present().length > 1;
+  return { ...signaling, text: signaling.text + more, isOnlyForInvitation };
 }
 
 /** Among those whom the server had last. */

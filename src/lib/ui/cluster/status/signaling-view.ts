@@ -2,17 +2,20 @@
 import type { SignalingState } from '#runtime/room/entry/signaling-client.ts';
 
 export interface SignalingView {
-  readonly state: 'connected' | 'reconnecting' | 'refused' | 'none';
+  readonly state: 'connecting' | 'connected' | 'reconnecting' | 'refused' | 'none';
   /** A sentence that says what to do; empty if all is well. */
   readonly text: string;
+  /** Set if `text` matters only to somebody who invites another device. */
+  readonly isOnlyForInvitation?: boolean;
 }
 
 const noAnswer = 'The signaling server does not answer.';
 
 export function signalingView(state: SignalingState): SignalingView {
   switch (state.state) {
+    case 'connecting':
     case 'connected':
-      return { state: 'connected', text: '' };
+      return { state: state.state, text: '' };
     case 'refused':
       return { state: 'refused', text: state.why };
     case 'waiting':
@@ -21,11 +24,8 @@ export function signalingView(state: SignalingState): SignalingView {
       return { state: 'refused', text: 'The room runs another version.' };
     case 'closed':
       return { state: 'none', text: '' };
-    default:
-      return {
-        state: 'reconnecting',
-        text: state.state === 'reconnecting' && state.why !== '' ? state.why : noAnswer,
-      };
+    case 'reconnecting':
+      return { state: 'reconnecting', text: state.why || noAnswer };
   }
 }
 

@@ -58,7 +58,7 @@ export function describeFacilitatorAbsence(
 
 /** `Bot 1 and Bot 2 are gone with the tab of Ana, and come back with it.` */
 export function describeGoneBots(
-  { names, hosts, state }: GoneBotsView,
+  { names, hosts, isAlone, state }: GoneBotsView,
   { facilitator, facilitatorName }: Pick<RoomHeader, 'facilitator' | 'facilitatorName'>,
 ): string {
   const [are, come] = names.length === 1 ? ['is', 'comes'] : ['are', 'come'];
@@ -66,7 +66,9 @@ export function describeGoneBots(
   const gone = `${formatShortList(names)} ${are} gone with the ${tab} of ${formatShortList(hosts)}, and ${come} back with ${it}.`;
   const cluster =
     state === 'carried' ? 'a cluster with the same keys and values' : 'an empty cluster';
-  return `${gone} Or ${facilitator ? 'you' : facilitatorName} can start ${cluster}.`;
+  const offer = `${facilitator ? 'you' : facilitatorName} can start ${cluster}.`;
+  if (!isAlone) return `${gone} Or ${offer}`;
+  return `This tab reaches no other. If its network works, ${gone} Or ${offer}`;
 }
 
 /** `Ana and Ben`: the founder first. */

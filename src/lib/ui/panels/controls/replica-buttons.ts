@@ -70,6 +70,8 @@ export interface ReplicaPanelState extends OutageRemainder {
   readonly unstoredWrites: number;
   readonly liar: Pick<LiarView, 'lying' | 'refusedBecause' | 'isDeclared' | 'doing' | 'waitsFor'>;
   readonly frozen: boolean;
+  /** Set if the cluster has committed its end, and the next one has not begun. */
+  readonly hasEnded?: boolean;
   readonly wipeDisabledBecause: string | null;
   readonly terms: Terms;
 }
@@ -226,6 +228,7 @@ function forecastOf(state: ReplicaPanelState): DockLine {
     after: terms.withoutLeader(waitMs),
     tone: 'plain',
   };
+  if (state.hasEnded) return { main: 'This cluster has ended.', tone: 'plain' };
   if (state.lacksCommander) return leaderless;
   const outlook = canCommit ? 'goes on' : 'may go on';
   if (others >= quorum) {
@@ -288,6 +291,7 @@ export function replicaPanelViewInRoom(
     unstoredWrites: run.lostWrites.unstored?.writes ?? 0,
     liar,
     frozen: freeze.frozen,
+    hasEnded: header.facilitation.isBetweenEpochs,
     wipeDisabledBecause: wipeDisabledBecause(session),
     terms: protocolNamed(run.setting.protocol).terms,
   });

@@ -132,10 +132,8 @@ export class ClusterStarter {
   ): Promise<void> {
     const { bots, session } = this.#handle;
     const isObsolete = (): boolean => this.#epoch !== epoch;
-    const before = bots.handles;
-    const problem = missing > 0 ? await bots.add(missing) : '';
+    const { added, problem } = missing > 0 ? await bots.add(missing) : { added: [], problem: '' };
     if (problem !== '') return this.#onProblem(problem);
-    const added = bots.handles.filter((bot) => !before.includes(bot)).map((bot) => bot.session.id);
     // The tab's person signs the roster, also if a bot's screen is shown.
     const person = bots.sessions[0] ?? session;
     const isLinked = (id: MemberId): boolean => isReachableMember(person, id);

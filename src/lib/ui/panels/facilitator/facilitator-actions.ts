@@ -142,7 +142,7 @@ export function facilitatorActionsOf(
     askPairing: (code) => pairing.ask(code),
     endPairing: () => pairing.end(),
     async addBots(more) {
-      onProblem((await beforeStart(handle.bots.add(more))) ?? '');
+      onProblem((await beforeStart(handle.bots.add(more))).problem);
     },
     async giveSeat({ person, bot, by }) {
       const { run } = session;

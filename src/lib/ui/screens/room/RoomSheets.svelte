@@ -7,6 +7,7 @@
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import Legend from '#ui/cluster/stage/legend/Legend.svelte';
+  import SignalingNote from '#ui/cluster/status/SignalingNote.svelte';
   import { facilitatorNames } from '#ui/cluster/status/status-text.ts';
   import EpochSheet from '#ui/panels/epoch/EpochSheet.svelte';
   import PairingCodeForm from '#ui/panels/people/PairingCodeForm.svelte';
@@ -27,6 +28,7 @@
 
 {#if sheet === 'invite'}
   <Sheet title="Invite" {onClose}>
+    {#if header.signaling.text !== ''}<p><SignalingNote signaling={header.signaling} /></p>{/if}
     <Invite code={header.code} url={header.inviteUrl} tabUrl={header.tabUrl} />
     <AddressChangeNote />
   </Sheet>

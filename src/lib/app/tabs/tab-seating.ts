@@ -1,7 +1,6 @@
 /** Gives seats to the tabs that this tab has opened: in the first cluster of a demo, or later in place of a bot. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { hasProvedKeyOverLink } from '#runtime/room/entry/guest-list.ts';
-import { isReachableMember } from '#runtime/room/entry/promote-guests.ts';
+import { hasProvedKeyOverLink, isReachableMember } from '#runtime/room/entry/guest-list.ts';
 import { waitUntil } from '#runtime/room/wait-until.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';

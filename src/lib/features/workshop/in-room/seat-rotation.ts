@@ -12,7 +12,8 @@ import {
   withSeatOffers,
   type SeatHistory,
 } from '#features/workshop/lessons/roles/seat-queue.ts';
-import { isReachableMember, promoteGuests } from '#runtime/room/entry/promote-guests.ts';
+import { isReachableMember } from '#runtime/room/entry/guest-list.ts';
+import { promoteGuests } from '#runtime/room/entry/promote-guests.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 
 /** The turns are on this tab's disk, so they outlast a reload. Another facilitator counts its own. */

@@ -24,6 +24,15 @@ export type ListedGuest = v.InferOutput<typeof guestSchema>;
 export const hasProvedKeyOverLink = (session: RoomSession, id: MemberId): boolean =>
   id === session.id || session.relays.keyOf(id) !== null;
 
+/** Whether `id` is here as a member, and hears this tab. */
+export function isReachableMember(session: RoomSession, id: MemberId): boolean {
+  const { members, roomConfig, mesh } = session;
+  if (id === session.id) return true;
+  if (!members.get(id)?.present || !hasProvedKeyOverLink(session, id)) return false;
+  const isLinked = mesh.links().some(({ peer, state }) => peer === id && state === 'up');
+  return !session.isInHall(id) && (isLinked || (roomConfig?.relayed ?? false));
+}
+
 export class GuestList {
   readonly #session: RoomSession;
   #guests: readonly ListedGuest[] = [];

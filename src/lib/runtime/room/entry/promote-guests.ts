@@ -6,7 +6,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { fullMeshMembersMax } from '../relays/relay-manager.ts';
 import type { RoomSession } from '../session.ts';
 import { waitUntil } from '../wait-until.ts';
-import { hasProvedKeyOverLink } from './guest-list.ts';
+import { isReachableMember } from './guest-list.ts';
 import type { RoomHandle } from './room-entry.ts';
 import { chooseSubstitutes, type UncalledGuest } from './substitutes.ts';
 
@@ -32,15 +32,6 @@ export interface SeatCall {
   readonly seats: number;
   /** Those of `line` who are members already, and need no call. */
   readonly members?: readonly MemberId[];
-}
-
-/** Whether `id` is here as a member, and hears this tab. */
-export function isReachableMember(session: RoomSession, id: MemberId): boolean {
-  const { members, roomConfig, mesh } = session;
-  if (id === session.id) return true;
-  if (!members.get(id)?.present || !hasProvedKeyOverLink(session, id)) return false;
-  const isLinked = mesh.links().some(({ peer, state }) => peer === id && state === 'up');
-  return !session.isInHall(id) && (isLinked || (roomConfig?.relayed ?? false));
 }
 
 /** Whether `id` has a seat in this epoch or the next, or is in a group. */

@@ -13,7 +13,7 @@ import type { ChannelSource } from '#runtime/mesh/channel.ts';
 import { MemberMultiplexer } from '#runtime/mesh/member-multiplexer.ts';
 import { botsMax, type RoomConfig } from '../config/room-config.ts';
 import type { RoomConfigUpdate } from '../config/config-store.ts';
-import { isReachableMember } from '../entry/promote-guests.ts';
+import { isReachableMember } from '../entry/guest-list.ts';
 import { isSeatHeld } from '../entry/seat-claim.ts';
 import type { RoomHandle } from '../entry/room-entry.ts';
 import { openConnectedMember, type ConnectedMember } from '../connected-member.ts';

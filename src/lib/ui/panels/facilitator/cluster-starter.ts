@@ -1,7 +1,8 @@
 /** Starts the first cluster of a room, or changes the running one. Both add the bots that are missing. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { protocolNamed, seatsEnough } from '#protocols/registry.ts';
-import { isReachableMember, promoteGuests } from '#runtime/room/entry/promote-guests.ts';
+import { isReachableMember } from '#runtime/room/entry/guest-list.ts';
+import { promoteGuests } from '#runtime/room/entry/promote-guests.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import { stateAfterRemoval } from '#runtime/room/epoch/removed-seats.ts';
 import { waitUntil } from '#runtime/room/wait-until.ts';

@@ -543,9 +543,10 @@ const falseShares: Kind = {
 };
 
 /** HB20. The second vote has a valid share too, where certificates are aggregates. */
-const voteTwice: Kind = twoVotes('HB20', ['E2'], (message, self) => {
+const voteTwice: Kind = twoVotes('HB20', ['E2'], (message, { self, state }) => {
   if (message.type !== 'VOTE' || !isOwn(message, self)) return null;
   const { body } = message.statement;
+  if (!state.nodes.get(body.block)?.block?.batch.length) return null;
   return withBody(message, { ...body, block: madeUpDigest(body.block) });
 });
 

@@ -3,7 +3,6 @@
  * proof.
  */
 import type { BehaviourKind, LiarContext } from '#protocols/shared/checking/behaviour.ts';
-import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { send, victimsOf } from './edits.ts';
 import { isSend } from './liar.ts';
@@ -16,17 +15,19 @@ export const madeUpDigest = (digest: string): string => sha256Hex(`not ${digest}
  * go to the same replicas. If the vote is for no victim, as when a leader of HotStuff collects its own, the first victim
  * gets both.
  *
- * @param otherVote the same vote for something else; `null` if `message` is no vote of `self`
+ * @param otherVote the same vote for something else; `null` unless `message` is the liar's vote for a command. People
+ * could not tell two votes about an empty block apart
  */
 export function twoVotes<M, S, N>(
   id: string,
   convictedBy: readonly string[],
-  otherVote: (message: M, self: ReplicaId) => M | null,
+  otherVote: (message: M, liar: LiarContext<M, S, N>) => M | null,
 ): BehaviourKind<M, S, N> {
   return {
     id,
     title: 'Sign two different votes',
     waitsFor: 'command',
+    needsOwnVote: true,
     forecast: () => 'Only one of them counts. A replica that gets both convicts you.',
     convictedBy,
     isSkippedByRandomRuns: true,
@@ -34,7 +35,7 @@ export function twoVotes<M, S, N>(
       const victims = victimsOf(behaviour, liar);
       return (event, step) =>
         step(event).flatMap((effect) => {
-          const other = isSend(effect) ? otherVote(effect.message, liar.self) : null;
+          const other = isSend(effect) ? otherVote(effect.message, liar) : null;
           if (!isSend(effect) || other === null) return [effect];
           const addressed = victims.filter((victim) => effect.to.includes(victim));
           const witnesses = addressed.length > 0 ? addressed : victims.slice(0, 1);
@@ -63,6 +64,7 @@ export function inEitherRole<M, S, N>(
     id,
     title: 'Tell two halves two different things',
     waitsFor: 'command',
+    needsOwnVote: true,
     forecast: (room) =>
       room.liars <= room.f
         ? 'You propose two commands, or vote twice if somebody else leads by then. The others compare, and convict you.'

@@ -111,6 +111,8 @@ export interface BehaviourKind<M, S, N> {
    */
   readonly title: string;
   readonly waitsFor: LieOccasion;
+  /** Set if it changes the liar's own votes. Then it also waits while the honest replica casts none. */
+  readonly needsOwnVote?: true;
   /** The expected effect in this room, in one sentence. */
   forecast(room: LiarsRoom): string;
   /** The kinds of evidence that may convict the liar; empty if the lie is harmless or cannot be proved. */

@@ -305,10 +305,11 @@ const falseProof = editing(
 );
 
 /** TL10. After a failed round, the second prevote also goes against the liar's lock. */
-const voteTwice: Kind = twoVotes('TL10', ['E2', 'E14'], (message, self) => {
+const voteTwice: Kind = twoVotes('TL10', ['E2', 'E14'], (message, { self }) => {
   if (message.type !== 'PREVOTE' || !isOwn(message, self)) return null;
-  const digest = madeUpDigest(message.statement.body.digest ?? '');
-  return withBody(message, { digest, validRound: null });
+  const { digest } = message.statement.body;
+  if (digest === null) return null;
+  return withBody(message, { digest: madeUpDigest(digest), validRound: null });
 });
 
 /** Lies that do more together: a fork in one round, a fork across rounds, both at once, hidden locks, and twins. */

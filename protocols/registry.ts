@@ -88,6 +88,11 @@ export function seatsEnough(name: RoomProtocolName, on: readonly string[] = []):
   return seats;
 }
 
+/** The switches that are on in a free room or a demo, until somebody turns them off. */
+export function defaultRoomSwitches(name: RoomProtocolName): string[] {
+  return protocolNamed(name).switches.flatMap((one) => (one.isOnInRooms ? one.name : []));
+}
+
 export interface ProtocolChoice<Name = ProtocolName> extends Omit<Form, 'of'> {
   readonly name: Name;
 }

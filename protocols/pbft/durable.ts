@@ -2,7 +2,8 @@
  * What PBFT keeps on disk: `view`, its own `viewChange` to it, the `newView` that installed it, and V of the NEW-VIEW
  * that it sent itself. By sequence number: accepted `pre`-prepares, `batch`es and `prepared` certificates. `executed` is
  * the last executed slot, kept only if reads need it. The pre-prepare determines this replica's PREPARE,
- * and the certificate its COMMIT, so it sends the same again after a restart (P22).
+ * and the certificate its COMMIT, so it sends the same again after a restart (P22). `complaints` are the last f + 1 that
+ * made it leave a view (P25).
  */
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
@@ -14,10 +15,12 @@ import {
   type Signed,
 } from '#protocols/shared/kit/signatures/signed.ts';
 import {
+  complaintsSchema,
   newViewSchema,
   preparedCertificateSchema,
   prePrepareSchema,
   viewChangeSchema,
+  type Complaint,
   type NewView,
   type PreparedCertificate,
   type PrePrepare,
@@ -35,6 +38,10 @@ export function viewWrite(view: number): Write {
 
 export function viewChangeWrite(viewChange: ViewChange): Write {
   return putWrite('viewChange', viewChange);
+}
+
+export function complaintsWrite(certificate: readonly Signed<Complaint>[]): Write {
+  return putWrite('complaints', certificate);
 }
 
 /** Writes only V of this replica's own NEW-VIEW: O follows from it (P17). */
@@ -86,6 +93,7 @@ export interface Recovered extends Stored {
   readonly ok: true;
   readonly view: number;
   readonly viewChange: ViewChange | null;
+  readonly complaints: readonly Signed<Complaint>[] | null;
   readonly newView: Signed<NewView> | null;
   readonly newViewSaid: Pick<NewView, 'view' | 'viewChanges'> | null;
   readonly slots: ReadonlyMap<number, RecoveredSlot>;
@@ -106,6 +114,7 @@ function readAll(durable: DurableState): Recovered {
     ...readStored(durable),
     view: readAt(durable, integerSchema, 'view') ?? 0,
     viewChange: readAt(durable, viewChangeSchema, 'viewChange'),
+    complaints: readAt(durable, complaintsSchema, 'complaints'),
     newView: readAt(durable, signedSchema(newViewSchema), 'newView'),
     newViewSaid: readAt(durable, newViewSaidSchema, 'newViewSaid'),
     slots,

@@ -77,6 +77,19 @@ const events = {
     '{who} does not count the {kind} of {from} for slot {n}: {reason}',
     { rule: { 'of-primary': 'P6', 'second-digest': 'P7' } },
   ),
+  complained: event(
+    'election',
+    {
+      late: replica,
+      reason: oneOfField({
+        'request-late': 'a command has waited[ for {waited}]',
+        'new-view-late': 'the view did not begin[ within {waited}]',
+      }),
+    },
+    '{who} complains about {late} as the primary: {reason}',
+    { rule: 'P24' },
+  ),
+  complaintWithdrawn: event('plain', {}, '{who} withdraws the complaint', { rule: 'P26' }),
   /** `primary`: of the view that the replica asks for; `late`: of the view that it leaves. */
   viewChangeStarted: event(
     'election',
@@ -88,10 +101,18 @@ const events = {
         'request-late': 'a command has waited[ for {waited}] with {late} as the primary',
         'new-view-late': '{late} did not begin the previous view[ within {waited}]',
         'others-move': 'f + 1 others move on, and one of them is honest',
+        complaints: 'f + 1 replicas have complained about {late}',
       }),
     },
     '{who} asks for view {view}, with {primary} as its primary: {reason}',
-    { rule: { 'request-late': 'P14', 'new-view-late': 'P19', 'others-move': 'P20' } },
+    {
+      rule: {
+        'request-late': 'P14',
+        'new-view-late': 'P19',
+        'others-move': 'P20',
+        complaints: 'P25',
+      },
+    },
   ),
   viewChangeRefused: event(
     'warning',

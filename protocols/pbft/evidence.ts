@@ -16,6 +16,7 @@ import { sayTheSame, type Signed, signedSchema } from '#protocols/shared/kit/sig
 import {
   type Commit,
   commitSchema,
+  complaintSchema,
   type NewView,
   newViewSchema,
   type PbftStatement,
@@ -267,6 +268,7 @@ const statementSchema = signedSchema<PbftStatement>(
     checkpointSchema,
     viewChangeSchema,
     newViewSchema,
+    complaintSchema,
   ]),
 );
 
@@ -329,6 +331,7 @@ function topicOf(body: PbftStatement): string {
       return `${body.kind} ${body.view} ${body.n}`;
     case 'CHECKPOINT':
       return `${body.kind} ${body.n}`;
+    case 'COMPLAINT':
     case 'VIEW-CHANGE':
     case 'NEW-VIEW':
       return `${body.kind} ${body.view}`;

@@ -76,8 +76,29 @@ export interface NewView {
   readonly prePrepares: readonly Signed<PrePrepare>[];
 }
 
+/** Its signer has waited too long in the view before `view`, but has not left it (P24). Not in the paper. */
+export interface Complaint {
+  readonly kind: 'COMPLAINT';
+  /** The view that the signer wants, from 1. */
+  readonly view: number;
+}
+
+export interface ViewChangeMessage {
+  readonly type: 'VIEW-CHANGE';
+  readonly statement: Signed<ViewChange>;
+  /** The f + 1 complaints that made its signer leave the view (P25). Absent if it left for another reason. */
+  readonly complaints?: readonly Signed<Complaint>[];
+}
+
 /** Everything a replica of PBFT signs. */
-export type PbftStatement = PrePrepare | Prepare | Commit | Checkpoint | ViewChange | NewView;
+export type PbftStatement =
+  | PrePrepare
+  | Prepare
+  | Commit
+  | Checkpoint
+  | ViewChange
+  | NewView
+  | Complaint;
 
 /** A decision with its proof: a quorum of commits of one view. Valid in any view; helps replicas that fell behind. */
 export interface Decided {
@@ -94,7 +115,8 @@ export type PbftMessage =
     }
   | { readonly type: 'PREPARE'; readonly statement: Signed<Prepare> }
   | { readonly type: 'COMMIT'; readonly statement: Signed<Commit> }
-  | { readonly type: 'VIEW-CHANGE'; readonly statement: Signed<ViewChange> }
+  | { readonly type: 'COMPLAINT'; readonly statement: Signed<Complaint> }
+  | ViewChangeMessage
   | { readonly type: 'NEW-VIEW'; readonly statement: Signed<NewView> }
   | Decided
   | { readonly type: 'BATCH'; readonly n: number; readonly batch: Batch }
@@ -117,6 +139,8 @@ export interface Status {
   readonly prepared: readonly number[];
   /** This is an answer to a STATUS, so it gets no STATUS back. */
   readonly reply: boolean;
+  /** Set while the sender complains. A STATUS without it withdraws the sender's complaint (P26). */
+  readonly complains?: true;
 }
 
 /** Asks for the batch of slot `n` with this digest. */
@@ -157,6 +181,13 @@ export const newViewSchema: v.GenericSchema<unknown, NewView> = v.strictObject({
   ),
 });
 
+export const complaintSchema = v.strictObject({
+  kind: v.literal('COMPLAINT'),
+  view: v.pipe(integerSchema, v.minValue(1)),
+});
+
+export const complaintsSchema = voters(signedSchema(complaintSchema));
+
 // The simulator picks message types by their place in this list, so another order would change the run of a seed.
 const [checkpoint, request, stable, ...transfer] = slotSchemas;
 
@@ -169,7 +200,11 @@ export const messageSchema: v.GenericSchema<unknown, PbftMessage> = v.variant('t
   v.strictObject({ type: v.literal('PREPARE'), statement: signedSchema(prepareSchema) }),
   v.strictObject({ type: v.literal('COMMIT'), statement: signedSchema(commitSchema) }),
   checkpoint,
-  v.strictObject({ type: v.literal('VIEW-CHANGE'), statement: signedSchema(viewChangeSchema) }),
+  v.strictObject({
+    type: v.literal('VIEW-CHANGE'),
+    statement: signedSchema(viewChangeSchema),
+    complaints: v.exactOptional(complaintsSchema),
+  }),
   v.strictObject({ type: v.literal('NEW-VIEW'), statement: signedSchema(newViewSchema) }),
   request,
   v.strictObject({
@@ -188,7 +223,9 @@ export const messageSchema: v.GenericSchema<unknown, PbftMessage> = v.variant('t
     prePrepared: slotsSchema,
     prepared: slotsSchema,
     reply: v.boolean(),
+    complains: v.exactOptional(v.literal(true)),
   }),
   v.strictObject({ type: v.literal('FETCH-BATCH'), n: sequenceSchema, digest: digestSchema }),
   ...transfer,
+  v.strictObject({ type: v.literal('COMPLAINT'), statement: signedSchema(complaintSchema) }),
 ]);

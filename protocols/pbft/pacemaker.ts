@@ -28,7 +28,7 @@ export const timers = {
 const statusDoublingsMax = 3;
 
 /** P14, P19: runs as long as a Raft follower waits for its leader, and longer after fruitless view changes. */
-function setViewTimer(pbft: Pbft, timer: string): void {
+export function setViewTimer(pbft: Pbft, timer: string): void {
   const { effects, rules, state, context } = pbft;
   const { electionTicksMin, electionTicksMax } = context.timing;
   const factor = rules.timerFactor(state);
@@ -128,12 +128,13 @@ function isLeftBehind({ slots, view }: PbftState): boolean {
   return false;
 }
 
-/** The replicas that may be behind this one, judging by their messages. */
+/** The replicas that may be behind this one, judging by their messages. A complaint is such a sign (P26). */
 export function laggards(state: PbftState): ReplicaId[] {
-  const { self, setting, positions, view, active, executed } = state;
+  const { self, setting, positions, complaints, view, active, executed } = state;
   if (!active) return [];
   return setting.voters.filter((id) => {
     if (id === self) return false;
+    if ((complaints.get(id)?.body.view ?? 0) > view) return true;
     const position = positions.get(id) ?? { view: 0, n: 0 };
     return position.view < view || (position.view === view && position.n < executed);
   });

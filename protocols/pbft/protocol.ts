@@ -22,7 +22,7 @@ import { reads, repliesNeeded, switches } from './setting.ts';
 import type { PbftState } from './state.ts';
 import { counts, detailSchema, summarize, summarizeMessage } from './summary.ts';
 
-/** As the paper draws them. */
+/** As the paper draws them. It has no complaints. */
 const letters: readonly LetterMeaning[] = [
   {
     message: 'PRE-PREPARE',
@@ -60,6 +60,12 @@ const letters: readonly LetterMeaning[] = [
     name: 'checkpoint',
     means: 'the state after a slot; older votes can go',
   },
+  {
+    message: 'COMPLAINT',
+    letters: 'CT',
+    name: 'complaint',
+    means: 'with the option Complaints: its sender has waited too long',
+  },
 ];
 
 const terms: Terms = {
@@ -92,6 +98,7 @@ const terms: Terms = {
       'PRE-PREPARE': 'proposes a batch',
       PREPARE: 'accepts the proposal',
       COMMIT: 'is ready to commit',
+      COMPLAINT: 'complains about the primary',
       'VIEW-CHANGE': 'asks for a new view',
       'NEW-VIEW': 'begins a new view',
       STATUS: 'reports progress',
@@ -111,7 +118,7 @@ export const pbft: Protocol<PbftMessage, PbftState, PbftNote> = {
   tagline: 'Everybody checks with everybody',
   promise: 'Up to f replicas may even lie. All sign what they say, and liars are convicted.',
   terms,
-  version: 6,
+  version: 7,
   message: messageSchema,
   counts,
   clientMessage: v.union([signedRequestSchema, clientQuerySchema(['quorum'])]),
@@ -124,6 +131,7 @@ export const pbft: Protocol<PbftMessage, PbftState, PbftNote> = {
   quorum: byzantineQuorum,
   switches,
   backupsWatchRequests: true,
+  leavesViewsForGood: true,
   waitTicks,
   repliesNeeded,
   reads,

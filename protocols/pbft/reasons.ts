@@ -16,6 +16,10 @@ export const reasons: Reasons<PbftNote> = {
   },
   'voteIgnored second-digest': twoStories,
   proofRefused: unproven,
+  complained: {
+    lesson: 'dead-or-slow',
+    text: 'The fault may be in this replica’s own links. If it left the view alone, it could not vote there again. So it stays until f + 1 replicas complain.',
+  },
   viewChangeStarted: {
     lesson: 'only-one-saw-it',
     text: 'Nobody can tell whether a primary is slow, has crashed or lies. So the replicas replace it when they have waited too long.',
@@ -23,6 +27,10 @@ export const reasons: Reasons<PbftNote> = {
   'viewChangeStarted others-move': {
     lesson: 'only-one-saw-it',
     text: 'At most f replicas lie. If f + 1 ask for a new view, an honest replica has waited too long, and the others join it.',
+  },
+  'viewChangeStarted complaints': {
+    lesson: 'only-one-saw-it',
+    text: 'At most f replicas lie. If f + 1 complain, an honest replica has waited too long. Each replica passes these signed complaints on, so all follow.',
   },
   viewChangeRefused: unproven,
   newViewRefused: {

@@ -35,6 +35,7 @@ import {
   slotsInOrder,
 } from './state.ts';
 import { onForwardedRequests, onRequest } from './clients.ts';
+import { sendComplaint, withdrawComplaintIfServed } from './complaints.ts';
 import { recover, slotPrefixes, type Recovered, type RecoveredSlot } from './durable.ts';
 import type { PbftNote } from './events.ts';
 import type { Decided, FetchBatch, PbftMessage, Status } from './messages.ts';
@@ -65,11 +66,14 @@ import {
 } from './pacemaker.ts';
 import {
   fetchMissing,
+  followComplaints,
   newViewOf,
+  onComplaint,
   onNewView,
   onNewViewTimeout,
   onRequestTimeout,
   onViewChange,
+  ownViewChangeMessage,
   requeueRequests,
   sendViewChange,
 } from './view-change.ts';
@@ -114,6 +118,7 @@ export function createReplica(
       updateTransfer(pbft);
       proposeWaiting(pbft);
       updateRequestTimer(pbft);
+      if (withdrawComplaintIfServed(pbft)) askForNews(pbft);
       updateStatusTimer(pbft);
       return effects;
     },
@@ -216,9 +221,12 @@ function onReceive(pbft: Pbft, { from, message }: Received): void {
         noteIgnored(pbft, message.statement);
       }
       return onSlotMessage(pbft, from, message);
+    case 'COMPLAINT':
+      return onComplaint(pbft, from, message.statement);
     case 'VIEW-CHANGE': {
       const { body, signer } = message.statement;
       notePosition(pbft, signer, body.view, body.stable);
+      followComplaints(pbft, message);
       return onViewChange(pbft, message.statement);
     }
     case 'NEW-VIEW':
@@ -229,6 +237,7 @@ function onReceive(pbft: Pbft, { from, message }: Received): void {
       return onBatch(pbft, message.n, message.batch);
     case 'STATUS':
       notePosition(pbft, from, message.view, message.executed);
+      if (!message.complains) pbft.state.complaints.delete(from);
       return onStatus(pbft, from, message);
     case 'FETCH-BATCH':
       return onFetchBatch(pbft, from, message);
@@ -293,11 +302,12 @@ function restore(pbft: Pbft, recovered: Recovered): boolean {
 
 function restoreView(pbft: Pbft, recovered: Recovered): void {
   const { state, rules } = pbft;
-  const { view, newView, viewChange, newViewSaid } = recovered;
+  const { view, newView, viewChange, complaints, newViewSaid } = recovered;
   state.view = view;
   state.newView = newView;
   state.active = view === 0 || newView?.body.view === view;
   state.viewChange = !state.active && viewChange?.view === view ? viewChange : null;
+  if (!state.active && complaints?.[0]?.body.view === view) state.complaintCertificate = complaints;
   state.newViewSaid = newViewSaid?.view ?? 0;
   if (!newView) return;
 
@@ -380,6 +390,7 @@ function onStatusTimeout(pbft: Pbft): void {
     return;
   }
   if (state.viewChange) sendViewChange(pbft, state.viewChange);
+  if (state.overdue !== null) sendComplaint(pbft);
   askForNews(pbft);
   fetchMissing(pbft);
   catchUp(pbft);
@@ -405,6 +416,7 @@ function statusOf(state: PbftState, purpose: 'ask' | 'reply'): Status {
     prePrepared: accepted.map(({ n }) => n),
     prepared: prepared.map(({ n }) => n),
     reply: purpose === 'reply',
+    ...(state.overdue !== null && { complains: true }),
   };
 }
 
@@ -443,7 +455,7 @@ function sendView({ state }: Pbft, status: Status, send: (message: PbftMessage) 
     return;
   }
   const own = state.viewChanges.get(state.self);
-  if (own?.body.view === view) send({ type: 'VIEW-CHANGE', statement: own });
+  if (own?.body.view === view) send(ownViewChangeMessage(state, own));
 }
 
 /** The messages that the sender of `status` lacks for a slot that it has not executed. */

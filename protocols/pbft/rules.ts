@@ -11,6 +11,7 @@ import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import type { NewViewRefusal, PrePrepareRefusal, ViewChangeRefusal } from './events.ts';
 import {
   type Commit,
+  type Complaint,
   type NewView,
   nullDigest,
   type Prepare,
@@ -371,6 +372,44 @@ export function isAwaitedDone({ awaited, requests }: PbftState): boolean {
 /** P19: a waiting request that executes in the current view is progress, and resets the count. */
 export function fruitlessAfterProgress(_state: PbftState): number {
   return 0;
+}
+
+// The rules of complaints, which an epoch may turn on. They only decide when a replica leaves its view. It is safe to
+// leave at any time, so they matter for progress alone.
+
+/**
+ * P24, P26: a single complaint counts only if its signer sends it, so that nobody else can repeat one that is withdrawn.
+ * This replica's own may come back signed after its wait has ended.
+ */
+export function mayCountComplaint(
+  { body, signer }: Signed<Complaint>,
+  from: ReplicaId,
+  { self, view, overdue, complaints, setting }: PbftState,
+): boolean {
+  if (!setting.complaints || signer !== from || !setting.voters.includes(signer)) return false;
+  if (signer === self && overdue === null) return false;
+  return body.view > Math.max(view, complaints.get(signer)?.body.view ?? 0);
+}
+
+/**
+ * P24, P25: f + 1 distinct voters want `view`, so an honest one has waited too long in the view before. This depends on
+ * no replica's state: complaints that move one replica must move all.
+ */
+export function isComplaintCertificate(
+  complaints: readonly Signed<Complaint>[],
+  view: number,
+  setting: Setting,
+): boolean {
+  const signers = new Set(complaints.map(({ signer }) => signer));
+  if (!setting.complaints || signers.size < weakQuorumOf(setting)) return false;
+  return complaints.every(
+    ({ body, signer }) => body.view === view && setting.voters.includes(signer),
+  );
+}
+
+/** P26: a complaint stands only while the wait that caused it goes on. Other progress does not end it. */
+export function isStillOverdue({ overdue, awaited, awaitsNewView }: PbftState): boolean {
+  return overdue === 'new view' ? awaitsNewView : overdue === awaited;
 }
 
 // The rules of read-only requests (§5.1), which an epoch may turn on. They say from which state a replica

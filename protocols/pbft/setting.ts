@@ -23,13 +23,28 @@ const readOnly: Switch = {
     'Clients need 2f + 1 equal answers, for writes too. A primary that leaves out f replicas can make them wait.',
 };
 
-export const switches: readonly Switch[] = [tentative, readOnly];
+// As in BFT-SMaRt and Concord-BFT (P24 to P26).
+const complaints: Switch = {
+  name: 'complaints',
+  title: 'Complaints',
+  gives:
+    'A backup that has waited too long complains, and keeps voting until f + 1 replicas complain.',
+  costs: 'A view change takes one more round of signed messages.',
+  isOnInRooms: true,
+  messages: ['COMPLAINT'],
+};
 
-/** The optimisations that these names of switches turn on. */
+export const switches: readonly Switch[] = [tentative, readOnly, complaints];
+
+/** The options that these names of switches turn on. */
 export function switchedOn(
   names: readonly string[] = [],
-): Pick<PbftOptions, 'tentative' | 'readOnly'> {
-  return { tentative: names.includes(tentative.name), readOnly: names.includes(readOnly.name) };
+): Pick<PbftOptions, 'tentative' | 'readOnly' | 'complaints'> {
+  return {
+    tentative: names.includes(tentative.name),
+    readOnly: names.includes(readOnly.name),
+    complaints: names.includes(complaints.name),
+  };
 }
 
 /**
@@ -50,6 +65,8 @@ export interface Setting extends SlotSetting {
   readonly tentative: boolean;
   /** Whether reads are answered without being ordered (`rules.ts`). */
   readonly readOnly: boolean;
+  /** Whether a timeout leads to a complaint, and not yet to a view change (`complaints.ts`). */
+  readonly complaints: boolean;
 }
 
 export interface PbftOptions {
@@ -57,6 +74,7 @@ export interface PbftOptions {
   readonly checkpointEvery: number;
   readonly tentative: boolean;
   readonly readOnly: boolean;
+  readonly complaints: boolean;
 }
 
 /** OSDI '99 has K = 100 and L = 200. Here they are smaller: a NEW-VIEW with a full window must fit one message. */
@@ -65,8 +83,8 @@ export function settingOf(voters: readonly ReplicaId[], options: Partial<PbftOpt
   const slots = Math.floor(limits.messageBytesMax / (quorum * quorum * statementBytesMax));
   const most = Math.floor(Math.min(slots, limits.slotsInWindowMax) / 2);
   const checkpointEvery = Math.max(1, Math.min(options.checkpointEvery ?? most, most));
-  const { tentative = false, readOnly = false } = options;
-  return { voters, checkpointEvery, window: 2 * checkpointEvery, tentative, readOnly };
+  const { tentative = false, readOnly = false, complaints = false } = options;
+  return { voters, checkpointEvery, window: 2 * checkpointEvery, tentative, readOnly, complaints };
 }
 
 /** v mod n (§4): the primary of a view. */

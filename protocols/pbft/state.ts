@@ -17,6 +17,7 @@ import {
 import type { PbftNote } from './events.ts';
 import {
   type Commit,
+  type Complaint,
   type Decided,
   type NewView,
   nullDigest,
@@ -81,6 +82,9 @@ interface Position {
   readonly n: number;
 }
 
+/** What a replica has waited for too long. */
+export type Overdue = SignedRequest | 'new view';
+
 export interface PbftState extends SlotState<Decided> {
   readonly setting: Setting;
 
@@ -98,6 +102,13 @@ export interface PbftState extends SlotState<Decided> {
   newViewSaid: number;
   /** For each signer the one to the highest view (K11). */
   readonly viewChanges: Map<ReplicaId, Signed<ViewChange>>;
+
+  /** What this replica complains about (P24); `null` while it does not complain. */
+  overdue: Overdue | null;
+  /** For each signer the one for the highest view, until it is withdrawn (P26, K11). Only views above `view` count. */
+  readonly complaints: Map<ReplicaId, Signed<Complaint>>;
+  /** Durable. The f + 1 complaints that led to `viewChange` (P25); `null` if there is none, or it had another reason. */
+  complaintCertificate: readonly Signed<Complaint>[] | null;
 
   /** Sequence numbers h < n <= H (P11), and votes for those that are near. */
   readonly slots: NumberTable<Slot>;
@@ -154,6 +165,9 @@ export function initialState(
     viewChange: null,
     newViewSaid: 0,
     viewChanges: new Map(),
+    overdue: null,
+    complaints: new Map(),
+    complaintCertificate: null,
     slots: new NumberTable(),
     early: new Map(),
     lastProposed: 0,

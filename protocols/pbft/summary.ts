@@ -192,6 +192,7 @@ export function summarizeMessage(message: PbftMessage): MessageSummary {
   const plain = { name, term: null, shape: 'request', heavy: true } as const;
   switch (message.type) {
     case 'PRE-PREPARE':
+    case 'COMPLAINT':
     case 'VIEW-CHANGE':
     case 'NEW-VIEW':
       return { ...plain, term: message.statement.body.view };
@@ -263,6 +264,7 @@ class Sorter implements CountSorter<PbftMessage> {
       }
       case 'CHECKPOINT':
         return 'checkpoint';
+      case 'COMPLAINT':
       case 'VIEW-CHANGE':
       case 'NEW-VIEW':
         return 'view change';

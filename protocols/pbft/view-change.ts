@@ -1,11 +1,14 @@
 /** The view change (§4.4): leaving a view with a VIEW-CHANGE, and entering the next one with its NEW-VIEW. */
 import { mayAnswer } from '#protocols/shared/kit/answers.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { contradicts, rollBack } from './execution.ts';
 import { learnProof } from '#protocols/shared/slots/checkpoints.ts';
 import { forward, waitForBatch } from './clients.ts';
+import { collectComplaint, complain } from './complaints.ts';
 import {
+  complaintsWrite,
   newViewSaidWrite,
   newViewWrite,
   prePrepareWrite,
@@ -13,7 +16,7 @@ import {
   viewWrite,
 } from './durable.ts';
 import type { ViewChangeReason } from './events.ts';
-import type { NewView, PrePrepare, ViewChange } from './messages.ts';
+import type { Complaint, NewView, PrePrepare, ViewChange, ViewChangeMessage } from './messages.ts';
 import { RequestPool } from '#protocols/shared/kit/requests/request-pool.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { advance, missingBatches, noteProposed, sendPrepare, sendToAll } from './ordering.ts';
@@ -34,24 +37,46 @@ import { primaryOf } from './setting.ts';
 export function onRequestTimeout(pbft: Pbft): void {
   const { state } = pbft;
   const { awaited } = state;
-  state.awaited = null;
-  if (awaited === null || !state.active) return;
+  if (awaited === null) return;
   // A request that its client gave up has an outcome, and never executes.
-  if (committedOutcome(pbft, awaited) === null) {
-    startViewChange(pbft, state.view + 1, 'request-late');
-  }
+  const isLate = state.active && committedOutcome(pbft, awaited) === null;
+  if (isLate && state.setting.complaints) return complain(pbft, awaited);
+  state.awaited = null;
+  if (isLate) startViewChange(pbft, state.view + 1, 'request-late');
 }
 
 /** Asks for yet another view if the NEW-VIEW has not come in time (§4.5.2; P19). */
 export function onNewViewTimeout(pbft: Pbft): void {
   const { state } = pbft;
   if (!state.awaitsNewView) return;
+  if (state.setting.complaints) return complain(pbft, 'new view');
   state.awaitsNewView = false;
   if (!state.active) startViewChange(pbft, state.view + 1, 'new-view-late');
 }
 
+/** Leaves the view once f + 1 replicas complain. Our addition (P24). */
+export function onComplaint(pbft: Pbft, from: ReplicaId, complaint: Signed<Complaint>): void {
+  const certificate = collectComplaint(pbft, from, complaint);
+  if (certificate) startViewChange(pbft, complaint.body.view, 'complaints', certificate);
+}
+
+/** P25: follows a single replica that shows f + 1 complaints, even if some of them are withdrawn by now. */
+export function followComplaints(pbft: Pbft, { statement, complaints }: ViewChangeMessage): void {
+  const { state, rules } = pbft;
+  const { view } = statement.body;
+  if (!complaints || view <= state.view) return;
+  if (rules.isComplaintCertificate(complaints, view, state.setting)) {
+    startViewChange(pbft, view, 'complaints', complaints);
+  }
+}
+
 /** Leaves the view, and sends VIEW-CHANGE (§4.4; P14, P22). Until the new view begins, this replica casts no votes. */
-function startViewChange(pbft: Pbft, view: number, reason: ViewChangeReason): void {
+function startViewChange(
+  pbft: Pbft,
+  view: number,
+  reason: ViewChangeReason,
+  certificate: PbftState['complaintCertificate'] = null,
+): void {
   const { state, effects } = pbft;
   const { setting } = state;
   disarmRequest(pbft);
@@ -61,10 +86,13 @@ function startViewChange(pbft: Pbft, view: number, reason: ViewChangeReason): vo
   state.active = false;
   state.fruitlessViewChanges++;
   state.viewChange = viewChangeTo(view, pbft);
+  state.overdue = null;
+  state.complaintCertificate = certificate;
   const late = primaryOf(view - 1, setting);
   const primary = primaryOf(view, setting);
   effects.push({ type: 'note', note: { note: 'viewChangeStarted', view, primary, late, reason } });
   const writes = [viewWrite(view), viewChangeWrite(state.viewChange)];
+  if (certificate) writes.push(complaintsWrite(certificate));
   effects.push({ type: 'persist', writes });
   sendViewChange(pbft, state.viewChange);
   considerViewChanges(pbft);
@@ -78,8 +106,16 @@ function viewChangeTo(view: number, { state, rules }: Pbft): ViewChange {
 
 /** Sends its own VIEW-CHANGE, unchanged every time (P22). */
 export function sendViewChange(pbft: Pbft, viewChange: ViewChange): void {
-  const { self } = pbft.state;
-  sendToAll(pbft, { type: 'VIEW-CHANGE', statement: toBeSigned(self, viewChange) });
+  const { state } = pbft;
+  sendToAll(pbft, ownViewChangeMessage(state, toBeSigned(state.self, viewChange)));
+}
+
+/** P25: the complaints travel with each copy of the VIEW-CHANGE that they caused. */
+export function ownViewChangeMessage(
+  { complaintCertificate: complaints }: PbftState,
+  statement: Signed<ViewChange>,
+): ViewChangeMessage {
+  return { type: 'VIEW-CHANGE', statement, ...(complaints && { complaints }) };
 }
 
 /**
@@ -192,6 +228,7 @@ function enterView(pbft: Pbft, newView: Signed<NewView>): void {
   state.active = true;
   state.newView = newView;
   state.viewChange = null;
+  state.complaintCertificate = null;
   for (const [signer, { body }] of state.viewChanges) {
     if (body.view <= view) state.viewChanges.delete(signer);
   }

@@ -335,9 +335,10 @@ const forgedRequest: Kind = {
 };
 
 /** PB23. A primary sends no PREPARE, but it sends a COMMIT. */
-const voteTwice: Kind = twoVotes('PB23', ['E2'], (message, self) => {
+const voteTwice: Kind = twoVotes('PB23', ['E2'], (message, { self }) => {
   if (message.type !== 'PREPARE' && message.type !== 'COMMIT') return null;
   const { body } = message.statement;
+  if (body.digest === nullDigest) return null;
   const other = { ...body, digest: madeUpDigest(body.digest) };
   return isOwn(message, self) ? withBody(message, other) : null;
 });
@@ -348,7 +349,7 @@ const orderingLies: readonly Kind[] = [
   moving('PB3', 'When you lead, skip a sequence number', false),
   moving('PB4', 'When you lead, propose outside of the window', true),
   voteForBoth,
-  withholdPrepare,
+  { ...withholdPrepare, needsOwnVote: true },
   commitAtOnce,
   silentNewPrimary,
   falseCheckpoint,
@@ -420,7 +421,7 @@ function changingViewChange(
   };
 }
 
-/** PB10: asks for one view after the other, whatever the others do. */
+/** PB10: asks for one view after the other, whatever the others do. Where complaints count, it also complains. */
 const spam: Kind = {
   id: 'PB10',
   title: 'Ask for a new leader all the time',
@@ -437,10 +438,17 @@ const spam: Kind = {
       const effects = step(event);
       if (++steps % stepsBetween !== 0) return effects;
       view = Math.max(view, liar.state.view) + 1;
-      return [...effects, ...moveTo(view, victimsOf(behaviour, liar), liar)];
+      const victims = victimsOf(behaviour, liar);
+      return [...effects, ...moveTo(view, victims, liar), ...complainTo(victims, liar)];
     };
   },
 };
+
+function complainTo(to: readonly ReplicaId[], { self, state }: Liar): PbftEffect[] {
+  if (!state.setting.complaints) return [];
+  const statement = toBeSigned(self, { kind: 'COMPLAINT', view: state.view + 1 } as const);
+  return send<PbftMessage, PbftNote>(to, { type: 'COMPLAINT', statement });
+}
 
 /** Sends a view change to `view` as if nothing had prepared. */
 function moveTo(view: number, to: readonly ReplicaId[], { self, state }: Liar): PbftEffect[] {

@@ -12,6 +12,17 @@ export const deepStates: readonly DeepState<PbftState, PbftNote>[] = [
   {
     title: 'a view change that fails, and another after it',
     isReachedBy: (note) => note.note === 'viewChangeStarted' && note.reason === 'new-view-late',
+    existsWith: (on) => !on.includes('complaints'),
+  },
+  {
+    title: 'a complaint about a view that does not begin',
+    isReachedBy: (note) => note.note === 'complained' && note.reason === 'new-view-late',
+    existsWith: (on) => on.includes('complaints'),
+  },
+  {
+    title: 'a complaint withdrawn',
+    isReachedBy: (note) => note.note === 'complaintWithdrawn',
+    existsWith: (on) => on.includes('complaints'),
   },
   {
     title: 'a tentative execution rolled back',

@@ -58,7 +58,7 @@ export class ClusterInvariants implements Checker<PbftMessage, PbftState, PbftNo
   readonly #prepared = new Map<string, string>();
   /** Every NEW-VIEW that an honest replica accepted, by view. */
   readonly #newViews = new Map<number, Taken[]>();
-  /** The highest view that an honest replica was in, or asked for. */
+  /** The highest view that an honest replica was in, or asked for, also by a complaint. */
   #highest = 0;
   readonly #slots = new SlotInvariants({ execution: 'PI4', bounds: 'PI6', checkpoints: 'PI8' });
   readonly #signed: SignedInvariants;
@@ -75,6 +75,7 @@ export class ClusterInvariants implements Checker<PbftMessage, PbftState, PbftNo
   ): readonly Violation[] {
     const life = this.#lives.of(state);
     this.#checkView(life);
+    if (state.overdue !== null) this.#highest = Math.max(this.#highest, state.view + 1);
     for (const slot of state.slots.values()) this.#checkSlot(life, slot);
     this.#checkNewView(life);
     checkTentative(state, effects, this.#found.list);
@@ -261,12 +262,13 @@ class LocalInvariants {
 
   /** PI6, K11: memory is bounded, whatever others send. */
   #checkBounds(state: Readonly<PbftState>, found: Violation[]): void {
-    const { self, setting, slots, early, viewChanges } = state;
+    const { self, setting, slots, early, viewChanges, complaints } = state;
     const near = setting.window + limits.slotsInWindowMax;
     const kept: readonly (readonly [number, number, string])[] = [
       [slots.size, near, 'slots'],
       [early.size, setting.voters.length * near, 'early pre-prepares'],
       [viewChanges.size, setting.voters.length, 'view changes'],
+      [complaints.size, setting.voters.length, 'complaints'],
     ];
     for (const [count, max, what] of kept) {
       if (count > max) found.push({ id: 'PI6', text: `${self} keeps ${count} ${what}` });
@@ -397,6 +399,9 @@ class SignedInvariants {
       }
       case 'CHECKPOINT':
         return isHeld(disk.get(`checkpoint/${digits(body.n)}`) as Checkpoint | undefined, body);
+      // It promises nothing that a restart could break.
+      case 'COMPLAINT':
+        return true;
       case 'VIEW-CHANGE':
         return isHeld(disk.get('viewChange') as ViewChange | undefined, body);
       case 'NEW-VIEW':
@@ -439,6 +444,7 @@ function placeOf(body: PbftStatement): string {
   switch (body.kind) {
     case 'CHECKPOINT':
       return `of ${body.n}`;
+    case 'COMPLAINT':
     case 'VIEW-CHANGE':
     case 'NEW-VIEW':
       return `to ${body.view}`;

@@ -125,6 +125,17 @@ export type Milestone =
   | { readonly type: 'leader' | 'snapshotTaken' | 'snapshotInstalled' }
   | { readonly type: 'membership' | 'decision'; readonly index: number };
 
+/** The names of the messages that replicas send with the switches `on`. A fault for any other would do nothing. */
+export function messageNamesWith(
+  { protocol, messageNames }: AnyHarness,
+  on: readonly string[],
+): string[] {
+  const unused = protocol.switches.flatMap(({ name, messages = [] }) =>
+    on.includes(name) ? [] : messages,
+  );
+  return messageNames.filter((name) => !unused.includes(name));
+}
+
 /** The harness of `protocol`. Defaults for what `its` leaves out: no liars, and equal state machines (K1). */
 export function harnessOf<M, S, N>(
   protocol: Protocol<M, S, N>,

@@ -131,6 +131,8 @@ export interface ProtocolOutline<M, S, N> {
   repliesNeeded(n: number, on: readonly string[]): number;
   /** Its replicas replace a silent leader only for requests that they have. So a client that hears nothing tells all. */
   readonly backupsWatchRequests?: true;
+  /** Set if a replica that has left a view casts no vote until a later one begins, even if the others stay (P13). */
+  readonly leavesViewsForGood?: true;
   /** The ways to answer a `get` without a command in the log when the switches `on` are on. */
   reads(on: readonly string[]): readonly ReadMode[];
   /** The operations that a person can ask of its replicas. */

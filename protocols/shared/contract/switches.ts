@@ -1,6 +1,6 @@
 /** Options of an epoch, the same for all its replicas and clients. */
 
-/** An option, off by default. */
+/** An option. It is off unless the epoch names it. */
 export interface Switch {
   /** Lowercase words with hyphens. */
   readonly name: string;
@@ -14,6 +14,10 @@ export interface Switch {
   readonly votersMin?: number;
   /** Set if replicas keep their logs in memory only, so that a faulty disk changes nothing. */
   readonly isDiskless?: true;
+  /** Set if a free room or a demo turns it on with its protocol. Lessons and simulations name their own switches. */
+  readonly isOnInRooms?: true;
+  /** The messages that are sent only while it is on. Absent: none. */
+  readonly messages?: readonly string[];
 }
 
 /** The fewest voters of `protocol` when the switches `on` are on. */

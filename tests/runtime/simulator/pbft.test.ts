@@ -13,6 +13,8 @@ test.each<[number, number, SimulationMode, string[]]>([
   [3, 7, 'safety', []],
   [1, 4, 'safety', ['tentative-execution']],
   [128, 4, 'liveness', ['tentative-execution']],
+  [1, 4, 'liveness', ['complaints']],
+  [3, 7, 'liveness', ['complaints']],
 ])('[PI1] to [PI10] seed %i, %i nodes, mode %s, switches %j', (seed, nodes, mode, switches) => {
   const outcomes = expectSafeRuns(harness, [{ seed, nodes, mode, eventsMax, switches }]);
   expect(sumOverOutcomes(outcomes, ({ commits }) => commits)).toBeGreaterThan(

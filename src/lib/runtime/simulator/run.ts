@@ -2,7 +2,7 @@
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { Script, ScriptStep, ScriptWorld } from '#protocols/shared/checking/schedule.ts';
-import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
+import { type AnyHarness, messageNamesWith } from '#protocols/shared/checking/harness.ts';
 import { RandomFaultSource } from './faults/random-faults.ts';
 import { drawLiarPlan } from './faults/liar-plan.ts';
 import type { FaultCounts } from './faults/counts.ts';
@@ -115,7 +115,7 @@ export function playbackOfSeed(
   const { liars, turns } = drawLiarPlan(harness, { seed, nodes, count, switches });
   const faultsMax = harness.faultsTolerated(nodes, switches);
   const mayLose = Math.max(0, faultsMax - liars.length);
-  const names = harness.messageNames;
+  const names = messageNamesWith(harness, switches);
   const { convergence } = harness;
   // A replica that recovers needs a majority of the others, so none of them may stay away.
   const forgets = harness.forgets(switches);

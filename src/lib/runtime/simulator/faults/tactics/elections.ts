@@ -1,4 +1,5 @@
 /** Tactics that cause elections, and interrupt them. */
+import { messageNamesWith } from '#protocols/shared/checking/harness.ts';
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { Simulation } from '../../simulation.ts';
@@ -108,7 +109,8 @@ export function powerLossTactic(context: TacticContext): void {
  */
 export function failAfterSendTactic(context: TacticContext): void {
   const { random, timeout, planner, simulation } = context;
-  const { messageNames } = simulation.options.harness;
+  const { harness, world } = simulation.options;
+  const messageNames = messageNamesWith(harness, world.switches);
   const chosen = messageNames.filter(() => random.chance(600));
   const crashPerMille = random.pick([0, 300, 700]);
   const pause = random.pick([0, timeout / 4, timeout]);

@@ -1,4 +1,5 @@
 /** Tactics that decide which messages pass between which replicas. */
+import { messageNamesWith } from '#protocols/shared/checking/harness.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { delayBoundOf } from '#protocols/shared/contract/timing.ts';
 import type { TacticContext } from './tactic-context.ts';
@@ -9,7 +10,8 @@ import type { TacticContext } from './tactic-context.ts';
  */
 export function blockMessageKindsTactic(context: TacticContext): void {
   const { random, timeout, machines, planner, simulation } = context;
-  const { messageNames } = simulation.options.harness;
+  const { harness, world } = simulation.options;
+  const messageNames = messageNamesWith(harness, world.switches);
   const lasts = random.pick([timeout / 10, timeout / 2, timeout, 2 * timeout]);
   const blockedPerMille = random.pick([150, 300, 500]);
   const some = (): number[] =>
@@ -45,7 +47,9 @@ export function slowLinksTactic(context: TacticContext): void {
  */
 export function minorityLockTactic(context: TacticContext): void {
   const { random, timeout, machines, planner, simulation } = context;
-  const { messageNames, proposals } = simulation.options.harness;
+  const { harness, world } = simulation.options;
+  const messageNames = messageNamesWith(harness, world.switches);
+  const { proposals } = harness;
   const votes = messageNames.filter((name) => !proposals.includes(name));
   const all = [...machines];
   const hitPerMille = random.pick([500, 800, 950]);

@@ -1,0 +1,54 @@
+/**
+ * The switch `complaints` (P24 to P26): a replica that has waited too long says so, and keeps voting. This file sends and
+ * keeps complaints. `view-change.ts` leaves the view once f + 1 of them agree.
+ */
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { type Signed, toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
+import type { Complaint } from './messages.ts';
+import { sendToAll } from './ordering.ts';
+import { setViewTimer, timers } from './pacemaker.ts';
+import { primaryOf } from './setting.ts';
+import type { Overdue, Pbft } from './state.ts';
+
+/** P24: complains, and waits on. Each further timeout repeats the complaint, because it may be lost. */
+export function complain(pbft: Pbft, overdue: Overdue): void {
+  const { state, effects } = pbft;
+  const isChangingView = overdue === 'new view';
+  if (state.overdue === null) {
+    const late = primaryOf(state.view, state.setting);
+    const reason = isChangingView ? 'new-view-late' : 'request-late';
+    effects.push({ type: 'note', note: { note: 'complained', late, reason } });
+  }
+  state.overdue = overdue;
+  sendComplaint(pbft);
+  setViewTimer(pbft, isChangingView ? timers.newView : timers.request);
+}
+
+/** A complaint promises nothing and contradicts nothing, so it is not stored before it is sent. */
+export function sendComplaint(pbft: Pbft): void {
+  const { self, view } = pbft.state;
+  const statement = toBeSigned<Complaint>(self, { kind: 'COMPLAINT', view: view + 1 });
+  sendToAll(pbft, { type: 'COMPLAINT', statement });
+}
+
+/** P26: ends this replica's complaint once its wait is over. Returns whether it did, so that the others must be told. */
+export function withdrawComplaintIfServed({ state, rules, effects }: Pbft): boolean {
+  if (state.overdue === null || state.stopped !== null || rules.isStillOverdue(state)) return false;
+  state.overdue = null;
+  state.complaints.delete(state.self);
+  effects.push({ type: 'note', note: { note: 'complaintWithdrawn' } });
+  return true;
+}
+
+/** Keeps a complaint that counts. Returns f + 1 complaints for its view, or `null` while there are fewer (P24). */
+export function collectComplaint(
+  { state, rules }: Pbft,
+  from: ReplicaId,
+  complaint: Signed<Complaint>,
+): readonly Signed<Complaint>[] | null {
+  if (!rules.mayCountComplaint(complaint, from, state)) return null;
+  state.complaints.set(from, complaint);
+  const { view } = complaint.body;
+  const matching = [...state.complaints.values()].filter(({ body }) => body.view === view);
+  return rules.isComplaintCertificate(matching, view, state.setting) ? matching : null;
+}

@@ -35,6 +35,7 @@ const openingMsMax = 30_000;
 export interface RoomSetup {
   readonly protocol: RoomProtocolName;
   readonly pace: ProfileName;
+  /** What the founder changes in the protocol's default switches: `name` turns one on, and `-name` turns one off. */
   readonly switches: readonly string[];
   /** The devices of the people. The first person is the founder. */
   readonly people: readonly Partial<DeviceTraits>[];
@@ -137,7 +138,9 @@ export class SimulatedRoom {
     const { facilitatorActions } = this;
     void facilitatorActions.chooseProtocol(setup.protocol);
     void facilitatorActions.chooseProfile(setup.pace);
-    for (const name of setup.switches) void facilitatorActions.turnSwitch(name, true);
+    for (const word of setup.switches) {
+      void facilitatorActions.turnSwitch(word.replace(/^-/, ''), !word.startsWith('-'));
+    }
   }
 
   /** Presses *Start* in the lobby, and waits until the epoch runs on all screens. */

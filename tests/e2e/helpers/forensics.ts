@@ -16,7 +16,7 @@ export interface PrimaryTab extends NamedTab {
 
 /**
  * Waits until the replicas of `tabs` are in one view. Resolves to its primary, which may be any of `all`. A minority may
- * have left the view: after a stall, one backup of PBFT can time out alone, and it waits until the next view change.
+ * have left the view: without complaints, one backup of PBFT can time out alone, and it waits until the next view change.
  */
 export async function waitForPrimary(
   tabs: readonly NamedTab[],

@@ -91,7 +91,9 @@ test('[PS34] options are chosen in the lobby, shown in the room, and kept or tur
   for (const title of ['Tentative execution', 'Read-only requests'])
     await turnOnOption(page, title);
   await expect(
-    page.getByRole('button', { name: 'Options Tentative execution, Read-only requests' }),
+    page.getByRole('button', {
+      name: 'Options Tentative execution, Read-only requests, Complaints',
+    }),
   ).toBeVisible();
   await startEpoch(room);
   await expect(badge('Tentative execution')).toBeVisible();

@@ -1,6 +1,6 @@
 /** Gives seats to the tabs that this tab has opened: in the first cluster of a demo, or later in place of a bot. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { RoomProtocolName } from '#protocols/registry.ts';
+import { defaultRoomSwitches, type RoomProtocolName } from '#protocols/registry.ts';
 import { hasProvedKeyOverLink } from '#runtime/room/entry/guest-list.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
@@ -65,7 +65,7 @@ export async function startDemoCluster(
     seats: [...people, ...botIdsOf(session)],
     state: 'empty',
     bug: null,
-    switches: [],
+    switches: defaultRoomSwitches(protocol),
   });
 }
 

@@ -68,9 +68,7 @@ export function inOrderedRoom(rules: Rules, story: Story, seed = 1): Promise<voi
       room.invite();
       await waitFor(room, screenWaitMsMax, () => linked() === room.people.length);
     }
-    void facilitatorActions.chooseProtocol(protocol);
-    void facilitatorActions.chooseProfile(pace);
-    for (const name of switches) void facilitatorActions.turnSwitch(name, true);
+    room.chooseCluster({ protocol, pace, switches });
     void facilitatorActions.start();
     await waitFor(room, screenWaitMsMax, () =>
       room.people.every(

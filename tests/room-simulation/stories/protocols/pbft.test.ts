@@ -40,6 +40,7 @@ import {
 
 const pbft = { protocol: 'pbft' } as const;
 const options = ['tentative-execution', 'read-only'];
+const withDefaults = ['complaints', ...options].toSorted();
 const switchesOn = (viewer: Person) => viewOf(viewer).header.switches.toSorted();
 
 test('a guest in the lobby sees the chosen options, and a guest who gives up a seat leaves it to a bot', () =>
@@ -47,7 +48,7 @@ test('a guest in the lobby sees the chosen options, and a guest who gives up a s
     async (room, [ana, ben]) => {
       void room.facilitatorActions.chooseProtocol('pbft');
       for (const name of options) void room.facilitatorActions.turnSwitch(name, true);
-      await expectOnScreens(room, [ana, ben], switchesOn, options.toSorted());
+      await expectOnScreens(room, [ana, ben], switchesOn, withDefaults);
       const seats = (viewer: Person) =>
         viewOf(viewer).members.filter(({ wantsSeat, hasLinked }) => wantsSeat && hasLinked).length;
       await expectOnScreens(room, [ana, ben], seats, 4);
@@ -61,7 +62,7 @@ test('a guest in the lobby sees the chosen options, and a guest who gives up a s
 
 test('[PS34] tentative execution and read-only requests are shown with each answer, outlast a view change, and can be turned off', () =>
   inOrderedRoom({ ...pbft, switches: options }, async (room, [ana, ben]) => {
-    await expectOnScreens(room, room.people, switchesOn, options.toSorted());
+    await expectOnScreens(room, room.people, switchesOn, withDefaults);
     expect((await storeValue(room, ben, 'colour', 'teal')).served).toContain(
       'answered tentatively',
     );

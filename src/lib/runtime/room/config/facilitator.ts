@@ -1,5 +1,5 @@
 /** The orders of a room's facilitators. Each is a new room config. In the tab of a guest they do nothing. */
-import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
+import { defaultRoomSwitches, protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { withSwitch } from '#protocols/shared/contract/switches.ts';
 import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
@@ -84,9 +84,9 @@ export class Facilitator {
     return this.#update(() => ({ profile }));
   }
 
-  /** Resets the switches to off, as in the paper. */
+  /** Resets the switches to the protocol's defaults. */
   setProtocol(protocol: RoomProtocolName): Promise<void> {
-    return this.#update(() => ({ protocol, switches: [] }));
+    return this.#update(() => ({ protocol, switches: defaultRoomSwitches(protocol) }));
   }
 
   /** Bots fill the first epoch up to this many seats. */

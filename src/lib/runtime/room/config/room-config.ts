@@ -14,7 +14,7 @@ import { canonical } from '#protocols/shared/kit/encoding/canonical.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { idsSchema } from '#protocols/shared/contract/summary.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { defaultProtocol } from '#protocols/registry.ts';
+import { defaultRoomSwitches, defaultProtocol } from '#protocols/registry.ts';
 import {
   policyLimits,
   type Delegation,
@@ -170,7 +170,7 @@ export function initialRoomConfig(room: string): RoomConfig {
     room,
     profile: 'wifi',
     protocol: defaultProtocol,
-    switches: [],
+    switches: defaultRoomSwitches(defaultProtocol),
     seats: null,
     genesis: null,
     next: null,

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { MemberId } from '#protocols/shared/contract/ids.ts';
   import { hasLog } from '#protocols/shared/contract/protocol.ts';
-  import { protocolNamed, roomFamilies } from '#protocols/registry.ts';
+  import { defaultRoomSwitches, protocolNamed, roomFamilies } from '#protocols/registry.ts';
   import type { EpochChoice } from './epoch-choice.ts';
   import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
   import type { LobbyMember } from '#ui/cluster/model/members.ts';
@@ -91,7 +91,12 @@
     />
   </p>
 
-  <RulesPicker bind:rules={plan} families={roomFamilies} seats={seatPlan.size}>
+  <RulesPicker
+    bind:rules={plan}
+    families={roomFamilies}
+    seats={seatPlan.size}
+    defaultSwitches={defaultRoomSwitches}
+  >
     <SettingRow title="Seats" chosen={formatShortList(seatNames)}>
       <fieldset>
         <legend>Who gets a seat</legend>

@@ -26,16 +26,32 @@
     rules: EpochRules<Name>;
     readonly families: readonly Family<Name>[];
     readonly seats: number;
+    /** The switches that the choice of a protocol turns on. Absent: none. */
+    readonly defaultSwitches?: (protocol: Name) => readonly string[];
     /** More `SettingRow`s. */
     readonly children?: Snippet;
   }
-  let { rules = $bindable(), families, seats, children }: Props = $props();
+  let {
+    rules = $bindable(),
+    families,
+    seats,
+    defaultSwitches = () => [],
+    children,
+  }: Props = $props();
   const offered = $derived(protocolNamed(rules.protocol).switches);
 
   function choose(protocol: Name) {
     rules.protocol = protocol;
     rules.bug = null;
-    rules.switches = [];
+    rules.switches = defaultSwitches(protocol);
+  }
+
+  /** A bug breaks a rule of the paper. A default switch may replace that rule, and would then hide the bug. */
+  function plant(bug: string | null, needs: readonly string[]) {
+    const defaults = defaultSwitches(rules.protocol);
+    const chosen = rules.switches.filter((name) => !defaults.includes(name));
+    rules.bug = bug;
+    rules.switches = [...new Set([...chosen, ...(bug === null ? defaults : needs)])];
   }
 </script>
 
@@ -58,14 +74,7 @@
   >
     {#key rules.protocol}
       {#if isBuiltIn(rules.protocol)}
-        <BugPicker
-          protocol={rules.protocol}
-          chosen={rules.bug}
-          onChoose={(bug, needs) => {
-            rules.bug = bug;
-            rules.switches = [...new Set([...rules.switches, ...needs])];
-          }}
-        />
+        <BugPicker protocol={rules.protocol} chosen={rules.bug} onChoose={plant} />
       {/if}
     {/key}
   </OptionsRow>

@@ -1,6 +1,6 @@
 /** Starts the first cluster of a room, or changes the running one. Both add the bots that are missing. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { protocolNamed, seatsEnough } from '#protocols/registry.ts';
+import { defaultRoomSwitches, protocolNamed, seatsEnough } from '#protocols/registry.ts';
 import { promoteGuests, waitForMembers } from '#runtime/room/entry/promote-guests.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import { stateAfterRemoval } from '#runtime/room/epoch/removed-seats.ts';
@@ -65,7 +65,10 @@ export class ClusterStarter {
       const rules = plannedRules(session);
       if (!rules) return;
       const { protocol = rules.protocol, profile = rules.profile, state = 'carried' } = change;
-      const kept = protocol === rules.protocol ? rules : { switches: [], bug: null };
+      const kept =
+        protocol === rules.protocol
+          ? rules
+          : { switches: defaultRoomSwitches(protocol), bug: null };
       const { switches = kept.switches, bug = kept.bug } = change;
       const usual = Math.max(plannedVoters(session).length, seatsEnough(protocol, switches));
       const size = Math.min(change.size ?? usual, protocolNamed(protocol).votersMax);

@@ -1,12 +1,15 @@
 /** Somebody presses *Lie…* and *Start lying* in a room that writes by itself, and types nothing. */
 import { describe, expect, test } from 'vitest';
 import type { ProtocolName } from '#protocols/registry.ts';
+import { logTailMax } from '#protocols/shared/contract/summary.ts';
+import { disputedEntryOf } from '#ui/cluster/headline/dispute.ts';
 import { harmIn } from '#ui/cluster/headline/harm.ts';
 import { lieDrawnMs } from '#ui/cluster/lies/drawn-lie.ts';
 import { loadLieMenu, lyingWith } from '#ui/cluster/lies/lie-and-bug-menus.ts';
 import { momentOfProof } from '#ui/cluster/lies/proof-moment.ts';
 import { isLeading } from '#ui/cluster/model/seat-view.ts';
 import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
+import { stripLogsOf } from '#ui/cluster/stage/log/log-strip.ts';
 import { stagePictureAt } from '#ui/cluster/time/stage-history.ts';
 import { playSavedRun } from '#ui/screens/saved-run/play-saved-run.ts';
 import {
@@ -17,7 +20,7 @@ import {
 import { nonEmpty, present } from '../../setup/present.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
 import type { Person } from '../person.ts';
-import type { SimulatedRoom } from '../simulated-room.ts';
+import { sendPut, type SimulatedRoom } from '../simulated-room.ts';
 import { performAction, press, startLying, writeKey } from './helpers/actions.ts';
 import { evidenceOn, ownLiarViewOn } from './helpers/evidence.ts';
 import { replayFile, saveRun } from './helpers/saved-run.ts';
@@ -232,6 +235,20 @@ describe('the drawing', () => {
       });
     }));
 
+  test('[HB20] shows a command, also if the liar’s next vote is for an empty block', () =>
+    inOrderedRoom({ protocol: 'hotstuff' }, async (room, [ana, ben]) => {
+      for (const other of peopleExcept(room.people, ana)) {
+        performAction(ana, { type: 'setLink', fault: { peer: sessionOf(other).id, delayMs: 600 } });
+      }
+      sendPut(ben, { key: 'first', value: 'tea' });
+      await waitFor(room, 5_000, () => replicaSummaryOf(ben).lastIndex > 0);
+      startFirstLie(ben, false);
+      await room.pass(4_000);
+      await writeKey(room, ben, 'second', 15_000);
+      await expectConviction(room, ben);
+      expect(present(drawingOn(ana)).versions).toContainEqual(expect.stringMatching(/^second = /));
+    }));
+
   test('[RB5] without a proof, only the liar has it', () =>
     inOrderedRoom({ protocol: 'raft', seats: 3 }, async (room) => {
       const leader = await waitForLeader(room, room.people);
@@ -298,6 +315,24 @@ describe('where no liar is tolerated', () => {
         ),
       );
     },
+  );
+
+  test.each([0, 1])('raft: the entry that seat %i has falsified stays in the strip', (seat) =>
+    inOrderedRoom({ ...three, protocol: 'raft' }, async (room, [ana]) => {
+      await expectHarm(room, present(room.people[seat]));
+      for (let i = 0; i <= logTailMax; i++) await writeKey(room, ana, `k${i}`, 15_000);
+      await room.pass(2_000);
+      for (const viewer of nonEmpty(room.people)) {
+        const picture = viewOf(viewer);
+        const { history } = present(viewer.screen).timeTravel;
+        const input = { seats: picture.seats, disputed: disputedEntryOf({ picture, history }) };
+        const { cards } = present(stripLogsOf(input, protocolUiOf('raft'), () => 2)[0]);
+        const { place, state, versions } = present(cards[0]);
+        expect(harmIn(picture)).toMatchObject({ place: `entry ${place}` });
+        expect([cards.length, state, versions.length]).toEqual([2, 'fork', 2]);
+        expect(versions.map(({ text }) => text).join()).toContain('cheater');
+      }
+    }),
   );
 
   // A follower of Zab obeys only the leader that it has helped to elect, so another follower cannot pose as one.

@@ -4,6 +4,7 @@ import { quietWorld, stepsAt, type Script } from '#protocols/shared/checking/sch
 import { logTailMax, type ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 import { simulatedPicture } from '#ui/screens/alone/simulated-picture.ts';
+import { disputedEntryOf } from '#ui/cluster/headline/dispute.ts';
 import { representativeSeatOf } from '#ui/cluster/model/confirmed-state.ts';
 import { emptyPeopleDirectory } from '#ui/cluster/model/people-context.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
@@ -155,9 +156,18 @@ describe('the table', () => {
         const summary = summaryFixture({ log, lastIndex: log.length, commitIndex: log.length });
         return seatFixture(i, { summary, fork });
       });
+      const header = {
+        epoch: 1,
+        protocol: 'raft',
+        quorum: 2,
+        switches: [],
+        partition: null,
+      } as const;
+      const picture = { header, seats, convictions: [], lie: null, isForked: false };
       const { title, facts } = wallLogsTable(
         { seats, people: emptyPeopleDirectory, switches: [] },
         protocolUiOf('raft'),
+        disputedEntryOf({ picture, history: null })?.row,
       );
       return {
         title,
@@ -176,7 +186,8 @@ describe('the table', () => {
     });
 
     test('keeps the row of a fork in sight, and names it', () => {
-      const { title, rows } = tableOf(5, { of: 'command', index: 1, sides: [] });
+      const sides = [0, 1].map((i) => ({ digest: `${i}`, seats: [testMemberId(i)] }));
+      const { title, rows } = tableOf(5, { of: 'command', index: 1, sides });
       expect(title).toBe('The committed entries in row 2 differ');
       expect(rows.map(([head]) => head)).toEqual(['2 ≠', '5', '6', '7']);
       expect(rows[0]).toEqual(['2 ≠', 'pizza', 'no command']);

@@ -49,13 +49,9 @@
   const timeTravel = getTimeTravel();
 
   const isLookingBack = $derived(timeTravel().isOpen && timeTravel().picture !== null);
-  const now = $derived.by(() => {
-    const { picture: past, position, run } = timeTravel();
-    return past ? position : (run.moments.at(-1)?.at ?? 0);
-  });
   const newest = $derived(
     headlineOf(isSubjective ? { ...picture, lie: null, isForked: false } : picture, {
-      history: isSubjective ? null : { run: timeTravel().run, now },
+      history: isSubjective ? null : timeTravel().history,
       room: isLookingBack ? null : room,
       liar: isLookingBack ? null : liar,
       isPublic: isWall,

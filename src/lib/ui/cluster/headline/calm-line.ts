@@ -2,7 +2,7 @@
 import { botsOnlyInputHint } from '#ui/cluster/model/consensus-instances.ts';
 import { followersOf, leadershipOf } from './claims.ts';
 import { quorumWhy } from './fault-lines.ts';
-import { disagreementIn } from './harm.ts';
+import { disagreementsIn } from './harm.ts';
 import type { HeadlineLine } from './line.ts';
 import {
   clause,
@@ -51,7 +51,7 @@ function calmWordsOf(situation: Situation): { title: string; remark?: string } {
   if (voters.length === 1) {
     return { title: `${who}, alone.`, remark: 'A single replica tolerates no fault.' };
   }
-  const disagreement = disagreementIn(picture);
+  const [disagreement] = disagreementsIn(picture);
   if (disagreement) {
     const reporters = seatsWithIds(situation, disagreement.reporters);
     const report = clause(situation, reporters, ['reports', 'report']);

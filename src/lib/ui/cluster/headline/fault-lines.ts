@@ -26,7 +26,7 @@ import {
   successionSentence,
   whyAway,
 } from './phrases.ts';
-import { laggardsOf, type Situation } from './situation.ts';
+import { laggardsOf, leftAloneOf, type Situation } from './situation.ts';
 import { whys } from './whys.ts';
 
 /** `usual`, unless the protocol does without quorums. */
@@ -286,6 +286,22 @@ export function linksLine(situation: Situation): HeadlineLine | null {
   );
   const why = quorumWhy(situation);
   return { topic: 'links', title: [`${links} ${fault}.`], reason, tone: 'warning', why };
+}
+
+export function leftAloneLine(situation: Situation): HeadlineLine | null {
+  const alone = leftAloneOf(situation);
+  if (alone.length === 0) return null;
+  const view = `view ${situation.leader?.summary?.term}`;
+  return {
+    topic: 'left alone',
+    title: [`${clause(situation, alone, ['has left', 'have left'])} ${view} alone.`],
+    reason: sentences(
+      `${clause(situation, alone, ['votes', 'vote'])} again when the others leave it too.`,
+      progressSentence(situation),
+    ),
+    tone: 'warning',
+    why: whys.leftAlone,
+  };
 }
 
 export function behindLine(situation: Situation): HeadlineLine | null {

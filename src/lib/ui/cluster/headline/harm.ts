@@ -13,6 +13,8 @@ export interface Disagreement {
   readonly of: 'logs' | 'copies';
   /** `entry 7`, `the result of entry 7`. */
   readonly place: string;
+  /** The index of that place in the log; `null` if the place counts commands, and an entry may hold several. */
+  readonly index: number | null;
   /** One reporter of each of two versions. It is one replica twice if that has executed both, one after a restart. */
   readonly reporters: readonly [ReplicaId, ReplicaId];
 }
@@ -30,18 +32,24 @@ export function harmIn(picture: ClusterPicture): Harm | null {
     const [[one] = [], ...otherSides] = fork.sides.map((side) => side.seats);
     const others = otherSides.flat();
     const other = others.find((id) => id !== one) ?? others[0];
-    const position = protocolNamed(header.protocol).terms.position(fork.index);
-    const place = describeForkPosition(fork, position);
+    const { terms } = protocolNamed(header.protocol);
+    const place = describeForkPosition(fork, terms.position(fork.index));
+    const index = terms.countsCommands ? fork.index : null;
     const of = isForkOfLogs(fork) ? 'logs' : 'copies';
-    if (one && other) return { type: 'disagreement', of, place, reporters: [one, other] };
+    if (one && other) return { type: 'disagreement', of, place, index, reporters: [one, other] };
   }
   if (seats.filter(isUntrusted).length <= liarsToleratedIn(picture)) return null;
   const stopped = seats.find(({ summary }) => summary?.assumptionBroken);
-  return disagreementIn(picture) ?? (stopped ? { type: 'stop', reporters: [stopped.id] } : null);
+  return (
+    disagreementsIn(picture)[0] ?? (stopped ? { type: 'stop', reporters: [stopped.id] } : null)
+  );
 }
 
-/** The first place for which two replicas report different committed entries. */
-export function disagreementIn({ seats, header }: ClusterPicture): Disagreement | null {
+type EntryDisagreement = Disagreement & { readonly index: number };
+
+/** The places for which two replicas report different committed entries. */
+export function disagreementsIn({ seats, header }: ClusterPicture): readonly EntryDisagreement[] {
+  const found: EntryDisagreement[] = [];
   const seen = new Map<number, { readonly seat: SeatView; readonly entry: EntrySummary }>();
   for (const seat of seats) {
     const { log = [], commitIndex = 0, snapshotIndex = 0 } = seat.summary ?? {};
@@ -52,11 +60,12 @@ export function disagreementIn({ seats, header }: ClusterPicture): Disagreement 
       if (!first) seen.set(entry.index, { seat, entry });
       else if (first.seat !== seat && differ(first.entry, entry)) {
         const place = `${protocolNamed(header.protocol).terms.entry} ${entry.index}`;
-        return { type: 'disagreement', of: 'logs', place, reporters: [first.seat.id, seat.id] };
+        const reporters = [first.seat.id, seat.id] as const;
+        found.push({ type: 'disagreement', of: 'logs', place, index: entry.index, reporters });
       }
     }
   }
-  return null;
+  return found;
 }
 
 /** Terms may differ where a new leader proposes an entry again. A label stands for a batch that is not known. */

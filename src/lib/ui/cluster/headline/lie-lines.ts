@@ -21,7 +21,7 @@ import {
   seatsWithIds,
   sentences,
 } from './phrases.ts';
-import { newsMs, pictureBefore, type Situation } from './situation.ts';
+import { leftAloneOf, newsMs, pictureBefore, type Situation } from './situation.ts';
 import { whys } from './whys.ts';
 
 /** Whether a liar has harmed a cluster that tolerates none, so that PBFT would have done better. */
@@ -157,11 +157,14 @@ export function ownLieLine(situation: Situation): HeadlineLine | null {
   const why = explainFaultTolerance(liarsToleratedIn(picture));
   const line = { topic: 'own lie', tone: 'fail', why } as const;
   if (liar?.waitsFor) {
+    const isAlone = leftAloneOf(situation).includes(you);
     const reason = sentences(
       liar.doing.replace(/^You/, 'Then you'),
+      isAlone && 'You left this view alone, and vote again when the others leave it too.',
       room?.writing === 'off' && 'The room does not write by itself now.',
     );
-    return { ...line, title: [`Your lie waits for ${liar.waitsFor}.`], reason };
+    const title = [`Your lie waits for ${liar.waitsFor}.`] as const;
+    return { ...line, title, reason, why: isAlone ? whys.leftAlone : why };
   }
   if (you.liar === 'convicted') return null;
   const proof = protocol.signed ? 'Nobody has a proof yet.' : excessSentence(situation);

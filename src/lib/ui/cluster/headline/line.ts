@@ -17,6 +17,7 @@ export type HeadlineTopic =
   | 'new leader'
   | 'absence'
   | 'links'
+  | 'left alone'
   | 'behind'
   | 'device'
   | 'starting'

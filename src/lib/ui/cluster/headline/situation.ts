@@ -48,6 +48,9 @@ export const newsMs = 10_000;
 /** A replica is behind if it lacks what the cluster had committed this long ago, in ms. Reports take a second or two. */
 const behindMs = 4_000;
 
+/** A replica has left its view alone if too few have followed within this time, in ms. */
+const aloneMs = 2_000;
+
 /** Pictures of the past are sampled: one every `stepMs`, for `spanMs`. */
 const leaderSearch = { stepMs: 500, spanMs: 30_000 } as const;
 const harmSearch = { stepMs: 4_000, spanMs: 3_600_000 } as const;
@@ -79,7 +82,7 @@ export function situationOf(picture: HeadlinePicture, context: HeadlineContext):
   };
 }
 
-type Past = Pick<Situation, 'picture' | 'history'>;
+export type Past = Pick<Situation, 'picture' | 'history'>;
 
 /** The picture of this cluster `agoMs` before the shown one; `undefined` if there is none so old. */
 export function pictureBefore({ picture, history }: Past, agoMs: number): StagePicture | undefined {
@@ -134,7 +137,7 @@ function cachedHarmIn(picture: HeadlinePicture): Harm | null {
 }
 
 /** The oldest harm, so that its words stay the same. What a removed person has reported counts no more. */
-function lastingHarmOf(past: Past): Situation['harm'] {
+export function lastingHarmOf(past: Past): Situation['harm'] {
   const removed = past.picture.seats.filter(({ condition }) => condition === 'removed');
   let oldest: Harm | null = null;
   let hadLiar = false;
@@ -154,4 +157,15 @@ export function laggardsOf(situation: Situation): readonly SeatView[] {
   const before = situation.protocol.instances ? undefined : pictureBefore(situation, behindMs);
   const committed = before ? clusterCommitIndex(before.seats) : 0;
   return situation.up.filter(({ summary }) => (summary?.commitIndex ?? 0) < committed);
+}
+
+/** The replicas that have left the view in which a quorum goes on, and so vote no more (P13). */
+export function leftAloneOf(situation: Situation): readonly SeatView[] {
+  const { protocol, picture, leader, up } = situation;
+  const view = leader?.summary?.term;
+  if (!protocol.leavesViewsForGood || view === undefined) return [];
+  const hasLeft = ({ summary }: SeatView) => summary?.role === 'candidate' && summary.term > view;
+  // In every view change, one replica is the first.
+  const before = (pictureBefore(situation, aloneMs) ?? picture).seats.filter(hasLeft);
+  return up.filter((seat) => hasLeft(seat) && before.some(({ id }) => id === seat.id));
 }

@@ -26,6 +26,10 @@ export const whys = {
     lesson: 'who-takes-over',
     text: 'One replica puts the commands in order. Nobody can tell whether it is slow or gone, so the others replace it when they have waited too long. The new one needs a quorum, and so it learns of everything that is committed.',
   },
+  leftAlone: {
+    lesson: 'only-one-saw-it',
+    text: 'A backup that has waited too long asks for the next view, and promises to vote no more in this one. If too few follow, it only watches, and counts as one of the f faulty replicas. The option “Complaints” prevents that.',
+  },
   behind: {
     lesson: 'one-list',
     text: 'A commit needs only a quorum, so nobody waits for the slowest replica. That replica gets the missing entries later, in the same order.',

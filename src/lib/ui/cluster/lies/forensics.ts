@@ -23,7 +23,9 @@ import {
 } from '#ui/cluster/model/events/evidence-views.ts';
 import { type Behaviour, ownLieId } from '#protocols/shared/checking/behaviour.ts';
 import { liarsTolerated } from './fault-budget.ts';
-import { type LieDescription, lieInPresentTense, occasionText } from './lie-text.ts';
+import { reachedIds } from '#ui/cluster/model/partition.ts';
+import { isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import { type LieDescription, lieInPresentTense, lieWaitText } from './lie-text.ts';
 import { type LieVersion, reportedVersionsOf } from './lie-versions.ts';
 
 /** How many replicas may lie, how many may be away, and which have declared a fault. */
@@ -126,10 +128,7 @@ export interface ForensicsInput extends EvidenceContext {
   readonly firstLies: readonly NumberedLie[];
   /** The lies of the protocol; empty while they are being loaded. */
   readonly menu: readonly LieDescription[];
-  /** The replicas that say that they lead. */
-  readonly leaders: readonly MemberId[];
-  /** The replicas that take part, as far as this screen knows. */
-  readonly present: readonly MemberId[];
+  readonly seats: readonly SeatView[];
   /** Only in a room, where this tab knows more of its replica than it declares. */
   readonly secrets?: Pick<LiarView, 'lying' | 'own'>;
   readonly isRunning: boolean;
@@ -188,6 +187,7 @@ function liarOf(input: ForensicsInput): LiarView | null {
       const text = descriptionText(description);
       return { with: list(members.map(name)), message: text === '' ? kind : `${kind}: ${text}` };
     });
+  const present = reachedIds(input.seats);
   const lying = input.secrets?.lying ?? declarationOf(self).behaviours;
   return {
     refusedBecause: whyNotLie(input),
@@ -217,8 +217,8 @@ function liarOf(input: ForensicsInput): LiarView | null {
       place,
       name: name(id),
       lies: lies(id),
-      leads: input.leaders.includes(id),
-      isAway: !input.present.includes(id),
+      leads: input.seats.some((seat) => seat.id === id && isLeading(seat)),
+      isAway: !present.includes(id),
     })),
     n: voters.length,
     f: liarsTolerated(genesis, input.voters.length),
@@ -241,16 +241,16 @@ const ownLie: LieDescription = { id: ownLieId, title: 'Tell your own lie', waits
 function describeLying(
   lying: readonly Behaviour[],
   self: MemberId,
-  { menu, firstLies, leaders, genesis }: ForensicsInput,
+  { menu, firstLies, seats, genesis }: ForensicsInput,
 ): Pick<LiarView, 'titles' | 'doing' | 'waitsFor'> {
   const kinds = lying.map(({ what }) => [...menu, ownLie].find(({ id }) => id === what));
   const titles = kinds.map((kind) => kind?.title ?? '');
   const newest = kinds.at(-1);
   if (!newest) return { titles, doing: lying.length > 0 ? 'You lie.' : '', waitsFor: null };
   const isTold = firstLies.some(({ what }) => what === newest.id);
-  const hasInputs = Boolean(protocolNamed(genesis.protocol).instances);
-  const situation = { isLeader: leaders.includes(self), hasInputs };
-  const waitsFor = isTold ? null : occasionText(newest.waitsFor, situation);
+  const seat = seats.find(({ id }) => id === self);
+  const protocol = protocolNamed(genesis.protocol);
+  const waitsFor = isTold || !seat ? null : lieWaitText(newest, { seat, seats, protocol });
   return { titles, doing: lieInPresentTense(newest.title), waitsFor };
 }
 

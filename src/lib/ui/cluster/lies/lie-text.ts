@@ -1,10 +1,13 @@
 /** Words for a lie that is in force: what the liar does, and what the lie still waits for. */
 import type { BehaviourKind, LieOccasion } from '#protocols/shared/checking/behaviour.ts';
+import type { AnyOutline } from '#protocols/registry.ts';
+import { partitionSidesOf } from '#ui/cluster/model/partition.ts';
+import { isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
 
 /** What screens need to know of a lie on a protocol's menu. */
 export type LieDescription = Pick<
   BehaviourKind<unknown, unknown, unknown>,
-  'id' | 'title' | 'waitsFor'
+  'id' | 'title' | 'waitsFor' | 'needsOwnVote'
 >;
 
 /** `You invent a command.` for `When you lead, invent a command`. */
@@ -14,17 +17,36 @@ export function lieInPresentTense(title: string): string {
 }
 
 export interface LiarSituation {
-  readonly isLeader: boolean;
-  /** Whether people give inputs, and not commands. */
-  readonly hasInputs: boolean;
+  /** The liar's own seat, among `seats`. */
+  readonly seat: SeatView;
+  readonly seats: readonly SeatView[];
+  readonly protocol: AnyOutline;
 }
 
 /** Follows "It waits for"; `null` if the lie waits for nothing. */
-export function occasionText(
-  occasion: LieOccasion,
-  { isLeader, hasInputs }: LiarSituation,
+export function lieWaitText(lie: LieDescription, situation: LiarSituation): string | null {
+  const occasion = occasionText(lie.waitsFor, situation);
+  return occasion && (obstacleText(lie, situation) ?? occasion);
+}
+
+/** What the liar's replica needs before it can use any occasion; `null` if it takes part. */
+function obstacleText(
+  { needsOwnVote }: LieDescription,
+  { seat, seats, protocol }: LiarSituation,
 ): string | null {
-  const work = hasInputs ? 'the next input' : 'the next command';
+  const { condition, summary } = seat;
+  if (condition === 'frozen') return 'the end of the freeze';
+  if (condition !== 'running') return 'your replica to run';
+  if (summary?.assumptionBroken || summary?.isRecovering) return 'your replica to vote again';
+  if (!needsOwnVote || isLeading(seat)) return null;
+  const isCutOff = partitionSidesOf(seats).some((side) => side.length === 1 && side[0] === seat);
+  if (isCutOff) return 'a link to the others';
+  return protocol.leavesViewsForGood && summary?.role === 'candidate' ? 'the next view' : null;
+}
+
+function occasionText(occasion: LieOccasion, { seat, protocol }: LiarSituation): string | null {
+  const isLeader = isLeading(seat);
+  const work = protocol.instances ? 'the next input' : 'the next command';
   switch (occasion) {
     case 'nothing':
       return null;

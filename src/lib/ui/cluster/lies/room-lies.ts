@@ -7,8 +7,7 @@ import { lieReportSchema, type NumberedLie } from '#runtime/tab/worker-messages.
 import type { ProposalIndex } from '#ui/cluster/model/events/proposal-index.ts';
 import { ForeignTextTagger } from '#ui/cluster/model/foreign/text-tagger.ts';
 import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
-import { reachedIds } from '#ui/cluster/model/partition.ts';
-import { isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import {
   type DrawnLie,
   drawnLieOf,
@@ -74,8 +73,7 @@ export class RoomLies {
       lies: run.seated ? forensics.lies.map((lie) => this.#tagged(lie)) : null,
       firstLies,
       menu: this.#menu ?? [],
-      leaders: seats.filter(isLeading).map((seat) => seat.id),
-      present: reachedIds(seats),
+      seats,
       secrets: { lying, own },
       isRunning: machine?.condition === 'running',
       isLoadingLies: run.machine?.isLoadingLies ?? false,

@@ -14,7 +14,7 @@
    * its last row, so this row has none.
    */
   type Props = ComponentProps<typeof LogStrip> & ComponentProps<typeof TimeBar>;
-  const { picture, header, status }: Props = $props();
+  const { picture, isSubjective, header, status }: Props = $props();
   const current = getTimeTravel();
   const timeTravel = $derived(current());
   const { isBarOpen, isSaved } = $derived(timeTravel);
@@ -25,7 +25,9 @@
 
 <div class="time-row row" class:saved={isSaved} class:away={isAway} class:dark={isAway}>
   {#if !isBarOpen || isSaved}
-    <div class="strip row"><ErrorBoundary><LogStrip {picture} /></ErrorBoundary></div>
+    <div class="strip row">
+      <ErrorBoundary><LogStrip {picture} {isSubjective} /></ErrorBoundary>
+    </div>
   {/if}
   {#if isBarOpen}
     <div class="bar"><TimeBar {header} {status} /></div>

@@ -115,6 +115,12 @@ export class TimeTravel {
     if (this.isOpen && this.picture) this.picture = stagePictureAt(this.run, this.position);
   }
 
+  /** The run, with the time of the picture on the stage in ms. */
+  get history(): { readonly run: StageHistory; readonly now: number } {
+    const { run } = this;
+    return { run, now: this.picture ? this.position : (run.moments.at(-1)?.at ?? 0) };
+  }
+
   /** The newest moment that can be shown. */
   get #end(): number {
     const { end, moments } = this.#options.run();

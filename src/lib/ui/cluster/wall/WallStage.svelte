@@ -1,6 +1,7 @@
 <script lang="ts">
   import ErrorBoundary from '#ui/base/kit/ErrorBoundary.svelte';
   import Text from '#ui/base/translation/Text.svelte';
+  import { disputedEntryOf } from '#ui/cluster/headline/dispute.ts';
   import { getPeopleDirectory } from '#ui/cluster/model/people-context.ts';
   import { getRoomProtocol, setRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import type { ProtocolWallModule, WallTable } from '#ui/cluster/protocols/wall-table.ts';
@@ -16,7 +17,10 @@
 
   /** The running cluster on a wall, outside lessons: who lied, the ring, one table, and the time line. */
   interface Props {
-    readonly picture: Pick<StagePicture, 'header' | 'seats' | 'flights' | 'convictions' | 'lie'>;
+    readonly picture: Pick<
+      StagePicture,
+      'header' | 'seats' | 'flights' | 'convictions' | 'lie' | 'isForked'
+    >;
     /** The epoch that runs now. The time line shows no earlier one. */
     readonly epoch: number;
     /** When the last lesson ended, in ms of `performance.now()`. The time line begins no earlier. */
@@ -57,7 +61,8 @@
   const part = $derived(loaded?.by === load ? loaded?.part : null);
   const table: WallTable = $derived.by(() => {
     const facts = { seats, people, switches: header.switches };
-    return part?.buildWallTable(facts) ?? wallLogsTable(facts, room.screen);
+    const disputed = disputedEntryOf({ picture, history: timeTravel().history });
+    return part?.buildWallTable(facts) ?? wallLogsTable(facts, room.screen, disputed?.row);
   });
   const lie = $derived.by(() => {
     const until = timeTravel().picture ? timeTravel().position : Infinity;

@@ -54,24 +54,13 @@ function logCellOf(cell: LogCell, seat: SeatView | undefined, index: number): Wa
   return kind === 'config' ? wallTextCell('new members', state) : wallBatchCell(batch, state);
 }
 
-/** The first row in which honest replicas have committed different entries. Without a fork, one false log proves nothing (T4). */
-function firstConflictIn(rows: readonly LogRow[], seats: readonly SeatView[]): LogRow | undefined {
-  if (!seats.some(({ fork }) => fork)) return undefined;
-  return rows.find(({ cells }) => {
-    const versions = cells.flatMap((cell, i) =>
-      cell.kind === 'entry' && cell.committed && cell.version >= 0 && !seats[i]?.liar
-        ? cell.version
-        : [],
-    );
-    return new Set(versions).size > 1;
-  });
-}
-
 /** The newest of `rows` that have a command. `conflict` stays among them. */
 function rowsToShow(rows: readonly LogRow[], conflict: LogRow | undefined): readonly LogRow[] {
   const known = rows.filter(({ versions }) => versions.some(({ kind }) => kind !== 'noop'));
   if (conflict) {
-    const newest = known.slice(-factsMin);
+    const newest = known
+      .slice(-factsMin)
+      .map((row) => (row.index === conflict.index ? conflict : row));
     return newest.includes(conflict) ? newest : [conflict, ...newest.slice(1)];
   }
   // Just after a checkpoint, no log has an entry left. One row still shows how far each has come.
@@ -79,12 +68,15 @@ function rowsToShow(rows: readonly LogRow[], conflict: LogRow | undefined): read
   return known.length === 0 && forgotten ? [forgotten] : known.slice(-factsMax);
 }
 
-/** The newest entries of all logs, with a row for each index. */
-export function wallLogsTable(given: WallTableInput, { instances }: ProtocolUi): WallTable {
+/** The newest entries of all logs, with a row for each index. `conflict` is the row on which the logs differ. */
+export function wallLogsTable(
+  given: WallTableInput,
+  { instances }: ProtocolUi,
+  conflict?: LogRow,
+): WallTable {
   if (instances) return decisionsTable(given, instances);
   const { seats } = given;
   const rows = logRows(seats, logTailMax);
-  const conflict = firstConflictIn(rows, seats);
   const shown = rowsToShow(rows, conflict);
   const facts = shown.map((row) => ({
     head: row === conflict ? `${row.index} ≠` : `${row.index}`,

@@ -108,7 +108,7 @@
   bind:this={layout}
   {picture}
   {inspector}
-  timeBar={{ header: null, status }}
+  timeBar={{ header: null, status, isSubjective: cluster.isSubjective }}
   steps={cluster.isByHand ? stepsByHand : undefined}
   areStepsWide
 >

@@ -1,15 +1,20 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
+  import { disputedEntryOf } from '#ui/cluster/headline/dispute.ts';
+  import type { HeadlinePicture } from '#ui/cluster/headline/situation.ts';
   import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
-  import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
+  import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import { dotsMax, stripLogsOf } from './log-strip.ts';
   import StripCard from './StripCard.svelte';
 
   /** The newest entries, as many as fit. It takes the width that it gets, and its height never changes. */
   interface Props {
-    readonly picture: Pick<StagePicture, 'header' | 'seats'>;
+    readonly picture: HeadlinePicture;
+    /** The picture is only what one simulated replica can know. */
+    readonly isSubjective?: boolean | undefined;
   }
-  const { picture }: Props = $props();
+  const { picture, isSubjective = false }: Props = $props();
+  const timeTravel = getTimeTravel();
 
   /** In px, each with its gap. Below `besideMin`, titles do not stand beside their cards. */
   const cardWidth = 164;
@@ -20,12 +25,19 @@
   let width = $state(0);
   const isNarrow = $derived(width < besideMin);
   const ui = $derived(protocolUiOf(picture.header.protocol));
+  const disputed = $derived(
+    disputedEntryOf({ picture, history: isSubjective ? null : timeTravel().history }),
+  );
   const logs = $derived(
-    stripLogsOf({ seats: picture.seats, partition: picture.header.partition }, ui, (count) => {
-      const each = width / count;
-      const cards = isNarrow ? each / narrowCardWidth : (each - titleWidth) / cardWidth;
-      return Math.max(1, Math.floor(cards));
-    }),
+    stripLogsOf(
+      { seats: picture.seats, partition: picture.header.partition, disputed },
+      ui,
+      (count) => {
+        const each = width / count;
+        const cards = isNarrow ? each / narrowCardWidth : (each - titleWidth) / cardWidth;
+        return Math.max(1, Math.floor(cards));
+      },
+    ),
   );
   const emptyText = $derived(ui.instances ? ui.terms.emptyLog : 'No command yet.');
 </script>

@@ -43,23 +43,23 @@ export function logRows(seats: readonly SeatView[], rowsMax: number): readonly L
   });
   const last = Math.max(0, ...ends.filter((index) => index <= limit));
   const first = Math.max(1, last - rowsMax + 1);
-  const entries = seats.map(
-    (seat) => new Map((seat.summary?.log ?? []).map((entry) => [entry.index, entry])),
+  return Array.from({ length: last - first + 1 }, (_, row) => logRowAt(seats, first + row));
+}
+
+export function logRowAt(seats: readonly SeatView[], index: number): LogRow {
+  const held = seats.map((seat) =>
+    holds(seat, index) ? seat.summary?.log.findLast((entry) => entry.index === index) : undefined,
   );
-  return Array.from({ length: last - first + 1 }, (_, row): LogRow => {
-    const index = first + row;
-    const held = seats.map((seat, i) => (holds(seat, index) ? entries[i]?.get(index) : undefined));
-    const versions = versionsAmong(held.filter((entry) => entry !== undefined));
-    const contents = versions.map(contentOf);
-    const cells = seats.map((seat, i): LogCell => {
-      if (!holds(seat, index)) return none;
-      const committed = index <= (seat.summary?.commitIndex ?? 0);
-      const entry = held[i];
-      if (!entry) return { kind: 'older', committed };
-      return { kind: 'entry', entry, committed, version: contents.indexOf(contentOf(entry)) };
-    });
-    return { index, versions, cells };
+  const versions = versionsAmong(held.filter((entry) => entry !== undefined));
+  const contents = versions.map(contentOf);
+  const cells = seats.map((seat, i): LogCell => {
+    if (!holds(seat, index)) return none;
+    const committed = index <= (seat.summary?.commitIndex ?? 0);
+    const entry = held[i];
+    if (!entry) return { kind: 'older', committed };
+    return { kind: 'entry', entry, committed, version: contents.indexOf(contentOf(entry)) };
   });
+  return { index, versions, cells };
 }
 
 const holds = ({ condition, summary }: SeatView, index: number): boolean =>

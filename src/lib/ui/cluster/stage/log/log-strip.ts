@@ -1,6 +1,6 @@
 /**
  * The log strip: the newest few entries as cards, with a dot for each replica's copy. Without a log, the cards are
- * instances or keys. In a partition, each side has its own cards.
+ * instances or keys. In a partition, each side has its own cards. An entry on which the logs differ stays in sight.
  */
 import type { Instances } from '#protocols/shared/contract/instances.ts';
 import { logTailMax, moreText, type EntrySummary } from '#protocols/shared/contract/summary.ts';
@@ -9,6 +9,7 @@ import { inSentence, list } from '#protocols/shared/contract/words.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import { isCorroborated } from '#runtime/room/corroboration.ts';
 import { eraColour } from '#ui/base/kit/colours.ts';
+import type { DisputedEntry } from '#ui/cluster/headline/dispute.ts';
 import { batchText, noCommandLabel } from '#ui/cluster/model/batch-text.ts';
 import { instanceRows, startedInstancesOf } from '#ui/cluster/model/consensus-instances.ts';
 import { isReplicaDown, isSeatAlive, type SeatView } from '#ui/cluster/model/seat-view.ts';
@@ -64,6 +65,8 @@ interface StripInput {
   readonly seats: readonly SeatView[];
   /** The facilitator's partition. It only orders the logs, so that each stands below its side of the ring. */
   readonly partition?: PartitionSides | null | undefined;
+  /** It keeps a card in the log of the largest side. */
+  readonly disputed?: DisputedEntry | null;
 }
 
 /** The replicas whose cards are wanted, among all of the cluster. */
@@ -79,7 +82,7 @@ interface Scope {
  * @param cardsMaxOf how many cards fit into each of so many logs; at least 1
  */
 export function stripLogsOf(
-  { seats, partition }: StripInput,
+  { seats, partition, disputed }: StripInput,
   ui: ProtocolUi,
   cardsMaxOf: (logs: number) => number,
 ): readonly StripLog[] {
@@ -88,10 +91,19 @@ export function stripLogsOf(
   const largest = all.toSorted((a, b) => b.length - a.length).slice(0, 2);
   const sides = all.length > 1 ? all.filter((side) => largest.includes(side)) : [seats];
   const noun = ui.instances ? 'decisions' : ui.newestWrites ? 'keys' : 'log';
+  const cardsMax = cardsMaxOf(sides.length);
+  const cardsFor = (side: readonly SeatView[]): readonly StripCard[] => {
+    const cards = cardsOf({ side, seats, cardsMax }, ui);
+    // In a partition, the only card of a side must show how far that side is.
+    const hasRoom = sides.length === 1 || (side === largest[0] && cardsMax > 1);
+    return disputed && hasRoom
+      ? withCard(disputedCard(disputed, ui.terms), cards, cardsMax)
+      : cards;
+  };
   return sides.map((side) => ({
     title: `${sides.length > 1 ? `${sideNameOf(side, ui.terms)}’s` : 'The'} ${noun}`,
     isOutdated: sides.length > 1 && side.every(isSilent),
-    cards: cardsOf({ side, seats, cardsMax: cardsMaxOf(sides.length) }, ui),
+    cards: cardsFor(side),
   }));
 }
 
@@ -165,6 +177,20 @@ function entryCards(scope: Scope, terms: Terms): StripCard[] {
   const isFirst = compacted && compacted.index < (shown[0]?.index ?? Infinity);
   if (!isFirst || cards.length >= scope.cardsMax) return cards;
   return [...snapshotCard(compacted, scope), ...cards];
+}
+
+/** Both versions are committed somewhere, so neither has lost. */
+function disputedCard({ row, seats }: DisputedEntry, terms: Terms): StripCard {
+  const { place, copies } = entryCard(row, { side: seats, seats, cardsMax: 1 }, terms);
+  const versions = entryVersions(row.versions.filter(isProposed), terms);
+  return { place, copies, versions, state: 'fork' };
+}
+
+/** `kept` in its own place among `cards`, or else before the newest of them. */
+function withCard(kept: StripCard, cards: readonly StripCard[], cardsMax: number): StripCard[] {
+  const at = cards.findIndex(({ place }) => place === kept.place);
+  if (at >= 0) return cards.with(at, kept);
+  return [kept, ...cards.slice(cards.length < cardsMax ? 0 : 1)];
 }
 
 /** Rows that rest on one trace get half of the cards, and any that are spare. Else a false log would hide the true one (T4). */

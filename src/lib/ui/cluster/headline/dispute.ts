@@ -1,0 +1,42 @@
+/** Finds the entry on which the logs differ. Replicas report only their newest entries, so it may be in a past picture. */
+import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import { type LogRow, logRowAt } from '#ui/cluster/stage/log/log-rows.ts';
+import { disagreementsIn } from './harm.ts';
+import { type HeadlinePicture, lastingHarmOf, type Past } from './situation.ts';
+
+export interface DisputedEntry {
+  readonly row: LogRow;
+  /** The seats of the shown picture, with the logs that they had when two of them last reported this entry. */
+  readonly seats: readonly SeatView[];
+}
+
+const indices = new WeakMap<HeadlinePicture, readonly number[]>();
+
+/** Cached: every drawing reads all pictures again. */
+function disputedIndicesIn(picture: HeadlinePicture): readonly number[] {
+  const known = indices.get(picture) ?? disagreementsIn(picture).map(({ index }) => index);
+  indices.set(picture, known);
+  return known;
+}
+
+/** The entry that the headline names, or else the first that differed. `null` unless the headline knows of a harm (T4). */
+export function disputedEntryOf(past: Past): DisputedEntry | null {
+  const { picture: shown, history } = past;
+  const harm = lastingHarmOf(past);
+  if (!harm) return null;
+  const earlier = history ? history.run.moments.filter(({ at }) => at <= history.now) : [];
+  const pictures = [...earlier.map(({ picture }) => picture), shown].filter(
+    (picture) => picture.header.epoch === shown.header.epoch,
+  );
+  const disputed = pictures.flatMap(disputedIndicesIn);
+  const named = harm.type === 'disagreement' ? harm.index : null;
+  const index = disputed.find((one) => one === named) ?? disputed[0];
+  if (index === undefined) return null;
+  const last = pictures.findLast((picture) => disputedIndicesIn(picture).includes(index));
+  const seats = shown.seats.map((seat) => {
+    const summary = last?.seats.find(({ id }) => id === seat.id)?.summary ?? null;
+    return { ...seat, summary };
+  });
+  const row = logRowAt(seats, index);
+  return row.versions.length > 1 ? { row, seats } : null;
+}

@@ -1,5 +1,6 @@
 /** The fuzzer's oracle finds faults that are planted in the product, and raises no false alarm. */
 import { afterEach, describe, expect, test, vi } from 'vitest';
+import { pbft } from '#protocols/pbft/protocol.ts';
 import { Service } from '#protocols/shared/contract/service.ts';
 import { KeyValueStore } from '#protocols/shared/contract/state-machine.ts';
 import { hallWriteLimits } from '#runtime/hall/write-queue.ts';
@@ -84,6 +85,13 @@ test.each([
     expect(() => new FuzzOracle(room).noteLesson()).toThrow(`${kind}: Ana sees`);
   }),
 );
+
+test('a lie that waits for the next view, and says that it waits for a command, is found', async () => {
+  const plan = '1 pbft wifi -complaints; Ana, Ben, Cleo, Dan; cut 3 0 500, write 3 0 8000';
+  expect((await play(plan)).failure).toBeNull();
+  vi.spyOn(pbft, 'leavesViewsForGood', 'get').mockReturnValue(undefined as never);
+  expect((await play(plan)).failure?.message).toMatch(/^first lie: .* waits for the next command$/);
+});
 
 test('without a planted fault the same room passes, and the report counts it as excused', async () => {
   const run = await afterWrite(lesson);

@@ -1,5 +1,6 @@
 /** What a seed stands for: a room, and the careless acts of its people. */
 import {
+  defaultRoomSwitches,
   protocolNamed,
   roomProtocolNames,
   seatsEnough,
@@ -128,12 +129,19 @@ export function protocolOfSeed(seed: number): RoomProtocolName {
 const keepsPromises = (protocol: RoomProtocolName, name: string): boolean =>
   !/^memory-only$|^without-|-by-hand$/.test(name) && seatsEnough(protocol, [name]) <= 5;
 
+/** Half of the rooms turn a default switch off. */
+function defaultsTurnedOff(seed: number, protocol: RoomProtocolName): string[] {
+  const random = new SeededRandom(seed, 'default switches');
+  return defaultRoomSwitches(protocol).flatMap((name) => (random.chance(500) ? `-${name}` : []));
+}
+
 export function roomSetupOfSeed(seed: number, protocol = protocolOfSeed(seed)): FuzzSetup {
   const random = new SeededRandom(seed, 'setup');
   const offered = protocolNamed(protocol)
-    .switches.map(({ name }) => name)
+    .switches.flatMap(({ name, isOnInRooms }) => (isOnInRooms ? [] : name))
     .filter((name) => keepsPromises(protocol, name));
   const switches = offered.length > 0 && random.chance(200) ? [random.pick(offered)] : [];
+  switches.push(...defaultsTurnedOff(seed, protocol));
   const least = seatsEnough(protocol, switches);
   const seats = Math.min(
     random.between(least, Math.max(least, 5)),

@@ -3,6 +3,7 @@ import { SeededRandom } from '#runtime/simulator/random.ts';
 import { SimulatedRoom, RoomFailure, type RoomSetup } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
 import { fuzzActions } from './acts/index.ts';
+import { checkFirstLie } from './first-lie-check.ts';
 import { FuzzOracle, type Harm } from './oracle.ts';
 import { describeScreen } from './screen-snapshots.ts';
 import { roomSetupOfSeed, fuzzStepsOfSeed, type FuzzPlan, type FuzzStep } from './plan.ts';
@@ -153,6 +154,7 @@ function playOnce({ seed, setup, script, act }: Play, narrate?: StepLogger) {
       await player.start({ setup, script });
       await act(player);
       recovered = await player.recover();
+      await checkFirstLie(room, seed);
     } catch (error) {
       failure = failureOf(error);
     }

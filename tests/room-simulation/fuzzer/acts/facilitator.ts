@@ -1,6 +1,11 @@
 /** What facilitators order. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { protocolNamed, seatsEnough, type RoomProtocolName } from '#protocols/registry.ts';
+import {
+  defaultRoomSwitches,
+  protocolNamed,
+  seatsEnough,
+  type RoomProtocolName,
+} from '#protocols/registry.ts';
 import { rosterProblem } from '#runtime/room/epoch/genesis.ts';
 import { seatOrder } from '#ui/panels/bots/bot-seats.ts';
 import type { EpochChoice } from '#ui/panels/epoch/epoch-choice.ts';
@@ -25,7 +30,11 @@ export function epochChoiceOf(
   const ids = willing.map(({ id }) => id).slice(0, protocolNamed(protocol).votersMax);
   if (rosterProblem(protocol, ids.length) !== null) return null;
   const seats = seatOrder(protocol, ids, bots.bots);
-  return { protocol, profile: header.profile, seats, state, bug: null, switches: [] };
+  // A default switch that the room has turned off stays off.
+  const switches = defaultRoomSwitches(protocol).filter(
+    (name) => protocol !== header.protocol || header.switches.includes(name),
+  );
+  return { protocol, profile: header.profile, seats, state, bug: null, switches };
 }
 
 function drawNextProtocol({ view, random }: ScreenFuzzContext): RoomProtocolName {

@@ -1,0 +1,93 @@
+/** A visitor tries the buttons from left to right: a fault, its opposite, and then the first lie on offer. */
+import { describe, expect, test } from 'vitest';
+import { seatsEnough } from '#protocols/registry.ts';
+import { titleText } from '#ui/cluster/headline/line.ts';
+import { isLeading } from '#ui/cluster/model/seat-view.ts';
+import { protocolsWithLies } from '../../protocols/fixtures/harnesses.ts';
+import { present } from '../../setup/present.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
+import { expectFirstLie } from '../fuzzer/first-lie-check.ts';
+import { headlineOn } from '../fuzzer/headline-check.ts';
+import type { Person } from '../person.ts';
+import type { SimulatedRoom } from '../simulated-room.ts';
+import { performAction, press, startLying } from './helpers/actions.ts';
+import { ownLiarViewOn } from './helpers/evidence.ts';
+import { convictedNamesOn, replicaSummaryOf, seatOn, viewOf } from './helpers/screen.ts';
+import { expectOnScreens, expectText, inOrderedRoom, inRoom } from './helpers/story.ts';
+
+const opposites = { cutAll: 'healLinks', crash: 'restart', pause: 'wake' } as const;
+const faults = ['cutAll', 'crash', 'pause'] as const;
+
+async function leaveAndReturn(room: SimulatedRoom, person: Person, fault: keyof typeof opposites) {
+  performAction(person, { type: fault });
+  await room.pass(10_000);
+  performAction(person, { type: opposites[fault] });
+  await room.pass(4_000);
+}
+
+function wordsOn(viewer: Person): string {
+  const headline = present(headlineOn(viewer));
+  return `${titleText(headline)} ${headline.reason}`;
+}
+
+describe.each(bySuiteSize({ quick: ['pbft' as const], full: protocolsWithLies }))(
+  '%s',
+  (protocol) => {
+    const rules = { protocol, seats: Math.max(3, seatsEnough(protocol)), keepWriting: true };
+
+    test.each([true, false])('the first lie happens after all faults; the liar led: %s', (leads) =>
+      inOrderedRoom(rules, async (room, [ana]) => {
+        await room.pass(3_000);
+        const liar =
+          room.people.find((one) => isLeading(present(seatOn(one, one))) === leads) ?? ana;
+        for (const fault of faults) await leaveAndReturn(room, liar, fault);
+        expect(await expectFirstLie(room, liar)).toBe('told');
+      }),
+    );
+  },
+);
+
+describe('PBFT', () => {
+  const pbft = { protocol: 'pbft', keepWriting: true } as const;
+
+  test('[P24] [P26] backups that are cut off in turn change no view, and a lie then convicts', () =>
+    inOrderedRoom(pbft, async (room, [, ben, cleo]) => {
+      for (const one of [cleo, ben]) await leaveAndReturn(room, one, 'cutAll');
+      expect(room.people.map((one) => replicaSummaryOf(one).term)).toEqual([0, 0, 0, 0]);
+      await expectFirstLie(room, ben);
+      await expectOnScreens(room, room.people, convictedNamesOn, ['Ben']);
+    }));
+
+  test('[P13] with the paper’s rule, screens explain the backup that has left alone, and its lie comes in the next view', () =>
+    inOrderedRoom({ ...pbft, switches: ['-complaints'] }, async (room, [ana, ben, cleo]) => {
+      await leaveAndReturn(room, ben, 'cutAll');
+      await expectText(
+        room,
+        () => wordsOn(ana),
+        /Ben.? has left view 0 alone\. .*votes again when/,
+      );
+      expect(await expectFirstLie(room, ben)).toBe('the next view');
+      expect(wordsOn(ben)).toMatch(/^Your lie waits for the next view\. .* left this view alone/);
+      await press(room, ana, 'Crash');
+      await expectOnScreens(room, [cleo], convictedNamesOn, ['Ben']);
+    }));
+
+  test.each([
+    ['cutAll', 'a link to the others'],
+    ['pause', 'your replica to run'],
+  ] as const)('after %s, a lie waits for %s', (type, awaited) =>
+    inOrderedRoom({ protocol: 'pbft' }, async (room, [, ben]) => {
+      await startLying(room, ben, { what: 'PB23' });
+      performAction(ben, { type });
+      await expectOnScreens(room, [ben], (one) => ownLiarViewOn(one).waitsFor, awaited);
+    }),
+  );
+
+  test('a room that changes to it has complaints', () =>
+    inRoom(async (room) => {
+      void room.facilitatorActions.switchToPbft();
+      await expectOnScreens(room, room.people, (one) => viewOf(one).header.switches, [
+        'complaints',
+      ]);
+    }));
+});

@@ -13,6 +13,7 @@ export const labProgram = async () =>
     (await import('../features/printer/fuzz-command.ts')).fuzzPrinterCommand(),
     (await import('../features/banks/fuzz-command.ts')).fuzzBanksCommand(),
     (await import('../mutate/mutate-command.ts')).mutateCommand(),
+    (await import('../runtime/simulator/every-lie-command.ts')).everyLieCommand(),
     (await import('../protocols/hotstuff/twins/twins-command.ts')).twinsCommand(),
     (await import('../protocols/commoncoin/coin-attack-command.ts')).coinAttackCommand(),
     (await import('../protocols/benor/phases-command.ts')).benOrPhasesCommand(),

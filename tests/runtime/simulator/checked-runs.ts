@@ -86,11 +86,3 @@ export function smallestClusterForOneLiar({
   }
   return null;
 }
-
-/** The harness with only this lie on its menu. Seeds draw it, also if they skip it on the whole menu. */
-export function harnessWithOnlyLie(what: string, harness: AnyHarness): AnyHarness {
-  const behaviours = harness.behaviours
-    .filter(({ id }) => id === what)
-    .map(({ isSkippedByRandomRuns: _isSkipped, ...lie }) => lie);
-  return { ...harness, plots: [], behaviours };
-}

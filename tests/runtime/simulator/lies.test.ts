@@ -10,12 +10,8 @@ import type { ProtocolName } from '#protocols/registry.ts';
 import { runScript, runSeed, type RunOutcome } from '#runtime/simulator/run.ts';
 import { protocolsWithLies, harnessOf } from '../../protocols/fixtures/harnesses.ts';
 import { nonEmpty, present } from '../../setup/present.ts';
-import {
-  harnessWithOnlyLie,
-  smallestClusterForOneLiar,
-  seedsUpTo,
-  startLieStep,
-} from './checked-runs.ts';
+import { smallestClusterForOneLiar, seedsUpTo, startLieStep } from './checked-runs.ts';
+import { harnessWithOnlyLie } from './every-lie.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
 
 /** Who lies, and who is cut off for a while, so that leaders change and a replica must catch up. */

@@ -10,7 +10,8 @@ import {
 } from '#runtime/simulator/run.ts';
 import { harnessOf, sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
 import { isFullSize, bySuiteSize } from '../../setup/suite-size.ts';
-import { expectSafeRuns, harnessWithOnlyLie, seedsUpTo, sumOverOutcomes } from './checked-runs.ts';
+import { expectSafeRuns, seedsUpTo, sumOverOutcomes } from './checked-runs.ts';
+import { harnessWithOnlyLie } from './every-lie.ts';
 
 // The protocol `small` needs milder faults, and has a test of its own.
 describe.each(protocolNames.filter((name: string) => name !== 'small'))('%s', (name) => {

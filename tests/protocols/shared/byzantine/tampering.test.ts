@@ -14,10 +14,8 @@ import { r, roster } from '../../fixtures/ids.ts';
 import { batch, signed } from '../../pbft/statements.ts';
 import { bySuiteSize } from '../../../setup/suite-size.ts';
 import { nonEmpty, present } from '../../../setup/present.ts';
-import {
-  harnessWithOnlyLie,
-  smallestClusterForOneLiar,
-} from '../../../runtime/simulator/checked-runs.ts';
+import { smallestClusterForOneLiar } from '../../../runtime/simulator/checked-runs.ts';
+import { harnessWithOnlyLie } from '../../../runtime/simulator/every-lie.ts';
 
 const lies = ['G19', 'G20', 'G21'];
 const vote = (by: number) => signed(r(by), { kind: 'VOTE', view: 7 });

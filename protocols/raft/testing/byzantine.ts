@@ -112,6 +112,7 @@ function appendOfNextTerm({ state }: Liar, append: AppendEntries): AppendEntries
 const falseLeader: Kind = {
   id: 'RB11',
   title: 'Pose as the leader, and send a false command',
+  isForFollowers: true,
   waitsFor: 'following',
   forecast: () => `The other followers believe you, and commit the false command. ${oneIsEnough}`,
   convictedBy: [],

@@ -123,6 +123,8 @@ export interface BehaviourKind<M, S, N> {
   readonly needsSignatures?: true;
   /** Set if it needs somebody who hears the truth. The menu then aims it at half of the others, unless told otherwise. */
   readonly isForHalf?: true;
+  /** Set if it is never told to the leader, so that it needs a third replica. */
+  readonly isForFollowers?: true;
   /** Set if seeds never draw it. One more lie to draw from would change every run with liars that a test names by its seed. */
   readonly isSkippedByRandomRuns?: true;
   begin(behaviour: Behaviour, liar: LiarContext<M, S, N>): Lie<M, N>;

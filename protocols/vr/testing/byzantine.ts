@@ -126,6 +126,7 @@ const lies: readonly Omit<Kind, 'convictedBy'>[] = [
   {
     id: 'VB7',
     title: 'Pose as the leader, and send a false command',
+    isForFollowers: true,
     waitsFor: 'following',
     forecast: () => `The other backups believe you, and commit the false command. ${oneIsEnough}`,
     isSkippedByRandomRuns: true,

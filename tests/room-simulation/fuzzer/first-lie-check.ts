@@ -10,7 +10,6 @@ import { type LieMenu, loadLieMenu, lyingWith } from '#ui/cluster/lies/lie-and-b
 import { isLeading } from '#ui/cluster/model/seat-view.ts';
 import type { Person } from '../person.ts';
 import { RoomFailure, sendPut, type SimulatedRoom } from '../simulated-room.ts';
-import { proposeIfWaiting } from './acts/controls.ts';
 
 /** A lie that waits for a command gets so many, each after this pause in ms. */
 const rounds = { count: 12, pauseMs: 2_500 } as const;
@@ -23,6 +22,8 @@ interface Cores {
   readonly own: ReplicaSummary;
   readonly all: readonly ReplicaSummary[];
   readonly isVoter: boolean;
+  /** The other voters that a lie can name: those of the epoch's first roster. */
+  readonly victims: readonly string[];
 }
 
 function coresOf({ world }: SimulatedRoom, { id, run }: RoomSession): Cores | null {
@@ -32,7 +33,10 @@ function coresOf({ world }: SimulatedRoom, { id, run }: RoomSession): Cores | nu
   const own = replicas.find((replica) => replica.id === id)?.summary;
   if (!own) return null;
   const all = replicas.map(({ summary }) => summary);
-  return { own, all, isVoter: own.configuration.voters.includes(id) };
+  const { voters } = own.configuration;
+  const roster = run?.genesis.roster.map((seat) => seat.id) ?? [];
+  const victims = voters.filter((voter) => voter !== id && roster.includes(voter));
+  return { own, all, isVoter: voters.includes(id), victims };
 }
 
 const hasLeftAlone = ({ own, all }: Cores): boolean =>
@@ -41,6 +45,8 @@ const hasLeftAlone = ({ own, all }: Cores): boolean =>
 /** What a first lie may wait for although people write, and whether that is really missing. */
 const excuses: Readonly<Record<string, (cores: Cores) => boolean>> = {
   'the next view': hasLeftAlone,
+  'a replica to lie to': ({ victims }) => victims.length === 0,
+  'a follower to lie to': ({ own, victims }) => victims.every((id) => id === own.leader),
   'your turn to lead': ({ own }) => own.role !== 'leader',
   'another replica to lead': ({ own }) => own.role === 'leader',
 };
@@ -56,13 +62,18 @@ function startFirstLie({ view, screen }: Person) {
   return lie;
 }
 
-/** Each replica gets an input; with a log, each person writes. */
-function giveWork({ people }: SimulatedRoom, round: number): void {
-  for (const [i, person] of people.entries()) {
-    const { view, screen } = person;
-    if (!view || !screen) continue;
-    if (protocolNamed(view.header.protocol).instances) proposeIfWaiting(screen.session, view, 1);
-    else sendPut(person, { key: `lie${i}`, value: `${round}` });
+/** Each person writes. Without a log, each replica gets an input, also that of a bot. */
+function giveWork(room: SimulatedRoom, round: number): void {
+  for (const [i, person] of room.people.entries()) {
+    if (person.view && !protocolNamed(person.view.header.protocol).instances) {
+      sendPut(person, { key: `lie${i}`, value: `${round}` });
+    }
+    for (const session of person.sessions) {
+      const open = coresOf(room, session)?.own.instances?.open;
+      if (!open?.wantsInput) continue;
+      const operation = { type: 'propose', instance: open.instance, value: 1 } as const;
+      session.controls.perform({ type: 'operate', operation });
+    }
   }
 }
 

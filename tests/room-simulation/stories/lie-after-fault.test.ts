@@ -12,7 +12,13 @@ import type { Person } from '../person.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
 import { performAction, press, startLying } from './helpers/actions.ts';
 import { ownLiarViewOn } from './helpers/evidence.ts';
-import { convictedNamesOn, replicaSummaryOf, seatOn, viewOf } from './helpers/screen.ts';
+import {
+  convictedNamesOn,
+  replicaSummaryOf,
+  seatOn,
+  viewOf,
+  waitForLeader,
+} from './helpers/screen.ts';
 import { expectOnScreens, expectText, inOrderedRoom, inRoom } from './helpers/story.ts';
 
 const opposites = { cutAll: 'healLinks', crash: 'restart', pause: 'wake' } as const;
@@ -91,3 +97,14 @@ describe('PBFT', () => {
       ]);
     }));
 });
+
+test.each([
+  [1, 'a replica to lie to'],
+  [2, 'a follower to lie to'],
+])('in a Raft of %i, the first lie waits for %s', (seats, awaited) =>
+  inOrderedRoom({ protocol: 'raft', seats }, async (room) => {
+    const leader = await waitForLeader(room, room.people);
+    const liar = room.people.find((one) => one !== leader) ?? leader;
+    expect(await expectFirstLie(room, liar)).toBe(awaited);
+  }),
+);

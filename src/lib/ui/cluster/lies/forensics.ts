@@ -247,11 +247,15 @@ function describeLying(
   const titles = kinds.map((kind) => kind?.title ?? '');
   const newest = kinds.at(-1);
   if (!newest) return { titles, doing: lying.length > 0 ? 'You lie.' : '', waitsFor: null };
-  const isTold = firstLies.some(({ what }) => what === newest.id);
+  const doing = lieInPresentTense(newest.title);
+  if (firstLies.some(({ what }) => what === newest.id)) return { titles, doing, waitsFor: null };
   const seat = seats.find(({ id }) => id === self);
+  if (!seat) return { titles, doing, waitsFor: 'a seat in the cluster' };
   const protocol = protocolNamed(genesis.protocol);
-  const waitsFor = isTold || !seat ? null : lieWaitText(newest, { seat, seats, protocol });
-  return { titles, doing: lieInPresentTense(newest.title), waitsFor };
+  const places = lying.at(-1)?.to;
+  const aimedAt = genesis.roster.filter((_, place) => places?.includes(place) ?? true);
+  const victims = seats.filter((one) => one !== seat && aimedAt.some(({ id }) => id === one.id));
+  return { titles, doing, waitsFor: lieWaitText(newest, { seat, seats, victims, protocol }) };
 }
 
 function whyNotLie({ genesis, mayLie, isRunning }: ForensicsInput): string | null {

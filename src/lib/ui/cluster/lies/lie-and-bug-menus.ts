@@ -24,7 +24,7 @@ export async function loadBugChoices(protocol: ProtocolName): Promise<readonly B
 }
 
 /** One line of the menu of lies. */
-export interface LieMenuItem extends LieDescription {
+export interface LieMenuItem extends Omit<LieDescription, 'isForHalf'> {
   /** What it will do in this room, in a sentence. */
   readonly forecast: string;
   /** Whether evidence may convict the liar. */

@@ -7,7 +7,7 @@ import { isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
 /** What screens need to know of a lie on a protocol's menu. */
 export type LieDescription = Pick<
   BehaviourKind<unknown, unknown, unknown>,
-  'id' | 'title' | 'waitsFor' | 'needsOwnVote'
+  'id' | 'title' | 'waitsFor' | 'needsOwnVote' | 'isForHalf' | 'isForFollowers'
 >;
 
 /** `You invent a command.` for `When you lead, invent a command`. */
@@ -20,13 +20,17 @@ export interface LiarSituation {
   /** The liar's own seat, among `seats`. */
   readonly seat: SeatView;
   readonly seats: readonly SeatView[];
+  /** The seats that the lie is aimed at, and that are still in the cluster. */
+  readonly victims: readonly SeatView[];
   readonly protocol: AnyOutline;
 }
 
 /** Follows "It waits for"; `null` if the lie waits for nothing. */
 export function lieWaitText(lie: LieDescription, situation: LiarSituation): string | null {
   const occasion = occasionText(lie.waitsFor, situation);
-  return occasion && (obstacleText(lie, situation) ?? occasion);
+  return (
+    occasion && (obstacleText(lie, situation) ?? missingVictimText(lie, situation) ?? occasion)
+  );
 }
 
 /** What the liar's replica needs before it can use any occasion; `null` if it takes part. */
@@ -42,6 +46,16 @@ function obstacleText(
   const isCutOff = partitionSidesOf(seats).some((side) => side.length === 1 && side[0] === seat);
   if (isCutOff) return 'a link to the others';
   return protocol.leavesViewsForGood && summary?.role === 'candidate' ? 'the next view' : null;
+}
+
+/** `null` if the lie has a victim. Some lies need none, because they are told to clients. */
+function missingVictimText(
+  lie: LieDescription,
+  { victims, protocol }: LiarSituation,
+): string | null {
+  if (lie.isForFollowers && victims.every(isLeading)) return 'a follower to lie to';
+  const isForReplicas = lie.isForHalf || lie.waitsFor === 'leading' || protocol.instances;
+  return isForReplicas && victims.length === 0 ? 'a replica to lie to' : null;
 }
 
 function occasionText(occasion: LieOccasion, { seat, protocol }: LiarSituation): string | null {

@@ -5,8 +5,11 @@
 
   /** Items for `ClusterStatus`: everything unusual in the room. A narrow bar cuts off the last ones. */
   const { header }: { readonly header: RoomHeader } = $props();
+  /** A switch that every room has is no news. The inspector lists it. */
   const on = $derived(
-    protocolNamed(header.protocol).switches.filter(({ name }) => header.switches.includes(name)),
+    protocolNamed(header.protocol).switches.filter(
+      ({ name, isOnInRooms }) => !isOnInRooms && header.switches.includes(name),
+    ),
   );
 </script>
 

@@ -4,6 +4,7 @@ import type { SimulationMode } from '#runtime/simulator/run.ts';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
 import { expectSafeRuns, sumOverOutcomes } from './checked-runs.ts';
+import { harnessWithOnlyLie } from './every-lie.ts';
 
 const harness = harnessOf('pbft');
 const eventsMax = bySuiteSize({ quick: 2_500, full: 20_000 });
@@ -40,6 +41,13 @@ test.each(bySuiteSize({ quick: stalls.slice(0, 1), full: [...stalls] }))(
     expectSafeRuns(harness, [{ seed, nodes, mode: 'liveness', eventsMax: events }]);
   },
 );
+
+test('[PI10] [PB4] a slot beyond a gap is no stall if no request waits for it', () => {
+  const plan = { seed: 162_328_929, nodes: 4, eventsMax: 600, liars: 1, switches: ['complaints'] };
+  expectSafeRuns(harnessWithOnlyLie('PB4', harness), [
+    { ...plan, mode: 'liveness', tactics: 'drawn' },
+  ]);
+});
 
 test('the planted bugs cover the 18 mistakes of the catalogue', () => {
   const numbers = harness.bugs.flatMap(({ seenIn }) => /mistake (\d+)/.exec(seenIn)?.[1] ?? []);

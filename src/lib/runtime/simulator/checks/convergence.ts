@@ -133,16 +133,22 @@ export class ConvergenceCheck {
     const followers = inside.filter((summary) => following.includes(summary));
     // A lying leader may have left out some replicas; the next view includes them again. An honest leader needs a
     // quorum. Liars may count towards it, and so does every honest machine, in the core or not.
+    const isLedByLiar = liars.has(first.leader as ReplicaId);
     const isLed =
       convergence !== 'quorum'
         ? followers.length === inside.length
-        : liars.has(first.leader as ReplicaId) || following.length >= quorum - liars.size;
+        : isLedByLiar || following.length >= quorum - liars.size;
     if (!isLed) return lacks('the healthy replicas do not agree on a leader');
     if (summaries.some(({ assumptionBroken }) => assumptionBroken !== null)) {
       return lacks('a replica has stopped voting');
     }
     // A replica that changed views alone keeps uncommitted proposals until the others change views too.
-    if (followers.some(({ commitIndex, lastIndex }) => commitIndex !== lastIndex)) {
+    const unfinished = followers.filter(({ commitIndex, lastIndex }) => commitIndex !== lastIndex);
+    // A lying leader can propose an executed request again, beyond a gap. Nobody waits for it, so no timer runs.
+    const hasNextEntry = unfinished.some(({ log, commitIndex }) =>
+      log.some(({ index }) => index === commitIndex + 1),
+    );
+    if (isLedByLiar ? hasNextEntry : unfinished.length > 0) {
       return lacks('entries stay uncommitted');
     }
     if (new Set(inside.map(({ commitIndex }) => commitIndex)).size > 1) {

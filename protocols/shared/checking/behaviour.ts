@@ -111,6 +111,8 @@ export interface BehaviourKind<M, S, N> {
    */
   readonly title: string;
   readonly waitsFor: LieOccasion;
+  /** Set if it changes the liar's own votes. Then it also waits while the honest replica casts none. */
+  readonly needsOwnVote?: true;
   /** The expected effect in this room, in one sentence. */
   forecast(room: LiarsRoom): string;
   /** The kinds of evidence that may convict the liar; empty if the lie is harmless or cannot be proved. */
@@ -121,6 +123,8 @@ export interface BehaviourKind<M, S, N> {
   readonly needsSignatures?: true;
   /** Set if it needs somebody who hears the truth. The menu then aims it at half of the others, unless told otherwise. */
   readonly isForHalf?: true;
+  /** Set if it is never told to the leader, so that it needs a third replica. */
+  readonly isForFollowers?: true;
   /** Set if seeds never draw it. One more lie to draw from would change every run with liars that a test names by its seed. */
   readonly isSkippedByRandomRuns?: true;
   begin(behaviour: Behaviour, liar: LiarContext<M, S, N>): Lie<M, N>;

@@ -1,5 +1,6 @@
 /** What a seed stands for: a room, and the careless acts of its people. */
 import {
+  defaultRoomSwitches,
   protocolNamed,
   roomProtocolNames,
   seatsEnough,
@@ -161,12 +162,19 @@ export function roomSetupOfSeed(
   return { ...demo, protocol, people, bots: seats - tabs, isSlow };
 }
 
+/** Half of the rooms turn a default switch off. */
+function defaultsTurnedOff(seed: number, protocol: RoomProtocolName): string[] {
+  const random = new SeededRandom(seed, 'default switches');
+  return defaultRoomSwitches(protocol).flatMap((name) => (random.chance(500) ? `-${name}` : []));
+}
+
 function drawRoom(seed: number, protocol: RoomProtocolName): RoomSetup {
   const random = new SeededRandom(seed, 'setup');
   const offered = protocolNamed(protocol)
-    .switches.map(({ name }) => name)
+    .switches.flatMap(({ name, isOnInRooms }) => (isOnInRooms ? [] : name))
     .filter((name) => keepsPromises(protocol, name));
   const switches = offered.length > 0 && random.chance(200) ? [random.pick(offered)] : [];
+  switches.push(...defaultsTurnedOff(seed, protocol));
   const least = seatsEnough(protocol, switches);
   const seats = Math.min(
     random.between(least, Math.max(least, 5)),

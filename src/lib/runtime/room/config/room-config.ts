@@ -14,7 +14,7 @@ import { canonical } from '#protocols/shared/kit/encoding/canonical.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { idsSchema, shortDigestSchema } from '#protocols/shared/contract/summary.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { defaultProtocol } from '#protocols/registry.ts';
+import { defaultRoomSwitches, defaultProtocol } from '#protocols/registry.ts';
 import {
   policyLimits,
   type Delegation,
@@ -182,7 +182,7 @@ export function initialRoomConfig(room: string): RoomConfig {
     room,
     profile: 'wifi',
     protocol: defaultProtocol,
-    switches: [],
+    switches: defaultRoomSwitches(defaultProtocol),
     seats: null,
     genesis: null,
     earlierClusters: [],

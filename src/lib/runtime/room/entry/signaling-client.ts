@@ -101,6 +101,8 @@ export class SignalingClient implements MeshSignaling, FrameRelay {
   #signals = new Set<(from: MemberId, data: string) => void>();
   /** Signals that came before anybody listened: a peer may dial before this tab has opened its disk. */
   #early: [from: MemberId, data: string][] = [];
+  /** The same for relayed frames: the last of each member. A browser without WebRTC dials with one. */
+  readonly #earlyFrames = new Map<MemberId, Uint8Array>();
   #undelivered = new Set<(to: MemberId) => void>();
   #relayed = new Set<(from: MemberId, bytes: Uint8Array) => void>();
   #hallFrames = new Set<(from: MemberId, bytes: Uint8Array) => void>();
@@ -192,6 +194,11 @@ export class SignalingClient implements MeshSignaling, FrameRelay {
   }
 
   onRelayed(receive: (from: MemberId, bytes: Uint8Array) => void): () => void {
+    // Such a frame opens a channel at once, so the caller must first finish building its links.
+    queueMicrotask(() => {
+      for (const [from, bytes] of this.#earlyFrames) receive(from, bytes);
+      this.#earlyFrames.clear();
+    });
     return listen(this.#relayed, receive);
   }
 
@@ -316,7 +323,11 @@ export class SignalingClient implements MeshSignaling, FrameRelay {
     const from = bytesToHex(frame.subarray(0, relayHeaderBytes)) as MemberId;
     const receivers =
       this.#isInHall || this.#hallGuests.has(from) ? this.#hallFrames : this.#relayed;
-    for (const receive of receivers) receive(from, frame.subarray(relayHeaderBytes));
+    const bytes = frame.subarray(relayHeaderBytes);
+    const isEarly = receivers === this.#relayed && receivers.size === 0;
+    if (isEarly && this.#earlyFrames.size < signalingLimits.membersPerRoomMax)
+      this.#earlyFrames.set(from, bytes);
+    for (const receive of receivers) receive(from, bytes);
   }
 
   #onError({ error, about, policy }: Extract<MessageToTab, { type: 'error' }>): void {
@@ -407,6 +418,7 @@ export class SignalingClient implements MeshSignaling, FrameRelay {
     this.#connection = null;
     this.#inside = false;
     this.#early = [];
+    this.#earlyFrames.clear();
     connection?.close();
     if (wasInside) for (const lost of this.#lost) lost();
   }

@@ -312,6 +312,16 @@ describe('inside', () => {
     expect(received).toEqual(['offer', 'candidate']);
   });
 
+  test('so is a relayed frame, with which a browser without WebRTC dials', async () => {
+    await comeIn();
+    signaling.sockets.at(-1)?.send(Uint8Array.of(...hexToBytes(other), 7));
+    signaling.send(departure);
+    await waitUntil('both have come', () => events.some(({ type }) => type === 'departed'));
+    const frames: [MemberId, number[]][] = [];
+    client.onRelayed((from, bytes) => frames.push([from, [...bytes]]));
+    await expect.poll(() => frames).toEqual([[other, [7]]]);
+  });
+
   test('a policy goes out, and a refusal comes back as a sentence', async () => {
     await comeIn();
     client.sendPolicy(policy);

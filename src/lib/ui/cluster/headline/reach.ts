@@ -67,7 +67,7 @@ export function reachOf(seats: readonly SeatView[], isBehindCuts: boolean): Reac
 }
 
 /** `null` if it takes part. */
-export function absenceOf(seat: SeatView, isHidden = false): Absence | null {
+function absenceOf(seat: SeatView, isHidden = false): Absence | null {
   const { condition, stale, summary } = seat;
   if (condition === 'wiped' || condition === 'removed') return condition;
   if (isHidden || stale) return 'silent';

@@ -27,6 +27,7 @@ const optionalBuiltIns = [
   'BroadcastChannel',
   'Clipboard',
   'HTMLElement.prototype.showPopover',
+  'HTMLVideoElement.prototype.playsInline',
   'IDBFactory.prototype.databases',
   'Intl.Segmenter',
   'LockManager',

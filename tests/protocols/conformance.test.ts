@@ -211,7 +211,9 @@ describe.each(protocolNames)('%s', (name) => {
         const fewer = Object.fromEntries(
           fields.filter((f) => f !== field).map((f) => [f, object[f]]),
         );
-        expect(v.is(protocol.message, fewer)).toBe(false);
+        // These two fields exist only with a switch. Written lies that do not know them must stay valid.
+        const isOptional = name === 'pbft' && ['complains', 'complaints'].includes(field);
+        expect(v.is(protocol.message, fewer)).toBe(isOptional);
         expect(v.is(protocol.message, { ...object, extra: 1 })).toBe(false);
         if (typeof object[field] !== 'number') return;
         for (const bad of [NaN, -0, -1, 0.5, 2 ** 53, Infinity, limits.integerMax + 1, '1', null]) {

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import type { Script } from '#protocols/shared/checking/schedule.ts';
+import { storedFormats } from '#runtime/version/formats.ts';
 import { toJsonLine } from '#runtime/room/recording/gzip-lines.ts';
 import {
   linkPayloadOf,
@@ -23,7 +24,8 @@ import { loadFresh } from '../helpers/navigation.ts';
 import { buttonNamed, press, writeKey } from '../helpers/room.ts';
 import { replayFile, saveRun, watchRoom } from '../helpers/saved-run.ts';
 
-const open = (page: Page, hostile: Script) => page.goto(`/#/run/2.3/${linkPayloadOf(hostile)}`);
+const runAddress = `/#/run/${storedFormats.scriptLink.version}.3`;
+const open = (page: Page, hostile: Script) => page.goto(`${runAddress}/${linkPayloadOf(hostile)}`);
 
 const textIn = (file: string): string => gunzipSync(readFileSync(file)).toString();
 
@@ -35,7 +37,7 @@ async function give(page: Page, text: string): Promise<void> {
 test('[T9] a link over its budget gets one sentence, and a long one can go on or be cancelled', async ({
   page,
 }) => {
-  await page.goto('/#/run/2.3/%E0%');
+  await page.goto(`${runAddress}/%E0%`);
   await expect(page.getByText('The link is incomplete or damaged')).toBeVisible();
   await open(page, scriptWith({ until: 2 ** 52 }));
   await expect(page.getByText('it lasts longer than 48 simulated hours')).toBeVisible();

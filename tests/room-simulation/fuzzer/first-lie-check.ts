@@ -102,19 +102,21 @@ export async function expectFirstLie(room: SimulatedRoom, liar: Person): Promise
   );
 }
 
+/** The first of `people` whose replica runs, but does not vote. */
+export function findNonVoter(room: SimulatedRoom, people = room.people): Person | undefined {
+  return people.find(({ screen }) => {
+    const cores = screen && coresOf(room, screen.session);
+    return cores && (!cores.isVoter || hasLeftAlone(cores));
+  });
+}
+
 /** The last check of a run, because a lie may break the cluster. A replica that does not vote lies first. */
 export async function checkFirstLie(room: SimulatedRoom, seed: number): Promise<void> {
   // The oracle would take the harm of this lie for a fault.
   room.onPoll = () => undefined;
-  if (!room.founder.view?.header.lies) {
-    void room.facilitatorActions.allowLies(true);
-    await room.pass(2 * redrawDelayMsMax);
-  }
+  void room.facilitatorActions.allowLies(true);
+  await room.pass(2 * redrawDelayMsMax);
   const able = room.people.filter(({ view }) => view?.forensics?.liar?.refusedBecause === null);
-  const outsider = able.find(({ screen }) => {
-    const cores = screen && coresOf(room, screen.session);
-    return cores && (!cores.isVoter || hasLeftAlone(cores));
-  });
-  const liar = outsider ?? able[seed % able.length];
+  const liar = findNonVoter(room, able) ?? able[seed % able.length];
   if (liar) await expectFirstLie(room, liar);
 }

@@ -4,7 +4,7 @@ import { SimulatedRoom, RoomFailure, type RoomSetup } from '../simulated-room.ts
 import type { Person } from '../person.ts';
 import { fuzzActions } from './acts/index.ts';
 import { checkForecasts } from './forecast-check.ts';
-import { checkFirstLie } from './first-lie-check.ts';
+import { checkFirstLie, findNonVoter } from './first-lie-check.ts';
 import { FuzzOracle, type Harm } from './oracle.ts';
 import { describeScreen } from './screen-snapshots.ts';
 import { roomSetupOfSeed, fuzzStepsOfSeed, type FuzzPlan, type FuzzStep } from './plan.ts';
@@ -125,7 +125,13 @@ class Player {
     const recovered = script
       ? await new ScriptCheck(script, this.#oracle, (line) => this.#tell(line)).run()
       : await new RecoveryCheck(this.#room, this.#oracle).run();
-    this.#tell(`the forecast that was tried: ${await checkForecasts(this.#room, this.#oracle)}`);
+    // The crash of a voter may end the view, and so hide from the check of the first lie that a backup has left it.
+    const nonVoter = findNonVoter(
+      this.#room,
+      this.#room.people.filter(({ view }) => view?.header.seated),
+    );
+    const tried = await checkForecasts(this.#room, this.#oracle, nonVoter);
+    this.#tell(`the forecast that was tried: ${tried}`);
     return recovered;
   }
 

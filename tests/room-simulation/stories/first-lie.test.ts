@@ -157,7 +157,8 @@ test.each(ofSampledProtocols(twoVotes))(
         });
       }
       await startLying(room, dan, { what });
-      await writeKey(room, ana, 'first', 10_000);
+      // A replica of HotStuff does not vote for a block whose child has come first.
+      for (const key of ['first', 'second', 'third']) await writeKey(room, ana, key, 10_000);
       await expectOnScreens(room, room.people, evidenceOn, ['E2: Dan']);
     }),
 );

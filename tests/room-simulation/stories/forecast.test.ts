@@ -73,11 +73,14 @@ test('without a commander, no lieutenant reads that the cluster goes on', () =>
   }));
 
 test('a quorum that needs a backup which has left the view needs a new primary first', () =>
-  inOrderedRoom({ protocol: 'pbft', keepWriting: true }, async (room, [, ben, cleo]) => {
-    await press(room, ben, 'Cut off');
-    await room.pass(10_000);
-    await press(room, ben, 'Reconnect');
-    await room.pass(4_000);
-    expect(replicaSummaryOf(ben).role).toBe('candidate');
-    expect(await checkForecasts(room, new FuzzOracle(room), cleo)).toContain('for a new primary');
-  }));
+  inOrderedRoom(
+    { protocol: 'pbft', switches: ['-complaints'], keepWriting: true },
+    async (room, [, ben, cleo]) => {
+      await press(room, ben, 'Cut off');
+      await room.pass(10_000);
+      await press(room, ben, 'Reconnect');
+      await room.pass(4_000);
+      expect(replicaSummaryOf(ben).role).toBe('candidate');
+      expect(await checkForecasts(room, new FuzzOracle(room), cleo)).toContain('for a new primary');
+    },
+  ));

@@ -15,6 +15,9 @@ import { linkPayloadOf, scriptWith, repeatedStep, putStep } from './hostile-scri
 import { isFullSize, bySuiteSize } from '../../setup/suite-size.ts';
 import { noRights } from '#protocols/shared/contract/rights.ts';
 
+/** Of the link's format, and of its protocol. */
+const version = `${storedFormats.scriptLink.version}.3`;
+
 const lie = (what: string): ScriptStep => {
   return { type: 'turn', at: 0, machine: 0, behaviour: { what, to: null, with: [], when: null } };
 };
@@ -66,19 +69,19 @@ test.each<[string, string | Script, string]>([
     'one past for each',
   ],
 ])('[T9] a link with %s is refused before it plays', (_, content, sentence) => {
-  expect(() => parseScriptLink('2.3', linkPayloadOf(content))).toThrow(sentence);
+  expect(() => parseScriptLink(version, linkPayloadOf(content))).toThrow(sentence);
 });
 
 test('[T9] a link cannot put long texts on the screen', () => {
   const long = 'x'.repeat(1e6);
   expect(
-    parseScriptLink('2.3', linkPayloadOf(scriptWith({ title: long }))).script.title.length,
+    parseScriptLink(version, linkPayloadOf(scriptWith({ title: long }))).script.title.length,
   ).toBeLessThan(400);
-  expect(() => parseScriptLink('2.3', linkPayloadOf(scriptWith({ protocol: long })))).toThrow(
+  expect(() => parseScriptLink(version, linkPayloadOf(scriptWith({ protocol: long })))).toThrow(
     /^.{1,200}$/,
   );
   expect(() => parseScriptLink('call 555 0100', linkPayloadOf(scriptWith()))).toThrow(/^[^5]*$/);
-  expect(() => parseScriptLink('2.3', long)).toThrow('more than 100,000 letters');
+  expect(() => parseScriptLink(version, long)).toThrow('more than 100,000 letters');
 });
 
 describe('while it plays', () => {

@@ -45,7 +45,11 @@
   />
 {:else if invited?.state === 'noPath'}
   <Page title="The cluster runs in the first tab" section="rooms">
-    <p>WebRTC finds no path between the tabs of this browser. You can close this one.</p>
+    <p>
+      <Text
+        value="WebRTC finds no path between the tabs of this browser. You can close this one."
+      />
+    </p>
   </Page>
 {:else if problem !== ''}
   <Page title="The room does not open" section="rooms">

@@ -8,7 +8,6 @@ import { redrawDelayMsMax } from '#ui/base/kit/redraw-scheduler.ts';
 import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
 import { RoomFailure, type SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
-import { ballotOn } from './script/question.ts';
 import type { Script } from './script/script.ts';
 import { checkFiles } from './student-files.ts';
 import { WriteLedger } from './write-ledger.ts';
@@ -38,8 +37,6 @@ export class FuzzOracle {
   readonly writes: WriteLedger;
   readonly #room: SimulatedRoom;
   readonly #known = new WeakSet<Genesis>();
-  /** By turn: the keys of the people who have chosen an answer. */
-  readonly #voters = new Map<number, Set<MemberId>>();
   /** The epochs whose end a facilitator has ordered, by room and number. */
   readonly #ordered = new Set<string>();
   /** The sessions whose answers it reads. */
@@ -107,14 +104,8 @@ export class FuzzOracle {
     }
     if (!this.script) return;
     this.script.look();
-    this.#noteVotes();
     this.#checkEpochEnd();
     for (const person of this.#room.people) this.#watchAnswers(person);
-  }
-
-  /** How many keys of people have answered the round of this turn. Only in a room with a script. */
-  votersIn(turn: number): number {
-    return this.#voters.get(turn)?.size ?? 0;
   }
 
   /**
@@ -170,14 +161,6 @@ export class FuzzOracle {
     if (!late) return;
     const detail = `no epoch has begun or waits, and the screen says “${late.screen.view?.header.problem}”`;
     throw new RoomFailure('order not shown', detail);
-  }
-
-  #noteVotes(): void {
-    for (const person of this.#room.people) {
-      const { turn, chosen = null } = ballotOn(person) ?? {};
-      if (turn === undefined || chosen === null || !person.memberId) continue;
-      this.#voters.set(turn, (this.#voters.get(turn) ?? new Set()).add(person.memberId));
-    }
   }
 
   /** The client of an earlier person never lacks a resource. It also carries the writes of the hall. */

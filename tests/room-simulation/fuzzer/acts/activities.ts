@@ -22,10 +22,12 @@ function inHall(
     weight,
     by: 'whoever',
     run(context) {
-      const guests = context.room.people.flatMap(
-        ({ guest, isLooking }) => (isLooking && guest) || [],
+      const guests = context.room.people.flatMap((person) =>
+        person.isLooking && person.guest ? { person, guest: person.guest } : [],
       );
-      return withRandomItem(context.random, guests, (guest) => press(guest, context));
+      return withRandomItem(context.random, guests, ({ person, guest }) =>
+        press(guest, { ...context, person }),
+      );
     },
   };
 }
@@ -72,18 +74,25 @@ export const activityFuzzActions = {
     }),
     lastsMs: goingThroughMs,
   },
-  'take part in the lesson': screenFuzzAction(4, ({ screen: { lessons }, random }) => {
-    if (!lessons.view) return false;
-    return lessons.view.phase === 'ask' ? lessons.answer(random.between(0, 1)) : lessons.press();
-  }),
+  'take part in the lesson': screenFuzzAction(
+    4,
+    ({ screen: { lessons }, random, oracle, person }) => {
+      if (!lessons.view) return false;
+      if (lessons.view.phase !== 'ask') return lessons.press();
+      if (lessons.view.question) oracle.script?.noteVote(person, lessons.view.question.turn);
+      return lessons.answer(random.between(0, 1));
+    },
+  ),
   print: screenFuzzAction(2, ({ screen }) => {
     const printClient = screen.activities.printer.instance?.printClient;
     return printClient ? printClient.perform({ type: 'print' }) : false;
   }),
   'write in the hall': inHall(4, (guest, { oracle }) => guest.write(oracle.writes.newPut())),
   'raise a hand': inHall(2, (guest) => guest.raiseHand(!guest.state.isHandRaised)),
-  'vote in the hall': inHall(3, (guest, { random }) => {
+  'vote in the hall': inHall(3, (guest, { random, oracle, person }) => {
     const question = guest.state.view.lesson?.question;
-    return question ? guest.vote({ turn: question.turn, answer: random.between(0, 1) }) : false;
+    if (!question) return false;
+    oracle.script?.noteVote(person, question.turn);
+    return guest.vote({ turn: question.turn, answer: random.between(0, 1) });
   }),
 } satisfies Record<string, FuzzAction>;

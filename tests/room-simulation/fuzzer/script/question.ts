@@ -77,6 +77,7 @@ export async function collectVotes(
       const answer = answerOf(script, person);
       if (ballot.chosen === answer && ballot.isCounted) counted.add(person);
       if (ballot.chosen === answer) continue;
+      script.noteVote(person, turn);
       person.guest?.vote({ turn, answer });
       person.screen?.lessons.answer(answer);
     }

@@ -96,7 +96,7 @@ export class ScriptCheck {
     if (this.#maySeatsStay && seatTraceOf(script))
       void this.#room.facilitatorActions.changeCluster({});
     await this.#expect(() => seatTraceOf(script));
-    await this.#expect(() => traceOf(script, this.#oracle) ?? this.#missingVote());
+    await this.#expect(() => traceOf(script) ?? this.#missingVote());
     return recovered;
   }
 
@@ -147,7 +147,7 @@ export class ScriptCheck {
     await this.#room.pass(pressEveryMs);
     for (const key of inside) key.enter();
     await this.#room.pass(pressEveryMs);
-    await this.#expect(() => traceOf(script, this.#oracle));
+    await this.#expect(() => traceOf(script));
     if (many) await this.#expectFreeSeats(many, hadStore ? epoch : undefined);
     if (script.setup.way !== 'roll call') return;
     const missed = earlier.find((person) => !script.cameEarlier(person));
@@ -156,7 +156,7 @@ export class ScriptCheck {
 
   async #checkResult(): Promise<void> {
     await this.#expect(
-      () => (this.#isRemoved ? traceOf(this.#script, this.#oracle) : null) ?? this.#missingVote(),
+      () => (this.#isRemoved ? traceOf(this.#script) : null) ?? this.#missingVote(),
     );
   }
 

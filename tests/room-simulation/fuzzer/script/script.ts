@@ -49,6 +49,8 @@ export class Script {
   readonly removedBy = new Set<RemovalWay>();
   readonly #ids = new Set<MemberId>();
   readonly #earlier = new Set<MemberId>();
+  /** By turn: the keys of the people who have pressed an answer. */
+  readonly #voters = new Map<number, Set<MemberId | null>>();
   readonly #random: SeededRandom;
   readonly #address: { readonly code: string; readonly founder: MemberId; readonly link: string };
   readonly #platform: PagePlatform;
@@ -74,6 +76,16 @@ export class Script {
   /** Whether the key of `person` was in the room when the first epoch began, or before the script's first key, and was never removed. */
   cameEarlier({ memberId }: Person): boolean {
     return memberId !== null && this.#earlier.has(memberId);
+  }
+
+  /** Call it at the press: a vote may be counted although no screen ever shows it. */
+  noteVote({ memberId }: Person, turn: number): void {
+    this.#voters.set(turn, (this.#voters.get(turn) ?? new Set<MemberId | null>()).add(memberId));
+  }
+
+  /** How many keys of people have answered the round of this turn. */
+  votersIn(turn: number): number {
+    return this.#voters.get(turn)?.size ?? 0;
   }
 
   /** Those who are in the room now count as earlier. */

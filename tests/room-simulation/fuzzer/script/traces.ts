@@ -6,7 +6,6 @@ import type { Poll, TopScores } from '#features/workshop/lessons/messages.ts';
 import { csvByPerson, csvByQuestion } from '#features/workshop/ui/results/csv.ts';
 import { voterNameLookup } from '#features/workshop/ui/results/save.ts';
 import type { Person } from '../../person.ts';
-import type { FuzzOracle } from '../oracle.ts';
 import { scriptTextPattern, type Script } from './script.ts';
 
 /** Where a promise is broken, in words. `kind` names the promise. */
@@ -85,12 +84,12 @@ export function topScoresOn(person: Person): TopScores {
 }
 
 /** No round has more votes than people have given. */
-function surplusVotesOn(person: Person, oracle: FuzzOracle): string | null {
+function surplusVotesOn(person: Person, script: Script): string | null {
   for (const [path, { turns, answers }] of pollsOn(person)) {
     for (const [round, turn] of turns.entries()) {
       const isLast = round === turns.length - 1;
       const votes = answers.reduce((sum, one) => sum + (isLast ? one.count : (one.before ?? 0)), 0);
-      const voters = oracle.votersIn(turn);
+      const voters = script.votersIn(turn);
       if (votes > voters) return `${path} has ${votes} votes, and ${voters} people have voted`;
     }
   }
@@ -111,13 +110,13 @@ function peopleOn({ view, screen }: Person): Record<string, readonly MemberId[]>
   };
 }
 
-function traceOn(person: Person, script: Script, oracle: FuzzOracle): Trace | null {
+function traceOn(person: Person, script: Script): Trace | null {
   const isOfScript = (id: MemberId): boolean => script.owns(id);
   const lessons = lessonDataOn(person);
   const all = { lessons, room: roomDataOn(person) };
   const found = Object.entries({
     'a place': Object.entries(peopleOn(person)).find(([, ids]) => ids.some(isOfScript))?.[0],
-    votes: surplusVotesOn(person, oracle),
+    votes: surplusVotesOn(person, script),
     'a score': topScoresOn(person).find(({ id }) => isOfScript(id))?.name,
     'a row': textIn({ csv: exportsOf(person)?.byPerson }, new RegExp(removedGuestName)),
     'a name': textIn(all, scriptTextPattern.name),
@@ -134,9 +133,9 @@ export const peopleInside = ({ room }: Script): readonly Person[] =>
   room.people.filter(({ tab }) => tab.app?.signaling.state !== 'waiting');
 
 /** The first trace on any screen; `null` if there is none. Seats have {@link seatTraceOf}. */
-export function traceOf(script: Script, oracle: FuzzOracle): Trace | null {
+export function traceOf(script: Script): Trace | null {
   for (const person of peopleInside(script)) {
-    const trace = traceOn(person, script, oracle);
+    const trace = traceOn(person, script);
     if (trace) return trace;
   }
   return null;

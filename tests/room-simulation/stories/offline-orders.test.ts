@@ -83,16 +83,56 @@ test('a cluster that a new delegation has undone comes back, and the notice goes
     await expectOnScreens(room, room.people, noticeOn, '');
   }));
 
-test('an order for an empty cluster gets a notice only if it comes late', () =>
-  inRoom(async (room, [ana, ben, cleo]) => {
-    await startEmpty(room, ana);
-    expect(room.people.map(noticeOn)).toEqual(['', '', '']);
+test.each([0, 60_000, -60_000])(
+  'an order for an empty cluster gets a notice only if it comes late, by a clock that is %i ms off',
+  (skewMs) =>
+    inRoom(
+      async (room, [ana, ben, cleo]) => {
+        await room.pass(10_000);
+        await startEmpty(room, ana);
+        expect(room.people.map(noticeOn)).toEqual(['', '', '']);
+        ana.setNetwork('silent');
+        await startEmpty(room, ana);
+        sendPut(ben, 'lost');
+        await expectStored(room, [ben, cleo], { lost: 'x' });
+        ana.setNetwork('online');
+        await expectOnScreens(room, [ben, cleo], noticeOn, 'empty');
+      },
+      { people: [{ skewMs }, {}, {}] },
+    ),
+);
+
+test.each([
+  [10_000, 'locked', ''],
+  [70_000, 'open', 'undone'],
+])(
+  '%i ms after a lock that loses, the door is %s, and its deputy reads “%s”',
+  (ms, entry, notice) =>
+    withDeputies(async (room, [ana, ben]) => {
+      ana.setNetwork('silent');
+      void actionsOf(ben).setEntry('locked');
+      void actionsOf(ana).allowLies(false);
+      void actionsOf(ana).allowHallWrites(false);
+      await room.pass(ms);
+      ana.setNetwork('online');
+      await expectOnScreens(room, [ben], ({ view }) => view?.header.lies, false);
+      await room.pass(3_000);
+      expect([sessionOf(ben).door.entry, noticeOn(ben)]).toEqual([entry, notice]);
+    }),
+);
+
+test('a lesson ends if its cluster is undone, and leaves the cluster in use alone', () =>
+  withDeputies(async (room, [ana, ben]) => {
     ana.setNetwork('silent');
-    await startEmpty(room, ana);
-    sendPut(ben, 'lost');
-    await expectStored(room, [ben, cleo], { lost: 'x' });
+    const options = { isScored: false, isByName: false, holder: null };
+    void present(ana.screen?.lessons.controller).start({ lesson: 'both-sides' }, options);
+    await expectOnScreens(room, [ana], epochOn, 2);
+    await changeAndWrite(room, ben);
     ana.setNetwork('online');
-    await expectOnScreens(room, [ben, cleo], noticeOn, 'empty');
+    await expectOnScreens(room, [ana], noticeOn, 'undone');
+    await room.pass(5_000);
+    expect(room.people.map((one) => sessionOf(one).presenter)).toEqual([null, null, null, null]);
+    await expectStored(room, room.people, { kept: 'x' });
   }));
 
 test('a guest who has missed two changes that carry the store gets no notice', () =>

@@ -237,14 +237,14 @@ export class RoomScreen {
 
   #reportEpochLoss({ before, roomConfig }: RoomConfigUpdate): void {
     if (!before?.genesis) return;
-    const loss = epochLossOf(before, roomConfig, this.#platform.clock.wallClock());
+    const loss = epochLossOf(before, roomConfig, this.session.facilitatorPresence);
     // A facilitator's tab repeats a recent order that has lost. Its epoch then comes back with its disks.
     if (loss !== 'undone' && this.#lostEpoch && hasGenesis(roomConfig, this.#lostEpoch)) {
       this.#lostEpoch = null;
       this.#problem = '';
     } else if (loss) {
       this.#lostEpoch = before.genesis.genesis;
-      this.#problem = this.#eventLogger.lostEpoch(loss);
+      this.#problem = this.#eventLogger.reportLoss(loss);
     }
   }
 
@@ -274,6 +274,7 @@ export class RoomScreen {
         break;
       }
       case 'roomConfig': {
+        if (event.hasLostOrders) this.#problem = this.#eventLogger.reportLoss('orders');
         this.#reportEpochLoss(event);
         this.#eventLogger.roomConfig(event);
         this.#freeSeatsAfterRemoval(event);

@@ -373,7 +373,7 @@ export class RoomSession {
     if (state === 'up') {
       this.presence.greet(peer, since);
       this.reporter.forget();
-    }
+    } else this.facilitatorPresence.onLinkLost(peer);
     // With relays, links are dropped on purpose. Then only the signaling server says who is gone.
     const mustBeLinked = !this.roomConfig?.relayed || this.isInHall(peer);
     const isGone = mustBeLinked || this.presence.onlyLinked.get(peer);

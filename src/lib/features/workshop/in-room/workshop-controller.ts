@@ -110,6 +110,8 @@ export class WorkshopController {
   #work: Promise<void> = Promise.resolve();
   #working = 0;
   #isStartingCluster = false;
+  /** The epoch that this tab last started for a lesson, with the ids of its cluster and of those before it. */
+  #started: { readonly epoch: number; readonly lineage: readonly string[] } | null = null;
   #goneMs = 0;
   /** As of the last tick. */
   #voters: ReadonlySet<MemberId> = new Set();
@@ -359,14 +361,29 @@ export class WorkshopController {
       const isEarly = hasSecretCards(lesson) && isQuestionPhase(run);
       if (isEarly) return;
       this.#isStartingCluster = true;
-      void this.#enqueue(() => startLessonCluster(session, this.#screen, runner)).then(() => {
+      void this.#enqueue(() => this.#startCluster(runner)).then(() => {
         this.#isStartingCluster = false;
       });
-    } else if (run.epoch < (session.run?.genesis.epoch ?? 0)) {
-      // A facilitator has started an epoch of their own.
+    } else if (this.#isClusterReplaced(run)) {
       this.finish();
       void facilitator.setPresenter(null);
     }
+  }
+
+  async #startCluster(runner: LessonRunner): Promise<void> {
+    const { session } = this.#handle;
+    await startLessonCluster(session, this.#screen, runner);
+    const { run, roomConfig } = session;
+    const lineage = [...(roomConfig?.earlierClusters ?? []), run?.setting.cluster ?? ''];
+    this.#started = { epoch: runner.run.epoch, lineage };
+  }
+
+  /** Whether a facilitator has started an epoch of their own. If they did not hear this tab, it can have any number. */
+  #isClusterReplaced({ epoch }: LessonRun): boolean {
+    const { run } = this.#handle.session;
+    if (!run) return false;
+    if (run.genesis.epoch > epoch) return true;
+    return this.#started?.epoch === epoch && !this.#started.lineage.includes(run.setting.cluster);
   }
 
   /** An item without a cluster is among the finished ones only while it stands at its end, so it counts once. */

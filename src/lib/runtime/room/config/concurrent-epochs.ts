@@ -6,6 +6,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { clusterIdOf, type Genesis } from '../epoch/genesis.ts';
 import type { RoomConfigStore } from './config-store.ts';
+import type { FacilitatorPresence } from './facilitator-presence.ts';
 import { hasGenesis } from './next-epoch.ts';
 import { earlierClustersMax, epochSignerOf, type RoomConfig } from './room-config.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
@@ -16,8 +17,6 @@ const echoesMax = 64;
 
 /** Echoes are counted for this long after the first, in ms. */
 const echoWaitMs = 500;
-/** An order reaches a connected tab in less than this, in ms. */
-const usualDelayMs = 3_000;
 
 /** By how much the number of the policy grows when the facilitator `self` changes the config. */
 export function numberStepOf(before: RoomConfig, after: RoomConfig, self: MemberId): number {
@@ -81,19 +80,22 @@ export type EpochLoss = 'undone' | 'emptied';
 
 /**
  * How a tab loses the epoch of `before` when it adopts `after`; `null` if it keeps it, or changes in the usual way.
- *
- * @param now in ms since 1970
+ * The clocks of two devices differ, so only `presence` can tell whether an order is late.
  */
-export function epochLossOf(before: RoomConfig, after: RoomConfig, now: number): EpochLoss | null {
+export function epochLossOf(
+  before: RoomConfig,
+  after: RoomConfig,
+  presence: Pick<FacilitatorPresence, 'isSteadilyHere'>,
+): EpochLoss | null {
   const ended = before.genesis?.genesis;
-  const running = after.genesis?.genesis;
   // Two facilitators may sign the same genesis, and one that waits again comes back with its disks.
   if (!ended || hasGenesis(after, ended)) return null;
   if (isSame({ ...ended, carried: null }, after.next?.draft)) return null;
-  if (!running) return 'undone';
+  if (!after.genesis) return 'undone';
+  const running = after.genesis.genesis;
   const isRecent = running.epoch - ended.epoch <= earlierClustersMax;
   if (isRecent && !after.earlierClusters.includes(clusterIdOf(ended))) return 'undone';
   // People expect that a lesson starts empty, and ends so.
   if (before.presenter || running.createdAt === ended.createdAt) return null;
-  return now - running.createdAt > usualDelayMs ? 'emptied' : null;
+  return presence.isSteadilyHere(epochSignerOf(after.genesis)) ? null : 'emptied';
 }

@@ -60,6 +60,8 @@ export interface RoomConfigUpdate extends SignedRoomConfig {
   /** The config and the policy that it followed until now; both `null` if it did not know the room. */
   readonly before: RoomConfig | null;
   readonly policyBefore: SignedPolicy | null;
+  /** Whether it lacks orders of this facilitator that are too old to be given again. */
+  readonly hasLostOrders: boolean;
 }
 
 /** All that a facilitator can change. */
@@ -188,15 +190,26 @@ export class RoomConfigStore {
 
   /** Two facilitators may build on the same config. Only one of their results holds, so the other writes again. */
   async #repeatLost(): Promise<void> {
-    const { seat, clock } = this.#options;
+    const { seat } = this.#options;
     const stored = this.#newest ? countOf(this.#newest.roomConfig, seat.id) : 0;
     const lost = this.#recent.filter(({ count }) => count > stored);
     this.#recent = this.#recent.filter(({ count }) => count <= stored);
-    for (const own of lost) if (clock.now() - own.at <= configRetryWindowMs) await this.#write(own);
+    for (const own of lost) if (this.#mayRepeat(own)) await this.#write(own);
+  }
+
+  #mayRepeat({ at }: OwnChange): boolean {
+    return this.#options.clock.now() - at <= configRetryWindowMs;
+  }
+
+  #losesOrders(before: RoomConfig, after: RoomConfig): boolean {
+    const { id } = this.#options.seat;
+    const kept = countOf(after, id);
+    const repeated = this.#recent.filter((own) => own.count > kept && this.#mayRepeat(own));
+    return this.facilitators.includes(id) && countOf(before, id) > kept + repeated.length;
   }
 
   async #write(own: OwnChange): Promise<void> {
-    const { seat, code, founder, clock } = this.#options;
+    const { seat, code, founder } = this.#options;
     if (!this.facilitators.includes(seat.id)) return;
     const newest = this.#newest;
     const before: Terms = {
@@ -218,7 +231,7 @@ export class RoomConfigStore {
     const signed = await signRoomConfig(roomConfig, { ...rank, door: terms.door }, seat.signer);
     // Another facilitator's room config may have come while this one was signed.
     if (!this.#isNewer(signed.policy)) return this.#write(own);
-    const recent = this.#recent.filter(({ at }) => clock.now() - at <= configRetryWindowMs);
+    const recent = this.#recent.filter((one) => this.#mayRepeat(one));
     this.#recent = [...recent, { ...own, count }];
     await this.#adopt(signed);
   }
@@ -262,6 +275,7 @@ export class RoomConfigStore {
       ...signed,
       before: before?.roomConfig ?? null,
       policyBefore: before?.policy ?? null,
+      hasLostOrders: before !== null && this.#losesOrders(before.roomConfig, signed.roomConfig),
     });
   }
 }

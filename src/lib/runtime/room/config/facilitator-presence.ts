@@ -10,6 +10,8 @@ import type { Clock } from '#runtime/tab/clock.ts';
 export const roomAbandonedAfterMs = 20_000;
 /** In a room with a relay tree, each facilitator writes to all every five seconds. This allows for one loss, in ms. */
 const relayedSilenceMs = 12_000;
+/** A facilitator who returns has passed on its orders within this time, in ms. */
+const returnMs = 5_000;
 /** A longer pause between two ticks, in ms, means that this tab was frozen: it must hear everybody again. */
 const standstillMs = 5_000;
 
@@ -26,6 +28,8 @@ export class FacilitatorPresence {
   readonly #options: FacilitatorPresenceOptions;
   /** By facilitator: when its last message came. */
   readonly #receivedAt = new Map<MemberId, number>();
+  /** By facilitator: since when every tick has found it here. */
+  #hereSince = new Map<MemberId, number>();
   #tickedAt: number;
   #goneSince: number | null = null;
 
@@ -53,19 +57,37 @@ export class FacilitatorPresence {
     return isRelayed() && silentMs <= relayedSilenceMs;
   }
 
+  /** Whether this tab has heard the facilitator for a while. If so, an order that comes now was given just now. */
+  isSteadilyHere(facilitator: MemberId): boolean {
+    const { self, clock } = this.#options;
+    const now = clock.now();
+    if (facilitator === self) return true;
+    const since = this.#hereSince.get(facilitator) ?? now;
+    return now - since >= returnMs && now - this.#tickedAt <= standstillMs;
+  }
+
   /** A message that `author` wrote has come, over a link or with its signature. */
   onMessageFrom(author: MemberId): void {
     const { clock, facilitators } = this.#options;
     if (facilitators().includes(author)) this.#receivedAt.set(author, clock.now());
   }
 
+  /** The link to `peer` is silent or gone, perhaps only between two ticks. */
+  onLinkLost(peer: MemberId): void {
+    this.#hereSince.delete(peer);
+  }
+
   /** To be called every second or two. */
   tick(): void {
     const { clock, facilitators } = this.#options;
     const now = clock.now();
-    const countsAnew = now - this.#tickedAt > standstillMs && !this.isAbandoned;
+    const hasStoodStill = now - this.#tickedAt > standstillMs;
+    const countsAnew = hasStoodStill && !this.isAbandoned;
     this.#tickedAt = now;
-    if (facilitators().some((id) => this.isHere(id))) this.#goneSince = null;
+    if (hasStoodStill) this.#hereSince.clear();
+    const here = facilitators().filter((id) => this.isHere(id));
+    this.#hereSince = new Map(here.map((id) => [id, this.#hereSince.get(id) ?? now]));
+    if (here.length > 0) this.#goneSince = null;
     else if (this.#goneSince === null || countsAnew) this.#goneSince = now;
   }
 }

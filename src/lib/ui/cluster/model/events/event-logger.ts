@@ -45,7 +45,9 @@ const conditions: Readonly<Record<ReplicaCondition, string | null>> = {
 
 type SeatState = Pick<SeatTracker, 'condition' | 'lag' | 'settings'>;
 
-const epochLossTexts: Readonly<Record<EpochLoss, string>> = {
+const lossTexts: Readonly<Record<EpochLoss | 'orders', string>> = {
+  orders:
+    'Two facilitators gave orders without hearing each other, and yours were undone. Check the lock and the list of people.',
   undone:
     'Two facilitators gave orders without hearing each other, and a change of the cluster was undone. What was written since that change may be lost.',
   emptied:
@@ -254,10 +256,10 @@ export class EventLogger {
     if (state === 'up') this.#eventLog.add(`Linked with ${name}${how}`, 'plain', [peer]);
   }
 
-  /** Logs that this screen has lost its epoch, and returns that text. */
-  lostEpoch(loss: EpochLoss): string {
-    this.#eventLog.add(epochLossTexts[loss], 'warning', []);
-    return epochLossTexts[loss];
+  /** Logs that this screen has lost its epoch or its facilitator's orders, and returns that text. */
+  reportLoss(loss: keyof typeof lossTexts): string {
+    this.#eventLog.add(lossTexts[loss], 'warning', []);
+    return lossTexts[loss];
   }
 
   roomConfig({ before, roomConfig: after, policy, policyBefore }: RoomConfigUpdate): void {

@@ -18,6 +18,7 @@ import {
   expectOnScreens,
   expectWithin,
   inLobby,
+  inRoom,
   plainDevices,
   screenWaitMsMax,
   waitFor,
@@ -230,9 +231,9 @@ async function crowdIn(room: SimulatedRoom, count = 64): Promise<() => void> {
 }
 
 const isHallOpen = ({ founder }: SimulatedRoom): boolean => viewOf(founder).hall.isOpen;
-const closeMs = hallCloseDelayMs.first + 5_000;
+const closeMs = hallCloseDelayMs + 5_000;
 
-test('a hall that strangers forced open closes when they have left, also after a reload, and later the next time', () =>
+test('a hall that strangers forced open closes when they have left, also after a reload, and each further time', () =>
   inLobby(async (room, [ana]) => {
     const leave = await crowdIn(room);
     await room.pass(closeMs);
@@ -242,11 +243,12 @@ test('a hall that strangers forced open closes when they have left, also after a
     await room.pass(closeMs);
     await expectOnScreens(room, room.people, memberNamesOn, ['Ana', 'Ben', 'Cleo']);
 
-    const leaveAgain = await crowdIn(room);
-    leaveAgain();
-    await room.pass(closeMs);
-    expect(isHallOpen(room)).toBe(true);
-    await room.pass(closeMs);
+    for (let wave = 0; wave < 3; wave++) {
+      const leaveAgain = await crowdIn(room);
+      leaveAgain();
+      expect(isHallOpen(room)).toBe(true);
+      await room.pass(closeMs);
+    }
     void room.facilitatorActions.start();
     await expectOnScreens(room, room.people, ({ view }) => view?.header.seated, true);
     expect(isHallOpen(room)).toBe(false);
@@ -287,3 +289,30 @@ test('relays that strangers caused end when they have left, also after a reload'
     },
     { people: plainDevices(2) },
   ));
+
+test.each(['stays', 'has gone'])('relays that a deputy has ordered end if the founder %s', (how) =>
+  inLobby(async (room, [ana, ben]) => {
+    void room.facilitatorActions.delegate(sessionOf(ben).id);
+    await room.pass(3_000);
+    const isRelayed = () => ben.view?.header.relayed;
+    const { relays, options } = sessionOf(ben);
+    const keyOf = vi.spyOn(relays, 'keyOf').mockReturnValue(options.seat.signer.publicKey);
+    const leave = await crowdIn(room, fullMeshMembersMax);
+    expect(isRelayed()).toBe(true);
+    leave();
+    keyOf.mockRestore();
+    if (how === 'has gone') ana.tab.close();
+    await expectWithin(room, 70_000, isRelayed, false);
+  }),
+);
+
+test('a member who moves to the hall stays ahead of the guests who came later', () =>
+  inRoom(async (room, [ana, , cleo]) => {
+    const { id } = sessionOf(cleo);
+    void room.facilitatorActions.setHall(true);
+    await room.pass(1_000);
+    const dan = await enterHall(room);
+    void room.facilitatorActions.sendToHall(id);
+    const order = () => sessionOf(ana).moderation.hall?.named.map((guest) => guest.id);
+    await expectWithin(room, screenWaitMsMax, order, [id, dan.memberId]);
+  }));

@@ -97,6 +97,7 @@ export class HallHarness {
         policy,
         rank: () => host.rank,
         nameOf: (member) => this.names.get(member) ?? 'somebody',
+        memberSince: () => null,
         isBlank: () => false,
         hasLessons: () => false,
         writing: () => 'open',

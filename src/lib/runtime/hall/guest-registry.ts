@@ -122,6 +122,8 @@ export interface GuestRegistryOptions {
   /** Whether guests speak to this tab. Any other tab cannot tell a person from a bare socket, so it keeps both. */
   readonly hearsGuests: () => boolean;
   readonly isAdmitted: (id: MemberId) => boolean;
+  /** When a former member came into the room, in ms since 1970; `null` for anybody else. */
+  readonly memberSince: (id: MemberId) => number | null;
 }
 
 export class GuestRegistry {
@@ -169,12 +171,10 @@ export class GuestRegistry {
   add({ id, name, publicKey }: PresentMember): GuestSession | null {
     const key = hexToBytes(publicKey);
     const member = memberIdOf(key);
-    const guest =
-      this.#all.get(member) ?? new GuestSession(member, name, this.#options.clock.wallClock());
-    const fits = guest.person.isPresent || this.#present < signalingLimits.hallGuestsMax;
+    const known = this.#all.get(member);
+    const fits = known?.person.isPresent || this.#present < signalingLimits.hallGuestsMax;
     if (member !== id || !fits) return null;
-    if (!this.#all.has(member)) guest.place = this.#all.size;
-    this.#all.set(member, guest);
+    const guest = known ?? this.#insert(member, name);
     guest.publicKey = key;
     this.update(guest, { isPresent: true });
     if (this.#all.size > policyLimits.admittedGuestsMax) this.#forgetOne();
@@ -210,8 +210,7 @@ export class GuestRegistry {
       this.update(guest, { since, handSince, hasSpoken: true });
     }
     // The server may have announced guests meanwhile, in the order of their last connections.
-    this.#all = new Map([...this.#all].sort(([, a], [, b]) => a.person.since - b.person.since));
-    this.#people = null;
+    this.#sortByArrival();
     this.#hasPresenceChanged = true;
     this.#list();
   }
@@ -231,6 +230,21 @@ export class GuestRegistry {
       .filter((person) => this.#mayBePerson(person))
       .map(({ id, name, since, handSince }) => [id, name, since, handSince]);
     void this.#options.store.put(this.#key, rows);
+  }
+
+  /** A member who moves to the hall stays ahead of the keys that came into the room later. */
+  #insert(id: MemberId, name: string): GuestSession {
+    const since = this.#options.memberSince(id);
+    const guest = new GuestSession(id, name, since ?? this.#options.clock.wallClock());
+    guest.place = this.#all.size;
+    this.#all.set(id, guest);
+    if (since !== null) this.#sortByArrival();
+    return guest;
+  }
+
+  #sortByArrival(): void {
+    this.#all = new Map([...this.#all].sort(([, a], [, b]) => a.person.since - b.person.since));
+    this.#people = null;
   }
 
   #listIfDue(): void {

@@ -50,6 +50,8 @@ export interface HostedRoom {
   /** `null` unless this tab is the host. Otherwise from 0, and higher for those who stand in. */
   rank(): number | null;
   nameOf(id: MemberId): string;
+  /** When a former member came into the room, in ms since 1970; `null` for anybody else. */
+  memberSince(id: MemberId): number | null;
   /** Whether big screens show an empty page. */
   isBlank(): boolean;
   /** Whether a facilitator presents lessons. */
@@ -120,6 +122,7 @@ export class HallHost {
       code: room.code,
       hearsGuests: () => room.rank() !== null,
       isAdmitted: (id) => admissionOf(room.policy(), id) === 'admitted',
+      memberSince: (id) => room.memberSince(id),
     });
     this.#space = new HallStoreSpace(store, room.code);
     this.#writes = new HallWriteQueue({

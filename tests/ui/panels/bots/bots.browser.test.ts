@@ -79,11 +79,8 @@ async function open(seat: Seat, hub: LoopbackHub, founder = seat.id): Promise<Ta
   const { session, mesh } = member;
   const facilitator = new Facilitator(session, () => '');
   const noServer = { connected: false, on: () => () => {}, sendPolicy() {}, reportLinked() {} };
-  const hall = createHallHost(session, new ProxyLog(session, facilitator), {
-    ...noServer,
-    relay() {},
-    onHallFrame: () => () => {},
-  });
+  const connection = { ...noServer, relay() {}, onHallFrame: () => () => {} };
+  const hall = createHallHost(session, new ProxyLog(session, facilitator), connection, () => []);
   const door = new DoorController(session, facilitator, noServer, hall);
   const handle: RoomHandle = {
     code,

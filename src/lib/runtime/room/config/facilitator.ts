@@ -3,7 +3,7 @@ import { defaultRoomSwitches, protocolNamed, type RoomProtocolName } from '#prot
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { withSwitch } from '#protocols/shared/contract/switches.ts';
 import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
-import type { Door } from '#signaling/rules/signed-policy.ts';
+import { policySignerOf, type Door } from '#signaling/rules/signed-policy.ts';
 import {
   activityConfigOf,
   withActivityConfig,
@@ -11,6 +11,8 @@ import {
   type ActivityConfigChange,
 } from '../activity.ts';
 import { nextConfigCounterValue, type RoomConfig, type PartitionSides } from './room-config.ts';
+import { firstFacilitatorOf } from '../entry/hall-hosting.ts';
+import type { RoomConfigUpdate } from './config-store.ts';
 import { EpochChanger } from './epoch-changer.ts';
 import {
   assignRandomNames,
@@ -35,7 +37,7 @@ export class Facilitator {
   readonly epochs: EpochChanger;
   readonly #session: RoomSession;
   readonly #codeFor: RoomCodeGenerator;
-  /** Whether this tab has ordered relays, or is the founder's and has found them when it loaded. */
+  /** Whether a crowd has caused the relays. Those that a measurement has switched on in this tab stay. */
   #relays = false;
   /** Since when few people are present in a room with relays; `null` otherwise. */
   #fewSince: number | null = null;
@@ -50,9 +52,7 @@ export class Facilitator {
     this.epochs = new EpochChanger(session);
     session.listen((event) => {
       if (!session.isFacilitator) return;
-      if (event.type === 'roomConfig' && !event.before && session.id === session.founder) {
-        this.#relays = event.roomConfig.relayed;
-      }
+      if (event.type === 'roomConfig') this.#noteRelays(event);
       this.#relayWhenMany();
       this.#linkAllWhenFew();
       this.#drawForNewcomers();
@@ -190,6 +190,12 @@ export class Facilitator {
     return this.#update(() => ({ split: null }));
   }
 
+  /** Another facilitator, or this one before a reload, may have ordered or ended the relays. */
+  #noteRelays({ roomConfig, before, policy }: RoomConfigUpdate): void {
+    if (before?.relayed === roomConfig.relayed) return;
+    if (!before || policySignerOf(policy) !== this.#session.id) this.#relays = roomConfig.relayed;
+  }
+
   /**
    * In a room too large for links between all, members without a seat hear by relay. Sockets that make no link do not
    * count: they would get places in the relay tree, and forward nothing.
@@ -206,13 +212,14 @@ export class Facilitator {
 
   /**
    * Undoes that if the crowd is in the hall, was removed, or has left. Absent people count for a while: they may come
-   * back, and links should not be made and dropped for each of them. Only the founder decides, so that two facilitators
-   * with different lists do not take turns.
+   * back, and links should not be made and dropped for each of them. Only the first facilitator decides, so that
+   * two with different lists do not take turns.
    */
   #linkAllWhenFew(): void {
     const session = this.#session;
     const { roomConfig, members, door, moderation } = session;
-    if (!roomConfig?.relayed || session.id !== session.founder || this.#isEndingRelays) return;
+    if (!roomConfig?.relayed || this.#isEndingRelays) return;
+    if (firstFacilitatorOf(session) !== session.id) return;
     if (!this.#relays && !door.hall) return;
     const people = members
       .all()

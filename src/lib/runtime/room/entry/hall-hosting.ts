@@ -5,6 +5,7 @@ import { HallHost, type HostedRoom } from '#runtime/hall/host.ts';
 import type { HallConnection } from '#runtime/hall/connection.ts';
 import type { HallPut } from '#runtime/hall/messages.ts';
 import type { ProxyLog } from '../moderation/proxy-log.ts';
+import type { ListedGuest } from './guest-list.ts';
 import type { RoomSession } from '../session.ts';
 
 /** The hall of this session. It runs until the session's clock is closed. */
@@ -12,6 +13,7 @@ export function createHallHost(
   session: RoomSession,
   proxyLog: ProxyLog,
   connection: HallConnection,
+  members: () => readonly ListedGuest[],
 ): HallHost {
   const { platform, seat, clock, code } = session.options;
   const { moderation } = session;
@@ -27,6 +29,7 @@ export function createHallHost(
       policy: () => session.policy,
       rank: () => rankOf(session),
       nameOf: (id) => moderation.nameOf(id),
+      memberSince: (id) => members().find((one) => one.id === id && one.hasLinked)?.since ?? null,
       isBlank: () => moderation.rules.blank,
       hasLessons: () => session.presenter !== null,
       writing: () => writingIn(session),

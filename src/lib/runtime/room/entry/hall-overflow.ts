@@ -10,8 +10,8 @@ type Handle = Pick<RoomHandle, 'session' | 'hall' | 'door'>;
 /** A hall that was just closed has guests until the server has the policy. That takes less than this, in ms. */
 const overflowMs = 4_000;
 
-/** Everybody must have fitted for this long, in ms. It doubles with each closing, against a crowd that comes and goes. */
-export const hallCloseDelayMs = { first: 20_000, max: 320_000 } as const;
+/** Everybody must have fitted for this long, in ms. So a crowd that comes and goes moves people only that often. */
+export const hallCloseDelayMs = 30_000;
 const pollMs = 1_000;
 
 /** Places that must stay free, so that the next few newcomers do not open the hall again. */
@@ -39,7 +39,6 @@ export function closeHallWhenAllFit(
 ): void {
   const { session, door } = handle;
   const { clock } = session.options;
-  let delayMs: number = hallCloseDelayMs.first;
   let isPolling = false;
   // It counts polls, because a tab that has slept has seen nothing meanwhile.
   const poll = (fittedMs: number): void => {
@@ -47,11 +46,8 @@ export function closeHallWhenAllFit(
     if (!isPolling) return;
     const mayClose =
       signaling.connected && firstFacilitatorOf(session) === session.id && doAllFit(handle);
-    const isDue = mayClose && fittedMs >= delayMs;
-    if (isDue) {
-      delayMs = Math.min(2 * delayMs, hallCloseDelayMs.max);
-      void door.closeHall('overflow');
-    }
+    const isDue = mayClose && fittedMs >= hallCloseDelayMs;
+    if (isDue) void door.closeHall('overflow');
     clock.setTimeout(() => poll(mayClose && !isDue ? fittedMs + pollMs : 0), pollMs);
   };
   session.listen(({ type }) => type === 'roomConfig' && !isPolling && poll(0));

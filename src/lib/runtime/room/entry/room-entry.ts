@@ -461,8 +461,8 @@ export class RoomEntry {
     const { session } = member;
     const facilitator = new Facilitator(session, (runner) => this.#connector.codeFor(runner));
     const proxyLog = new ProxyLog(session, facilitator);
-    const hall = createHallHost(session, proxyLog, this.#signaling);
-    const door = new DoorController(session, facilitator, this.#signaling, hall);
+    const hall = createHallHost(session, proxyLog, this.#signaling, () => door.guests);
+    const door: DoorController = new DoorController(session, facilitator, this.#signaling, hall);
     const handle: RoomHandle = {
       code,
       session,

@@ -214,6 +214,17 @@ test('under Raft the headline names the harm, and the same people go on under PB
     await writeKey(room, ben, 'after', screenWaitMsMax);
   }));
 
+test('a screen that is cut off learns that a reload has ended the cuts of another', () =>
+  inRoom(async (room, [ana, ben]) => {
+    for (const person of [ben, ana]) {
+      performAction(person, { type: 'cutAll' });
+      await room.pass(5_000);
+    }
+    ben.tab.reload();
+    await room.pass(3_000);
+    expect(await check(room)).toEqual({ committed: ['Ben', 'Cleo'], waiting: ['Ana'] });
+  }));
+
 test('the check fails a headline that is false', () =>
   inRoom(async (room, [ana, ben, cleo]) => {
     await expectOnScreens(room, room.people, topicOn, 'calm');

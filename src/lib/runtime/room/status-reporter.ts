@@ -27,7 +27,6 @@ export class StatusReporter {
   readonly #filter = new RedundantReportFilter();
   #store: { readonly run: EpochRun; readonly update: Store } | null = null;
   #storeDueAt = 0;
-  #faults: RoomMessage | null = null;
 
   /** @param emit notifies this tab's own screen */
   constructor(session: RoomSession, emit: (update: SessionEvent) => void) {
@@ -37,16 +36,14 @@ export class StatusReporter {
 
   /** Broadcasts the faults of this tab's links, unless they are secret. */
   declareFaults(): void {
-    const { run, mesh, isSecret, router } = this.#session;
-    if (!run || isSecret) return;
-    const { cluster } = run.setting;
-    this.#faults = { type: 'faults', cluster, faults: declaredFaults(run, mesh) };
-    router.broadcast(this.#faults);
+    for (const message of this.catchUpMessages()) this.#session.router.broadcast(message);
   }
 
-  /** The messages that a latecomer needs. */
+  /** The messages that a latecomer needs. Even without faults: a screen behind a cut may know those of an earlier page. */
   catchUpMessages(): readonly RoomMessage[] {
-    return this.#faults ? [this.#faults] : [];
+    const { run, mesh, isSecret } = this.#session;
+    if (!run || isSecret) return [];
+    return [{ type: 'faults', cluster: run.setting.cluster, faults: declaredFaults(run, mesh) }];
   }
 
   /** Reports the machine at once. */

@@ -52,7 +52,7 @@ const excuses: Readonly<Record<string, (cores: Cores) => boolean>> = {
 };
 
 /** Returns the lie; `null` if the screen of `liar` offers none. */
-function startFirstLie({ view, screen }: Person) {
+export function startFirstLie({ view, screen }: Person) {
   const own = view?.forensics?.liar;
   if (!view || !screen || !own || own.refusedBecause !== null) return null;
   const isLeader = view.seats.some((seat) => seat.mine && isLeading(seat));

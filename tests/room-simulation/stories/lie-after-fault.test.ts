@@ -1,12 +1,12 @@
 /** A visitor tries the buttons from left to right: a fault, its opposite, and then the first lie on offer. */
 import { describe, expect, test } from 'vitest';
-import { seatsEnough } from '#protocols/registry.ts';
+import { protocolNamed, seatsEnough } from '#protocols/registry.ts';
 import { titleText } from '#ui/cluster/headline/line.ts';
 import { isLeading } from '#ui/cluster/model/seat-view.ts';
 import { protocolsWithLies } from '../../protocols/fixtures/harnesses.ts';
 import { present } from '../../setup/present.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
-import { expectFirstLie } from '../fuzzer/first-lie-check.ts';
+import { expectFirstLie, startFirstLie } from '../fuzzer/first-lie-check.ts';
 import { headlineOn } from '../fuzzer/headline-check.ts';
 import type { Person } from '../person.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
@@ -14,6 +14,7 @@ import { performAction, press, startLying } from './helpers/actions.ts';
 import { ownLiarViewOn } from './helpers/evidence.ts';
 import {
   convictedNamesOn,
+  peopleExcept,
   replicaSummaryOf,
   seatOn,
   viewOf,
@@ -97,6 +98,29 @@ describe('PBFT', () => {
       ]);
     }));
 });
+
+const protocolsWithQuorum = protocolsWithLies.filter((name) => !protocolNamed(name).isUnordered);
+
+describe.each(bySuiteSize({ quick: ['raft' as const], full: protocolsWithQuorum }))(
+  '%s, while a fault stands',
+  (protocol) => {
+    const rules = { protocol, seats: Math.max(3, seatsEnough(protocol)) };
+
+    test.each([
+      ['it is cut off', /^a link to the others$/],
+      ['the others have crashed', /may need a quorum$/],
+    ])('a lie that waits says that %s', (fault, sentence) =>
+      inOrderedRoom(rules, async (room, [ana]) => {
+        if (fault === 'it is cut off') performAction(ana, { type: 'cutAll' });
+        else
+          for (const one of peopleExcept(room.people, ana)) performAction(one, { type: 'crash' });
+        await room.pass(10_000);
+        startFirstLie(ana);
+        await expectText(room, () => ownLiarViewOn(ana).waitsFor ?? '', sentence);
+      }),
+    );
+  },
+);
 
 test.each([
   [1, 'a replica to lie to'],

@@ -24,7 +24,7 @@ import {
 import { type Behaviour, ownLieId } from '#protocols/shared/checking/behaviour.ts';
 import { liarsTolerated } from './fault-budget.ts';
 import { reachedIds } from '#ui/cluster/model/partition.ts';
-import { isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import { isLeading, isVotingSeat, type SeatView } from '#ui/cluster/model/seat-view.ts';
 import { type LieDescription, lieInPresentTense, lieWaitText } from './lie-text.ts';
 import { type LieVersion, reportedVersionsOf } from './lie-versions.ts';
 
@@ -255,7 +255,9 @@ function describeLying(
   const places = lying.at(-1)?.to;
   const aimedAt = genesis.roster.filter((_, place) => places?.includes(place) ?? true);
   const victims = seats.filter((one) => one !== seat && aimedAt.some(({ id }) => id === one.id));
-  return { titles, doing, waitsFor: lieWaitText(newest, { seat, seats, victims, protocol }) };
+  const quorum = protocol.quorum(seats.filter(isVotingSeat).length, genesis.switches);
+  const waitsFor = lieWaitText(newest, { seat, seats, victims, protocol, quorum });
+  return { titles, doing, waitsFor };
 }
 
 function whyNotLie({ genesis, mayLie, isRunning }: ForensicsInput): string | null {

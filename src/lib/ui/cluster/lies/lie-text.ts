@@ -2,7 +2,7 @@
 import type { BehaviourKind, LieOccasion } from '#protocols/shared/checking/behaviour.ts';
 import type { AnyOutline } from '#protocols/registry.ts';
 import { partitionSidesOf } from '#ui/cluster/model/partition.ts';
-import { isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import { isLeading, isVotingNow, type SeatView } from '#ui/cluster/model/seat-view.ts';
 
 /** What screens need to know of a lie on a protocol's menu. */
 export type LieDescription = Pick<
@@ -23,29 +23,35 @@ export interface LiarSituation {
   /** The seats that the lie is aimed at, and that are still in the cluster. */
   readonly victims: readonly SeatView[];
   readonly protocol: AnyOutline;
+  /** How many replicas a decision needs. */
+  readonly quorum: number;
 }
 
 /** Follows "It waits for"; `null` if the lie waits for nothing. */
 export function lieWaitText(lie: LieDescription, situation: LiarSituation): string | null {
   const occasion = occasionText(lie.waitsFor, situation);
-  return (
-    occasion && (obstacleText(lie, situation) ?? missingVictimText(lie, situation) ?? occasion)
-  );
+  if (occasion === null) return null;
+  const obstacle = obstacleText(lie, situation) ?? missingVictimText(lie, situation);
+  if (obstacle) return obstacle;
+  // Some lies need only a proposal, and others a vote or a commit.
+  const hasQuorum = sideOf(situation).filter(isVotingNow).length >= situation.quorum;
+  return hasQuorum ? occasion : `${occasion}, and may need a quorum`;
 }
 
+/** The seats that the liar reaches, with its own. */
+const sideOf = ({ seat, seats }: LiarSituation): readonly SeatView[] =>
+  partitionSidesOf(seats).find((side) => side.includes(seat)) ?? seats;
+
 /** What the liar's replica needs before it can use any occasion; `null` if it takes part. */
-function obstacleText(
-  { needsOwnVote }: LieDescription,
-  { seat, seats, protocol }: LiarSituation,
-): string | null {
+function obstacleText({ needsOwnVote }: LieDescription, situation: LiarSituation): string | null {
+  const { seat, seats, protocol } = situation;
   const { condition, summary } = seat;
   if (condition === 'frozen') return 'the end of the freeze';
   if (condition !== 'running') return 'your replica to run';
   if (summary?.assumptionBroken || summary?.isRecovering) return 'your replica to vote again';
-  if (!needsOwnVote || isLeading(seat)) return null;
-  const isCutOff = partitionSidesOf(seats).some((side) => side.length === 1 && side[0] === seat);
-  if (isCutOff) return 'a link to the others';
-  return protocol.leavesViewsForGood && summary?.role === 'candidate' ? 'the next view' : null;
+  if (seats.length > 1 && sideOf(situation).length === 1) return 'a link to the others';
+  const hasLeftView = protocol.leavesViewsForGood && summary?.role === 'candidate';
+  return needsOwnVote && hasLeftView ? 'the next view' : null;
 }
 
 /** `null` if the lie has a victim. Some lies need none, because they are told to clients. */

@@ -87,7 +87,7 @@ test(
 );
 
 test(
-  'with the pop-up blocker, Raft runs with a bot, which outlives the first tab, and whose seat opens in a tab',
+  'with the pop-up blocker, Raft runs with a bot, which outlives the first tab, and whose seat opens in a tab; then the first tab returns',
   { tag: '@tabs' },
   async ({ strict }) => {
     const tabs = await runDemo(strict, 'raft', 2);
@@ -101,6 +101,15 @@ test(
     await waitForFirstCommit(await opening);
     await expect.poll(() => seatsOn(ben)).toEqual(['Ana', 'Ben', 'Eva']);
     await expect(note).toBeHidden();
+
+    const closed = ben.getByRole('status', { name: 'Closed tabs' });
+    await expect(closed).toContainText(/Ana.? has left/);
+    const reopening = ben.context().waitForEvent('page');
+    await closed.getByRole('button', { name: 'Reopen a tab' }).click();
+    const ana = await reopening;
+    await press(buttonNamed(ana, 'Come back as Ana'));
+    await writeKey(ana, 'with', 'Ana');
+    await expect(closed).toBeHidden();
   },
 );
 

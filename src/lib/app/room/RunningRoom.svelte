@@ -15,7 +15,7 @@
   import { getApp } from '#app/shell/app-context.ts';
   import LieEditorLoader from './LieEditorLoader.svelte';
   import MemberSwitcher from './MemberSwitcher.svelte';
-  import { blockedTabsNoteOf, openInTabButtonOf } from './open-in-tab.ts';
+  import { blockedTabsNoteOf, closedTabsNoteOf, openInTabButtonOf } from './open-in-tab.ts';
   import type { RoomScreen } from './room-screen.svelte.ts';
   import { backButtonLabel, type BackButtonTarget } from './select-screen.ts';
 
@@ -35,6 +35,7 @@
   const app = getApp();
   const { screens, lifecycle, tabs } = app;
   const blockedTabs = $derived(blockedTabsNoteOf(app, view));
+  const closedTabs = $derived(closedTabsNoteOf(app, view));
   const workshop = $derived(screen.lessons);
   const { session } = $derived(screen);
   const { setAside } = $derived(view.files);
@@ -96,10 +97,15 @@
     {#if backTo?.type === 'lesson' && workshop.view?.caption}
       <Note text={workshop.view.caption} label="In the lesson" icon="book" tone="ok" />
     {/if}
-    {#if blockedTabs}<Note {...blockedTabs} label="Blocked tabs" icon="bot" tone="ok" />{/if}
+    {#if blockedTabs}
+      <Note {...blockedTabs} label="Blocked tabs" icon="bot" tone="ok" />
+    {:else if closedTabs}
+      <!-- It keeps the cluster, so the offer of a new room must not hide it. -->
+      <div class="always"><Note {...closedTabs} label="Closed tabs" icon="disk" tone="ok" /></div>
+    {/if}
     {#if tabs.hasNoPath(view.header.code) && view.bots.bots.length > 0}
       <Note
-        text="WebRTC found no path between two tabs: it is off, or has no network. So bots in this tab took the other seats."
+        text="WebRTC found no path between two tabs: it is off or blocked, or has no network. So bots in this tab took the other seats."
         label="One tab"
         icon="bot"
         tone="ok"

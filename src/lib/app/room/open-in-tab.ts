@@ -1,4 +1,6 @@
-/** *Open in a tab*: a new tab of this browser takes the seat of a bot. */
+/** Offers of a new tab in this browser: it takes the seat of a bot, or returns to that of a closed tab. */
+import { indexedSeats } from '#runtime/tab/storage/seat-index.ts';
+import { formatShortList } from '#ui/base/kit/text/names.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import { hiddenTabsSleep } from '#ui/screens/entry/demos.ts';
 import type { RoomView } from '#ui/screens/room/room-view.ts';
@@ -8,6 +10,11 @@ import { openTab } from '#app/tabs/open-tab.ts';
 interface OpenInTabButton {
   readonly label: string;
   readonly onPress: () => void;
+}
+
+interface TabNote {
+  readonly text: string;
+  readonly action: OpenInTabButton;
 }
 
 /** The button for `seat`; `null` where it cannot work. */
@@ -32,10 +39,7 @@ export function openInTabButtonOf(
 }
 
 /** Says why a demo has bots, until each has given its seat to a tab; `null` if there is nothing to offer. */
-export function blockedTabsNoteOf(
-  app: App,
-  view: RoomView,
-): { readonly text: string; readonly action: OpenInTabButton } | null {
+export function blockedTabsNoteOf(app: App, view: RoomView): TabNote | null {
   const standIns = view.seats.filter(({ id, bot }) => bot !== '' && app.tabs.isStandIn(id));
   const action = standIns[0] && openInTabButtonOf(app, view, standIns[0]);
   if (!action) return null;
@@ -44,4 +48,23 @@ export function blockedTabsNoteOf(
       ? 'The browser blocked a tab, so a bot has that seat.'
       : `The browser blocked ${standIns.length} tabs, so bots have those seats.`;
   return { text, action };
+}
+
+/** In a demo, closing a tab is a crash, and this is its restart. `null` while no tab is missing. */
+export function closedTabsNoteOf(app: App, { header, seats, members }: RoomView): TabNote | null {
+  if (!app.tabs.isDemo(header.code)) return null;
+  const gone = seats.filter(
+    ({ id, bot, stale, condition }) =>
+      stale && bot === '' && condition !== 'removed' && !members.some((one) => one.id === id),
+  );
+  const closed = gone.filter(({ id }) => indexedSeats(app.platform).includes(id));
+  if (closed.length === 0) return null;
+  const [has, disk] = closed.length === 1 ? ['has', 'disk'] : ['have', 'disks'];
+  const names = formatShortList(closed.map(({ name }) => name));
+  // The new tab finds the free seats of this browser, and offers them.
+  const onPress = () => void window.open(header.tabUrl, '_blank', 'noopener');
+  return {
+    text: `${names} ${has} left. This browser still has the ${disk}.`,
+    action: { label: 'Reopen a tab', onPress },
+  };
 }

@@ -44,7 +44,8 @@ export function removeFromSeatIndex(platform: PagePlatform, member: MemberId): v
   );
 }
 
-function indexedSeats({ browserStorage }: PagePlatform): MemberId[] {
+/** The seats of this browser by the index alone, which answers at once. */
+export function indexedSeats({ browserStorage }: PagePlatform): MemberId[] {
   return (browserStorage.get(indexKey) ?? '').split(' ').filter(isMemberId);
 }
 

@@ -25,7 +25,8 @@
   }
 </script>
 
-{#if isOffered}
+<!-- The check needs the answers that each tab got. -->
+{#if isOffered && !seats.some(({ stale }) => stale)}
   <Note
     text="No link is cut now. Did anybody get a wrong answer?"
     label="After the partition"

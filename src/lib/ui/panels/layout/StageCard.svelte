@@ -99,7 +99,8 @@
     gap: var(--s1);
   }
 
-  .notices > :global(:not(.choices):has(button) ~ :not(.choices):has(button)) {
+  /* One offer at a time, the most urgent first. */
+  .notices > :global(:not(.choices):has(button) ~ :not(.choices, .always):has(button)) {
     display: none;
   }
 

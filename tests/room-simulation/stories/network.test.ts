@@ -72,6 +72,14 @@ test.each(['killed', 'vanished'] as const)(
     ),
 );
 
+test('after a reload without the server, the notice promises no direct links', () =>
+  inRoom(async (room, [, ben]) => {
+    room.world.server.stop('killed');
+    ben.tab.reload();
+    await waitFor(room, screenWaitMsMax, () => ben.view);
+    await expectText(room, () => serverNoteOn(ben), 'this device cannot link to another.');
+  }));
+
 test('the notice says that a hall needs the server', () =>
   inLobby(
     async (room, [ana]) => {

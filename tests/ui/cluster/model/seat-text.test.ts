@@ -18,6 +18,11 @@ describe('a seat in words', () => {
     expect(isLeading(crashed)).toBe(false);
   });
 
+  it('does not say for ever that a silent seat is starting', () => {
+    const seat = seatFixture(0, { condition: 'starting', stale: true, heardAgoMs: 12_400 });
+    expect(seatStatusText(seat, raft.terms)).toBe('no news for 12 s');
+  });
+
   it('says that there is no news of a seat instead of its last role', () => {
     expect(seatStatusText(seatFixture(0, { stale: true, heardAgoMs: 12_400 }), raft.terms)).toBe(
       'no news for 12 s',

@@ -27,7 +27,9 @@ export const liarLabels = { declared: 'lying', convicted: 'convicted' } as const
 
 /** The text at a replica: its problem, or else its role. */
 export function seatStatusText(seat: SeatView, { roles }: Terms): string {
-  if (seat.condition !== 'running' && seat.condition !== 'frozen') {
+  // A start takes a moment, so an old report of one says nothing.
+  const isStartOld = seat.condition === 'starting' && seat.stale;
+  if (seat.condition !== 'running' && seat.condition !== 'frozen' && !isStartOld) {
     return replicaConditionLabels[seat.condition];
   }
   if (seat.summary?.assumptionBroken) return 'stopped voting';

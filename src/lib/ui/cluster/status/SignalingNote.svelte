@@ -16,12 +16,13 @@
     none: 'alone in this tab',
   } as const;
   const bad = $derived(signaling.state === 'reconnecting' || signaling.state === 'refused');
+  const hasReason = $derived(bad && signaling.text !== '');
 </script>
 
 <span class="note small" class:bad role="status" title={signaling.text}>
   {#if bad}<Icon name="warning" size={16} />{/if}
-  <span><Text value={words[signaling.state]} /></span>
-  {#if bad && signaling.text !== ''}<span class="why"><Text value={signaling.text} /></span>{/if}
+  <span><Text value={words[signaling.state] + (hasReason ? ':' : '')} /></span>
+  {#if hasReason}<span class="why"><Text value={signaling.text} /></span>{/if}
 </span>
 
 <style>

@@ -17,15 +17,21 @@ export function withServerLoss(
 ): SignalingView {
   if (via === 'peers') return withPeerServerLoss(signaling, session);
   if (signaling.state !== 'reconnecting') return signaling;
-  const names = membersWithoutDirectLink(session).map(memberNameTag);
-  const links =
-    names.length > 0
-      ? `Without it, this device has no link to ${formatShortList(names)}.`
-      : 'Direct links work without it.';
   const others = session.door.hall
     ? 'The hall needs it to watch, vote and write, and newcomers need it to join.'
     : 'Newcomers need it to join.';
-  return { ...signaling, text: `${signaling.text} ${links} ${others}` };
+  return { ...signaling, text: `${signaling.text} ${describeLinks(session)} ${others}` };
+}
+
+function describeLinks(session: RoomSession): string {
+  const names = membersWithoutDirectLink(session).map(memberNameTag);
+  if (names.length > 0) return `Without it, this device has no link to ${formatShortList(names)}.`;
+  const hasOtherTab = session.mesh
+    .links()
+    .some(({ state, path }) => state === 'up' && path !== 'memory');
+  return hasOtherTab
+    ? 'Direct links work without it.'
+    : 'Without it, this device cannot link to another.';
 }
 
 /** No link runs through a PeerServer, and the tabs of one browser do not need it at all. */

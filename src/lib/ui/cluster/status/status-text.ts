@@ -36,7 +36,7 @@ export function describeQuorumCounts({ voters, learners, alive, quorum }: Quorum
 /** `Leo, who runs this room, has been gone for 40 s. The cluster runs on while it has a quorum.` */
 export function describeFacilitatorAbsence(
   { home, names, goneMs, isAbandoned, hadBots, hadFrozen }: FacilitatorAbsenceView,
-  { phase, group }: Pick<RoomHeader, 'phase' | 'group'>,
+  { phase, group, alive, quorum }: Pick<RoomHeader, 'phase' | 'group' | 'alive' | 'quorum'>,
 ): string {
   const room = home === '' ? 'this room' : `the big room ${home}`;
   const [runs, has] = names.length === 1 ? ['runs', 'has'] : ['run', 'have'];
@@ -52,7 +52,7 @@ export function describeFacilitatorAbsence(
     gone,
     ...(hadBots ? ['The bots are gone too.'] : []),
     ...(hadFrozen ? ['The freeze has ended.'] : []),
-    'The cluster runs on while it has a quorum.',
+    ...(alive >= quorum ? ['The cluster runs on while it has a quorum.'] : []),
   ].join(' ');
 }
 

@@ -27,4 +27,8 @@
   label {
     flex: none;
   }
+
+  select {
+    text-overflow: ellipsis;
+  }
 </style>

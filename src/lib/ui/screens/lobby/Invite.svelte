@@ -132,6 +132,7 @@
 
     .card .address {
       grid-area: 5 / 1 / auto / span 2;
+      margin-top: var(--s1);
     }
 
     .card .warning {

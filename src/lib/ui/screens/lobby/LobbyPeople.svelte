@@ -27,6 +27,11 @@
   const { view, actions, files }: Props = $props();
   const { header, members, hall, seatPlan } = $derived(view);
   const isJoining = $derived(header.phase === 'joining');
+  const joiningText = $derived(
+    header.facilitation.mayMove
+      ? 'No facilitator answers. Wait for one, or move to a new room.'
+      : 'This device is connecting to the room. Keep this page open.',
+  );
   let isDetailsOpen = $state(false);
 
   const opener = getPeopleSheetOpener();
@@ -44,11 +49,7 @@
       <Text value={isJoining ? 'Joining…' : describeAttendance(members, hall)} />
     </h1>
     <p class="soft number">
-      <Text
-        value={isJoining
-          ? 'This device is connecting to the room. Keep this page open.'
-          : describeSeats(view)}
-      />
+      <Text value={isJoining ? joiningText : describeSeats(view)} />
     </p>
   </div>
   <EmptyLobbyHelp {view} />

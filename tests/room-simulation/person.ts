@@ -80,6 +80,12 @@ export class Person {
     return this.tab.app?.screens.all.map(({ session }) => session) ?? [];
   }
 
+  /** Whether the tab stands outside another room than that of the invitation, such as a group's. */
+  get isAtOtherDoor(): boolean {
+    const isOutside = this.place?.at === 'name' || this.place?.at === 'notice';
+    return isOutside && roomCodeIn(this.tab.address) !== roomCodeIn(this.link);
+  }
+
   /** Whether this person looks at a running page of the room. */
   get isLooking(): boolean {
     const { state, isHidden, address } = this.tab;

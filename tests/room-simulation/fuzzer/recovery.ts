@@ -446,11 +446,11 @@ function letBackIn({ facilitatorActions }: RoomScreen, people: readonly Person[]
   if (removed.length > 0) void facilitatorActions.admit(removed);
 }
 
-/** Somebody who has left for another room, or for a code that leads nowhere, scans the invitation again. */
+/** Somebody who has left for another room, or for a code that does not let them in, scans the invitation again. */
 function findRoom(person: Person): void {
   const { tab, view, place, link } = person;
   const { mayMove, wayBack } = view?.header.facilitation ?? {};
-  const isLost = place?.at === 'notice' && place.notice === 'unknownRoom';
+  const isLost = person.isAtOtherDoor || (place?.at === 'notice' && place.notice === 'unknownRoom');
   const isAlone = mayMove && view?.header.phase === 'joining';
   if (tab.state === 'open' && (person.hasMoved || isLost || isAlone)) {
     person.hasMoved = false;

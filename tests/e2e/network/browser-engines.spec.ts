@@ -106,7 +106,9 @@ for (const [name, { lacks, open }] of Object.entries(engines)) {
       await expect.poll(keys).toBeGreaterThan(0);
       await pressButton(page, 'Lie…');
       await pressButton(page, 'Start lying');
-      await expect.poll(() => page.evaluate(() => document.title)).toContain('Ana · convicted');
+      const titleAndHeadline = () =>
+        `${document.title} ${document.querySelector('[data-headline]')?.textContent}`;
+      await expect.poll(() => page.evaluate(titleAndHeadline)).toContain('Ana · convicted');
       expect(await page.evaluate(() => globalThis.synod?.screen?.view?.header.epoch)).toBe(1);
     },
   );

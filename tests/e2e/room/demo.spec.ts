@@ -108,6 +108,8 @@ test(
     await closed.getByRole('button', { name: 'Reopen a tab' }).click();
     const ana = await reopening;
     await press(buttonNamed(ana, 'Come back as Ana'));
+    // Her disk has the cluster from before Eva came.
+    await expect.poll(() => seatsOn(ana)).toEqual(['Ana', 'Ben', 'Eva']);
     await writeKey(ana, 'with', 'Ana');
     await expect(closed).toBeHidden();
   },

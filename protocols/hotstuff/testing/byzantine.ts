@@ -13,7 +13,12 @@ import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
 import { forge, isOwn, type Mutator, withoutClient } from '#protocols/shared/byzantine/mutator.ts';
 import { twin } from '#protocols/shared/byzantine/twin.ts';
 import { otherBatch, waitingForTwo } from '#protocols/shared/byzantine/two-commands.ts';
-import { inEitherRole, madeUpDigest, twoVotes } from '#protocols/shared/byzantine/two-votes.ts';
+import {
+  inEitherRole,
+  madeUpDigest,
+  onceProposed,
+  twoVotes,
+} from '#protocols/shared/byzantine/two-votes.ts';
 import { tampering } from '#protocols/shared/byzantine/tampering.ts';
 import { sayWithShare } from '#protocols/shared/kit/signatures/aggregate.ts';
 import type { BehaviourKind, LiarContext, Lie } from '#protocols/shared/checking/behaviour.ts';
@@ -612,7 +617,7 @@ export function hotStuffBehaviours(firstVote: FirstVote): readonly Kind[] {
     falseShares,
     voteAsTwin,
     voteTwice,
-    inEitherRole('HB21', { equivocate, voteTwice, isProposal }),
+    inEitherRole('HB21', { equivocate, voteTwice, watchProposals: onceProposed(isProposal) }),
     ...generic,
     ...tampering<HotStuffMessage, HotStuffState, HotStuffNote>(),
     ...madeUpKeys<HotStuffMessage, HotStuffState, HotStuffNote>(),

@@ -14,7 +14,12 @@ import { madeUpKeys } from '#protocols/shared/byzantine/made-up-keys.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
 import { forge, isOwn, type Mutator, withoutClient } from '#protocols/shared/byzantine/mutator.ts';
 import { otherBatch, waitingForTwo } from '#protocols/shared/byzantine/two-commands.ts';
-import { inEitherRole, madeUpDigest, twoVotes } from '#protocols/shared/byzantine/two-votes.ts';
+import {
+  inEitherRole,
+  madeUpDigest,
+  type ProposalWatch,
+  twoVotes,
+} from '#protocols/shared/byzantine/two-votes.ts';
 import { tampering } from '#protocols/shared/byzantine/tampering.ts';
 import type {
   Behaviour,
@@ -343,6 +348,23 @@ const voteTwice: Kind = twoVotes('PB23', ['E2'], (message, { self }) => {
   return isOwn(message, self) ? withBody(message, other) : null;
 });
 
+/**
+ * PB24. A primary that has been replaced may never lead again. If its proposals were lost or late, nobody can compare
+ * them. So they are enough only while it leads, or once it has seen a PREPARE for each.
+ */
+function watchProposals({ state, self }: Liar): ProposalWatch<PbftMessage, PbftNote> {
+  let wereBothAccepted = false;
+  return (event) => {
+    if (event.type === 'receive' && event.message.type === 'PREPARE') {
+      const { view, n, digest } = event.message.statement.body;
+      const prepares = [...(state.slots.get(n)?.prepares.values() ?? [])];
+      const isSplit = prepares.some(({ body }) => body.view === view && body.digest !== digest);
+      wereBothAccepted ||= isSplit && primaryOf(view, state.setting) === self;
+    }
+    return wereBothAccepted || leads(state);
+  };
+}
+
 const orderingLies: readonly Kind[] = [
   equivocate,
   proposeToSome,
@@ -355,7 +377,7 @@ const orderingLies: readonly Kind[] = [
   falseCheckpoint,
   forgedRequest,
   voteTwice,
-  inEitherRole('PB24', { equivocate, voteTwice, isProposal }),
+  inEitherRole('PB24', { equivocate, voteTwice, watchProposals }),
 ];
 
 // Lies about earlier views (PB8 to PB12, PB21, PB22).

@@ -3,6 +3,7 @@
  * proof.
  */
 import type { BehaviourKind, LiarContext } from '#protocols/shared/checking/behaviour.ts';
+import type { Effect, Event } from '#protocols/shared/contract/replica.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { send, victimsOf } from './edits.ts';
 import { isSend } from './liar.ts';
@@ -46,19 +47,33 @@ export function twoVotes<M, S, N>(
   };
 }
 
+/** Sees each step of one liar, and says whether its two proposals will convict it without a second vote. */
+export type ProposalWatch<M, N> = (event: Event<M>, effects: readonly Effect<M, N>[]) => boolean;
+
+/** Where the leader rotates, a liar that has proposed once will propose again, so a lost proposal does not matter. */
+export function onceProposed<M, S, N>(
+  isProposal: (message: M, liar: LiarContext<M, S, N>) => boolean,
+): (liar: LiarContext<M, S, N>) => ProposalWatch<M, N> {
+  return (liar) => {
+    let hasProposed = false;
+    return (_event, effects) =>
+      (hasProposed ||= effects.some((one) => isSend(one) && isProposal(one.message, liar)));
+  };
+}
+
 interface LiesByRole<M, S, N> {
   readonly equivocate: BehaviourKind<M, S, N>;
   readonly voteTwice: BehaviourKind<M, S, N>;
-  readonly isProposal: (message: M, liar: LiarContext<M, S, N>) => boolean;
+  readonly watchProposals: (liar: LiarContext<M, S, N>) => ProposalWatch<M, N>;
 }
 
 /**
  * The first lie on a leader's menu (PB24, HB21, TL11). Another replica may lead when the next command comes. So the liar
- * votes twice until it has proposed, and from then on it only tells two halves two commands.
+ * tells two halves two commands when it leads, and votes twice unless its proposals are enough.
  */
 export function inEitherRole<M, S, N>(
   id: string,
-  { equivocate, voteTwice, isProposal }: LiesByRole<M, S, N>,
+  { equivocate, voteTwice, watchProposals }: LiesByRole<M, S, N>,
 ): BehaviourKind<M, S, N> {
   return {
     id,
@@ -75,11 +90,10 @@ export function inEitherRole<M, S, N>(
     begin(behaviour, liar) {
       const asLeader = equivocate.begin(behaviour, liar);
       const asVoter = voteTwice.begin(behaviour, liar);
-      let hasProposed = false;
+      const areProposalsEnough = watchProposals(liar);
       return (event, step) => {
         const effects = asLeader(event, step);
-        hasProposed ||= effects.some((one) => isSend(one) && isProposal(one.message, liar));
-        return hasProposed ? effects : asVoter(event, () => effects);
+        return areProposalsEnough(event, effects) ? effects : asVoter(event, () => effects);
       };
     },
   };

@@ -11,7 +11,12 @@ import { madeUpKeys } from '#protocols/shared/byzantine/made-up-keys.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
 import { forge, isOwn, type Mutator, withoutClient } from '#protocols/shared/byzantine/mutator.ts';
 import { otherBatch, waitingForTwo } from '#protocols/shared/byzantine/two-commands.ts';
-import { inEitherRole, madeUpDigest, twoVotes } from '#protocols/shared/byzantine/two-votes.ts';
+import {
+  inEitherRole,
+  madeUpDigest,
+  onceProposed,
+  twoVotes,
+} from '#protocols/shared/byzantine/two-votes.ts';
 import { tampering } from '#protocols/shared/byzantine/tampering.ts';
 import type { BehaviourKind, LiarContext } from '#protocols/shared/checking/behaviour.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -332,7 +337,11 @@ export const behaviours: readonly Kind[] = [
   farRounds,
   falseProof,
   voteTwice,
-  inEitherRole('TL11', { equivocate: twoProposals, voteTwice, isProposal }),
+  inEitherRole('TL11', {
+    equivocate: twoProposals,
+    voteTwice,
+    watchProposals: onceProposed(isProposal),
+  }),
   ...genericBehaviours<TendermintMessage, TendermintState, TendermintNote>(mutator),
   ...tampering<TendermintMessage, TendermintState, TendermintNote>(),
   ...madeUpKeys<TendermintMessage, TendermintState, TendermintNote>(),

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { protocolNamed, seatsEnough } from '#protocols/registry.ts';
 import { titleText } from '#ui/cluster/headline/line.ts';
 import { isLeading } from '#ui/cluster/model/seat-view.ts';
-import { protocolsWithLies } from '../../protocols/fixtures/harnesses.ts';
+import { protocolsWithLies, sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
 import { present } from '../../setup/present.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
 import { expectFirstLie, startFirstLie } from '../fuzzer/first-lie-check.ts';
@@ -20,7 +20,13 @@ import {
   viewOf,
   waitForLeader,
 } from './helpers/screen.ts';
-import { expectOnScreens, expectText, inOrderedRoom, inRoom } from './helpers/story.ts';
+import {
+  expectOnScreens,
+  expectText,
+  expectWithin,
+  inOrderedRoom,
+  inRoom,
+} from './helpers/story.ts';
 
 const opposites = { cutAll: 'healLinks', crash: 'restart', pause: 'wake' } as const;
 const faults = ['cutAll', 'crash', 'pause'] as const;
@@ -51,6 +57,23 @@ describe.each(bySuiteSize({ quick: ['pbft' as const], full: protocolsWithLies })
         expect(await expectFirstLie(room, liar)).toBe('told');
       }),
     );
+  },
+);
+
+describe.each(sampleProtocols(['pbft', 'hotstuff', 'jolteon', 'basichotstuff', 'tendermint']))(
+  '%s',
+  (protocol) => {
+    test('a leader that begins to lie while it is cut off is convicted after its return', () =>
+      inOrderedRoom({ protocol, keepWriting: true }, async (room, [ana]) => {
+        await room.pass(3_000);
+        const liar = room.people.find((one) => isLeading(present(seatOn(one, one)))) ?? ana;
+        performAction(liar, { type: 'cutAll' });
+        startFirstLie(liar);
+        await room.pass(10_000);
+        performAction(liar, { type: 'healLinks' });
+        const convicted = room.people.map(() => [liar.name]);
+        await expectWithin(room, 15_000, () => room.people.map(convictedNamesOn), convicted);
+      }));
   },
 );
 

@@ -1,5 +1,5 @@
 import { sveltekit } from '@sveltejs/kit/vite';
-import { defaultClientConditions, defineConfig, type Plugin } from 'vite';
+import { defaultClientConditions, defineConfig, type Plugin, type Rolldown } from 'vite';
 import svelteConfig from './svelte.config.js';
 import { computeCodeVersion } from './src/lib/runtime/replay/code-version.ts';
 import { chunkSplittingPlugin } from './src/lib/app/shell/vite-plugin.ts';
@@ -23,6 +23,19 @@ const emptyServerPages: Plugin = {
   enforce: 'pre',
   applyToEnvironment: ({ name }) => name === 'ssr',
   load: { filter: { id: /\/\+\w+\.svelte$/ }, handler: () => emptyPage },
+};
+
+/**
+ * WebKit runs the entry of a module worker a second time when another file imports it. The second copy then takes over
+ * `onmessage`, and the first hears nothing more. So the modules that an entry imports go into one file of their own,
+ * which the files that load on demand import instead.
+ */
+const workerProgram: Rolldown.CodeSplittingGroup = {
+  name: 'program',
+  tags: ['$initial'],
+  test: (id) => !id.endsWith('.worker.ts'),
+  // The clock's worker is tiny and loads nothing on demand. It stays one file, which saves a guest a round trip.
+  minSize: 20_000,
 };
 
 const onDemand = onDemandChunkPlugins();
@@ -61,8 +74,11 @@ export default defineConfig({
   worker: {
     format: 'es',
     plugins: () => [onDemand.worker],
-    // Workers share modules, and one worker needs at once what another loads on demand.
-    rolldownOptions: { checks: { ...checks, ineffectiveDynamicImport: false } },
+    rolldownOptions: {
+      // Workers share modules, and one worker needs at once what another loads on demand.
+      checks: { ...checks, ineffectiveDynamicImport: false },
+      output: { codeSplitting: { groups: [workerProgram] } },
+    },
   },
   define: {
     __VERSION__: JSON.stringify(svelteConfig.kit?.version?.name),

@@ -109,6 +109,14 @@ for (const [name, { lacks, open }] of Object.entries(engines)) {
       const titleAndHeadline = () =>
         `${document.title} ${document.querySelector('[data-headline]')?.textContent}`;
       await expect.poll(() => page.evaluate(titleAndHeadline)).toContain('Ana · convicted');
+      // Her worker has loaded the lie on demand, and still hears the others.
+      const committed = () =>
+        page.evaluate(() => {
+          const own = globalThis.synod?.screen?.view?.seats.find(({ mine }) => mine);
+          return own?.summary?.commitIndex ?? 0;
+        });
+      const atConviction = await committed();
+      await expect.poll(committed).toBeGreaterThan(atConviction + 2);
       expect(await page.evaluate(() => globalThis.synod?.screen?.view?.header.epoch)).toBe(1);
     },
   );

@@ -8,6 +8,7 @@ import { listFilesUnder } from '#cli/setup/files.mjs';
 import { nonEmpty } from '../../setup/present.ts';
 import { measurePageLoad } from '../helpers/first-screen.ts';
 import { expect, test } from '../helpers/fixtures.ts';
+import { listWorkerFiles, startFilesOf, staticImportsOf } from '../helpers/worker-files.ts';
 
 const firstScreenBytesMax = 100_000;
 const workersBytesMax = 238_000;
@@ -41,11 +42,16 @@ for (const [screen, url, allBytesMax] of [
 }
 
 test('the workers of replica and client stay within their budget, because only one has the protocols', async () => {
-  const programs = listFilesUnder('build/_app/immutable/workers').filter((file) =>
-    /\/(replica|client)\.[^/]*\.js$/.test(file),
-  );
-  const bytes = await releaseBytesOf(programs);
+  const bytes = await releaseBytesOf([...startFilesOf('replica'), ...startFilesOf('client')]);
   console.log(`the two workers: ${bytes} bytes in a release`);
-  expect(programs).toHaveLength(2);
   expect(bytes).toBeLessThan(workersBytesMax);
 });
+
+test(
+  'no file imports the entry of a worker, because WebKit would run that entry twice',
+  { tag: '@quick' },
+  () => {
+    const imported = new Set(listWorkerFiles().flatMap(staticImportsOf));
+    expect(nonEmpty([...imported]).filter((file) => file.includes('.worker'))).toEqual([]);
+  },
+);

@@ -32,8 +32,10 @@
     if (cluster.isSubjective) {
       return 'The others are shown as this replica last knew them. The time bar and the controls show what is true.';
     }
-    if (stops.some(({ at }) => at > timeTravel.position))
-      return 'Press play: it stops where there is something to see.';
+    const nextStop = stops.find(({ at }) => at > timeTravel.position);
+    // On a phone, the steps by hand take the place of the play button.
+    if (nextStop && cluster.isByHand) return `Press “${nextStop.title}” to see what happens next.`;
+    if (nextStop) return 'Press play: it stops where there is something to see.';
     if (frame !== timeline.last) return 'If you act here, a new branch begins.';
     if (timeline.problem !== '') return `${timeline.problem} Go back, or change the cluster.`;
     if (timeline.isFull) return 'This branch is full. Go back, or change the cluster.';

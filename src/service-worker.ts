@@ -92,7 +92,8 @@ async function copyFirst(event: FetchEvent): Promise<Response> {
   const { request } = event;
   const copy = await copyOf(request.url);
   if (copy) return copy;
-  const response = await fetch(request);
+  // WebKit would treat the request itself as a worker that this script starts, which its policy forbids.
+  const response = await fetch(request.url);
   if (isFile(response, request.url)) {
     event.waitUntil(addToCopy(request.url, response.clone()).catch(() => undefined));
   }

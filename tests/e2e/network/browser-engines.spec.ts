@@ -120,4 +120,17 @@ for (const [name, { lacks, open }] of Object.entries(engines)) {
       expect(await page.evaluate(() => globalThis.synod?.screen?.view?.header.epoch)).toBe(1);
     },
   );
+
+  test(`in ${name}, a worker loads through the service worker although its copy lacks it`, async ({
+    server,
+    atEnd,
+  }) => {
+    test.skip(lacks !== '', `needs ${lacks}`);
+    const page: BrowserEnginePage = await open(`${server.url}/`);
+    atEnd(() => page.close());
+    const isControlled = () => page.evaluate(() => Boolean(navigator.serviceWorker?.controller));
+    await expect.poll(isControlled).toBe(true);
+    await page.evaluate(() => void (location.hash = '#/code'));
+    await shows(page, 'No type errors');
+  });
 }

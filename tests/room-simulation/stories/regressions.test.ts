@@ -372,6 +372,23 @@ test("steps by hand show the messages of a student's file, whatever it calls a c
     { protocol: 'own' },
   ));
 
+test('after a reload, the answer to an earlier command does not acknowledge a new one', () =>
+  inRoom(
+    async (room, [ana, ben, cleo]) => {
+      await writeKey(room, ben, 'first', 15_000);
+      for (const other of [ana, cleo]) performAction(other, { type: 'crash' });
+      ben.tab.reload();
+      await room.pass(3_000);
+      // Both are the first request of their session. Ben's replica executes the old one again, and answers it.
+      sendCommand(ben, 'put second = tea');
+      for (const other of [ana, cleo]) performAction(other, { type: 'restart' });
+      const puts = () => room.world.devices.flatMap(({ acknowledgedPuts }) => acknowledgedPuts);
+      await expectWithin(room, 30_000, () => puts().map(({ key }) => key), ['first', 'second']);
+      expect(new Set(puts().map(({ index }) => index)).size).toBe(2);
+    },
+    { protocol: 'own' },
+  ));
+
 describe('large rooms', () => {
   test('forty sockets that make no link do not cut watchers off from the cluster', () =>
     inRoom(async (room, [ana]) => {

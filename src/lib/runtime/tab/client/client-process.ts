@@ -11,6 +11,7 @@ import { bentTicks, trueTicks, type ClockRate } from '#protocols/shared/contract
 import { ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { RequestSigner } from '#runtime/host/crypto/request-signer.ts';
 import { createEpochSigner, createSigningKey } from '#runtime/host/crypto/signatures.ts';
+import type { AddressedReply } from '#runtime/host/environment.ts';
 import { decodeReplies, encodeJson, isHostileDecodeError } from '#runtime/host/wire.ts';
 import { ReadReceipts } from '../flow-control.ts';
 import { ClientHistory } from './client-history.ts';
@@ -208,10 +209,7 @@ export class ClientProcess {
     this.#replicaPort?.close();
     this.#replicaPort = port;
     if (!port) return this.#onOwnAway();
-    port.onmessage = ({ data }: MessageEvent<ReplicaToClientMessage>) => {
-      const replies = data.map(({ reply }) => reply);
-      if (this.#client) this.#perform(this.#client.onReply(own, replies));
-    };
+    port.onmessage = ({ data }: MessageEvent<ReplicaToClientMessage>) => this.#onReplies(own, data);
     this.#onOwnBack();
   }
 
@@ -221,16 +219,15 @@ export class ClientProcess {
       const as = isHostileDecodeError(decoded.error) ? 'invalid' : 'lie';
       return this.#post({ type: 'refused', from, as });
     }
-    if (!this.#boot || !this.#client) return;
-    const { self, epoch } = this.#boot;
-    if (decoded.value.cluster !== epoch.cluster) return;
-    const replies = decoded.value.replies.filter(({ client }) => client === self);
-    this.#perform(
-      this.#client.onReply(
-        from,
-        replies.map(({ reply }) => reply),
-      ),
-    );
+    const { cluster, replies } = decoded.value;
+    if (cluster === this.#boot?.epoch.cluster) this.#onReplies(from, replies);
+  }
+
+  /** A tab also gets the replies to its sessions from before a reload, whose requests had the same numbers. */
+  #onReplies(from: ReplicaId, replies: readonly AddressedReply[]): void {
+    const self = this.#boot?.self;
+    const own = replies.filter(({ client }) => client === self).map(({ reply }) => reply);
+    this.#perform(this.#client?.onReply(from, own) ?? []);
   }
 
   #perform(effects: readonly ClientEffect[]): void {

@@ -244,7 +244,8 @@ export class RecoveryCheck {
   async #startEmpty(): Promise<void> {
     const { founder, facilitatorActions } = this.#room;
     const epoch = this.#session?.run?.genesis.epoch ?? 0;
-    founder.screen?.session.setWantsSeat(true);
+    // She presses *Take a seat*. Without her own choice, a lecture would make her laptop a wall again.
+    founder.tab.app?.screens.chooseSeat(true);
     await this.#room.pass(1_000);
     const { view } = founder;
     const choice =

@@ -110,13 +110,15 @@ async function tryForecast(room: SimulatedRoom, oracle: FuzzOracle, forecast: Fo
   const { session, run, outlook, subject } = forecast;
   const bringBack = outlook === 'waits' ? null : takeAway(forecast, oracle);
   await room.pass(drainMs);
+  const mustCommit = outlook === 'goes on';
   const probes = room.people
     .flatMap(({ device, sessions }) => (device.isAsleep ? [] : sessions))
     .filter((one) => one.run?.setting.cluster === run.setting.cluster && subject.includes(one.id))
     .filter((one) => one !== session || outlook === 'waits')
-    .flatMap((one) => startProbe(room, one, oracle.writes.newPut()) ?? []);
+    .flatMap(
+      (one) => startProbe(room, one, oracle.writes.newPut(), { skipsBegun: !mustCommit }) ?? [],
+    );
   const hasCommitted = () => probes.filter((probe) => probe.isCommitted()).length > 0;
-  const mustCommit = outlook === 'goes on';
   const isMoot = () => probes.length === 0 || !isSteady(room, forecast);
   const msMax = mustCommit ? deadlines.answerMs : deadlines.silenceMs;
   await room.until(msMax, () => hasCommitted() || isMoot());

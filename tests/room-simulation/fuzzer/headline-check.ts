@@ -101,7 +101,16 @@ interface Probe {
   readonly isCommitted: () => boolean;
 }
 
-export function startProbe(room: SimulatedRoom, session: RoomSession, put: Put): Probe | null {
+/**
+ * @param skipsBegun without a log, an instance that has begun does not count. It may end with the votes of a replica
+ * that has gone since
+ */
+export function startProbe(
+  room: SimulatedRoom,
+  session: RoomSession,
+  put: Put,
+  { skipsBegun = false } = {},
+): Probe | null {
   const { run, controls } = session;
   if (!run?.seated) return null;
   const { cluster } = run.setting;
@@ -113,13 +122,13 @@ export function startProbe(room: SimulatedRoom, session: RoomSession, put: Put):
     });
     return { session, cluster, isCommitted: () => isAnswered };
   }
-  const decided = Math.max(
-    0,
-    ...replicasOf(room, cluster).map(({ summary }) => summary.commitIndex),
+  const reached = replicasOf(room, cluster).map(({ summary: { commitIndex, instances } }) =>
+    skipsBegun && instances && instances.open.phase > 0 ? instances.open.instance : commitIndex,
   );
+  const lastOld = Math.max(0, ...reached);
   const isCommitted = (): boolean => {
     const own = replicasOf(room, cluster).find(({ id }) => id === session.id)?.summary;
-    if ((own?.commitIndex ?? 0) > decided) return true;
+    if ((own?.commitIndex ?? 0) > lastOld) return true;
     const { wantsToss, wantsInput, instance = 0 } = own?.instances?.open ?? {};
     if (wantsToss) controls.perform({ type: 'operate', operation: { type: 'toss' } });
     if (wantsInput) {

@@ -291,18 +291,25 @@ describe('groups', () => {
       await expectRecovery(room);
     }, five));
 
-  test("somebody who came by a group's link is offered the way to the big room", () =>
-    inRoom(async (room, [ana, ben]) => {
-      await split(room);
-      const late = room.invite();
-      late.tab.navigate(present(ben.view).header.tabUrl);
-      await room.pass(3_000);
-      void room.facilitatorActions.callBack();
-      const offer = () =>
-        late.view?.header.facilitation.mayMove && late.view.header.facilitation.wayBack?.code;
-      await expectWithin(room, 30_000, offer, present(ana.view).header.code);
-      await expectRecovery(room);
-    }, five));
+  test.each(['guest', 'deputy'])(
+    "a %s who came by a group's link is offered the way to the big room",
+    (role) =>
+      inRoom(async (room, [ana, ben]) => {
+        await split(room);
+        const late = room.invite();
+        late.tab.navigate(present(ben.view).header.tabUrl);
+        await room.pass(3_000);
+        const { id, founder } = sessionOf(late);
+        const runner = present(room.people.find((one) => sessionOf(one).id === founder));
+        if (role === 'deputy') void present(runner.screen).facilitatorActions.delegate(id);
+        await room.pass(1_000);
+        const offer = () => late.view?.header.facilitation.wayBack?.code;
+        expect([late.view?.header.facilitator, offer()]).toEqual([role === 'deputy', undefined]);
+        void room.facilitatorActions.callBack();
+        await expectWithin(room, 30_000, offer, present(ana.view).header.code);
+        await expectRecovery(room);
+      }, five),
+  );
 
   test('a member who came shortly before the draw has a name afterwards', () =>
     inRoom(async (room, [, ben]) => {

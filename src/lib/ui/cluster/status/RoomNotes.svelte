@@ -26,7 +26,9 @@
     readonly isWall?: boolean;
   }
   const { header, actions, hasHeadline = false, isWall = false }: Props = $props();
-  const { absences, goneBots, frozenUntil, isByHand } = $derived(header.facilitation);
+  const { absences, goneBots, frozenUntil, isByHand, mayMove, wayBack } = $derived(
+    header.facilitation,
+  );
   const change = $derived(hasHeadline ? null : describeClusterChange(header));
   const freeze = $derived(hasHeadline || frozenUntil === null ? null : describeFreeze(header));
 </script>
@@ -42,12 +44,16 @@
     <span class="number" role="status" aria-live="off">
       <Text value={describeFacilitatorAbsence(absence, header)} />
     </span>
-    {#if header.facilitation.mayMove && absence.home === ''}<MoveToNewRoom
-        {header}
-        {actions}
-      />{/if}
+    {#if mayMove && absence.home === ''}<MoveToNewRoom {header} {actions} />{/if}
   </div>
 {/each}
+{#if wayBack && !mayMove}
+  <div class="note gone row wrap">
+    <Icon name="warning" size={18} />
+    <span role="status">The person who opened this group is not here.</span>
+    <MoveToNewRoom {header} {actions} />
+  </div>
+{/if}
 {#if goneBots}
   <div class="note gone row wrap">
     <Icon name="bot" size={18} />

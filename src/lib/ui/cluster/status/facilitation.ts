@@ -73,7 +73,10 @@ export interface FacilitationView {
   readonly mayMove: boolean;
   /** To other rooms; none while a facilitator is here. */
   readonly invitations: readonly InvitationView[];
-  /** The big room, for somebody who came straight into a group's room, and was not called back with it. */
+  /**
+   * The big room, for somebody who came straight into a group's room, and was not called back with it. It is offered when
+   * that room is abandoned, or when only a deputy is left in it.
+   */
   readonly wayBack: Invitation | null;
   /** Whether the epoch has ended and no other has begun. */
   readonly isBetweenEpochs: boolean;
@@ -106,6 +109,9 @@ export function facilitationOf({
   const own = absenceOf(session, '');
   const isFounder = session.id === session.founder;
   const bigRoom = session.roomConfig?.home;
+  const mayMove = own?.isAbandoned === true && (!home || away?.isAbandoned === true);
+  const present = session.facilitators.filter((id) => facilitatorPresence.isHere(id));
+  const hasOnlyDeputies = present.length > 0 && !present.includes(session.founder);
   return {
     facilitators: session.facilitators.map((id) => ({
       id,
@@ -117,13 +123,13 @@ export function facilitationOf({
     isFounder,
     mayAddDeputy: isFounder && session.facilitators.length <= policyLimits.deputiesMax,
     pairing: pairingOf(session),
-    mayMove: own?.isAbandoned === true && (!home || away?.isAbandoned === true),
+    mayMove,
     invitations: invitations.shown.map((one) => ({
       ...one,
       name: memberNameTag(one.from),
     })),
     wayBack:
-      !home && bigRoom
+      !home && bigRoom && (mayMove || hasOnlyDeputies)
         ? { type: 'invitation', code: bigRoom.code, founder: bigRoom.founder }
         : null,
     absences: [...(own ? [own] : []), ...(away ? [away] : [])],

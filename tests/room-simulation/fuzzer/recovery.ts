@@ -281,10 +281,11 @@ export class RecoveryCheck {
     >();
     const decidedBefore = new Map<string, number>();
     let begunAt = this.#room.now;
+    const hasInstances = () =>
+      protocolNamed(this.#room.founder.view?.header.protocol ?? 'raft').instances;
     const isAnswered = (person: Person): boolean => {
       const { view, guest, screen } = person;
-      const protocol = this.#room.founder.view?.header.protocol ?? 'raft';
-      if (protocolNamed(protocol).instances) return this.#hasDecided(person, decidedBefore);
+      if (hasInstances()) return this.#hasDecided(person, decidedBefore);
       const sent = keys.get(person);
       const state = sent && sent.by === (guest ?? screen) ? stateOf(person, sent.key) : 'unknown';
       if (state === 'done' || state === 'waiting') return state === 'done';
@@ -302,6 +303,9 @@ export class RecoveryCheck {
         decidedBefore.clear();
         begunAt = this.#room.now;
       }
+      // Without a log, a decision needs the inputs of others too, also of people who are owed no answer.
+      if (hasInstances())
+        for (const person of this.#admitted) this.#hasDecided(person, decidedBefore);
       const writers = people().filter(({ link }) => !link.includes('watch'));
       const waiting = writers.filter((person) => !isAnswered(person));
       const words = waiting.map((one) => `${one.name} (${stateOf(one, keys.get(one)?.key ?? '')})`);
@@ -456,7 +460,7 @@ function findRoom(person: Person): void {
   if (tab.state === 'open' && (person.hasMoved || isLost || isAlone)) {
     person.hasMoved = false;
     tab.navigate(link);
-  } else if (mayMove && wayBack) void tab.app?.acceptInvitation(wayBack);
+  } else if (wayBack) void tab.app?.acceptInvitation(wayBack);
 }
 
 /** *Restart*, *Wake* and *Stop lying*. Nobody restarts a replica that has halted without a press. */

@@ -155,7 +155,7 @@ const read = (key: string, value: string | null): HistoryOperation => ({
 });
 
 /** Starts a client whose own replica is the only one. */
-const clientBoot: ToClientWorker = {
+const clientBoot: Extract<ToClientWorker, { type: 'boot' }> = {
   type: 'boot',
   self: clientId(r(0), '00000001'),
   secretKey: new Uint8Array(32),
@@ -216,7 +216,8 @@ export function workerSuite(test: ContractTest): void {
     worker.postMessage({ type: 'submit', id: 7, command } satisfies ToClientWorker);
     await waitUntil(rig, () => fromPort.length > 0);
     const result = { ok: true, value: 'v' };
-    near.postMessage([{ reply: { type: 'done', seq: 1, index: 1, result, leader: null } }]);
+    const reply = { type: 'done', seq: 1, index: 1, result, leader: null };
+    near.postMessage([{ client: clientBoot.self, reply }]);
     await waitUntil(rig, () => fromWorker.length > 0);
     worker.terminate();
     expect(fromWorker).toMatchObject([{ type: 'settled', id: 7, result }]);

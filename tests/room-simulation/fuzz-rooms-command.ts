@@ -1,7 +1,9 @@
 import { availableParallelism } from 'node:os';
 import { integerOption, jobsOption, seedsOption } from '#cli/options.ts';
 import { defineSubcommand } from '#cli/program.ts';
+import { venueNames } from './world/venue.ts';
 
+const venueHelp = `one of ${venueNames.join(', ')} (default: a third in a classroom)`;
 const countHelp =
   'the number of fresh seeds. From 300 on, every act and every rare state must be reached';
 
@@ -20,6 +22,7 @@ export const fuzzRoomsCommand = () =>
     .addOption(integerOption('--count <count>', countHelp, [1, 1e6]).default(20))
     .addOption(integerOption('--acts <count>', 'acts in each room', [0, 500]).default(16))
     .option('--protocol <name>', 'one protocol for all seeds')
+    .option('--venue <name>', venueHelp)
     .option('--script', 'every room has a guest with many keys (default: a third of them)')
     .addOption(jobsOption().default(availableParallelism(), 'one for each core'))
     .option('--no-shrink', 'prints failures as they were found')

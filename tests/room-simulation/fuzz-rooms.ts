@@ -13,12 +13,14 @@ import {
 import { parseFuzzPlan } from './fuzzer/plan.ts';
 import { playFuzzPlan, playFuzzSeed, type FuzzRunResult } from './fuzzer/play-plan.ts';
 import { freshSeeds, seedsIn } from './seeds.ts';
+import { venueNames } from './world/venue.ts';
 
 interface FuzzRoomsOptions {
   readonly seeds?: SeedRange;
   readonly count: number;
   readonly acts: number;
   readonly protocol?: string;
+  readonly venue?: string;
   readonly script?: boolean;
   readonly jobs: number;
   readonly shrink: boolean;
@@ -67,7 +69,11 @@ export async function fuzzRooms(options: FuzzRoomsOptions): Promise<number> {
     options.protocol === undefined
       ? undefined
       : parseChoiceOption('--protocol', options.protocol, roomProtocolNames);
-  const room = { acts, protocol, hasScript: options.script };
+  const venue =
+    options.venue === undefined
+      ? undefined
+      : parseChoiceOption('--venue', options.venue, venueNames);
+  const room = { acts, protocol, venue, hasScript: options.script };
   const narrate = verbose ? printLines : undefined;
   if (plan !== undefined) return reportRun(await playFuzzPlan(parseFuzzPlan(plan), narrate));
   if (!verbose) {

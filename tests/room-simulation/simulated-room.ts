@@ -7,6 +7,7 @@ import type { CommandHistoryEntry } from '#ui/cluster/model/events/command-histo
 import { Person } from './person.ts';
 import type { DeviceTraits } from './world/device.ts';
 import { roomsPageHash } from './world/tab.ts';
+import type { Venue } from './world/venue.ts';
 import { SimulatedWorld } from './world/world.ts';
 
 export const personNames = [
@@ -26,6 +27,22 @@ export const personNames = [
   'Nora',
   'Omar',
   'Pia',
+  'Quin',
+  'Rosa',
+  'Sam',
+  'Tara',
+  'Udo',
+  'Vera',
+  'Wim',
+  'Xena',
+  'Yuri',
+  'Zara',
+  'Abel',
+  'Bea',
+  'Curt',
+  'Dora',
+  'Emil',
+  'Fay',
 ];
 /** How often people look at their screens, in ms. */
 const pollMs = 250;
@@ -65,13 +82,17 @@ export class SimulatedRoom {
   onPoll: () => void = () => undefined;
   #link = roomsPageHash;
 
-  private constructor(seed: number) {
-    this.world = new SimulatedWorld(seed);
+  private constructor(seed: number, venue?: Venue) {
+    this.world = new SimulatedWorld(seed, venue);
   }
 
-  /** Plays `story` in a new world. */
-  static play<T>(seed: number, story: (room: SimulatedRoom) => Promise<T>): Promise<T> {
-    const room = new SimulatedRoom(seed);
+  /** Plays `story` in a new world, by default at the ideal venue. */
+  static play<T>(
+    seed: number,
+    story: (room: SimulatedRoom) => Promise<T>,
+    venue?: Venue,
+  ): Promise<T> {
+    const room = new SimulatedRoom(seed, venue);
     return room.world.scheduler.play(() => story(room));
   }
 
@@ -95,7 +116,9 @@ export class SimulatedRoom {
   invite(traits: Partial<DeviceTraits> = {}, route: 'r' | 'watch' = 'r'): Person {
     const isFree = (name: string) => this.people.every((person) => person.name !== name);
     const name = personNames.slice(this.people.length).find(isFree) as string;
-    const browser = this.world.addBrowser(name, traits);
+    const { lecturer, guest } = this.world.venue;
+    const usual = this.people.length === 0 ? lecturer : guest;
+    const browser = this.world.addBrowser(name, { ...usual, ...traits });
     const person = new Person(this.world, browser, this.#link.replace('#/r/', `#/${route}/`));
     this.people.push(person);
     return person;

@@ -12,6 +12,7 @@ const seedsForCoverage = 300;
 export interface SeedOutcome extends Pick<FuzzRunResult, 'recovered' | 'excusedBy' | 'digest'> {
   readonly seed: number;
   readonly protocol: string;
+  readonly venue: string;
   /** The number of the script's keys; `null` in a room without a script. */
   readonly keys: number | null;
   readonly acts: readonly FuzzActionName[];
@@ -29,9 +30,9 @@ export async function seedOutcomeOf(seed: number, options: CampaignOptions): Pro
   const { recovered, excusedBy, digest, reached, plan } = run;
   const failure = run.failure && failureLines(options.shrinks ? await shrinkPlan(run) : run);
   const acts = happened.map(({ act }) => act);
-  const { protocol } = plan.setup;
+  const { protocol, venue } = plan.setup;
   const keys = plan.script?.keys ?? null;
-  return { seed, protocol, keys, acts, reached, recovered, excusedBy, digest, failure };
+  return { seed, protocol, venue, keys, acts, reached, recovered, excusedBy, digest, failure };
 }
 
 export function failureLines({ failure, plan }: FuzzRunResult): readonly string[] {
@@ -41,10 +42,17 @@ export function failureLines({ failure, plan }: FuzzRunResult): readonly string[
 
 const seconds = (ms: number): string => `${(ms / 1_000).toFixed(1)} s`;
 
-export function progressLine({ seed, protocol, keys, digest, recovered }: SeedOutcome): string {
+export function progressLine({
+  seed,
+  protocol,
+  venue,
+  keys,
+  digest,
+  recovered,
+}: SeedOutcome): string {
   const result = recovered ? `back after ${seconds(recovered.tookMs)}` : 'FAILED';
   const script = keys === null ? '' : `, a script with ${keys} keys`;
-  return `seed ${seed}, ${protocol}${script}, run ${digest}: ${result}`;
+  return `seed ${seed}, ${protocol}, ${venue}${script}, run ${digest}: ${result}`;
 }
 
 /** The report, and whether the campaign has passed. */

@@ -12,6 +12,7 @@ import { BadArgumentsError } from '#cli/command-support.ts';
 import { parseIntegerOption, parseChoiceOption } from '#cli/options.ts';
 import { personNames, type RoomSetup } from '../simulated-room.ts';
 import { defaultDeviceTraits, type DeviceTraits } from '../world/device.ts';
+import { venueNames, type VenueName } from '../world/venue.ts';
 import { fuzzPeopleMax, randomDeviceTraits } from './acts/devices.ts';
 import {
   fuzzActionNames,
@@ -118,6 +119,7 @@ const actsOfBeginning: Record<Beginning, readonly FuzzActionName[]> = {
 };
 
 interface FuzzSetup extends RoomSetup {
+  readonly venue: VenueName;
   readonly beginning: Beginning;
   /** Whether pages stall until the acts begin, and the tabs of a demo load late. */
   readonly isSlow: boolean;
@@ -141,14 +143,20 @@ export function protocolOfSeed(seed: number): RoomProtocolName {
 const keepsPromises = (protocol: RoomProtocolName, name: string): boolean =>
   !/^memory-only$|^without-|-by-hand$/.test(name) && seatsEnough(protocol, [name]) <= 5;
 
+interface SetupOptions {
+  readonly protocol?: RoomProtocolName | undefined;
+  readonly venue?: VenueName | undefined;
+  readonly hasScript: boolean;
+}
+
+const venueOfSeed = (seed: number): VenueName =>
+  new SeededRandom(seed, 'venue').chance(333) ? 'classroom' : 'ideal';
+
 /** A script has its own way into the room, so it meets neither a demo nor a slow start. */
-export function roomSetupOfSeed(
-  seed: number,
-  options: { readonly protocol?: RoomProtocolName | undefined; readonly hasScript: boolean },
-): FuzzSetup {
-  const { protocol = protocolOfSeed(seed), hasScript } = options;
+export function roomSetupOfSeed(seed: number, options: SetupOptions): FuzzSetup {
+  const { protocol = protocolOfSeed(seed), venue = venueOfSeed(seed), hasScript } = options;
   const random = new SeededRandom(seed, 'beginning');
-  const setup = drawRoom(seed, protocol);
+  const setup = drawRoom(seed, protocol, venue);
   const isSlow = !hasScript && random.chance(400);
   if (themeOf(seed).beginsInLobby || random.chance(120))
     return { ...setup, beginning: 'lobby', isSlow };
@@ -159,7 +167,7 @@ export function roomSetupOfSeed(
   const tabs = random.pick([1, 2, 2, 2, seats, seats]);
   const people = [randomDeviceTraits(random), ...Array.from({ length: tabs - 1 }, () => ({}))];
   const demo = { pace: 'wifi', switches: [], keepWriting: true, beginning: 'demo' } as const;
-  return { ...demo, protocol, people, bots: seats - tabs, isSlow };
+  return { ...demo, venue, protocol, people, bots: seats - tabs, isSlow };
 }
 
 /** Half of the rooms turn a default switch off. */
@@ -168,7 +176,11 @@ function defaultsTurnedOff(seed: number, protocol: RoomProtocolName): string[] {
   return defaultRoomSwitches(protocol).flatMap((name) => (random.chance(500) ? `-${name}` : []));
 }
 
-function drawRoom(seed: number, protocol: RoomProtocolName): RoomSetup {
+function drawRoom(
+  seed: number,
+  protocol: RoomProtocolName,
+  venue: VenueName,
+): Omit<FuzzSetup, 'beginning' | 'isSlow'> {
   const random = new SeededRandom(seed, 'setup');
   const offered = protocolNamed(protocol)
     .switches.flatMap(({ name, isOnInRooms }) => (isOnInRooms ? [] : name))
@@ -192,10 +204,11 @@ function drawRoom(seed: number, protocol: RoomProtocolName): RoomSetup {
     'wifi',
     'wifi',
     'lecture',
-    'fast',
+    // One lost packet outlasts the timeouts of this pace, which is for tabs of one machine.
+    venue === 'ideal' ? 'fast' : 'wifi',
   ] as const);
   const keepWriting = random.chance(500);
-  return { protocol, pace, switches, people, bots, keepWriting };
+  return { venue, protocol, pace, switches, people, bots, keepWriting };
 }
 
 /** Beside a script, people do not lie: it alone uses what a protocol tolerates. */
@@ -267,7 +280,7 @@ export function* fuzzStepsOfSeed(
 
 /** Among the switches of a plan: the room writes by itself. */
 const writingWord = 'writing';
-/** The same for a slow start. A beginning other than `cluster` stands there too. */
+/** The same for a slow start. A beginning other than `cluster` and a venue other than `ideal` stand there too. */
 const slowWord = 'slow';
 
 const traitWords = {
@@ -293,6 +306,7 @@ export function formatFuzzPlan({ seed, setup, steps, script }: FuzzPlan): string
   const start = [
     ...(setup.isSlow ? [slowWord] : []),
     ...(setup.beginning === 'cluster' ? [] : [setup.beginning]),
+    ...(setup.venue === 'ideal' ? [] : [setup.venue]),
   ];
   const head = [seed, setup.protocol, setup.pace, ...writing, ...start, ...setup.switches].join(
     ' ',
@@ -343,9 +357,12 @@ export function parseFuzzPlan(text: string): FuzzPlan {
     setup: {
       protocol: parseChoiceOption("A plan's protocol", protocol, roomProtocolNames),
       pace: parseChoiceOption("A plan's pace", pace, ['wifi', 'lecture', 'fast']),
-      switches: switches.filter((word) => ![writingWord, slowWord, ...beginnings].includes(word)),
+      switches: switches.filter(
+        (word) => ![writingWord, slowWord, ...beginnings, ...venueNames].includes(word),
+      ),
       keepWriting: switches.includes(writingWord),
       beginning: beginnings.find((word) => switches.includes(word)) ?? 'cluster',
+      venue: venueNames.find((word) => switches.includes(word)) ?? 'ideal',
       isSlow: switches.includes(slowWord),
       people,
       bots: seats.length - people.length,

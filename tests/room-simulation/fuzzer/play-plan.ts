@@ -2,6 +2,7 @@
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import { SimulatedRoom, RoomFailure, type RoomSetup } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
+import { venues, type VenueName } from '../world/venue.ts';
 import { fuzzActions } from './acts/index.ts';
 import { checkForecasts } from './forecast-check.ts';
 import { checkFirstLie, findNonVoter } from './first-lie-check.ts';
@@ -163,7 +164,7 @@ export function failureOf(error: unknown): FuzzRunResult['failure'] {
 type Play = Omit<FuzzPlan, 'steps'> & { act(player: Player): Promise<void> };
 
 function playOnce({ seed, setup, script, act }: Play, narrate?: StepLogger) {
-  return SimulatedRoom.play(seed, async (room) => {
+  const story = async (room: SimulatedRoom) => {
     const player = new Player(room, narrate);
     let recovered: RecoveryResult | null = null;
     let failure: FuzzRunResult['failure'] = null;
@@ -186,7 +187,8 @@ function playOnce({ seed, setup, script, act }: Play, narrate?: StepLogger) {
       digest: room.world.digest,
     };
     return { run, beforeHarm: player.beforeHarm };
-  });
+  };
+  return SimulatedRoom.play(seed, story, venues[setup.venue]);
 }
 
 /**
@@ -212,14 +214,16 @@ export interface FuzzSeedOptions {
   /** How many acts must really happen. */
   readonly acts: number;
   readonly protocol?: FuzzPlan['setup']['protocol'] | undefined;
+  /** By default a third of the seeds are in a classroom. */
+  readonly venue?: VenueName | undefined;
   /** Whether the room has a script. By default a third of the seeds have one. */
   readonly hasScript?: boolean | undefined;
 }
 
 /** Also resolves to the acts that happened. */
 export async function playFuzzSeed(seed: number, options: FuzzSeedOptions, narrate?: StepLogger) {
-  const { protocol, hasScript = seedHasScript(seed) } = options;
-  const setup = roomSetupOfSeed(seed, { protocol, hasScript });
+  const { protocol, venue, hasScript = seedHasScript(seed) } = options;
+  const setup = roomSetupOfSeed(seed, { protocol, venue, hasScript });
   const script = hasScript ? scriptSetupOfSeed(seed, setup.people.length) : null;
   const happened: FuzzStep[] = [];
   const act = async (player: Player): Promise<void> => {

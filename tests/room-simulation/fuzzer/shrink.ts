@@ -34,6 +34,8 @@ function* smallerThan(plan: FuzzPlan): Generator<(plan: FuzzPlan) => FuzzPlan | 
     );
   }
   yield (now) => (now.setup.isSlow ? { ...now, setup: { ...now.setup, isSlow: false } } : null);
+  yield (now) =>
+    now.setup.venue === 'ideal' ? null : { ...now, setup: { ...now.setup, venue: 'ideal' } };
   yield withScript({ comesAfter: null });
   yield withScript({ isSeated: false });
   yield (now) => ({ ...now, setup: { ...now.setup, people: now.setup.people.map(() => ({})) } });

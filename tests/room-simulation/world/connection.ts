@@ -1,12 +1,19 @@
 /** An ordered, reliable connection between two devices, such as TCP or SCTP. Sockets and data channels are made of it. */
 import type { SeededRandom } from '#runtime/simulator/random.ts';
 import type { SimulatedDevice } from './device.ts';
-
-/** A packet that did not arrive is sent again after this long, in ms. */
-const retransmitMs = 400;
+import { retransmitMsAfter, WifiPipe } from './wifi.ts';
 
 /** One direction. */
-class Pipe {
+export interface Pipe {
+  /**
+   * @param bytes the size of the message; by default it is only a header
+   * @param onSent called if the message leaves the sender's buffer before it arrives
+   */
+  send(arrive: () => void, bytes?: number, onSent?: () => void): void;
+}
+
+/** Within a device, or between two on a cable: no limit on bytes, and no loss. */
+class CablePipe implements Pipe {
   readonly #connection: SimulatedConnection;
   readonly #random: SeededRandom;
   #waiting: (() => void)[] = [];
@@ -26,7 +33,7 @@ class Pipe {
   #deliver(): void {
     const { isDead, isPassable, near } = this.#connection;
     if (isDead) return;
-    if (!isPassable) return near.scheduler.after(retransmitMs, () => this.#deliver());
+    if (!isPassable) return near.scheduler.after(retransmitMsAfter(0), () => this.#deliver());
     // Each message is a task of its own.
     for (const arrive of this.#waiting.splice(0)) near.scheduler.after(0, arrive);
   }
@@ -47,8 +54,9 @@ export class SimulatedConnection {
     this.far = far;
     this.#addresses = [near.address, far.address];
     const random = near.randomFor(`connection to ${far.name}`);
-    this.out = new Pipe(this, random);
-    this.back = new Pipe(this, random);
+    const usesWifi = near !== far && [near, far].some(({ traits }) => traits.link !== null);
+    this.out = usesWifi ? new WifiPipe(this, near, far, random) : new CablePipe(this, random);
+    this.back = usesWifi ? new WifiPipe(this, far, near, random) : new CablePipe(this, random);
   }
 
   /** Whether nothing will ever pass again. Neither end is told. */
@@ -73,5 +81,3 @@ export class SimulatedConnection {
     this.#stalledUntil = this.near.scheduler.now + ms;
   }
 }
-
-export type { Pipe };

@@ -4,9 +4,26 @@ import { SeededRandom } from '#runtime/simulator/random.ts';
 import type { ReplicaProcess } from '#runtime/tab/replica/replica-process.ts';
 import type { EpochConfig } from '#runtime/tab/worker-messages.ts';
 import type { VirtualScheduler } from './scheduler.ts';
+import { Bottleneck, type AccessPoint } from './wifi.ts';
 
 /** When every world begins, in ms since 1970. */
 const firstMoment = Date.UTC(2027, 0, 15, 9);
+
+/** Of one Ed25519 signature, in ms. */
+interface SignatureCosts {
+  readonly signMs: number;
+  readonly verifyMs: number;
+}
+
+/** How long work keeps a thread busy. Each thread has a core of its own. */
+export interface ProcessorCosts {
+  /** For each message and each timer. */
+  readonly taskMs: number;
+  readonly page: SignatureCosts;
+  readonly worker: SignatureCosts;
+  /** For other work on a curve, such as a key agreement. A pairing of BLS pays only this too, which is far too little. */
+  readonly curveMs: number;
+}
 
 export interface DeviceTraits {
   /** Its time of day is wrong by this much, in ms. */
@@ -21,6 +38,10 @@ export interface DeviceTraits {
   readonly isLarge: boolean;
   /** Whether its tabs open the page as `localhost`, like those of a lecturer's laptop. */
   readonly runsServer: boolean;
+  /** Its rates on the Wi-Fi, in kB/s. `null`: it is on a cable. */
+  readonly link: { readonly upKBps: number; readonly downKBps: number } | null;
+  /** `null`: its threads are never busy. */
+  readonly processor: ProcessorCosts | null;
 }
 
 export const defaultDeviceTraits: DeviceTraits = {
@@ -30,6 +51,8 @@ export const defaultDeviceTraits: DeviceTraits = {
   isIsolated: false,
   isSecure: true,
   runsServer: false,
+  link: null,
+  processor: null,
 };
 
 /** A `put` that has succeeded, as its client's worker reports it. */
@@ -55,6 +78,10 @@ export class SimulatedDevice {
   readonly name: string;
   readonly scheduler: VirtualScheduler;
   readonly traits: DeviceTraits;
+  readonly accessPoint: AccessPoint;
+  /** Both are `null` on a cable. */
+  readonly uplink: Bottleneck | null;
+  readonly downlink: Bottleneck | null;
   /** `offline`: the device knows that it has no network. `silent`: it does not know. */
   network: 'online' | 'offline' | 'silent' = 'online';
   /** Changes with each new network. No connection survives that. */
@@ -71,12 +98,15 @@ export class SimulatedDevice {
 
   constructor(
     name: string,
-    world: { scheduler: VirtualScheduler; seed: number },
+    world: { scheduler: VirtualScheduler; seed: number; accessPoint: AccessPoint },
     traits: DeviceTraits,
   ) {
     this.name = name;
     this.scheduler = world.scheduler;
     this.traits = traits;
+    this.accessPoint = world.accessPoint;
+    this.uplink = traits.link && new Bottleneck(world.scheduler, traits.link.upKBps);
+    this.downlink = traits.link && new Bottleneck(world.scheduler, traits.link.downKBps);
     this.#seed = world.seed;
   }
 

@@ -9,6 +9,8 @@ import {
 } from 'node:crypto';
 import { ed25519 } from '@noble/curves/ed25519.js';
 import type { Cryptography } from '#runtime/host/crypto/cryptography.ts';
+import { createTimeSlices } from '#runtime/host/time-slices.ts';
+import type { ProcessorCosts } from './device.ts';
 import type { SimulatedThread } from './thread.ts';
 
 /** RFC 8410 §7, up to the key itself. */
@@ -16,9 +18,37 @@ const pkcs8Heads = {
   ed25519: Buffer.from('302e020100300506032b657004220420', 'hex'),
   x25519: Buffer.from('302e020100300506032b656e04220420', 'hex'),
 };
-/** How long a browser takes for a signature, and for a pairing, in ms. */
-const signatureMs = 0.25;
-const turnMs = 4;
+
+/** Each function resolves to the result of `compute` after the time that such work takes. */
+type Delays = Record<'sign' | 'verify' | 'agree' | 'other', <T>(compute: () => T) => Promise<T>>;
+
+/** Each result comes in a later task, as WebCrypto's do. The thread stays free. */
+function delaysBeside(thread: SimulatedThread): Delays {
+  const after =
+    (ms: number) =>
+    <T>(compute: () => T): Promise<T> =>
+      new Promise((resolve) => thread.post(ms, () => resolve(compute())));
+  return { sign: after(0.25), verify: after(0.25), agree: after(0.25), other: after(4) };
+}
+
+/** The thread does the work itself. It signs at once, and does the rest in time slices. */
+function delaysOn(thread: SimulatedThread, costs: ProcessorCosts): Delays {
+  const runInTimeSlice = createTimeSlices({
+    now: () => thread.now(),
+    nextTask: () => new Promise((resolve) => thread.post(0, resolve)),
+  });
+  const sliced =
+    (ms: number) =>
+    <T>(compute: () => T): Promise<T> =>
+      runInTimeSlice(() => thread.compute(ms)).then(compute);
+  const { signMs, verifyMs } = costs[thread.kind];
+  return {
+    sign: (compute) => thread.compute(signMs).then(compute),
+    verify: sliced(verifyMs),
+    agree: sliced(costs.curveMs),
+    other: sliced(costs.curveMs),
+  };
+}
 
 const digestOf = (...parts: Uint8Array[]): string => hash('sha1', Buffer.concat(parts), 'base64');
 
@@ -43,24 +73,23 @@ export class SimulatedKeys {
   /** Digests of key, signature and message. */
   readonly #made = new Set<string>();
 
-  /** Each result comes in a later task of `thread`, as WebCrypto's do. */
   cryptographyFor(thread: SimulatedThread): Cryptography {
-    const later = <T>(ms: number, compute: () => T): Promise<T> =>
-      new Promise((resolve) => thread.post(ms, () => resolve(compute())));
+    const { processor } = thread.device.traits;
+    const delays = processor ? delaysOn(thread, processor) : delaysBeside(thread);
     return {
       createSign: (secretKey) =>
-        later(signatureMs, () => {
+        delays.sign(() => {
           const signNow = this.#signerOf(secretKey);
-          return (message: Uint8Array) => later(signatureMs, () => signNow(message));
+          return (message: Uint8Array) => delays.sign(() => signNow(message));
         }),
       verify: (publicKey, message, signature) =>
-        later(signatureMs, () => this.#isValid(publicKey, message, signature)),
+        delays.verify(() => this.#isValid(publicKey, message, signature)),
       createAgree: (secretKey) => {
         let own: KeyObject | undefined;
         return (publicKey) =>
-          later(signatureMs, () => sharedSecretOf((own ??= agreementKeyOf(secretKey)), publicKey));
+          delays.agree(() => sharedSecretOf((own ??= agreementKeyOf(secretKey)), publicKey));
       },
-      runInTimeSlice: (compute) => later(turnMs, compute),
+      runInTimeSlice: delays.other,
     };
   }
 

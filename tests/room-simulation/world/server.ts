@@ -92,7 +92,8 @@ export class SimulatedSocket implements Socket {
       throw new DOMException('Still in CONNECTING state.', 'InvalidStateError');
     const data = Buffer.from(message as Uint8Array);
     this.#world.noteMessage(data.length);
-    this.toServer(() => this.far.receive(data, typeof message === 'string' ? 'text' : 'binary'));
+    const type = typeof message === 'string' ? 'text' : 'binary';
+    this.toServer(() => this.far.receive(data, type), data.length);
   }
 
   close(): void {
@@ -100,8 +101,8 @@ export class SimulatedSocket implements Socket {
     this.toServer(() => this.far.close());
   }
 
-  toServer(arrive: () => void): void {
-    this.connection.out.send(() => this.server.enter(arrive));
+  toServer(arrive: () => void, bytes = 0): void {
+    this.connection.out.send(() => this.server.enter(arrive), bytes);
   }
 
   toTab(arrive: (events: SocketEvents) => void, bytes = 0): void {
@@ -110,7 +111,7 @@ export class SimulatedSocket implements Socket {
       this.#isConnecting = false;
       if (this.#events) arrive(this.#events);
     };
-    this.connection.back.send(() => this.page.enter(onArrival));
+    this.connection.back.send(() => this.page.enter(onArrival), bytes);
   }
 
   closeAtTab(code: number): void {

@@ -1,6 +1,9 @@
-/** A page, a worker or the server, as the scheduler sees it: something that has timers, and can be stopped or ended. */
+/** A page, a worker or the server, as the scheduler sees it: it runs one task at a time, has timers, and can be stopped or ended. */
 import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
 import type { SimulatedDevice } from './device.ts';
+
+/** A shorter time is an error of rounding. */
+const roundingMs = 0.001;
 
 export class SimulatedThread implements Clock {
   readonly device: SimulatedDevice;
@@ -15,6 +18,11 @@ export class SimulatedThread implements Clock {
   #isFrozen = false;
   /** The tasks of this thread and of its workers that became due while it was frozen. */
   #held: (() => void)[] = [];
+  /** Tasks that wait for a busy processor. The rest of the current task comes before them. */
+  readonly #waiting: (() => void)[] = [];
+  readonly #continuations: (() => void)[] = [];
+  #busyUntil = 0;
+  #isDraining = false;
 
   /** A thread with a `parent` is frozen with it, and ends with it. */
   constructor(device: SimulatedDevice, parent: SimulatedThread | null = null) {
@@ -24,13 +32,28 @@ export class SimulatedThread implements Clock {
     if (parent) this.onEnd(parent.onEnd(() => this.end()));
   }
 
+  get kind(): 'page' | 'worker' {
+    return this.#parent ? 'worker' : 'page';
+  }
+
   /** Runs `task` on this thread, now or as soon as it runs again. Call it only at the top of a scheduler's task. */
   enter(task: () => void): void {
-    if (!this.isAlive) return;
-    const page = this.#parent ?? this;
-    if (this.device.isAsleep) this.device.onWake(() => this.enter(task));
-    else if (page.#isFrozen) page.#held.push(() => this.enter(task));
-    else task();
+    const { processor } = this.device.traits;
+    if (!processor || !this.isAlive) return this.#whenRunning(task);
+    this.#waiting.push(() => {
+      this.#spend(processor.taskMs);
+      task();
+    });
+    this.#drain();
+  }
+
+  /** The current task computes for `ms`. No other task runs before it goes on. */
+  compute(ms: number): Promise<void> {
+    return new Promise((resolve) => {
+      this.#spend(ms);
+      this.#continuations.push(resolve);
+      this.#drain();
+    });
   }
 
   /** Runs `task` on this thread after `ms`. */
@@ -77,16 +100,47 @@ export class SimulatedThread implements Clock {
       if (!this.#timers.has(handle)) return;
       // The clock of a device may stand still while it sleeps.
       const leftMs = dueAt - this.now();
-      if (leftMs > 0.001) return this.post(leftMs, fire);
+      if (leftMs > roundingMs) return this.post(leftMs, fire);
       this.#timers.delete(handle);
       fn();
     };
     this.#timers.add(handle);
-    this.post(dueAt - this.now(), fire);
+    // A timer that was cleared costs nothing.
+    const onDue = () => this.#timers.has(handle) && this.enter(fire);
+    if (this.isAlive) this.device.scheduler.after(dueAt - this.now(), onDue);
     return handle;
   }
 
   clear(handle: TimerHandle): void {
     this.#timers.delete(handle);
+  }
+
+  #whenRunning(task: () => void): void {
+    if (!this.isAlive) return;
+    const page = this.#parent ?? this;
+    if (this.device.isAsleep) this.device.onWake(() => this.#whenRunning(task));
+    else if (page.#isFrozen) page.#held.push(() => this.#whenRunning(task));
+    else task();
+  }
+
+  #spend(ms: number): void {
+    this.#busyUntil = Math.max(this.#busyUntil, this.device.scheduler.now) + ms;
+  }
+
+  get #busyMs(): number {
+    return Math.max(0, this.#busyUntil - this.device.scheduler.now);
+  }
+
+  #drain(): void {
+    if (this.#isDraining || this.#waiting.length + this.#continuations.length === 0) return;
+    this.#isDraining = true;
+    this.device.scheduler.after(this.#busyMs, () => this.#whenRunning(() => this.#runNext()));
+  }
+
+  #runNext(): void {
+    this.#isDraining = false;
+    // The last task may have computed more meanwhile.
+    if (this.#busyMs <= roundingMs) (this.#continuations.shift() ?? this.#waiting.shift())?.();
+    this.#drain();
   }
 }

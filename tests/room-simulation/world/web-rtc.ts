@@ -78,10 +78,16 @@ export class SimulatedPeerConnection implements ChannelAttempt {
     const copy = bytes.slice();
     this.#world.noteMessage(copy.length);
     this.bufferedAmount += copy.length;
-    pipe.send(() => {
-      this.#onSent(copy.length);
+    let buffered = copy.length;
+    const release = (): void => {
+      this.#onSent(buffered);
+      buffered = 0;
+    };
+    const arrive = (): void => {
+      release();
       attempt.#page.enter(() => attempt.#state !== 'closed' && attempt.#inlet.receive(copy));
-    });
+    };
+    pipe.send(arrive, copy.length, release);
   }
 
   onMessage(receive: (bytes: Uint8Array) => void): void {

@@ -6,10 +6,14 @@ import { SimulatedDevice, defaultDeviceTraits, type DeviceTraits } from './devic
 import { SimulatedKeys } from './keys.ts';
 import { VirtualScheduler } from './scheduler.ts';
 import { SimulatedServer } from './server.ts';
+import { venues, type Venue } from './venue.ts';
 import type { SimulatedPeerConnection } from './web-rtc.ts';
+import { Bottleneck, type AccessPoint } from './wifi.ts';
 
 export class SimulatedWorld {
   readonly seed: number;
+  readonly venue: Venue;
+  readonly accessPoint: AccessPoint;
   readonly scheduler = new VirtualScheduler();
   readonly keys = new SimulatedKeys();
   readonly server: SimulatedServer;
@@ -19,8 +23,10 @@ export class SimulatedWorld {
   readonly devices: SimulatedDevice[] = [];
   readonly #trace = createHash('sha1');
 
-  constructor(seed: number) {
+  constructor(seed: number, venue: Venue = venues.ideal) {
     this.seed = seed;
+    this.venue = venue;
+    this.accessPoint = { ...venue.wifi, air: new Bottleneck(this.scheduler, venue.wifi.airKBps) };
     this.server = new SimulatedServer(
       this,
       new SimulatedDevice('server', this, defaultDeviceTraits),

@@ -6,23 +6,37 @@
 /** Length of a slice in ms. The last computation of a slice may exceed it. */
 const sliceMs = 4;
 
-let last: Promise<unknown> = Promise.resolve();
-let sliceBegan = -Infinity;
-
+/** The result of `compute`, which runs after all earlier calls. It must not throw. */
 export type RunInTimeSlice = <T>(compute: () => T) => Promise<T>;
 
-/** The result of `compute`, which runs after all earlier calls. It must not throw. */
-export function runInTimeSlice<T>(compute: () => T): Promise<T> {
-  const turn = last.then(async () => {
-    if (performance.now() - sliceBegan > sliceMs) {
-      await eventLoopTurn();
-      sliceBegan = performance.now();
-    }
-    return compute();
-  });
-  last = turn;
-  return turn;
+interface EventLoop {
+  /** In ms. */
+  now(): number;
+  /** Resolves after the tasks that are due now. */
+  nextTask(): Promise<void>;
 }
+
+export function createTimeSlices(loop: EventLoop): RunInTimeSlice {
+  let last: Promise<unknown> = Promise.resolve();
+  let sliceBegan = -Infinity;
+  return (compute) => {
+    const turn = last.then(async () => {
+      if (loop.now() - sliceBegan > sliceMs) {
+        await loop.nextTask();
+        sliceBegan = loop.now();
+      }
+      return compute();
+    });
+    last = turn;
+    return turn;
+  };
+}
+
+/** The slices of this thread. */
+export const runInTimeSlice = createTimeSlices({
+  now: () => performance.now(),
+  nextTask: eventLoopTurn,
+});
 
 /** Uses a message to itself, because browsers delay timers but not messages. */
 function eventLoopTurn(): Promise<void> {

@@ -21,13 +21,12 @@ const onPage = (weight: number, happen: (context: FuzzActionContext) => unknown)
   run: (context) => context.person.tab.state === 'open' && happen(context) !== false,
 });
 
-export const randomDeviceTraits = (random: SeededRandom): DeviceTraits => ({
+/** A device has https only if its venue has. */
+export const randomDeviceTraits = (random: SeededRandom): Partial<DeviceTraits> => ({
   skewMs: random.pick([0, 0, 1_500, -40_000, 3_600_000]),
   countsSleep: random.chance(500),
   isIsolated: random.chance(150),
-  isSecure: random.chance(500),
-  isLarge: true,
-  runsServer: false,
+  ...(!random.chance(500) && { isSecure: false }),
 });
 
 const drawEnding = (random: SeededRandom): UnloadMode =>

@@ -1,4 +1,10 @@
-import { integerOption, listOption, parseChoiceOption } from '#cli/options.ts';
+import {
+  integerOption,
+  integersOption,
+  listOption,
+  parseChoiceOption,
+  seedsOption,
+} from '#cli/options.ts';
 import { defineSubcommand } from '#cli/program.ts';
 import { benchmarkNames, benchmarks } from './benchmarks.ts';
 
@@ -6,6 +12,8 @@ const list = benchmarkNames.map((name) => `  ${name.padEnd(14)}${benchmarks[name
 
 const commandsHelp = 'commands per measurement';
 const filesHelp = "students' files of each kind for the judge (default: all)";
+const situationsHelp =
+  'venue: some of burst, no-wasm, relay, crash, stall, writing, latecomer, catch-up';
 
 export const benchCommand = () =>
   defineSubcommand('bench', {
@@ -19,6 +27,9 @@ export const benchCommand = () =>
     .addOption(integerOption('--repeat <count>', 'repetitions', [1, 1_000]).default(5))
     .addOption(integerOption('--commands <count>', commandsHelp, [1, 1e9]).default(40_000))
     .addOption(integerOption('--files <count>', filesHelp, [1, 1_000]))
+    .addOption(integersOption('--seats <counts>', 'venue: sizes of rooms (default: 7,25)', [4, 31]))
+    .addOption(seedsOption('venue: one room for each seed (default: 1..3)'))
+    .addOption(listOption('--situations <names>', situationsHelp))
     .option('--json', 'one JSON object at the end instead of the tables')
     .action(async (names, options) => {
       const chosen = names.map((name) => parseChoiceOption('bench', name, benchmarkNames));

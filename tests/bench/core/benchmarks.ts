@@ -33,6 +33,10 @@ export const protocolBenchmarks = {
     summary: 'thirty people print, in simulated time',
     load: async () => (await import('./printer.ts')).measurePrinter,
   },
+  venue: {
+    summary: 'whole rooms of cheap phones on one Wi-Fi, in simulated time',
+    load: async () => (await import('../venue/venue.ts')).measureVenue,
+  },
 } satisfies Record<string, Benchmark>;
 
 export const benchmarks = {

@@ -1,10 +1,17 @@
 /** Interleaved repetitions and their medians. */
+import type { SeedRange } from '#cli/options.ts';
+import type { ProtocolName } from '#protocols/registry.ts';
 
 export interface BenchOptions {
   readonly repeat: number;
   readonly commands: number;
   /** The judge gets only so many students' files of each kind; by default, all. */
   readonly files?: number;
+  /** For `venue`; it has its own defaults. */
+  readonly protocol?: readonly ProtocolName[] | undefined;
+  readonly seats?: readonly number[];
+  readonly seeds?: SeedRange;
+  readonly situations?: readonly string[];
   /** Whether the protocol with this name in the registry is to be measured. */
   includes(protocol: string): boolean;
   /** Says what is measured next. Call it outside the measured time. */

@@ -6,7 +6,7 @@ import { benchmarks, protocolBenchmarks, type BenchmarkName } from './benchmarks
 import type { BenchOptions, ResultRow } from './measure.ts';
 import { StreamingTable } from './streaming-table.ts';
 
-interface RunOptions extends Pick<BenchOptions, 'repeat' | 'commands' | 'files'> {
+interface RunOptions extends Omit<BenchOptions, 'protocol' | 'includes' | 'progress'> {
   readonly protocol?: readonly string[];
   readonly json?: boolean;
 }
@@ -24,7 +24,7 @@ export async function runBenchmarks(
     const measure = await benchmarks[name].load();
     const progress = (step: string): void => showProgress(`${name}: ${step}`);
     const table = new StreamingTable();
-    for await (const row of measure({ ...sizes, includes, progress })) {
+    for await (const row of measure({ ...sizes, protocol: chosen, includes, progress })) {
       const title = name in results ? [] : ['', name];
       (results[name] ??= []).push(row);
       if (!json) [...title, ...table.linesOf(row)].forEach(printLine);

@@ -1,0 +1,121 @@
+/** `npm run lab -- bench venue`: simulated rooms at the venue `classroom`. README.md explains each figure. */
+import { readFileSync } from 'node:fs';
+import { parseChoiceOption } from '#cli/options.ts';
+import type { ProtocolName } from '#protocols/registry.ts';
+import { seedsIn } from '../../room-simulation/seeds.ts';
+import { RoomFailure } from '../../room-simulation/simulated-room.ts';
+import {
+  allWrite,
+  crashLeader,
+  inClass,
+  patienceMs,
+  seatLatecomer,
+  stall,
+  writeByItself,
+  type ClassSetup,
+} from '../../room-simulation/venue/situations.ts';
+import { median, type BenchOptions, type ResultRow } from '../core/measure.ts';
+
+/** By name, with the unit in the name. */
+type Figures = Readonly<Record<string, string>>;
+
+const mainProtocols: readonly ProtocolName[] = ['raft', 'pbft', 'hotstuff'];
+const writingMs = 20_000;
+
+const seconds = (ms: number): string =>
+  ms === Infinity ? `>${patienceMs / 1_000}` : (ms / 1_000).toFixed(1);
+
+async function burst(setup: ClassSetup): Promise<Figures> {
+  const { ms, isDeposed } = await inClass(setup, (room) => allWrite(room, setup.protocol));
+  return { 'last answer, s': seconds(ms), 'leader deposed': isDeposed ? 'yes' : 'no' };
+}
+
+const situations = {
+  burst,
+  'no-wasm': (setup) => burst({ ...setup, venue: 'classroom-without-wasm' }),
+  relay: (setup) => burst({ ...setup, isRelayed: true }),
+  crash: (setup) =>
+    inClass(setup, async (room) => {
+      // Timeouts are random. In a large room, the many draws even that out.
+      const crashes = setup.seats > 7 ? 3 : 9;
+      const times: number[] = [];
+      while (times.length < crashes && !times.includes(Infinity))
+        times.push(await crashLeader(room));
+      return { 'median answer, s': seconds(median(times)) };
+    }),
+  async stall(setup) {
+    const { channelsMs, answerMs } = await inClass(setup, (room) => stall(room, 3_000));
+    return { 'end to last channel, s': seconds(channelsMs), 'end to answer, s': seconds(answerMs) };
+  },
+  async writing(setup) {
+    const { protocol, rest } = await inClass(setup, (room) => writeByItself(room, writingMs));
+    return {
+      'protocol, kB/s': (protocol.bytes / writingMs).toFixed(0),
+      'all else, kB/s': (rest.bytes / writingMs).toFixed(0),
+    };
+  },
+  async latecomer(setup) {
+    const others = { ...setup, seats: setup.seats - 1 };
+    const late = await inClass(others, (room) => seatLatecomer(room, setup.protocol));
+    return {
+      'has the store, s': seconds(late.startMs),
+      'first answer, s': seconds(late.answerMs),
+      'received, kB': (late.bytes / 1_000).toFixed(0),
+    };
+  },
+} satisfies Record<string, (setup: ClassSetup) => Promise<Figures>>;
+
+type SituationName = keyof typeof situations;
+
+const situationNames = Object.keys(situations) as SituationName[];
+
+/** By `situation protocol seats figure`: the figures of seeds 1 to 3. */
+const before = JSON.parse(readFileSync(new URL('before.json', import.meta.url), 'utf8')) as Record<
+  string,
+  string[]
+>;
+
+async function figuresOf(situation: SituationName, setup: ClassSetup): Promise<Figures> {
+  try {
+    return await situations[situation](setup);
+  } catch (error) {
+    if (!(error instanceof RoomFailure)) throw error;
+    return { 'the room failed': error.kind };
+  }
+}
+
+async function* rowsOf(
+  situation: SituationName,
+  { protocol, seats }: Omit<ClassSetup, 'seed'>,
+  options: BenchOptions,
+): AsyncGenerator<ResultRow> {
+  const seeds = seedsIn(options.seeds ?? [1, 3]);
+  const runs: Figures[] = [];
+  for (const seed of seeds) {
+    options.progress(`${situation}, ${protocol}, ${seats} seats, seed ${seed}`);
+    runs.push(await figuresOf(situation, { protocol, seats, seed }));
+  }
+  for (const figure of new Set(runs.flatMap((run) => Object.keys(run)))) {
+    const old = before[`${situation} ${protocol} ${seats} ${figure}`];
+    yield {
+      situation,
+      protocol,
+      seats,
+      figure,
+      'by seed': runs.map((run) => run[figure] ?? '-').join(' / '),
+      'before (recorded)': seeds.map((seed) => old?.[seed - 1] ?? '-').join(' / '),
+    };
+  }
+}
+
+export async function* measureVenue(options: BenchOptions): AsyncGenerator<ResultRow> {
+  const chosen = options.situations?.map((name) =>
+    parseChoiceOption('--situations', name, situationNames),
+  );
+  for (const situation of chosen ?? situationNames) {
+    for (const protocol of options.protocol ?? mainProtocols) {
+      for (const seats of options.seats ?? [7, 25])
+        yield* rowsOf(situation, { protocol, seats }, options);
+    }
+  }
+}

@@ -1,0 +1,190 @@
+/** What a class does to a room, and how long the room then takes. All times are ms of virtual time. */
+import { createHash } from 'node:crypto';
+import type { Command } from '#protocols/shared/contract/commands.ts';
+import { familyOf, type ProtocolName } from '#protocols/registry.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import { epochChoiceOf } from '../fuzzer/acts/facilitator.ts';
+import type { Person } from '../person.ts';
+import { RoomFailure, SimulatedRoom } from '../simulated-room.ts';
+import { measureTraffic, type Traffic } from '../traffic.ts';
+import { venues, type VenueName } from '../world/venue.ts';
+import { WifiPipe } from '../world/wifi.ts';
+
+/** A write that has no answer after this long counts as `Infinity`. */
+export const patienceMs = 30_000;
+/** Time for the messages and timers of one situation to end. */
+const settleMs = 4_000;
+
+export interface ClassSetup {
+  readonly protocol: ProtocolName;
+  readonly seats: number;
+  readonly seed: number;
+  /** By default, `classroom`. */
+  readonly venue?: VenueName;
+  /** Whether the Wi-Fi keeps all devices apart, so that every link goes through the server. */
+  readonly isRelayed?: boolean;
+}
+
+/** Plays `story` in a running room with the default pace, in which nobody has written yet. */
+export function inClass<T>(
+  { protocol, seats, seed, venue = 'classroom', isRelayed = false }: ClassSetup,
+  story: (room: SimulatedRoom) => Promise<T>,
+): Promise<T> {
+  const people = Array.from({ length: seats }, () => ({ isIsolated: isRelayed }));
+  const start = async (room: SimulatedRoom): Promise<T> => {
+    await room.start({ protocol, pace: 'wifi', switches: [], bots: 0, people });
+    await room.pass(2 * settleMs);
+    return story(room);
+  };
+  return SimulatedRoom.play(seed, start, venues[venue]);
+}
+
+function sessionOf({ screen, name }: Person) {
+  if (!screen) throw new RoomFailure('outside', `${name} is not in the room`);
+  return screen.session;
+}
+
+const summaryOf = ({ device }: Person): ReplicaSummary | undefined =>
+  [...device.replicas].at(-1)?.inspect()?.summary;
+
+const leaderIn = ({ people }: SimulatedRoom): Person | undefined =>
+  people.find((person) => summaryOf(person)?.role === 'leader');
+
+/** Sends a command. `answeredAt` is `Infinity` until it has succeeded. */
+function submit(
+  room: SimulatedRoom,
+  person: Person,
+  command: Command = { op: 'put', key: person.name, value: 'x' },
+): { readonly answeredAt: number } {
+  const session = sessionOf(person);
+  const id = session.run?.submit(command);
+  const write = { answeredAt: Infinity };
+  const stop = session.listen((event) => {
+    if (event.type !== 'settled' || event.id !== id) return;
+    if (event.result.ok) write.answeredAt = room.now;
+    stop();
+  });
+  return write;
+}
+
+/** Resolves to the time of the last answer. */
+async function lastAnswerTo(
+  room: SimulatedRoom,
+  writes: readonly ReturnType<typeof submit>[],
+): Promise<number> {
+  const last = (): number => Math.max(...writes.map(({ answeredAt }) => answeredAt));
+  await room.until(patienceMs, () => last() < Infinity);
+  return last();
+}
+
+/** These also change their leader without a timeout. Each function recognises the note of a change by timeouts. */
+const timeoutNotes: Readonly<Record<string, (note: Record<string, unknown>) => boolean>> = {
+  HotStuff: ({ note, by }) => note === 'viewEntered' && by === 'timeouts',
+  Tendermint: ({ note }) => note === 'roundBegan',
+};
+
+/** Returns a function that says whether timeouts have deposed a leader since this call. */
+function watchLeader(room: SimulatedRoom, protocol: ProtocolName): () => boolean {
+  const isTimeout = timeoutNotes[familyOf(protocol).title];
+  if (!isTimeout) {
+    const leader = leaderIn(room);
+    if (!leader) return () => false;
+    const term = summaryOf(leader)?.term;
+    return () => leaderIn(room) !== leader || summaryOf(leader)?.term !== term;
+  }
+  let isDeposed = false;
+  for (const person of room.people) {
+    sessionOf(person).listen((event) => {
+      if (event.type !== 'noted') return;
+      isDeposed ||= (event.notes as Record<string, unknown>[]).some(isTimeout);
+    });
+  }
+  return () => isDeposed;
+}
+
+/** Everybody writes once, at the same moment. `ms` is the time to the last answer. */
+export async function allWrite(room: SimulatedRoom, protocol: ProtocolName) {
+  const isDeposed = watchLeader(room, protocol);
+  const began = room.now;
+  const writes = room.people.map((person) => submit(room, person));
+  const ms = (await lastAnswerTo(room, writes)) - began;
+  await room.pass(settleMs);
+  return { ms, isDeposed: isDeposed() };
+}
+
+/** The leader crashes, and somebody else writes. Resolves to the time to the answer, after the leader has restarted. */
+export async function crashLeader(room: SimulatedRoom): Promise<number> {
+  const leader = leaderIn(room) ?? room.founder;
+  const writer = room.people.findLast((person) => person !== leader) as Person;
+  const began = room.now;
+  sessionOf(leader).controls.perform({ type: 'crash' });
+  const ms = (await lastAnswerTo(room, [submit(room, writer)])) - began;
+  sessionOf(leader).controls.perform({ type: 'restart' });
+  await room.pass(settleMs);
+  return ms;
+}
+
+/** The traffic of `ms` in which the room writes by itself. */
+export async function writeByItself(room: SimulatedRoom, ms: number): Promise<Traffic> {
+  void room.facilitatorActions.keepWriting(true);
+  await room.pass(2 * settleMs);
+  const traffic = await measureTraffic(() => room.pass(ms));
+  void room.facilitatorActions.keepWriting(false);
+  await room.pass(settleMs);
+  return traffic;
+}
+
+/**
+ * The Wi-Fi drops all packets for `ms`, and somebody writes when that begins. Both results count from its end: until the
+ * last channel sends again, and until the answer.
+ */
+export async function stall(room: SimulatedRoom, ms: number) {
+  const connections = room.people
+    .flatMap(({ tab: { page } }) => (page ? [...page.channels, ...page.sockets] : []))
+    .flatMap(({ connection }) => (connection?.isPassable ? connection : []));
+  for (const connection of connections) connection.stall(ms);
+  const write = submit(room, room.people.at(-1) as Person);
+  await room.pass(ms);
+  const ended = room.now;
+  const isBackingOff = (): boolean =>
+    connections.some(
+      ({ out, back, isDead }) =>
+        !isDead && [out, back].some((pipe) => pipe instanceof WifiPipe && pipe.isBackingOff),
+    );
+  while (isBackingOff()) await room.pass(20);
+  const channelsMs = room.now - ended;
+  const answerMs = (await lastAnswerTo(room, [write])) - ended;
+  await room.pass(settleMs);
+  return { channelsMs, answerMs };
+}
+
+/** 10 kB that hardly compress. */
+const longText = (seed: number): string =>
+  createHash('shake256', { outputLength: 7_500 }).update(`${seed}`).digest('base64url');
+
+/**
+ * Three people fill the store with 200 kB. A latecomer with 100 kB/s gets a seat in the next epoch, and writes as soon as
+ * the replica runs. Both times count from the moment at which the latecomer learns of that epoch.
+ */
+export async function seatLatecomer(room: SimulatedRoom, protocol: ProtocolName) {
+  for (let i = 0; i < 20; i++) {
+    const writer = room.people[i % 3] as Person;
+    await lastAnswerTo(room, [
+      submit(room, writer, { op: 'put', key: `k${i}`, value: longText(i) }),
+    ]);
+  }
+  const late = room.invite({ link: { upKBps: 100, downKBps: 100 } });
+  await room.pass(2 * settleMs);
+  const { view } = room.founder;
+  const choice = view && epochChoiceOf(view, protocol, 'carried');
+  if (!choice) throw new RoomFailure('outside', 'the founder cannot change the cluster');
+  void room.facilitatorActions.newEpoch(choice);
+  await room.until(patienceMs, () => sessionOf(late).run?.genesis.epoch === 2);
+  const began = room.now;
+  const received = (): number => late.device.downlink?.bytes ?? 0;
+  const receivedBefore = received();
+  const runs = () => [...late.device.replicas].some((replica) => replica.inspect()?.read('k0'));
+  const startMs = (await room.until(patienceMs, runs)) ? room.now - began : Infinity;
+  const answerMs = (await lastAnswerTo(room, [submit(room, late)])) - began;
+  return { startMs, answerMs, bytes: received() - receivedBefore };
+}

@@ -152,30 +152,33 @@ describe('through the server', () => {
     if (!near || !far) throw new Error('no keys');
     const clock = new ManualClock();
     const about = { peer: 'b'.repeat(32) as MemberId, path: 'carried' } as const;
+    let packets = 0;
     const ends = (other: () => RelayChannel) => ({
-      send: (sealed: Uint8Array) => void clock.setTimeout(() => other().receive(sealed), 1),
+      send(sealed: Uint8Array) {
+        packets++;
+        clock.setTimeout(() => other().receive(sealed), 1);
+      },
       over: () => undefined,
     });
     const a: RelayChannel = new RelayChannel(
       about,
       near,
       ends(() => b),
-      clock,
     );
     const b: RelayChannel = new RelayChannel(
       about,
       far,
       ends(() => a),
-      clock,
     );
     for (let beat = 0; beat < 100; beat++) {
       a.send(new Uint8Array(200));
       expect(a.bufferedAmount).toBe(0);
-      clock.advance(meshLimits.relayAckMs / 2);
+      clock.advance(25);
     }
+    expect(packets, 'the frames, and a few acknowledgements').toBe(103);
     a.send(new Uint8Array(meshLimits.relayWindowBytes));
     expect(a.bufferedAmount).toBeGreaterThan(0);
-    clock.advance(2 * meshLimits.relayAckMs);
+    clock.advance(100);
     expect(a.bufferedAmount).toBe(0);
   });
 

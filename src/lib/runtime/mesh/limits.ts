@@ -84,8 +84,6 @@ export const meshLimits = {
   relayOpenTimeoutMs: 5_000,
   /** In flight on one relayed channel. With 63 peers this is less than the server buffers for one tab. */
   relayWindowBytes: 49_152,
-  /** Longest delay before the other end learns what this one has received. */
-  relayAckMs: 50,
   /** Pauses between attempts at a direct channel while the server relays: each makes an RTCPeerConnection. */
   upgradePausesMs: [5_000, 15_000, 45_000, 120_000, 300_000],
   /** How long to wait for the last frame through the server when the direct channel is open. */

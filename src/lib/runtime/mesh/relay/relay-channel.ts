@@ -3,7 +3,6 @@
  * it has received, so that one slow pair fills neither the server nor this tab's connection to it.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
 import { ChannelInbox, type Channel } from '../channel.ts';
 import type { Bytes } from '../framing.ts';
 import { meshLimits } from '../limits.ts';
@@ -13,8 +12,8 @@ import type { LinkPath } from '../transport.ts';
 /** First byte of the sealed content. */
 const kind = { frame: 0, acked: 1, close: 2 } as const;
 const ackFrameBytes = 5;
-/** This much is acknowledged at once, less after {@link meshLimits.relayAckMs}. */
-const ackAfterBytes = meshLimits.relayWindowBytes / 4;
+/** Less than this is not acknowledged: an answer to each small frame would double the packets of a room. */
+const ackAfterBytes = meshLimits.relayWindowBytes / 8;
 const noBytes = new Uint8Array();
 
 export interface RelayChannelCallbacks {
@@ -39,7 +38,6 @@ export class RelayChannel implements Channel {
   #acked = 0;
   #read = 0;
   #lastAck = 0;
-  #ackTimer: TimerHandle | null = null;
   #state: 'open' | 'closing' | 'closed' = 'open';
   #notifyBelow = 0;
   #drained: () => void = () => undefined;
@@ -49,7 +47,6 @@ export class RelayChannel implements Channel {
     { peer, path }: { readonly peer: MemberId; readonly path: RelayedPath },
     private readonly seal: RelayCipher,
     private readonly callbacks: RelayChannelCallbacks,
-    private readonly clock: Clock,
   ) {
     this.peer = peer;
     this.path = path;
@@ -59,10 +56,10 @@ export class RelayChannel implements Channel {
     return this.seal.binding;
   }
 
-  /** Bytes that the other end has not acknowledged. Small amounts do not count: it acknowledges them a moment later. */
+  /** Bytes that the other end has not acknowledged. Small amounts do not count: they may have arrived long ago. */
   get bufferedAmount(): number {
     const inFlight = this.#sent - this.#acked;
-    return inFlight > ackAfterBytes ? this.#waitingBytes + inFlight : this.#waitingBytes;
+    return inFlight > 2 * ackAfterBytes ? this.#waitingBytes + inFlight : this.#waitingBytes;
   }
 
   send(bytes: Uint8Array<ArrayBuffer>): void {
@@ -122,9 +119,10 @@ export class RelayChannel implements Channel {
   #pump(): void {
     let sent = 0;
     for (const frame of this.#waiting) {
-      // One frame may always be in flight, however large.
+      // A frame waits only if an acknowledgement will come.
       const inFlight = this.#sent - this.#acked;
-      if (inFlight > 0 && inFlight + frame.byteLength > meshLimits.relayWindowBytes) break;
+      if (inFlight >= ackAfterBytes && inFlight + frame.byteLength > meshLimits.relayWindowBytes)
+        break;
       this.#sent += frame.byteLength;
       this.#waitingBytes -= frame.byteLength;
       sent++;
@@ -150,14 +148,10 @@ export class RelayChannel implements Channel {
   #onFrame(frame: Uint8Array): void {
     this.#read += frame.byteLength;
     if (this.#read - this.#lastAck >= ackAfterBytes) this.#sendAck();
-    else this.#ackTimer ??= this.clock.setTimeout(() => this.#sendAck(), meshLimits.relayAckMs);
     this.#inbox.receive(frame);
   }
 
   #sendAck(): void {
-    if (this.#ackTimer !== null) this.clock.clear(this.#ackTimer);
-    this.#ackTimer = null;
-    if (this.#state === 'closed') return;
     this.#lastAck = this.#read;
     const body = new Uint8Array(ackFrameBytes - 1);
     new DataView(body.buffer).setUint32(0, this.#read >>> 0, true);
@@ -179,7 +173,6 @@ export class RelayChannel implements Channel {
 
   #end(): void {
     this.#state = 'closed';
-    if (this.#ackTimer !== null) this.clock.clear(this.#ackTimer);
     this.#waiting = [];
     this.#waitingBytes = 0;
     this.callbacks.over();

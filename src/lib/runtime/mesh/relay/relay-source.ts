@@ -156,7 +156,7 @@ export class RelaySource implements ChannelSource {
         if (this.#entry.get(peer)?.id === id) this.#entry.delete(peer);
       },
     };
-    const channel = new RelayChannel({ peer, path: this.path }, seal, callbacks, this.clock);
+    const channel = new RelayChannel({ peer, path: this.path }, seal, callbacks);
     this.#entry.set(peer, { id, channel });
     this.#opened(channel);
   }

@@ -221,6 +221,15 @@ export function signaturesSuite(webCrypto: SubtleCrypto): void {
     });
   });
 
+  test('copies that arrive during a check share it, and a forgery with the same signature does not', async () => {
+    const counting = new CountingVerifier(webCrypto);
+    const signed = await (await signerOf(ana, webCrypto)).sign(body);
+    const forged = { ...signed, body: { ...body, n: 8 } };
+    const arrivals = [forged, signed, signed, signed, { ...signed, signer: ben.id }];
+    const verdicts = await Promise.all(arrivals.map(async (one) => counting.verifier.verify(one)));
+    expect([verdicts, counting.count]).toEqual([[false, true, true, true, false], 3]);
+  });
+
   test('bad signatures are not cached, and a liar displaces only its own', async () => {
     const counting = new CountingVerifier(webCrypto);
     const { verifier } = counting;

@@ -86,7 +86,7 @@ interface Claim {
 interface ClientKey {
   readonly owner: MemberId;
   /** Whether a member may have this key. */
-  readonly acceptable: Promise<boolean>;
+  readonly acceptable: MaybePromise<boolean>;
 }
 
 /** Verifies by the roster: all `keys` are acceptable, and each member's id derives from its key. */
@@ -98,6 +98,11 @@ export class EpochVerifier implements Verifier {
   readonly #crypto: Pick<Cryptography, 'verify' | 'runInTimeSlice'>;
   readonly #statements = new SignatureCache(limits.recentStatements);
   readonly #requests = new SignatureCache(limits.recentRequests);
+  /** Checks that have not ended, by signature. In a burst, many senders pass on the same signature at once. */
+  readonly #checking = new Map<
+    string,
+    { readonly claim: Claim; readonly isGood: Promise<boolean> }
+  >();
   /** By key. */
   readonly #clientKeys = new BoundedMap<string, ClientKey>(limits.clientKeysMax);
 
@@ -140,7 +145,16 @@ export class EpochVerifier implements Verifier {
     return (await acceptable) && this.#check(claim, this.#requests);
   }
 
-  async #check(claim: Claim, recent: SignatureCache): Promise<boolean> {
+  #check(claim: Claim, recent: SignatureCache): Promise<boolean> {
+    const { key, signature, text } = claim;
+    const running = this.#checking.get(signature);
+    if (running?.claim.key === key && running.claim.text === text) return running.isGood;
+    const isGood = this.#verify(claim, recent).finally(() => this.#checking.delete(signature));
+    this.#checking.set(signature, { claim, isGood });
+    return isGood;
+  }
+
+  async #verify(claim: Claim, recent: SignatureCache): Promise<boolean> {
     const { key, signature, text } = claim;
     if (!isHex(signature, 128)) return false;
     const good = await this.#crypto.verify(
@@ -157,7 +171,9 @@ export class EpochVerifier implements Verifier {
     const known = this.#clientKeys.get(key);
     if (known) return known.owner === owner ? known : null;
     if (memberIdOf(hexToBytes(key)) !== owner) return null;
-    const acceptable = this.#crypto.runInTimeSlice(() => isAcceptableKey(hexToBytes(key)));
+    const acceptable =
+      this.#keys.get(owner) === key ||
+      this.#crypto.runInTimeSlice(() => isAcceptableKey(hexToBytes(key)));
     const clientKey = { owner, acceptable };
     this.#clientKeys.set(key, clientKey);
     return clientKey;

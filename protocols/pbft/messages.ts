@@ -137,6 +137,8 @@ export interface Status {
   /** Slots above `executed` whose pre-prepare it accepted in `view`; `prepared`: those that also prepared there. */
   readonly prePrepared: readonly number[];
   readonly prepared: readonly number[];
+  /** Only while it changes the view: the seats, from 0, whose VIEW-CHANGE for `view` it has. */
+  readonly viewChanges?: readonly number[];
   /** This is an answer to a STATUS, so it gets no STATUS back. */
   readonly reply: boolean;
   /** Set while the sender complains. A STATUS without it withdraws the sender's complaint (P26). */
@@ -222,6 +224,7 @@ export const messageSchema: v.GenericSchema<unknown, PbftMessage> = v.variant('t
     executed: integerSchema,
     prePrepared: slotsSchema,
     prepared: slotsSchema,
+    viewChanges: v.exactOptional(voters(integerSchema)),
     reply: v.boolean(),
     complains: v.exactOptional(v.literal(true)),
   }),

@@ -25,8 +25,16 @@ import { relevanceOfCheckpoint } from '#protocols/shared/slots/checkpoints.ts';
 import { primaryOf } from './setting.ts';
 import { quorumOf } from '#protocols/shared/slots/setting.ts';
 
-/** Batches in progress at once. Meanwhile requests gather and form larger batches (P4). */
-const batchesInFlightMax = 8;
+/** The votes of all batches in progress, which may all be in the network at once. */
+const votesInFlightMax = 256;
+
+/**
+ * Batches in progress at once. Meanwhile requests gather and form larger batches (P4). A batch costs about 2n² votes
+ * whatever its size, so 4 replicas have eight batches, 7 have two, and 9 or more have one.
+ */
+function batchesInFlightMax({ setting: { voters } }: PbftState): number {
+  return Math.max(1, Math.floor(votesInFlightMax / (2 * voters.length ** 2)));
+}
 
 /**
  * The primary gives each waiting batch the next number within the window, and sends its PRE-PREPARE (§4.2; P4). Called
@@ -38,7 +46,7 @@ export function proposeWaiting(pbft: Pbft): void {
   while (state.queue.size > 0) {
     const n = Math.max(state.lastProposed, state.stable.n) + 1;
     if (!rules.isInWindow(n, state)) return;
-    if (n > state.executed + batchesInFlightMax) return;
+    if (n > state.executed + batchesInFlightMax(state)) return;
     const batch = takeBatch(pbft);
     if (batch.length === 0) return;
     state.lastProposed = n;

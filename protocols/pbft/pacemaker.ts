@@ -7,7 +7,7 @@ import { fetchTimer } from '#protocols/shared/kit/helper-turns.ts';
 import { awaitsCheckpoint } from '#protocols/shared/slots/checkpoints.ts';
 import { transferProgress } from '#protocols/shared/slots/transfer.ts';
 import { primaryOf } from './setting.ts';
-import { type Pbft, type PbftState, slotsInOrder } from './state.ts';
+import { type Pbft, type PbftState, seatsChangingView, slotsInOrder } from './state.ts';
 import { committedOutcome } from '#protocols/shared/slots/state.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 
@@ -152,5 +152,6 @@ function progressOf(state: PbftState): string {
   let phase = 'empty';
   if (next?.prePrepare) phase = 'pre-prepared';
   if (next?.prepared?.prePrepare.body.view === view) phase = 'prepared';
+  if (!active) phase = `${seatsChangingView(state).length} view changes`;
   return `${view} ${active} ${phase} ${stable.n} ${transferProgress(state)}`;
 }

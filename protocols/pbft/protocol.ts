@@ -12,6 +12,7 @@ import { seconds } from '#protocols/shared/contract/words.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';
 import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
 import { executedAbove } from '#protocols/shared/slots/execution.ts';
+import { codec } from './codec.ts';
 import { pbftEvents, type PbftNote } from './events.ts';
 import { pbftAccountability } from './evidence.ts';
 import { messageSchema, type PbftMessage } from './messages.ts';
@@ -118,8 +119,9 @@ export const pbft: Protocol<PbftMessage, PbftState, PbftNote> = {
   tagline: 'Everybody checks with everybody',
   promise: 'Up to f replicas may even lie. All sign what they say, and liars are convicted.',
   terms,
-  version: 7,
+  version: 8,
   message: messageSchema,
+  codec,
   counts,
   clientMessage: v.union([signedRequestSchema, clientQuerySchema(['quorum'])]),
   events: pbftEvents,

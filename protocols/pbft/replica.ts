@@ -30,6 +30,7 @@ import {
   type Pbft,
   type PbftEffect,
   type PbftState,
+  seatsChangingView,
   type Slot,
   slotAt,
   slotsInOrder,
@@ -74,6 +75,7 @@ import {
   onRequestTimeout,
   onViewChange,
   ownViewChangeMessage,
+  passOnNewView,
   requeueRequests,
   sendViewChange,
 } from './view-change.ts';
@@ -389,7 +391,6 @@ function onStatusTimeout(pbft: Pbft): void {
     effects.push({ type: 'send', to: laggards(state), message: statusOf(state, 'ask') });
     return;
   }
-  if (state.viewChange) sendViewChange(pbft, state.viewChange);
   if (state.overdue !== null) sendComplaint(pbft);
   askForNews(pbft);
   fetchMissing(pbft);
@@ -415,6 +416,7 @@ function statusOf(state: PbftState, purpose: 'ask' | 'reply'): Status {
     executed,
     prePrepared: accepted.map(({ n }) => n),
     prepared: prepared.map(({ n }) => n),
+    ...(!active && { viewChanges: seatsChangingView(state) }),
     reply: purpose === 'reply',
     ...(state.overdue !== null && { complains: true }),
   };
@@ -431,7 +433,7 @@ function onStatus(pbft: Pbft, from: ReplicaId, status: Status): void {
     effects.push({ type: 'send', to: [from], message });
   };
   if (!status.reply) send(statusOf(state, 'reply'));
-  sendView(pbft, status, send);
+  sendView(pbft, from, status);
   for (const message of checkpointsAbove(state, status.stable)) send(message);
   if (isFarBehind(status.executed, state)) return;
   let bytes = 0;
@@ -446,16 +448,16 @@ function onStatus(pbft: Pbft, from: ReplicaId, status: Status): void {
   }
 }
 
-/** Helps the other replica into this view: sends the NEW-VIEW, or this replica's own VIEW-CHANGE. */
-function sendView({ state }: Pbft, status: Status, send: (message: PbftMessage) => void): void {
-  const { view, active, newView } = state;
+/** Helps the other replica into this view: sends the NEW-VIEW, or this replica's own VIEW-CHANGE if it lacks that. */
+function sendView(pbft: Pbft, to: ReplicaId, status: Status): void {
+  const { state, effects } = pbft;
+  const { view, active, self, setting } = state;
   if (status.view > view || (status.view === view && status.active)) return;
-  if (active) {
-    if (newView) send({ type: 'NEW-VIEW', statement: newView });
-    return;
-  }
-  const own = state.viewChanges.get(state.self);
-  if (own?.body.view === view) send(ownViewChangeMessage(state, own));
+  if (active) return passOnNewView(pbft, to);
+  const own = state.viewChanges.get(self);
+  const hasIt = status.view === view && status.viewChanges?.includes(setting.voters.indexOf(self));
+  if (own?.body.view !== view || hasIt) return;
+  effects.push({ type: 'send', to: [to], message: ownViewChangeMessage(state, own) });
 }
 
 /** The messages that the sender of `status` lacks for a slot that it has not executed. */

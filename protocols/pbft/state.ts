@@ -100,6 +100,8 @@ export interface PbftState extends SlotState<Decided> {
   viewChange: ViewChange | null;
   /** The last view for which this replica made a NEW-VIEW. It makes only one for each view (P22). */
   newViewSaid: number;
+  /** How often each other voter has shown that it lacks a NEW-VIEW. */
+  readonly newViewQuestions: Map<ReplicaId, number>;
   /** For each signer the one to the highest view (K11). */
   readonly viewChanges: Map<ReplicaId, Signed<ViewChange>>;
 
@@ -164,6 +166,7 @@ export function initialState(
     minStable: 0,
     viewChange: null,
     newViewSaid: 0,
+    newViewQuestions: new Map(),
     viewChanges: new Map(),
     overdue: null,
     complaints: new Map(),
@@ -228,4 +231,11 @@ export function decidedIn(slot: Slot, { state, rules }: Pbft): Decided | null {
   if (!batch) return null;
   if (!decision.commits.every(({ signer }) => rules.mayPassOn(signer, state))) return null;
   return { type: 'DECIDED', batch, commits: decision.commits };
+}
+
+/** The seats, from 0, whose VIEW-CHANGE for its own view this replica has. */
+export function seatsChangingView({ setting, viewChanges, view }: PbftState): number[] {
+  return setting.voters.flatMap((id, seat) =>
+    viewChanges.get(id)?.body.view === view ? seat : [],
+  );
 }

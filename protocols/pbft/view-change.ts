@@ -127,7 +127,7 @@ export function onViewChange(pbft: Pbft, viewChange: Signed<ViewChange>): void {
   const { body, signer } = viewChange;
   const { view } = body;
   if (hasReached(state, view)) {
-    if (signer !== state.self) answerLate(pbft, viewChange);
+    if (signer !== state.self) passOnNewView(pbft, signer);
     return;
   }
   if (!rules.replacesViewChange(viewChange, state.viewChanges.get(signer))) return;
@@ -148,13 +148,24 @@ function hasReached(state: PbftState, view: number): boolean {
   return view < state.view || (view === state.view && state.active);
 }
 
-/** The sender asks for a view that has already begun, so it lacks the NEW-VIEW. */
-function answerLate(pbft: Pbft, { signer }: Signed<ViewChange>): void {
+/** About this many replicas answer one question with the NEW-VIEW. */
+const newViewSenders = 3;
+
+/**
+ * Sends the NEW-VIEW to a replica that lacks it (P22). It is the largest message, and all replicas get the same question.
+ * So they take turns: each answers every few questions, and silent ones only cost the asker another question.
+ */
+export function passOnNewView(pbft: Pbft, to: ReplicaId): void {
   const { state, effects } = pbft;
-  const { newView, active } = state;
+  const { newView, active, self, setting, newViewQuestions } = state;
   if (!active || !newView) return;
-  if (!mayAnswer(pbft, signer, 'new view', limits.newViewsAnsweredMax)) return;
-  effects.push({ type: 'send', to: [signer], message: { type: 'NEW-VIEW', statement: newView } });
+  if (!mayAnswer(pbft, to, 'new view', limits.newViewsAnsweredMax)) return;
+  const { voters } = setting;
+  const asked = newViewQuestions.get(to) ?? 0;
+  newViewQuestions.set(to, asked + 1);
+  const turns = Math.floor((voters.length - 1) / newViewSenders);
+  if ((voters.indexOf(self) + voters.indexOf(to) + asked) % turns > 0) return;
+  effects.push({ type: 'send', to: [to], message: { type: 'NEW-VIEW', statement: newView } });
 }
 
 /** Acts on the view changes collected so far. */

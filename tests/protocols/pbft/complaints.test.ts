@@ -4,6 +4,7 @@ import type { Complaint, PbftMessage } from '#protocols/pbft/messages.ts';
 import { present } from '../../setup/present.ts';
 import { r } from '../fixtures/ids.ts';
 import { batch, messageWith, newView, signed, viewChange } from './statements.ts';
+import { statusMessage } from './fixtures.ts';
 import { PbftTestBench, sentOfType } from './test-bench.ts';
 import { PbftTestCluster } from './test-cluster.ts';
 import { emptyViewChanges, receiveViewChanges } from './view-change-fixtures.ts';
@@ -70,7 +71,7 @@ describe('[P25] f + 1 complaints', () => {
     const shown = [{ complaints: [complaint(1), complaint(2)] }];
     expect(sentOfType(hear(bench, 2), 'VIEW-CHANGE')).toMatchObject(shown);
     const restarted = new PbftTestBench({ switches, disk: bench.disk });
-    expect(sentOfType(restarted.timeout('status'), 'VIEW-CHANGE')).toMatchObject(shown);
+    expect(sentOfType(restarted.receive(statusMessage()), 'VIEW-CHANGE')).toMatchObject(shown);
   });
 
   test('move a replica that is several views behind, and do so once', () => {

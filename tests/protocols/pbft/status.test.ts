@@ -102,7 +102,7 @@ describe('without progress a replica', () => {
       (bench) => checkpointProof(16).map((one) => bench.receive(messageWith(one))),
       [toAll, 'FETCH-DECIDED to 2'],
     ],
-    ['it changes the view', benchInViewChange, ['VIEW-CHANGE to 0 1 2 3', toAll]],
+    ['it changes the view', benchInViewChange, [toAll]],
   ])('asks all if %s', (_what, act, expected) => {
     const bench = level();
     act(bench);
@@ -130,6 +130,30 @@ describe('without progress a replica', () => {
     const effects = [...bench.timeout('status'), ...bench.timeout('status')];
     expect(sendLines(effects)[0]).toBe('STATUS to 3');
     expect(sentOfType(effects, 'STATUS')[0]?.reply).toBe(false);
+  });
+});
+
+describe('[P22] during a view change', () => {
+  function changing(): PbftTestBench {
+    const bench = new PbftTestBench();
+    for (const i of [2, 3]) bench.receive(messageWith(viewChange(r(i), 2)));
+    return bench;
+  }
+
+  test('a replica repeats its VIEW-CHANGE only to one that lacks it', () => {
+    const answerTo = (viewChanges: number[]) =>
+      sendLines(changing().receive(statusMessage({ view: 2, active: false, viewChanges })));
+    expect([answerTo([2, 3]), answerTo([1, 3])]).toEqual([['VIEW-CHANGE to 3'], []]);
+  });
+
+  test('it does not ask while view changes are arriving, and then names those that it has', () => {
+    const bench = changing();
+    bench.timeout('status');
+    bench.receive(messageWith(viewChange(r(0), 2)));
+    expect(sendLines(bench.timeout('status'))).toEqual([]);
+    expect(sentOfType(bench.timeout('status'), 'STATUS')).toMatchObject([
+      { viewChanges: [0, 1, 2, 3] },
+    ]);
   });
 });
 

@@ -88,7 +88,7 @@ describe('foreign bytes', () => {
     ['less than announced', announced(4_001, long)],
     ['a block type that does not exist', announced(10, new Uint8Array([7, 7, 7]))],
     ['several blocks', announced(4_000, new Uint8Array([0, 0, 0, 255, 255, ...long]))],
-    ['too long a stream', announced(10, new Uint8Array(16_385))],
+    ['too long a stream', announced(10, new Uint8Array(32_769))],
   ])('with %s are damaged', (_, bytes) => {
     expect(unpackText(bytes, mebibyte)).toEqual({ ok: false, error: 'damaged' });
   });

@@ -2,6 +2,7 @@
  * Building blocks of hand-written binary codecs. Invalid bytes fail the reader, and a value that cannot be encoded
  * fails the writer. Limits are checked by the schema.
  */
+import { bytesToHex } from '@noble/hashes/utils.js';
 import type { Codec, Writer } from './binary.ts';
 import type { ClientId } from '#protocols/shared/contract/ids.ts';
 
@@ -93,6 +94,17 @@ export function writeHex(out: Writer, digits: string, from = 0, to = digits.leng
 
 const nibble = (code: number): number => (code & 15) + 9 * (code >> 6);
 
+/** Lowercase hex digits for exactly so many bytes. */
+export function hexBlock(bytes: number): Codec<string> {
+  return {
+    write(out, digits) {
+      if (digits.length === 2 * bytes && /^[0-9a-f]*$/.test(digits)) writeHex(out, digits);
+      else out.hasFailed = true;
+    },
+    read: (from) => bytesToHex(from.nextBytes(bytes)),
+  };
+}
+
 /** One byte 0 if it is the same client as before, else 1 and the id. */
 export const clientIdBlock: Codec<ClientId> = {
   write(out, value) {
@@ -136,13 +148,18 @@ export function listBlock<T>(codec: Codec<T>): Codec<readonly T[]> {
 
 /** A known value, which takes no bytes. */
 export function constant<const T>(value: T): Codec<T> {
-  return { write: () => undefined, read: () => value };
+  return {
+    write(out, given) {
+      if (given !== value) out.hasFailed = true;
+    },
+    read: () => value,
+  };
 }
 
+type Fields<T> = { readonly [K in keyof T]-?: Codec<T[K]> };
+
 /** The fields in the order of `fields`, without their names. */
-export function recordBlock<T extends object>(fields: {
-  readonly [K in keyof T]-?: Codec<T[K]>;
-}): Codec<T> {
+export function recordBlock<T extends object>(fields: Fields<T>): Codec<T> {
   const entries = Object.entries(fields) as [keyof T, Codec<unknown>][];
   return {
     write(out, value) {
@@ -153,6 +170,19 @@ export function recordBlock<T extends object>(fields: {
       for (const [name, codec] of entries) value[name] = codec.read(from);
       return value as T;
     },
+  };
+}
+
+/** The same, but a value with further fields cannot be encoded. So a liar's malformed message stays malformed. */
+export function strictRecordBlock<T extends object>(fields: Fields<T>): Codec<T> {
+  const record = recordBlock(fields);
+  const count = Object.keys(fields).length;
+  return {
+    write(out, value) {
+      if (Object.keys(value).length === count) record.write(out, value);
+      else out.hasFailed = true;
+    },
+    read: (from) => record.read(from),
   };
 }
 

@@ -17,9 +17,10 @@ type Bytes = Uint8Array<ArrayBuffer>;
 const plainBytesMax = 1_100;
 /**
  * Messages whose deflated form is longer than this are sent plain. A liar's bytes may inflate to 1,032 times their
- * size, whatever length they announce. They are refused, but inflating them takes time: up to 20 ms with this bound.
+ * size, whatever length they announce. They are refused, but inflating them takes time: about 40 ms with this bound.
+ * A large cluster's NEW-VIEW must stay below it: plain, it is eight times as long.
  */
-const deflatedBytesMax = 16_384;
+const deflatedBytesMax = 32_768;
 const mark = 0;
 const headBytes = 5;
 

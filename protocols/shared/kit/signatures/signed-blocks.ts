@@ -1,0 +1,14 @@
+/** The binary form of statements. A vote takes about 120 bytes in it, and about 330 as JSON. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { hexBlock, strictRecordBlock } from '../encoding/binary-blocks.ts';
+import type { Codec } from '../encoding/binary.ts';
+import type { Signed, Statement } from './signed.ts';
+
+/** A statement without a share. */
+export function signedBlock<B extends Statement>(body: Codec<B>): Codec<Signed<B>> {
+  return strictRecordBlock<Omit<Signed<B>, 'share'>>({
+    body,
+    signer: hexBlock(16) as Codec<MemberId>,
+    signature: hexBlock(64),
+  });
+}

@@ -91,6 +91,7 @@ const machineMs = 20;
 /** Raft §5.6: the broadcast time should be an order of magnitude less than the election timeout. */
 const magnitude = 10;
 
+/** The timing of a small cluster. {@link clusterTiming} has that of any cluster. */
 export function timingOf(pace: PaceChoice): Timing {
   if (typeof pace === 'string') return profiles[pace];
   const least = profiles.fast.electionTicksMin;
@@ -103,5 +104,30 @@ export function timingOf(pace: PaceChoice): Timing {
     electionTicksMax,
     clientRetryTicks: electionTicksMax,
     flightTicks: 0,
+  };
+}
+
+/** Up to this many seats, a cluster has the timeouts of its pace. */
+const smallClusterMax = 7;
+/** With this much more for each further seat, 25 cheap phones on one Wi-Fi depose no leader (`lab -- bench venue`). */
+const ticksPerSeat = 125;
+
+/**
+ * The timing of a cluster that begins with `seats` replicas. Where replicas sign, each seat adds signatures to every
+ * certificate and messages to every round, so the timeouts grow with the seats. *Fast* stays as short as it says.
+ */
+export function clusterTiming(
+  pace: PaceChoice,
+  { signed }: { readonly signed: boolean },
+  seats: number,
+): Timing {
+  const timing = timingOf(pace);
+  if (!signed || pace === 'fast' || seats <= smallClusterMax) return timing;
+  const extra = (seats - smallClusterMax) * ticksPerSeat;
+  return {
+    ...timing,
+    electionTicksMin: timing.electionTicksMin + extra,
+    electionTicksMax: timing.electionTicksMax + 2 * extra,
+    clientRetryTicks: timing.clientRetryTicks + 2 * extra,
   };
 }

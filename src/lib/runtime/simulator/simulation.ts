@@ -12,7 +12,7 @@ import type {
 import type { ScriptStep, ScriptWorld } from '#protocols/shared/checking/schedule.ts';
 import type { InitialRights } from '#protocols/shared/contract/rights.ts';
 import { Service } from '#protocols/shared/contract/service.ts';
-import { timingOf, type Timing } from '#protocols/shared/contract/timing.ts';
+import { clusterTiming, type Timing } from '#protocols/shared/contract/timing.ts';
 import { OverBudgetError } from '#runtime/budget/limits.ts';
 import { falseSharesAmong } from '#runtime/host/crypto/aggregation.ts';
 import type { OutgoingMessages } from '#runtime/host/environment.ts';
@@ -92,7 +92,7 @@ export class Simulation {
     this.options = options;
     const { harness, world } = options;
     const { seed, nodes, clients: count, network, past } = world;
-    const timing = timingOf(world.pace ?? 'fast');
+    const timing = clusterTiming(world.pace ?? 'fast', harness.protocol, nodes);
     this.timing = timing;
     const { protocol } = harness;
     const { queue, counts } = this;

@@ -1,7 +1,13 @@
 /** Timing from profiles and from measured round trips. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { profiles, timingOf, timingProblem, tripMsMax } from '#protocols/shared/contract/timing.ts';
+import {
+  profiles,
+  clusterTiming,
+  timingOf,
+  timingProblem,
+  tripMsMax,
+} from '#protocols/shared/contract/timing.ts';
 
 describe('a measured pace', () => {
   test('[Raft §5.6] leaves time for ten broadcasts with disk writes before anybody stands for election', () => {
@@ -37,3 +43,20 @@ test('a profile gives its own timing', () => {
     expect(timingOf(name)).toBe(profiles[name]);
   }
 });
+
+test.each([
+  ['wifi', true, 7, 1_500],
+  ['wifi', true, 25, 3_750],
+  ['wifi', false, 25, 1_500],
+  ['fast', true, 25, 300],
+] as const)(
+  'at %s, with signatures: %s, %i seats wait at least %i ms',
+  (pace, signed, seats, least) => {
+    expect(clusterTiming(pace, { signed }, seats)).toEqual({
+      ...timingOf(pace),
+      electionTicksMin: least,
+      electionTicksMax: 2 * least,
+      clientRetryTicks: 2 * least,
+    });
+  },
+);

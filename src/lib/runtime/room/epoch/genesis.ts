@@ -8,7 +8,7 @@ import { sharesNeeded } from '#protocols/shared/kit/signatures/threshold.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { initialRightsSchema } from '#protocols/shared/contract/rights.ts';
 import { switchesProblem, votersMinOf } from '#protocols/shared/contract/switches.ts';
-import { paceSchema, timingOf } from '#protocols/shared/contract/timing.ts';
+import { paceSchema, clusterTiming, type Timing } from '#protocols/shared/contract/timing.ts';
 import { protocolNamed, roomProtocolNames, type RoomProtocolName } from '#protocols/registry.ts';
 import { nameSchema } from '#signaling/rules/names.ts';
 import type { EpochConfig } from '#runtime/tab/worker-messages.ts';
@@ -135,6 +135,9 @@ function planOf({ epoch, protocol, profile, roster, bug, switches }: Genesis) {
 /** The short name of the cluster that every envelope carries: 16 hex digits. */
 export const clusterIdOf = (genesis: Genesis): string => genesisDigest(genesis).slice(0, 16);
 
+export const epochTimingOf = ({ profile, protocol, roster }: Genesis): Timing =>
+  clusterTiming(profile, protocolNamed(protocol), roster.length);
+
 /** The settings for the epoch's replicas and clients. */
 export function epochSettingOf(genesis: Genesis): EpochConfig {
   const { founder, members } = genesis;
@@ -149,7 +152,7 @@ export function epochSettingOf(genesis: Genesis): EpochConfig {
     keys: genesis.roster.map(({ publicKey }) => publicKey),
     shareKeys: genesis.roster.flatMap(({ shareKey }) => shareKey?.key ?? []),
     ...(genesis.deal && { deal: genesis.deal }),
-    timing: timingOf(genesis.profile),
+    timing: epochTimingOf(genesis),
     bug: genesis.bug,
     switches: genesis.switches,
     rights: { founder, seats: voters, members, toleratesLiars },

@@ -2,7 +2,7 @@
 import { ticksOfSilence } from '#protocols/shared/client/core.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
-import { timingOf } from '#protocols/shared/contract/timing.ts';
+import { clusterTiming } from '#protocols/shared/contract/timing.ts';
 import { isBuiltIn, protocolNamed } from '#protocols/registry.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
 import { claimsOf } from '#ui/cluster/headline/claims.ts';
@@ -110,7 +110,7 @@ export function outageWaitMs(
   { protocol: name, profile, switches }: Rules,
 ): number {
   const protocol = protocolNamed(name);
-  const timing = timingOf(profile);
+  const timing = clusterTiming(profile, protocol, voters.length);
   const leads = summary?.role === 'leader';
   if (!protocol.waitTicks) return leads ? timing.electionTicksMax : 0;
   const absent = new Set(voters.filter((id) => id === self || !present.includes(id)));

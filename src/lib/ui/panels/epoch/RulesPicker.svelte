@@ -61,6 +61,7 @@
   {@render children?.()}
   <TimeoutsRow
     protocol={rules.protocol}
+    {seats}
     chosen={rules.profile}
     onChoose={(profile) => (rules.profile = profile)}
   />

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { timingOf, type PaceChoice } from '#protocols/shared/contract/timing.ts';
-  import type { RoomProtocolName } from '#protocols/registry.ts';
+  import { clusterTiming, type PaceChoice } from '#protocols/shared/contract/timing.ts';
+  import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
   import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
   import RadioCards from '#ui/base/kit/RadioCards.svelte';
   import Text from '#ui/base/translation/Text.svelte';
@@ -10,6 +10,7 @@
   /** Chooses the timing profile of a cluster. Each choice says what it is good for. */
   interface Props {
     readonly protocol: RoomProtocolName;
+    readonly seats: number;
     readonly chosen: PaceChoice;
     readonly onChoose: (profile: PaceChoice) => void;
     /** The profile measured between the devices; `null` if nothing was measured. */
@@ -17,7 +18,7 @@
     /** For guests: shows only what was chosen. */
     readonly fixed?: boolean;
   }
-  const { protocol, chosen, onChoose, measured = null, fixed = false }: Props = $props();
+  const { protocol, seats, chosen, onChoose, measured = null, fixed = false }: Props = $props();
 
   // A chosen measurement does not change afterwards, because the room agreed on it.
   const trip = $derived(typeof chosen === 'string' ? measured : chosen);
@@ -45,7 +46,11 @@
   >
     {#snippet detail()}
       <span class="soft number">
-        <Text value={protocolUiOf(protocol).terms.pace(timingOf(chosen))} />
+        <Text
+          value={protocolUiOf(protocol).terms.pace(
+            clusterTiming(chosen, protocolNamed(protocol), seats),
+          )}
+        />
       </span>
     {/snippet}
   </RadioCards>

@@ -1,13 +1,12 @@
 /** Frames of a simulated cluster as a stage draws them: as they are, or as far as one replica can know them. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
-import { timingOf } from '#protocols/shared/contract/timing.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { noReplicaSettings, replicaSettingsOf } from '#runtime/controls/actions.ts';
 import { isLinkCut } from '#runtime/controls/link-fault.ts';
 import { safeMessageSummary } from '#runtime/host/message-summary.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
-import type { Genesis } from '#runtime/room/epoch/genesis.ts';
+import { epochTimingOf, type Genesis } from '#runtime/room/epoch/genesis.ts';
 import { Membership } from '#runtime/room/membership.ts';
 import type { PacketInTransit } from '#runtime/simulator/packets.ts';
 import { drawnLieOf } from '#ui/cluster/lies/drawn-lie.ts';
@@ -146,7 +145,7 @@ export function subjectiveMachineViews(
     }
     for (const [machine, at] of heardAt.entries()) if (at > since) known[machine] ??= frame;
   }
-  const { electionTicksMin } = timingOf(viewContext.genesis.profile);
+  const { electionTicksMin } = epochTimingOf(viewContext.genesis);
   return machineViewsOf(present, viewContext).map((seat, machine): SeatView => {
     if (seat.mine) return { ...seat, faults: [], fork: null };
     const summary = known[machine]?.replicas[machine]?.summary ?? null;

@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { timingOf, type MeasuredPace } from '#protocols/shared/contract/timing.ts';
+  import { clusterTiming, type MeasuredPace } from '#protocols/shared/contract/timing.ts';
+  import { protocolNamed } from '#protocols/registry.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
   import type { LobbyMember } from '#ui/cluster/model/members.ts';
@@ -19,9 +20,10 @@
   interface Props {
     readonly header: RoomHeader;
     readonly members: readonly LobbyMember[];
+    readonly seats: number;
     readonly onAdopt: (profile: MeasuredPace) => void;
   }
-  const { header, members, onAdopt }: Props = $props();
+  const { header, members, seats, onAdopt }: Props = $props();
 
   /** A larger table does not fit a phone. The worst pairs are shown instead. */
   const tableMax = 7;
@@ -98,7 +100,9 @@
     <div class="proposal row wrap spread">
       <p class="small number">
         <strong>Measured timeouts.</strong>
-        <Text value={describeTiming(timingOf(proposal))} />
+        <Text
+          value={describeTiming(clusterTiming(proposal, protocolNamed(header.protocol), seats))}
+        />
       </p>
       <button type="button" disabled={adopted} onclick={() => onAdopt(proposal)}>
         <Text value={adopted ? 'In use' : 'Use these timeouts'} />

@@ -85,7 +85,12 @@
       />
     </p>
     {#if devices.length > 1}
-      <LobbyLinkQuality {header} members={devices} onAdopt={actions.chooseProfile} />
+      <LobbyLinkQuality
+        {header}
+        members={devices}
+        seats={seatPlan.size}
+        onAdopt={actions.chooseProfile}
+      />
     {/if}
     {#if header.facilitator}<JoinHelp url={header.inviteUrl} open={false} />{/if}
     <div class="row wrap spread">

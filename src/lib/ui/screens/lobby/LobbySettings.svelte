@@ -70,6 +70,7 @@
   </SettingRow>
   <TimeoutsRow
     protocol={header.protocol}
+    seats={view.seatPlan.size}
     chosen={header.profile}
     onChoose={actions.chooseProfile}
     measured={proposedTimingProfile(pairLinkQualitiesOf(membersWithOwnDevice(members)))}

@@ -3,8 +3,8 @@ import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import { timingOf, type Timing } from '#protocols/shared/contract/timing.ts';
-import type { Genesis } from '#runtime/room/epoch/genesis.ts';
+import type { Timing } from '#protocols/shared/contract/timing.ts';
+import { epochTimingOf, type Genesis } from '#runtime/room/epoch/genesis.ts';
 import { Membership } from '#runtime/room/membership.ts';
 import type { ClusterTracker } from '#ui/cluster/model/cluster-tracker.ts';
 import { seatStaleMs, visibleTimerOf } from '#ui/cluster/model/seat-tracker.ts';
@@ -29,7 +29,7 @@ export function playbackPicture(genesis: Genesis, state: PlaybackState): StagePi
   const { protocol, epoch, switches } = genesis;
   const { tracker, nameOf, convictions, lie, isForked } = state;
   const membership = majorityMembership(genesis, tracker);
-  const timing = timingOf(genesis.profile);
+  const timing = epochTimingOf(genesis);
   const seats = membership.inRosterOrder.map((id, index) =>
     seatView({ ...knownOf(id, timing, state), index }, membership),
   );

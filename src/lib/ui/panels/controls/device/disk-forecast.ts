@@ -1,6 +1,6 @@
 /** What a slow or lying disk will do under a protocol. `tests/runtime/simulator/disks.test.ts` plays what these sentences claim. */
 import type { DiskFault } from '#protocols/shared/contract/disk-fault.ts';
-import { delayBoundOf, timingOf } from '#protocols/shared/contract/timing.ts';
+import { delayBoundOf, clusterTiming } from '#protocols/shared/contract/timing.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import {
@@ -43,7 +43,7 @@ export function diskForecast(
 
 function slowForecast(writeMs: number, { header, seats }: Room, seat: SeatView): DiskForecast {
   const protocol = protocolNamed(header.protocol);
-  const timing = timingOf(header.profile);
+  const timing = clusterTiming(header.profile, protocol, seats.length);
   const time = formatDiskWriteTime(writeMs);
   const effect = `Your replica waits ${time} for each write, and does nothing else meanwhile.`;
   const safe = (outcome: string): DiskForecast => ({ effect, outcome, isSafe: true });

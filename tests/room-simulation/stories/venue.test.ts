@@ -1,0 +1,45 @@
+/** A class of cheap phones on one Wi-Fi. `npm run lab -- bench venue` has more sizes and seeds. */
+import { expect, test } from 'vitest';
+import { hasLog } from '#protocols/shared/contract/protocol.ts';
+import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
+import { bySuiteSize, isFullSize } from '../../setup/suite-size.ts';
+import { measureTraffic } from '../traffic.ts';
+import { allWrite, crashLeader, inClass, stall } from '../venue/situations.ts';
+
+const withLog = bySuiteSize<readonly ProtocolName[]>({
+  quick: ['pbft'],
+  full: protocolNames.filter((name) => hasLog(protocolNamed(name))),
+});
+
+test.each(withLog)('%s: all write at once without WebAssembly, and depose nobody', (protocol) =>
+  inClass({ protocol, seats: 7, seed: 1, venue: 'classroom-without-wasm' }, async (room) => {
+    const { ms, isDeposed } = await allWrite(room, protocol);
+    expect({ isAnswered: ms < Infinity, isDeposed }).toEqual({
+      isAnswered: true,
+      isDeposed: false,
+    });
+  }),
+);
+
+test.each(['raft', 'pbft', 'hotstuff'] as const)(
+  '%s: after a stall, a write is answered within 4 s once the channels deliver',
+  (protocol) =>
+    inClass({ protocol, seats: 4, seed: 1 }, async (room) => {
+      const { channelsMs, answerMs } = await stall(room, 3_000);
+      expect(answerMs).toBeGreaterThan(0);
+      expect(answerMs).toBeLessThan(channelsMs + 4_000);
+    }),
+);
+
+if (isFullSize) {
+  test('25 phones run PBFT through the relay alone: a burst deposes nobody, and a crash ends in one view change', () =>
+    inClass({ protocol: 'pbft', seats: 25, seed: 1, isRelayed: true }, async (room) => {
+      const { ms, isDeposed } = await allWrite(room, 'pbft');
+      expect(isDeposed).toBe(false);
+      expect(ms).toBeLessThan(6_000);
+      const { protocol } = await measureTraffic(() => crashLeader(room));
+      const views = room.world.inspectReplicas().map(({ summary }) => summary.term);
+      expect(Math.max(...views)).toBe(1);
+      expect(protocol.bytes).toBeLessThan(15e6);
+    }));
+}

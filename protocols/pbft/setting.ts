@@ -77,11 +77,19 @@ export interface PbftOptions {
   readonly complaints: boolean;
 }
 
-/** OSDI '99 has K = 100 and L = 200. Here they are smaller: a NEW-VIEW with a full window must fit one message. */
+/** The votes in the certificates between two checkpoints. In a view change, every replica sends them to every other. */
+const votesPerIntervalMax = 96;
+
+/**
+ * OSDI '99 has K = 100 and L = 200. Here they are smaller: a NEW-VIEW with a full window must fit one message, and a view
+ * change must pass one Wi-Fi in a few seconds.
+ */
 export function settingOf(voters: readonly ReplicaId[], options: Partial<PbftOptions>): Setting {
   const quorum = byzantineQuorum(voters.length);
   const slots = Math.floor(limits.messageBytesMax / (quorum * quorum * statementBytesMax));
-  const most = Math.floor(Math.min(slots, limits.slotsInWindowMax) / 2);
+  const most = Math.floor(
+    Math.min(slots / 2, limits.slotsInWindowMax / 2, votesPerIntervalMax / quorum),
+  );
   const checkpointEvery = Math.max(1, Math.min(options.checkpointEvery ?? most, most));
   const { tentative = false, readOnly = false, complaints = false } = options;
   return { voters, checkpointEvery, window: 2 * checkpointEvery, tentative, readOnly, complaints };

@@ -565,7 +565,7 @@ test.each([
   [4, undefined, 16],
   [4, 99, 16],
   [4, 0, 1],
-  [16, undefined, 10],
+  [16, undefined, 8],
   [31, undefined, 2],
 ])(
   '[P11] n = %i and a request for K = %s give K = %i, so that a NEW-VIEW fits a message',

@@ -108,7 +108,7 @@ describe('on the wire', () => {
     expect(wire.decode(bytesOf({ type: 'PREPARE', statement })).ok).toBe(false);
   });
 
-  test.each([7, 10, 13, 16, 19, 25, 31])(
+  test.each(upTo(25).map((i) => i + 7))(
     'the NEW-VIEW of %i replicas just before a checkpoint has less than 32 kB',
     (n) => {
       const { checkpointEvery } = settingOf(

@@ -28,10 +28,21 @@ const encoder = new TextEncoder();
 /** @param plain must not begin with a zero. */
 export function packMessages(plain: Bytes): Bytes {
   if (plain.byteLength <= plainBytesMax) return plain;
-  const body = deflateSync(plain, { level: 1 });
-  const size = headBytes + body.byteLength;
-  if (size >= plain.byteLength || !isSmallBlock(body)) return plain;
-  const packed = new Uint8Array(size);
+  const packed = withHead(plain, deflateSync(plain, { level: 1 }));
+  return packed && packed.byteLength < plain.byteLength ? packed : plain;
+}
+
+/**
+ * Packs a message of any length. What it shares with the last 32 KiB of `dictionary` costs almost nothing. Lower levels miss
+ * the long matches there, and higher ones take up to 100 ms for values that a guest has chosen. `null` if the result is too long.
+ */
+export function packWithDictionary(plain: Uint8Array, dictionary?: Uint8Array): Bytes | null {
+  return withHead(plain, deflateSync(plain, { level: 6, ...(dictionary && { dictionary }) }));
+}
+
+function withHead(plain: Uint8Array, body: Uint8Array): Bytes | null {
+  if (!isSmallBlock(body)) return null;
+  const packed = new Uint8Array(headBytes + body.byteLength);
   packed[0] = mark;
   new DataView(packed.buffer).setUint32(1, plain.byteLength, true);
   packed.set(body, headBytes);
@@ -47,6 +58,7 @@ export function packText(text: string): Bytes {
 export function unpackMessages(
   bytes: Uint8Array,
   bytesMax: number,
+  dictionary?: Uint8Array,
 ):
   | { readonly ok: true; readonly plain: Uint8Array }
   | { readonly ok: false; readonly error: 'too large' | 'damaged' } {
@@ -54,7 +66,7 @@ export function unpackMessages(
   if (size > bytesMax) return { ok: false, error: 'too large' };
   if (!isPackedPayload(bytes)) return { ok: true, plain: bytes };
   try {
-    return { ok: true, plain: inflate(bytes.subarray(headBytes), size) };
+    return { ok: true, plain: inflate(bytes.subarray(headBytes), size, dictionary) };
   } catch {
     return { ok: false, error: 'damaged' };
   }
@@ -74,10 +86,13 @@ function isSmallBlock(body: Uint8Array): boolean {
   return body.byteLength <= deflatedBytesMax && ((body[0] ?? 0) & 1) === 1;
 }
 
-function inflate(body: Uint8Array, size: number): Uint8Array {
+function inflate(body: Uint8Array, size: number, dictionary?: Uint8Array): Uint8Array {
   if (!isSmallBlock(body)) throw new RangeError('empty, too long, or several blocks');
   // One byte more shows a message that is longer than announced.
-  const plain = inflateSync(body, { out: new Uint8Array(size + 1) });
+  const plain = inflateSync(body, {
+    out: new Uint8Array(size + 1),
+    ...(dictionary && { dictionary }),
+  });
   if (plain.byteLength !== size) throw new RangeError('not as long as announced');
   return plain;
 }

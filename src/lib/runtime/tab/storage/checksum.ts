@@ -10,7 +10,7 @@ export function crc32OfText(text: string): number {
 }
 
 /** An unsigned 32-bit integer. It detects every single burst of up to 32 damaged bits, but no forgery. */
-function crc32(bytes: Uint8Array): number {
+export function crc32(bytes: Uint8Array): number {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const end = bytes.length;
   let crc = -1;

@@ -3,7 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 import { present } from '../../setup/present.ts';
 import { showScreenOf, startWithBots, writeAsBackgroundMember } from '../helpers/bots.ts';
 import { controlButton, myReplicaPanel } from '../helpers/controls.ts';
-import { openDetails } from '../helpers/details.ts';
+import { closeDetails, openDetails } from '../helpers/details.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import {
   commandOutcomeLine,
@@ -87,4 +87,29 @@ test('the facilitator shows a moment to everybody, plays it, and goes back to li
   await page.getByLabel(/^Speed/).press('End');
   await press(buttonNamed(page, 'Play'));
   await expect(backToLive(page)).toHaveCount(0);
+});
+
+test('in a large room, a guest’s phone gets all steps only for its inspector, and its time bar says so', async ({
+  page,
+}) => {
+  await startWithBots(page, 9, { profile: steadyPace });
+  await page.setViewportSize({ width: 360, height: 640 });
+  // A brief batch does not say whom its replica has heard.
+  const isNextBatchFull = () =>
+    page.evaluate(() => {
+      const session = globalThis.synod.screens.current?.session;
+      return new Promise((resolve) => {
+        session?.listen((event) => {
+          if (event.type !== 'steps' || event.from === session.id) return;
+          resolve(Object.keys(event.batch.heard).length > 0);
+        });
+      });
+    });
+  await showScreenOf(page, 'Bot 1');
+  await openDetails(page, 'Steps');
+  await expect.poll(isNextBatchFull).toBe(true);
+  await closeDetails(page);
+  await expect.poll(isNextBatchFull).toBe(false);
+  await press(buttonNamed(page, 'Look back'));
+  await expect(bar(page).getByText('you see only some messages')).toBeVisible();
 });

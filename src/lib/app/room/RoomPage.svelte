@@ -128,6 +128,7 @@
     perform: (action) => screen.session.controls.perform(action),
     stepByHand: (step) => takeManualStep(screen.session, step),
     startLinearizabilityCheck: (local) => screen.startLinearizabilityCheck(local),
+    setInspecting: screen.setInspecting.bind(screen),
     saveTranscript: () => void saveTranscript(screen.session),
     findStep: createStepFinder(screen.session),
     giveSample: (seats) => screen.session.files.giveSample(seats),

@@ -118,6 +118,7 @@ export class RoomScreen {
   /** The last epoch whose loss this screen has reported. */
   #lostEpoch: Genesis | null = null;
   #storage = '';
+  #isInspecting = false;
   readonly #redraw: RedrawScheduler;
 
   constructor(handle: RoomHandle, inviteHash: string) {
@@ -187,6 +188,12 @@ export class RoomScreen {
 
   show(isShown: boolean): void {
     this.#redraw.show(isShown);
+  }
+
+  /** Whether the inspector is open. */
+  setInspecting(isInspecting: boolean): void {
+    this.#isInspecting = isInspecting;
+    this.#redraw.soon();
   }
 
   setSignaling(signaling: SignalingView): void {
@@ -382,6 +389,12 @@ export class RoomScreen {
     );
   }
 
+  /** The class looks back on a wall or on a facilitator's screen, so these always get the full trace. */
+  get #showsAllSteps(): boolean {
+    const { isFacilitator, presence } = this.session;
+    return (isFacilitator || !presence.wantsSeat) && !this.lessons.controls.isRemote;
+  }
+
   #publish(): void {
     this.filterText = this.#filter();
     this.view = this.filterText(this.#picture());
@@ -395,6 +408,7 @@ export class RoomScreen {
   #picture(): RoomView {
     const { session } = this;
     const now = this.#platform.clock.now();
+    session.traceReceiver.want(this.#showsAllSteps || this.#isInspecting ? 'full' : 'brief');
     this.#advance(now);
     const seatTrackers = this.#seatTrackers;
     const seats = liveSeatViewsOf(session, seatTrackers, now, this.#cluster?.forks.found);
@@ -420,6 +434,7 @@ export class RoomScreen {
       flights: this.#cluster?.flights.at(now) ?? [],
       events: this.#eventLog.lines,
       steps: this.#cluster?.steps ?? null,
+      isPastCoarse: Boolean(session.run?.membership.isLarge) && !this.#showsAllSteps,
       commands: this.#commands.lines,
       store: storeViewOf(session, this.#cluster?.store ?? null),
       pendingSteps: pendingStepsInRoom(session, this.#commands.lines),

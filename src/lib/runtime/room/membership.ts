@@ -4,6 +4,7 @@
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
 import { configurationSchema, type ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 
 /** A configuration, and the term and index of the last entry of a log in which it is in force. */
@@ -60,6 +61,11 @@ export class Membership {
   /** The voters; during joint consensus, the new voters. */
   get voters(): readonly ReplicaId[] {
     return this.#latest.configuration.voters;
+  }
+
+  /** The replicas of a large cluster publish their traces less often, and send deltas. */
+  get isLarge(): boolean {
+    return this.voters.length > limits.smallRoomMax;
   }
 
   /** The old voters during joint consensus: their majority is needed too. */

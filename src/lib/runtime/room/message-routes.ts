@@ -39,6 +39,10 @@ export function messageRoutesOf(
     sampleOrder: (from, message) => session.files.onMessage(from, message),
     fileOffer: (from, message) => session.files.onMessage(from, message),
 
+    // Traces.
+    detailWanted: (from, { detail }) => session.traceSender.onDetailWanted(from, detail),
+    keyframeWanted: (from) => session.traceSender.onKeyframeWanted(from),
+
     // From one epoch to the next.
     ended: (from, end) => session.ends.onReport(from, end),
     stateWanted: async (from, { state }) => {
@@ -72,6 +76,7 @@ export function catchUpMessagesOf(session: RoomSession): readonly RoomMessage[] 
   return [
     ...(newest ? [{ type: 'roomConfig', signed: newest } as const] : []),
     ...session.reporter.catchUpMessages(),
+    ...session.traceReceiver.catchUpMessages(),
     ...session.seatClaims.catchUpMessages(),
     ...session.floodReports.catchUpMessages(),
     ...session.files.catchUpMessages(),

@@ -76,6 +76,10 @@ const sideSchema = v.strictObject({ replica: replicaIdSchema, votes: v.unknown()
 export const roomConfigMessageSchemaOf = (activities: readonly Activity[]) =>
   v.strictObject({ type: v.literal('roomConfig'), signed: signedRoomConfigSchemaOf(activities) });
 
+/** How much of each trace a screen shows (traces/brief-trace.ts). */
+const traceDetailSchema = v.picklist(['brief', 'full']);
+export type TraceDetail = v.InferOutput<typeof traceDetailSchema>;
+
 /** All other built-in messages. */
 export const roomMessageSchema = v.variant('type', [
   /** The sender's description of itself, sent at every new link and at every change. */
@@ -84,6 +88,10 @@ export const roomMessageSchema = v.variant('type', [
     wantsSeat: v.boolean(),
     linkedWith: v.pipe(v.array(replicaIdSchema), v.maxLength(membersMax)),
   }),
+  /** What the sender's screen shows, sent at every new link and at every change. */
+  v.strictObject({ type: v.literal('detailWanted'), detail: traceDetailSchema }),
+  /** The sender lacks the base of the receiver's last `traceDelta`. */
+  v.strictObject({ type: v.literal('keyframeWanted') }),
   /** Asks for the receiver's BLS key, for a new roster. */
   v.strictObject({ type: v.literal('shareKeyWanted') }),
   v.strictObject({ type: v.literal('shareKey'), shareKey: shareKeySchema }),

@@ -37,7 +37,7 @@ import {
 import { MessageGuard } from './guard/guard.ts';
 import { FloodReports } from './guard/flood-reports.ts';
 import type { SenderRole } from './guard/message-rule.ts';
-import { sectionOfBody, type ClassifiedSection } from './guard/sections.ts';
+import type { ClassifiedSection } from './guard/sections.ts';
 import {
   hasRuleIn,
   MessageTable,
@@ -62,6 +62,9 @@ import type { SessionOptions } from './session-options.ts';
 import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
 import { silentFailure } from '#protocols/shared/contract/sandbox.ts';
 import { StatusReporter } from './status-reporter.ts';
+import type { TraceMessage } from './relays/trace-decoder.ts';
+import { TraceReceiver } from './traces/trace-receiver.ts';
+import { TraceSender } from './traces/trace-sender.ts';
 import { OrderSender } from './epoch/order-sender.ts';
 import { RoomWriter } from './writing/room-writer.ts';
 
@@ -98,6 +101,8 @@ export class RoomSession {
   readonly writer: RoomWriter;
   readonly orderSender: OrderSender;
   readonly reporter: StatusReporter = new StatusReporter(this, (event) => this.#emit(event));
+  readonly traceSender: TraceSender = new TraceSender(this);
+  readonly traceReceiver: TraceReceiver = new TraceReceiver(this);
   run: EpochRun | null = null;
   machine: ReplicaMachineState | null = null;
   /** Whether one order explains what the clients of this epoch saw. */
@@ -310,6 +315,7 @@ export class RoomSession {
     this.#left = true;
     this.relays.end();
     this.writer.close();
+    this.traceSender.cancelTimer();
     this.run?.close();
     this.mesh.leave(reason);
   }
@@ -331,17 +337,23 @@ export class RoomSession {
     if (this.#left) return;
     if (type === 'request' && this.#isSecretlyCutOff) return;
     if (hasRuleIn(workerMessageRules, type)) this.run?.deliver(from, type, body);
-    else if (hasRuleIn(traceMessageRules, type)) this.#onTrace(from, type, body);
-    else void this.router.dispatch(from, message).then((why) => why && this.#refuse(from, why));
+    else if (hasRuleIn(traceMessageRules, type)) {
+      if (type === 'traceDelta') this.traceReceiver.onDelta(from, message);
+      else this.#onTrace(from, this.#decodeTrace(from, type, body));
+    } else void this.router.dispatch(from, message).then((why) => why && this.#refuse(from, why));
   }
 
-  #onTrace(from: MemberId, type: TraceMessageType, body: Uint8Array): void {
+  /** `null` if it is refused, or of another epoch. */
+  #decodeTrace(from: MemberId, type: TraceMessageType, body: Uint8Array): TraceMessage | null {
+    const decoded = this.run?.traceDecoder.decode(type, body);
+    if (decoded?.ok) return decoded.value;
+    if (decoded) this.#refuse(from, refusalForDecodeError(decoded.error));
+    return null;
+  }
+
+  #onTrace(from: MemberId, message: TraceMessage | null): void {
     const { run } = this;
-    if (!run) return;
-    const decoded = run.traceDecoder.decode(type, body);
-    if (!decoded.ok) return this.#refuse(from, refusalForDecodeError(decoded.error));
-    const message = decoded.value;
-    if (!message) return;
+    if (!run || !message) return;
     if (message.type === 'machine') this.relays.reported(from, message);
     if (message.type === 'steps') {
       if (from === this.id) this.seatClaims.learn(message.summary);
@@ -434,14 +446,16 @@ export class RoomSession {
       case 'unstored':
         // The others hear at once that there are such writes, and their number with the regular report.
         return this.reporter.reportChange((event.unstored?.writes ?? 0) > 1 ? 'own screen' : 'all');
-      case 'trace':
+      case 'trace': {
+        const batch = this.#decodeTrace(this.id, 'steps', event.bytes);
         // For all screens; this tab's own shows it at once.
         if (run.seated && !this.#isSecretlyCutOff)
-          this.relays.messenger.sendToScreens(sectionOfBody('steps', event.bytes));
+          this.traceSender.send(run, event.bytes, batch?.type === 'steps' ? batch : null);
         this.reporter.traced();
-        this.#onTrace(this.id, 'steps', event.bytes);
+        this.#onTrace(this.id, batch);
         if (event.notes.length > 0) this.#emit({ type: 'noted', notes: event.notes });
         return run.machine?.traceTaken();
+      }
       case 'store':
         if (this.linearizability) this.linearizability.executed = event.clients;
         if (event.isCrowded) this.orderSender.onCrowded();

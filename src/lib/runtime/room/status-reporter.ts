@@ -2,11 +2,12 @@
  * Reports this tab's machine to the screens, and its store to watchers. Both are repeated, and not only sent at a
  * change: a screen may have been away, cut off or not there yet.
  */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { FromReplicaWorker } from '#runtime/tab/worker-messages.ts';
 import type { EpochRun } from './epoch/epoch-run.ts';
 import { encodeSection } from './guard/sections.ts';
-import type { RoomMessage } from './messages.ts';
+import type { MachineReport, RoomMessage } from './messages.ts';
 import {
   declaredFaults,
   buildMachineReport,
@@ -47,20 +48,24 @@ export class StatusReporter {
   }
 
   /** Reports the machine at once. */
-  report(): void {
+  report(except?: ReadonlySet<MemberId>): void {
     this.#filter.forget();
-    this.reportChange();
+    this.reportChange('all', except);
   }
 
   /** Reports the machine, unless the others know all that already. */
-  reportChange(to: 'all' | 'own screen' = 'all'): void {
-    const { id, run, machine, mesh, controls, options, relays, isSecret } = this.#session;
-    if (!run?.machine || !machine) return;
-    const settings = { ...controls.settings, faults: declaredFaults(run, mesh) };
-    const report = buildMachineReport(run, machine, settings, options.lag());
+  reportChange(to: 'all' | 'own screen' = 'all', except?: ReadonlySet<MemberId>): void {
+    const { id, options, relays } = this.#session;
+    const report = this.#currentReport();
+    if (!report) return;
     const isDue = to === 'all' && this.#filter.passes(report, options.clock.now());
-    if (isDue && run.seated && !isSecret) relays.messenger.broadcast(encodeSection(report));
+    if (isDue && this.#isPublic) relays.messenger.broadcast(encodeSection(report), except);
     this.#emit({ type: 'machine', from: id, report });
+  }
+
+  /** The report of this moment; `null` if the others get none. */
+  publicReport(): MachineReport | null {
+    return this.#isPublic ? this.#currentReport() : null;
   }
 
   /** A new link or a new screen knows nothing yet. The next regular report has everything. */
@@ -82,12 +87,23 @@ export class StatusReporter {
 
   /** To be called every second or two. `members`: this one and those that it has links with. */
   tick(members: number): void {
-    const { roomConfig, machine, options } = this.#session;
+    const { roomConfig, machine, options, traceSender } = this.#session;
     // In a large room, hidden pages and relays get no trace, and rely on these reports.
-    if (roomConfig?.relayed || members > limits.smallRoomMax) this.report();
+    if (roomConfig?.relayed || members > limits.smallRoomMax) this.report(traceSender.served);
     else this.reportChange();
     const isDue = options.clock.now() >= this.#storeDueAt;
     if (isDue && machine?.condition === 'running') this.#reportStore();
+  }
+
+  get #isPublic(): boolean {
+    return Boolean(this.#session.run?.seated) && !this.#session.isSecret;
+  }
+
+  #currentReport(): MachineReport | null {
+    const { run, machine, mesh, controls, options } = this.#session;
+    if (!run?.machine || !machine) return null;
+    const settings = { ...controls.settings, faults: declaredFaults(run, mesh) };
+    return buildMachineReport(run, machine, settings, options.lag());
   }
 
   #reportStore(): void {

@@ -20,10 +20,7 @@ import { truncateText, indexedTextCharactersMax } from './moderation/writer-inde
 /** Pause between a tab's reports about its machine, in ms. After three missing reports its seat counts as stale. */
 export const reportIntervalMs = 1_000;
 
-/**
- * Twice as long with many members, since everybody reports to everybody. The trace of a running replica comes in
- * between.
- */
+/** Twice as long with many members, since everybody reports to everybody. */
 export const reportIntervalMsFor = (members: number): number =>
   (members <= limits.smallRoomMax ? 1 : 2) * reportIntervalMs;
 

@@ -53,6 +53,10 @@ export const roomMessageRules: Readonly<Record<RoomMessage['type'], MessageRule>
   // At most six in five seconds, and six over each new link.
   active: { from: all, kB: 0.1, rate: [8, 1], travels: 'newest' },
 
+  // Traces. The detail changes with a press. A screen asks for a keyframe at most once a second.
+  detailWanted: { from: all, kB: 0.1, rate: [30, 3], travels: 'link' },
+  keyframeWanted: { from: all, kB: 0.1, rate: [2, 1], travels: 'link' },
+
   // Students' files. A claim changes with a press or a verdict. In JSON, a character may need six bytes.
   fileClaim: { from: all, kB: 0.4, rate: [8, 3], travels: 'newest' },
   fileOffer: { from: facilitators, kB: 385, rate: [4, 800], travels: 'newest' },
@@ -102,11 +106,13 @@ export const roomMessageRules: Readonly<Record<RoomMessage['type'], MessageRule>
 
 /**
  * Sections of kind `trace`. A replica publishes at most 70 batches and 400 kB a second, and 4 stores. Its page
- * reports once a second, and at each change of its faults or of the messages that wait.
+ * reports once a second, and at each change of its faults or of the messages that wait. A `traceDelta` holds one `steps`
+ * and one `machine`, which also count under their own rows.
  */
 export const traceMessageRules = {
   steps: { from: seats, kB: 64, rate: [150, 500], travels: 'to all' },
   machine: { from: seats, kB: 16, rate: [60, 200], travels: 'to all' },
+  traceDelta: { from: seats, kB: 80, rate: [150, 800], travels: 'link' },
   store: { from: seats, kB: 170, rate: [10, 400], travels: 'newest' },
 } as const satisfies Record<string, MessageRule>;
 
@@ -158,7 +164,8 @@ const signalMessageRules = {
   signal: signalRow(meshLimits.signalEveryMs),
 };
 
-export type TraceMessageType = keyof typeof traceMessageRules;
+/** Those with a schema. */
+export type TraceMessageType = Exclude<keyof typeof traceMessageRules, 'traceDelta'>;
 export type WorkerMessageType = keyof typeof workerMessageRules;
 export type LinkMessageType = keyof typeof linkRows;
 /** The name of a row. Activities add their own, so the compiler does not know them all. */

@@ -136,27 +136,30 @@ export class RoomMessenger {
   }
 
   /** Sends to everybody; or only to all linked members, if the table lets the message travel no further. */
-  broadcast(section: FrameSection): void {
+  broadcast(section: FrameSection, except?: ReadonlySet<MemberId>): void {
     if (!this.#isSendable(section)) return;
     const { mesh, guard } = this.#options;
     const isRelayed = isRelayable(this.#messageOf(section).rule, null);
     for (const peer of isRelayed ? this.#direct() : this.linked()) {
+      if (except?.has(peer)) continue;
       guard.sent(peer, section);
       mesh.send(peer, [section]);
     }
     if (this.clusterMembers) void this.#write(section, null);
   }
 
-  /**
-   * Sends a batch of trace to every screen, as soon as its link is idle. In a small room hidden pages get it too, so
-   * that they can show all of it later.
-   */
-  sendToScreens(section: FrameSection): void {
-    if (!this.#isSendable(section)) return;
+  /** Who gets this tab's trace over a link. In a small room hidden pages do too, so that they can show all of it later. */
+  screens(): readonly MemberId[] {
     const screens = this.#direct();
     const isSmall = screens.length < limits.smallRoomMax;
-    const seen = isSmall ? screens : screens.filter((peer) => !this.unseen.has(peer));
-    this.#traces.add(seen, section, this.#options.self);
+    return isSmall ? screens : screens.filter((peer) => !this.unseen.has(peer));
+  }
+
+  /** Sends a batch of trace to every screen, as soon as its link is idle. */
+  sendToScreens(section: FrameSection, except?: ReadonlySet<MemberId>): void {
+    if (!this.#isSendable(section)) return;
+    const screens = this.screens().filter((peer) => !except?.has(peer));
+    this.#traces.add(screens, section, this.#options.self);
     if (this.clusterMembers) void this.#write(section, null);
   }
 

@@ -42,7 +42,8 @@ export const routineTraceEventsMax = 16;
 export class TracePublisher<M, S, N> {
   readonly #protocol: ProtocolOutline<M, S, N>;
   readonly #cluster: string;
-  readonly #voters: number;
+  /** By the last summary: a cluster may grow. */
+  #voters: number;
   readonly #incarnation: number;
   readonly #tally: MessageTally<M>;
   #notable: TraceEvent<M, N>[] = [];
@@ -112,6 +113,7 @@ export class TracePublisher<M, S, N> {
     { at, lamport, heard }: Pick<LogicalClock, 'lamport' | 'heard'> & { readonly at: number },
     digests: readonly ExecutedDigest[] = [],
   ): Uint8Array {
+    this.#voters = summary.configuration.voters.length;
     const head = JSON.stringify({
       type: 'steps',
       cluster: this.#cluster,

@@ -25,8 +25,10 @@
     readonly header: TimeBarHeader | null;
     /** Says where a simulated cluster stands. */
     readonly status?: Snippet | undefined;
+    /** The screen has got only some of the messages of a large cluster. */
+    readonly isCoarse?: boolean | undefined;
   }
-  const { header, status }: Props = $props();
+  const { header, status, isCoarse = false }: Props = $props();
   const current = getTimeTravel();
   const timeTravel = $derived(current());
 
@@ -75,6 +77,7 @@
     {:else}
       <b>Live</b> <span>drag to look back</span>
     {/if}
+    {#if isCoarse}<span class="coarse">A large room: you see only some messages.</span>{/if}
   </p>
   {#if past && header?.facilitator}
     <button type="button" aria-pressed={timeTravel.isShared} onclick={() => timeTravel.share()}>
@@ -108,6 +111,10 @@
 
   p span {
     color: var(--ink-soft);
+  }
+
+  p > .coarse {
+    display: block;
   }
 
   b {

@@ -78,6 +78,12 @@
     if (runsOwnFiles) inspector.suggest('Replica');
   });
 
+  $effect(() => {
+    const { setInspecting } = actions;
+    setInspecting(inspector.isOpen);
+    return () => setInspecting(false);
+  });
+
   let layout: RoomLayout;
   let controls = $state<Dock>();
   let sheet = $state<RoomSheet | null>(null);
@@ -112,7 +118,7 @@
   bind:this={layout}
   {picture}
   {inspector}
-  timeBar={{ header }}
+  timeBar={{ header, isCoarse: view.isPastCoarse }}
   steps={pendingSteps ? stepsByHand : undefined}
 >
   {#snippet bar()}

@@ -59,6 +59,7 @@ export class LiveCluster {
 
   /** Applies everything that can be shown at `now`. With `Infinity`, nothing waits any longer. */
   advance(now: number, shownAt = now): void {
+    this.#order.patienceMs = causalWaitMsOf(this.#epoch.membership.voters.length);
     this.tracker.addCut(this.#order.next(now), shownAt);
   }
 

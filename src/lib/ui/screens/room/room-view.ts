@@ -27,6 +27,8 @@ export interface RoomView extends StagePicture, ControlsView, LobbyView, PeopleS
   readonly events: readonly EventLogLine[];
   /** The space–time diagram; `null` before the first epoch. */
   readonly steps: SpaceTimeView | null;
+  /** Whether this screen gets only some of the other replicas' messages while its inspector is closed. */
+  readonly isPastCoarse: boolean;
   /** `null` unless the room is played by hand. */
   readonly pendingSteps: PendingStepsView<ManualStep> | null;
   readonly files: RoomFilesState;
@@ -51,5 +53,7 @@ export interface RoomActions extends FacilitatorActions, RoomMoveActions, Replic
   saveRun(options: SaveRunOptions): Promise<SavedRunHeader['missing']>;
   /** These seats run the sample in place of their files. For other seats than its own, the tab must be a facilitator's. */
   readonly giveSample: (seats: readonly ReplicaId[]) => void;
+  /** An open inspector gets the full trace of each replica. */
+  readonly setInspecting: (isInspecting: boolean) => void;
   leave(): void;
 }

@@ -80,7 +80,7 @@ type Ready = ReadonlyMap<ReplicaId, readonly Waiting[]>;
 
 export class CausalOrderBuffer {
   readonly #self: ReplicaId;
-  readonly patienceMs: number;
+  patienceMs: number;
   readonly #hearsDespiteCut: (id: ReplicaId) => boolean;
   readonly #seats = new Map<ReplicaId, Seat>();
   /** The time of the last step that was shown. */

@@ -1,0 +1,70 @@
+/** Asks the replicas for the detail that this screen shows, and decodes their deltas (trace-sender.ts). */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
+import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
+import { classifySection, type ClassifiedSection } from '../guard/sections.ts';
+import type { RoomMessage, TraceDetail } from '../messages.ts';
+import type { RoomSession } from '../session.ts';
+import { decodeDelta } from './delta.ts';
+
+/** The shortest time between two requests for a keyframe of one replica, in ms. */
+const askAgainMs = 1_000;
+const newline = 0x0a;
+
+export class TraceReceiver {
+  readonly #session: RoomSession;
+  /** By replica: its last text. */
+  readonly #bases = new BoundedMap<MemberId, Uint8Array>(2 * limits.votersMax, 'write');
+  readonly #askedAt = new MemberMap<number>();
+  #detail: TraceDetail = 'brief';
+
+  constructor(session: RoomSession) {
+    this.#session = session;
+  }
+
+  /** Only the replicas of a large cluster send less than the full trace. */
+  want(detail: TraceDetail): void {
+    if (detail === this.#detail) return;
+    this.#detail = detail;
+    for (const message of this.catchUpMessages()) this.#session.router.broadcast(message);
+  }
+
+  catchUpMessages(): readonly RoomMessage[] {
+    return [{ type: 'detailWanted', detail: this.#detail }];
+  }
+
+  onDelta(from: MemberId, { body, rule }: ClassifiedSection): void {
+    const base = this.#bases.get(from);
+    const decoded = decodeDelta(body, base, rule.kB * 1_000);
+    if (decoded.type === 'malformed') return this.#session.guard.budgets.refuse(from, 'invalid');
+    if (decoded.type === 'other base') return this.#askForKeyframe(from);
+    const { text } = decoded;
+    // The answer to a second request may repeat a text that has arrived meanwhile.
+    if (base?.length === text.length && base.every((byte, i) => byte === text[i])) return;
+    this.#bases.set(from, text);
+    const end = text.indexOf(newline);
+    this.#receive(from, 'steps', end < 0 ? text : text.subarray(0, end));
+    // A keyframe may come later than a newer report.
+    if (end >= 0 && decoded.type === 'delta')
+      this.#receive(from, 'machine', text.subarray(end + 1));
+  }
+
+  /** Each line passes the guard under its own row. */
+  #receive(from: MemberId, type: 'steps' | 'machine', bytes: Uint8Array): void {
+    const { guard, relays } = this.#session;
+    const section = { kind: 'trace', bytes } as const;
+    if (classifySection(section, guard.table)?.type === type)
+      relays.messenger.onSection(from, section);
+    else guard.budgets.refuse(from, 'invalid');
+  }
+
+  /** A cut, a reload or a new link has lost a delta. */
+  #askForKeyframe(from: MemberId): void {
+    const { options, router } = this.#session;
+    const now = options.clock.now();
+    if (now - (this.#askedAt.get(from) ?? -Infinity) < askAgainMs) return;
+    this.#askedAt.set(from, now);
+    router.send(from, { type: 'keyframeWanted' });
+  }
+}

@@ -1,0 +1,119 @@
+/**
+ * Sends this replica's trace to the other screens. In a large cluster, each screen gets the detail that it has asked
+ * for, as a delta (delta.ts). The text of a delta has two lines: the batch, and the report of the machine.
+ */
+import { utf8ToBytes } from '@noble/hashes/utils.js';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import type { TraceBatch } from '#runtime/host/trace-wire.ts';
+import type { TimerHandle } from '#runtime/tab/clock.ts';
+import type { EpochRun } from '../epoch/epoch-run.ts';
+import { encodeSection, sectionOfBody } from '../guard/sections.ts';
+import type { TraceDetail } from '../messages.ts';
+import type { RoomSession } from '../session.ts';
+import { briefBatchOf } from './brief-trace.ts';
+import { encodeDelta } from './delta.ts';
+
+/** A running replica publishes a batch every 2 s. After this long without one, in ms, its page reports by itself. */
+const overdueMs = 2_500;
+
+/** The newest text of one detail. */
+interface Sent {
+  readonly text: Uint8Array;
+  readonly receivers: Set<MemberId>;
+  /** Made when the first screen needs it. */
+  keyframe?: Uint8Array | null;
+  /** The receivers that were sent the keyframe. */
+  readonly withKeyframe: Set<MemberId>;
+}
+
+export class TraceSender {
+  /** The screens that get the regular report of the machine with the trace. */
+  readonly served = new Set<MemberId>();
+  readonly #session: RoomSession;
+  readonly #wanted = new MemberMap<TraceDetail>();
+  readonly #sent = new Map<TraceDetail, Sent>();
+  #overdue: TimerHandle | null = null;
+
+  constructor(session: RoomSession) {
+    this.#session = session;
+  }
+
+  /** It holds from the next batch on. */
+  onDetailWanted(from: MemberId, detail: TraceDetail): void {
+    this.#wanted.set(from, detail);
+  }
+
+  /** A screen gets only what it was sent already, and each keyframe only once. */
+  onKeyframeWanted(from: MemberId): void {
+    for (const sent of this.#sent.values()) {
+      if (sent.receivers.has(from) && !sent.withKeyframe.has(from)) this.#sendKeyframe(from, sent);
+    }
+  }
+
+  /** @param batch what `bytes` decode to; `null` if they do not */
+  send(run: EpochRun, bytes: Uint8Array, batch: TraceBatch<unknown> | null): void {
+    this.served.clear();
+    if (batch && run.membership.isLarge) {
+      const { protocol, voters } = run.setting;
+      this.#sendDeltas('full', batch);
+      this.#sendDeltas('brief', briefBatchOf(batch, protocolNamed(protocol), voters));
+      this.#expectNextBatch();
+    }
+    this.#session.relays.messenger.sendToScreens(sectionOfBody('steps', bytes), this.served);
+  }
+
+  #sendDeltas(detail: TraceDetail, batch: TraceBatch<unknown>): void {
+    const { relays, reporter } = this.#session;
+    const { messenger } = relays;
+    const screens = messenger
+      .screens()
+      .filter((id) => (this.#wanted.get(id) ?? 'brief') === detail);
+    const before = this.#sent.get(detail);
+    this.#sent.delete(detail);
+    if (screens.length === 0) return;
+    const lines = [batch, reporter.publicReport()].flatMap((one) =>
+      one ? JSON.stringify(one) : [],
+    );
+    const text = utf8ToBytes(lines.join('\n'));
+    const sent: Sent = { text, receivers: new Set(screens), withKeyframe: new Set() };
+    this.#sent.set(detail, sent);
+    const delta = before && encodeDelta(text, before.text);
+    for (const id of screens) {
+      const hasBase = delta && before.receivers.has(id);
+      if (hasBase) messenger.send(id, [sectionOfBody('traceDelta', delta)]);
+      if (hasBase || this.#sendKeyframe(id, sent)) this.served.add(id);
+    }
+  }
+
+  /** Returns `false` if the text is too long for a keyframe. The report in it may be old, so the current one follows. */
+  #sendKeyframe(to: MemberId, sent: Sent): boolean {
+    const { relays, reporter } = this.#session;
+    if (sent.keyframe === undefined) sent.keyframe = encodeDelta(sent.text);
+    if (sent.keyframe === null) {
+      sent.receivers.delete(to);
+      return false;
+    }
+    sent.withKeyframe.add(to);
+    const report = reporter.publicReport();
+    relays.messenger.send(to, [
+      sectionOfBody('traceDelta', sent.keyframe),
+      ...(report ? [encodeSection(report)] : []),
+    ]);
+    return true;
+  }
+
+  #expectNextBatch(): void {
+    const { options, reporter } = this.#session;
+    this.cancelTimer();
+    this.#overdue = options.clock.setTimeout(() => {
+      this.served.clear();
+      reporter.report();
+    }, overdueMs);
+  }
+
+  cancelTimer(): void {
+    if (this.#overdue !== null) this.#session.options.clock.clear(this.#overdue);
+  }
+}

@@ -18,6 +18,7 @@ import {
   followTerm,
   type Progress,
   type Raft,
+  recordNext,
   refuseStale,
   startProbe,
   startSnapshot,
@@ -115,7 +116,7 @@ export function onRefusalDuringTransfer(
   sendPieces(raft, from, progress);
 }
 
-/** The follower says how much it holds. Once it has all of it, the leader probes from the entry after the snapshot. */
+/** The follower says how much it holds. Once it has all of it, the leader sends the entries after the snapshot. */
 export function recordPiece(
   raft: Raft,
   from: ReplicaId,
@@ -124,7 +125,11 @@ export function recordPiece(
 ): void {
   const { transfer } = progress;
   if (transfer?.snapshot.lastIncludedIndex !== lastIncludedIndex) return;
-  if (installed) return startProbe(progress, progress.matchIndex + 1);
+  if (installed) {
+    startProbe(progress, progress.matchIndex + 1);
+    // K24: the logs match here. A probe would be sent again for the answer to an earlier heartbeat.
+    return recordNext(progress, progress.nextIndex);
+  }
   if (offset > transfer.snapshot.data.length) return;
   if (offset > transfer.held) transfer.stalled = 0;
   transfer.held = offset;

@@ -232,7 +232,11 @@ describe('leader', () => {
     bench.receive(ben, held(limits.snapshotCharactersMax));
     expect(progressOf(bench, ben).transfer?.held).toBe(5);
     bench.receive(ben, held(0, true));
-    expect(progressOf(bench, ben)).toMatchObject({ matchIndex: 6, mode: 'probe', transfer: null });
+    expect(progressOf(bench, ben)).toMatchObject({
+      matchIndex: 6,
+      mode: 'replicate',
+      transfer: null,
+    });
   });
 
   test('a snapshot is sent to its end, even if the leader takes a newer one', () => {
@@ -265,10 +269,16 @@ describe('leader', () => {
     expect(progressOf(bench, ben)).toMatchObject({ mode: 'snapshot', nextIndex: 7 });
 
     const effects = bench.receive(ben, held(0, true));
-    expect(progressOf(bench, ben)).toMatchObject({ mode: 'probe', matchIndex: 6, nextIndex: 7 });
+    expect(progressOf(bench, ben)).toMatchObject({
+      mode: 'replicate',
+      matchIndex: 6,
+      nextIndex: 9,
+    });
     expect(messagesSentTo(effects, ben)).toMatchObject([
       { type: 'AppendEntries', prevLogIndex: 6 },
     ]);
+    // K24: the answer to an earlier heartbeat does not bring the entries again.
+    expect(messagesSentTo(bench.receive(ben, appendAck(2, 6)), ben)).toEqual([]);
     bench.receive(ben, appendAck(2, 8));
     expect(bench.state.commitIndex).toBe(8);
   });

@@ -3,7 +3,8 @@
  * speed (K23).
  *
  * - It asks all other replicas, each for different pieces. Each piece that arrives earns its sender two more questions.
- * - At the end, a replica that has given all its pieces is asked for one that others still owe.
+ * - At the end, a replica that has given all its pieces is asked for one that others still owe. Only a few such
+ *   duplicates are asked for at a time, because the pieces may be arriving over a narrow link (K24).
  * - A replica that lacks the state offers its own, and is asked for that one. The first whole state wins. So an old state
  *   that only a liar has delays nothing.
  */
@@ -41,6 +42,10 @@ interface Source<P> {
   given: number;
   /** It has sent no piece since the last timeout. */
   isSilent: boolean;
+  /** How often a timeout has asked it since its last piece. */
+  retries: number;
+  /** Since its last piece and the last timeout, it was asked for a piece that was owed already. */
+  owesDuplicate: boolean;
 }
 
 export interface Downloads<P> {
@@ -60,6 +65,9 @@ export interface PieceQuestion {
 
 /** The pieces that a source is asked for at first, and for each that it sends. So its share doubles in a round trip. */
 const piecesPerQuestion = 2;
+
+/** The sources of one state that may owe a duplicate. Silent ones lose their place at the next timeout. */
+const duplicatesMax = 3;
 
 export function noDownloads<P>(): Downloads<P> {
   return { sources: new Map(), offerers: new Set() };
@@ -83,6 +91,11 @@ export function isFetching<P>({ sources }: Downloads<P>, checkpoint: number): bo
   return [...sources.values()].some(({ download }) => download.checkpoint === checkpoint);
 }
 
+/** Whether no state is being fetched, and none was offered since the last timeout. */
+export function isIdle<P>({ sources, offerers }: Downloads<P>): boolean {
+  return sources.size === 0 && offerers.size === 0;
+}
+
 interface Offered<P> {
   readonly from: ReplicaId;
   readonly offer: Offer<P>;
@@ -103,7 +116,14 @@ export function takeOffer<P>(
   const download = known ?? beginDownload(offer, own ? [own, ...running] : [...running]);
   const unasked = known ? [] : others.filter((id) => id !== from && !sources.has(id));
   return [from, ...unasked].flatMap((id) => {
-    const source: Source<P> = { download, owed: [], given: 0, isSilent: false };
+    const source: Source<P> = {
+      download,
+      owed: [],
+      given: 0,
+      isSilent: false,
+      retries: 0,
+      owesDuplicate: false,
+    };
     sources.set(id, source);
     return ask(id, source, nextPieces(downloads, source));
   });
@@ -163,21 +183,29 @@ export function takePiece<P>(
   // A source answers in order, so the pieces that it owes from before are probably lost.
   source.owed = source.owed.slice(source.owed.indexOf(piece) + 1);
   source.isSilent = false;
+  source.retries = 0;
+  source.owesDuplicate = false;
   return { type: 'incomplete', questions: ask(from, source, nextPieces(downloads, source)) };
 }
 
 /**
- * Asks each silent source for one more piece. If its link is only slow, nothing comes twice. If messages were lost, the
- * answer shows that.
+ * Asks each idle or silent source for one more piece; for duplicates they take turns. If its link is only slow, little
+ * comes twice. If messages were lost, the answer shows that.
  */
 export function askAfterTimeout<P>(downloads: Downloads<P>): PieceQuestion[] {
-  downloads.offerers.clear();
-  return [...downloads.sources].flatMap(([id, source]) => {
-    const { download, isSilent } = source;
+  const { sources, offerers } = downloads;
+  offerers.clear();
+  const due = [...sources].filter(([, { isSilent, owed }]) => isSilent || owed.length === 0);
+  for (const source of sources.values()) {
     source.isSilent = true;
-    if (!isSilent) return [];
-    const free = takeFreePieces(downloads, download, 1);
-    return ask(id, source, free.length > 0 ? free : leastOwed(downloads, download));
+    source.owesDuplicate = false;
+  }
+  due.sort(([, a], [, b]) => a.retries - b.retries || a.owed.length - b.owed.length);
+  return due.flatMap(([id, source]) => {
+    const free = takeFreePieces(downloads, source.download, 1);
+    const pieces = free.length > 0 ? free : takeDuplicate(downloads, source);
+    source.retries += pieces.length;
+    return ask(id, source, pieces);
   });
 }
 
@@ -187,10 +215,11 @@ function ask<P>(to: ReplicaId, source: Source<P>, pieces: readonly number[]): Pi
 }
 
 /** Free pieces, as far as the source has room for them. If it would be idle otherwise, one that others owe. */
-function nextPieces<P>(downloads: Downloads<P>, { download, owed }: Source<P>): number[] {
+function nextPieces<P>(downloads: Downloads<P>, source: Source<P>): number[] {
+  const { download, owed } = source;
   const count = Math.min(piecesPerQuestion, limits.chunksInFlightMax - owed.length);
   const free = takeFreePieces(downloads, download, count);
-  return free.length > 0 || owed.length > 0 ? free : leastOwed(downloads, download);
+  return free.length > 0 || owed.length > 0 ? free : takeDuplicate(downloads, source);
 }
 
 /** Up to `count` missing pieces that nobody owes. Those that seem lost come last, since they may only be late. */
@@ -210,8 +239,14 @@ function takeFreePieces<P>(
   return [...missing].filter((piece) => !owed.has(piece)).slice(0, count);
 }
 
-/** The missing piece that the fewest sources owe, as a list of one. */
-function leastOwed<P>(downloads: Downloads<P>, download: Download<P>): number[] {
+/** The missing piece that the fewest sources owe, as a list of one; or none, if enough duplicates are owed. */
+function takeDuplicate<P>(downloads: Downloads<P>, source: Source<P>): number[] {
+  const { download } = source;
+  const owing = [...downloads.sources.values()].filter(
+    (one) => one.download === download && one.owesDuplicate,
+  );
+  if (owing.length >= duplicatesMax) return [];
+  source.owesDuplicate = true;
   const owed = owedOf(downloads, download);
   const times = (piece: number): number => owed.filter((other) => other === piece).length;
   return [...download.missing].toSorted((a, b) => times(a) - times(b)).slice(0, 1);

@@ -145,3 +145,12 @@ test('the pieces of f replicas are no progress, and make none of them the fastes
   asker.give(1, 0);
   expect(judged()).toEqual([1, r(2)]);
 });
+
+test('[K24] of many replicas only three are asked for duplicates, and three others after each timeout', () => {
+  const downloads = noDownloads<null>();
+  const offer = { checkpoint: 8, proof: null, pieceDigests: stateOf(1).pieceDigests };
+  const first = takeOffer(downloads, { from: r(1), offer, others: roster(25).slice(1), own: null });
+  const asked = [first, askAfterTimeout(downloads), askAfterTimeout(downloads)];
+  expect(asked.map(({ length }) => length)).toEqual([4, 3, 3]);
+  expect(new Set(asked.flat().map(({ to }) => to)).size).toBe(10);
+});

@@ -11,6 +11,8 @@ import {
 import { latestConfiguration } from '#protocols/shared/log/log.ts';
 import { collect } from '#protocols/shared/log/pieces.ts';
 import { restore as restoreService } from '#protocols/shared/log/execution.ts';
+import { sizeOf } from '#protocols/shared/kit/answer-sizes.ts';
+import { initialWindow, resizeWindow, sizeToAsk } from '#protocols/shared/log/fetch-window.ts';
 import { persistSnapshot } from './durable.ts';
 import { endProposals, forgetVotes, learn } from './execution.ts';
 import { stepDown } from './multi/leader-change.ts';
@@ -42,6 +44,9 @@ export function sendDecidedUpTo(paxos: Paxos, asker: ReplicaId): void {
   if (asker !== self) send(paxos, [asker], { type: 'Decided', votes: [], decidedUpTo });
 }
 
+/** The fetch timer and two polls: at the Wi-Fi pace, a full message takes about that long at 30 kB/s. */
+const timeoutsBeforePoll = 3;
+
 /** SP8: asks the next of the other replicas for decisions, and sets the timer for the poll after that. */
 export function pollNextReplica(paxos: Paxos): void {
   const { state } = paxos;
@@ -49,9 +54,12 @@ export function pollNextReplica(paxos: Paxos): void {
   const next = others[state.polls % others.length];
   state.polls++;
   armRandomTimeout(paxos, timers.poll);
-  // Another replica's snapshot would displace the one that is arriving. Any other Fetch may be going over a cut link.
-  const isLoading = state.incoming !== null && state.running.has(timers.fetch);
-  if (next && !isLoading) fetchFrom(paxos, next);
+  // Another replica would send again what is arriving, or displace it by its own snapshot. So in the middle of a
+  // transfer, a poll only counts as a timeout, unless the source stays silent (K24).
+  const { fetchWindow } = state;
+  const isLoading = fetchWindow.timeoutsMin !== null && fetchWindow.timeouts < timeoutsBeforePoll;
+  if (!isLoading && next) fetchFrom(paxos, next);
+  else if (!state.running.has(timers.fetch)) fetchWindow.timeouts++;
 }
 
 // ── Fetching them ───────────────────────────────────────────────────────────────────────────────────────────────────
@@ -65,37 +73,40 @@ export function fetchUpTo(paxos: Paxos, from: ReplicaId, upTo: number): void {
 }
 
 function fetchFrom(paxos: Paxos, from: ReplicaId): void {
-  const { decidedUpTo, incoming } = paxos.state;
+  const { decidedUpTo, incoming, fetchWindow } = paxos.state;
+  const size = sizeToAsk(fetchWindow);
   const of = incoming?.of ?? 0;
   const offset = incoming?.data.length ?? 0;
-  send(paxos, [from], { type: 'Fetch', slot: decidedUpTo + 1, of, offset });
+  send(paxos, [from], { type: 'Fetch', slot: decidedUpTo + 1, of, offset, size });
 }
 
 /** Sends one message with the decisions from the requested slot onwards, if there are any. Our addition to §2.3. */
 export function onFetch(paxos: Paxos, from: ReplicaId, message: Message<'Fetch'>): void {
   const { snapshot, decided, decidedUpTo } = paxos.state;
-  const { slot, of, offset } = message;
+  const { slot, of, offset, size } = message;
   if (slot > decidedUpTo) return;
-  if (decided.has(slot)) return sendVotes(paxos, from, slot);
+  if (decided.has(slot)) return sendVotes(paxos, from, message);
   if (!snapshot) return;
-  const wanted = { after: slot - 1, snapshot: of, offset };
+  const wanted = { after: slot - 1, snapshot: of, offset, size };
   const served = servePiece(paxos, from, wanted, { position: snapshot.slot, snapshot });
   if (!served) return;
   const index = served.snapshot.lastIncludedIndex;
   send(paxos, [from], { type: 'Snapshot', of: served.position, index, ...served.piece });
 }
 
-function sendVotes(paxos: Paxos, to: ReplicaId, slot: number): void {
+function sendVotes(paxos: Paxos, to: ReplicaId, { slot, size }: Message<'Fetch'>): void {
   const { decided, decidedUpTo } = paxos.state;
   const votes: Vote[] = [];
   let bytes = 0;
+  let room = size;
   for (let at = slot; at <= decidedUpTo && votes.length < limits.slotsUndecidedMax; at++) {
     const vote = decided.get(at);
     if (!vote) break;
-    const size = valueBytes(vote.value);
+    const voteBytes = valueBytes(vote.value);
+    room -= sizeOf(vote);
     // The first vote is sent whatever its size.
-    if (votes.length > 0 && bytes + size > listBytesMax) break;
-    bytes += size;
+    if (votes.length > 0 && (room < 0 || bytes + voteBytes > listBytesMax)) break;
+    bytes += voteBytes;
     votes.push(vote);
   }
   const after = slot - 1;
@@ -109,9 +120,15 @@ export function onDecided(paxos: Paxos, from: ReplicaId, message: Message<'Decid
   const { state } = paxos;
   const before = state.decidedUpTo;
   learn(paxos, message.votes);
-  if (state.decidedUpTo > before) cancelTimer(paxos, timers.fetch);
+  if (state.decidedUpTo > before) {
+    cancelTimer(paxos, timers.fetch);
+    if (state.decidedUpTo < message.decidedUpTo) resizeWindow(state.fetchWindow, sizeOf(message));
+    else state.fetchWindow = initialWindow();
+  }
   if (state.incoming && state.incoming.of <= state.decidedUpTo) state.incoming = null;
-  fetchUpTo(paxos, from, message.decidedUpTo);
+  // A repeated answer leads to no new question, or questions would multiply (K24).
+  const isRepeated = (message.votes.at(-1)?.slot ?? Infinity) <= before;
+  if (!isRepeated) fetchUpTo(paxos, from, message.decidedUpTo);
 }
 
 // ── Snapshots ───────────────────────────────────────────────────────────────────────────────────────────────────────
@@ -129,6 +146,7 @@ export function onSnapshot(paxos: Paxos, from: ReplicaId, piece: Message<'Snapsh
   if (incoming?.of !== of) return;
   const isNext = collect(incoming, piece);
   if (!isNext) return;
+  resizeWindow(state.fetchWindow, sizeOf(piece));
   if (incoming.done) {
     state.incoming = null;
     if (!restoreSnapshot(paxos, of, index, incoming.data)) return;

@@ -81,8 +81,11 @@ export const messageSchema = v.variant('type', [
   message('Refused', { ballot: int, slot: int, promised: int }),
   /** These votes are chosen. */
   message('Decided', { votes, decidedUpTo: int }),
-  /** Asks for the decided slots from `slot` on. The sender has `offset` characters of the snapshot of slot `of`. */
-  message('Fetch', { slot: int, of: int, offset: int }),
+  /**
+   * Asks for the decided slots from `slot` on, as far as they fit into `size` (K24). The sender has `offset` characters of
+   * the snapshot of slot `of`.
+   */
+  message('Fetch', { slot: int, of: int, offset: int, size: int }),
   /** A piece of the snapshot of slot `of` and command `index`. */
   message('Snapshot', { of: countSchema, index: countSchema, ...pieceFields }),
   /** SP10: `value` has lost `slot`. Asks the receiver to propose it before its own next value. */

@@ -157,7 +157,7 @@ function protocolOf(
     tagline: 'The higher ballot wins',
     promise: 'For replicas that crash: the original, in which any replica may propose at any time.',
     form: { of: 'Paxos', title, why },
-    version: 3,
+    version: 4,
     message: messageSchema,
     codec,
     clientMessage: clientRequestSchema,

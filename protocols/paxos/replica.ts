@@ -123,6 +123,7 @@ function onTimeout(paxos: Paxos, form: Form, timer: string): void {
   const wasRunning = state.running.delete(timer);
   if (!wasRunning) return;
   if (timer === timers.answers) state.answered.clear();
+  else if (timer === timers.fetch) state.fetchWindow.timeouts++;
   else form.timeout(paxos, timer);
 }
 

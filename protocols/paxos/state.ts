@@ -15,6 +15,7 @@ import {
   type LogState,
   type Snapshot as LogSnapshot,
 } from '#protocols/shared/log/state.ts';
+import { type FetchWindow, initialWindow } from '#protocols/shared/log/fetch-window.ts';
 import type { PaxosNote } from './events.ts';
 import type { PaxosMessage, Value, Vote } from './messages.ts';
 import type { Rules, Setting } from './rules.ts';
@@ -143,6 +144,8 @@ export interface PaxosState extends LogState {
   snapshot: Snapshot | null;
   /** The part that it has of another replica's snapshot of slot `of`. */
   incoming: (Collected & { readonly of: number }) | null;
+  /** K24: it begins anew whenever this replica has fetched all that its source has. */
+  fetchWindow: FetchWindow;
   readonly receivers: Receivers;
   /** How often it has asked another replica for decisions (SP8). */
   polls: number;
@@ -209,6 +212,7 @@ export function initialState(context: ReplicaContext, setting: Setting): PaxosSt
     unstored: [],
     receivers: new Map(),
     incoming: null,
+    fetchWindow: initialWindow(),
     proposer: null,
     multiProposer: null,
     seen: 0,

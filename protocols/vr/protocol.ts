@@ -97,7 +97,7 @@ export const vr: Protocol<VrMessage, VrState, VrNote> = {
   promise:
     'For replicas that crash. Nobody is elected: they lead in turn, and can even do without disks.',
   terms,
-  version: 2,
+  version: 3,
   message: messageSchema,
   codec,
   counts,

@@ -221,6 +221,7 @@ function onTimeout(vr: Vr, timer: string): void {
 /** Sends again what has got no answer. The paper assumes this in §4, and does not describe it. */
 function onRepeatTimeout(vr: Vr): void {
   const { role, copy } = vr.state;
+  if (copy) copy.window.timeouts++;
   if (role.name === 'changing') repeatViewChange(vr, role);
   else if (copy) askForMore(vr, copy);
   else if (role.name === 'recovering') sendRecovery(vr);

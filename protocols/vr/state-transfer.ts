@@ -67,9 +67,13 @@ export function onGetState(vr: Vr, from: ReplicaId, message: Message<'GetState'>
 
 /** §5.2: adds the part to the copy, if it comes from the replica that was asked in this view (VR13, VR14). */
 export function onNewState(vr: Vr, from: ReplicaId, message: Message<'NewState'>): void {
-  const { copy, currentTerm: view } = vr.state;
-  if (message.view !== view || copy?.from !== from) return;
-  addLaterPart(vr, copy, message.log);
+  const { state } = vr;
+  const copy = state.copy ?? state.interruptedCopy;
+  if (message.view !== state.currentTerm || copy?.from !== from) return;
+  const isUseful = addPart(copy, message.log);
+  if (!isUseful) return;
+  state.copy = copy;
+  continueCopy(vr, copy);
 }
 
 /** Nothing was asked yet, so the replica goes on even if it cannot use `part`. */

@@ -84,6 +84,8 @@ export interface VrState extends LogState {
   slowViews: number;
   /** The log of `currentTerm` that it is fetching. Its own log stays as it is until the copy is complete. */
   copy: Copy | null;
+  /** K24: the copy that it left in this role and view, because the primary seemed silent. A late part resumes it. */
+  interruptedCopy: Copy | null;
   /** The highest incarnation that it knows of each replica (VR19). Replaced, never changed. */
   lives: readonly number[];
   readonly receivers: Receivers;
@@ -116,6 +118,7 @@ export function initialState(context: ReplicaContext): VrState {
     nextViewVotes: new Set(),
     slowViews: 0,
     copy: null,
+    interruptedCopy: null,
     lives: voters.map(() => 0),
     receivers: new Map(),
     ...initialLogState(context),
@@ -190,6 +193,7 @@ export function changeRole(vr: Vr, role: VrState['role']): void {
   state.role = role;
   state.leaderId = isNormal ? rules.primaryOf(state.currentTerm, state.voters) : null;
   state.copy = null;
+  state.interruptedCopy = null;
   state.nextViewVotes.clear();
   if (isNormal) state.slowViews = 0;
   for (const timer of Object.values(timers)) effects.push({ type: 'cancelTimer', timer });

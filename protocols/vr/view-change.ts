@@ -37,7 +37,10 @@ export function onPatienceTimeout(vr: Vr): void {
   if (!state.nextViewVotes.has(state.self)) note(vr, { note: 'viewWanted', view });
   state.leaderId = null;
   // Its questions would tell a primary that it no longer hears that a majority still follows it.
-  if (state.copy?.from === rules.primaryOf(state.currentTerm, state.voters)) state.copy = null;
+  if (state.copy?.from === rules.primaryOf(state.currentTerm, state.voters)) {
+    state.interruptedCopy = state.copy;
+    state.copy = null;
+  }
   armPatience(vr);
   send(vr, vr.others, { type: 'StartViewChange', view, entered: false });
   addVoteForNextView(vr, state.self);

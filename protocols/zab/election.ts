@@ -30,6 +30,8 @@ export function startElection(zab: Zab, reason: ReasonOf<ZabNote, 'looking'>): v
   const looking = initialLooking();
   // ZB10: its last election did not lead to a broadcast.
   looking.needsInvitation = state.phase !== 'broadcast' && reason !== 'started';
+  const { role } = state;
+  if (reason === 'no-leader' && role.name === 'follower' && role.copy) looking.interrupted = role;
   changeRole(zab, looking);
   note(zab, { note: 'looking', reason });
   const round = Math.min(limits.integerMax, state.vote.round + 1);

@@ -36,12 +36,18 @@ export function becomeFollower(zab: Zab, leader: ReplicaId): void {
 }
 
 /** Asks for the next part of the history, or else begins discovery. The timer repeats this while an answer is missing. */
-export function askLeader(zab: Zab, { leader, copy }: Follower): void {
+function askLeader(zab: Zab, { leader, copy }: Follower): void {
   const { currentTerm: epoch, phase } = zab.state;
   if (!copy && phase === 'broadcast') return;
   if (copy) send(zab, [leader], { type: 'GetHistory', epoch, wanted: wantedBy(copy) });
   else send(zab, [leader], { type: 'FollowerInfo', acceptedEpoch: epoch });
   armTimer(zab, 'retry');
+}
+
+/** Repeats the question that has got no answer. Our addition, since messages get lost. */
+export function onRetryTimeout(zab: Zab, follower: Follower): void {
+  if (follower.copy) follower.copy.window.timeouts++;
+  askLeader(zab, follower);
 }
 
 /** §IV, step f.1.2: promises a higher epoch to its leader, and answers with its label and its last zxid (ZB2). */
@@ -87,6 +93,15 @@ export function onNewLeader(zab: Zab, follower: Follower, message: Message<'NewL
   adoptHistory(zab, follower.leader, writes);
   armTimer(zab, 'retry');
   if (isNewLabel) note(zab, { note: 'synchronised', epoch, last: lastIndexOf(state.log) });
+}
+
+/** K24: the leader was not silent: its pings waited behind this part. The replica has promised nothing since. */
+export function resumeCopy(zab: Zab, follower: Follower, message: Message<'NewLeader'>): void {
+  if (message.epoch !== zab.state.currentTerm) return;
+  changeRole(zab, follower);
+  note(zab, { note: 'following', leader: follower.leader });
+  armTimer(zab, 'retry');
+  onNewLeader(zab, follower, message);
 }
 
 /** Up to this index, its log is known to equal the history of the leader that sent `message`. */

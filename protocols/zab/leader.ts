@@ -4,7 +4,7 @@
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { isMajority, majorityReached } from '#protocols/shared/contract/quorum.ts';
-import { partFor } from '#protocols/shared/log/catching-up.ts';
+import { firstWanted, partFor } from '#protocols/shared/log/catching-up.ts';
 import {
   entriesFrom,
   lastIndexOf,
@@ -120,7 +120,7 @@ function synchronise(zab: Zab, to: ReplicaId, lastZxid: LogPosition): void {
   const { state } = zab;
   if (to === state.self) return;
   const after = lastPositionWithin(state.log, lastZxid.index, lastZxid.term).index;
-  sendHistory(zab, to, { after, snapshot: 0, offset: 0 });
+  sendHistory(zab, to, firstWanted(after));
 }
 
 /** Sends one part of its history, unless the follower has used up its quota. */

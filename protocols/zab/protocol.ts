@@ -48,7 +48,7 @@ export const zab: Protocol<ZabMessage, ZabState, ZabNote> = {
   promise:
     'ZooKeeper’s protocol. A new leader first makes the logs of a majority equal to its own, and only then serves.',
   terms,
-  version: 2,
+  version: 3,
   message: messageSchema,
   codec,
   counts,

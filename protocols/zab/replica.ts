@@ -18,7 +18,14 @@ import {
   startElection,
 } from './election.ts';
 import type { ZabNote } from './events.ts';
-import { askLeader, becomeFollower, onBroadcast, onNewEpoch, onNewLeader } from './follower.ts';
+import {
+  becomeFollower,
+  onBroadcast,
+  onNewEpoch,
+  onNewLeader,
+  onRetryTimeout,
+  resumeCopy,
+} from './follower.ts';
 import {
   becomeProspect,
   leaderHooks,
@@ -106,7 +113,7 @@ function onTimeout(zab: Zab, timer: string): void {
       if (timer === 'election' && vote.candidate !== self) startElection(zab, 'no-result');
       return;
     case 'follower':
-      if (timer === 'retry') askLeader(zab, role);
+      if (timer === 'retry') onRetryTimeout(zab, role);
       if (timer === 'election') startElection(zab, 'no-leader');
       return;
     case 'prospect':
@@ -188,6 +195,13 @@ function receiveAsFollower(zab: Zab, from: ReplicaId, message: ToFollower): void
   const { role } = zab.state;
   // An established leader is found by its pings.
   if (role.name === 'looking' && message.type === 'Ping') return becomeFollower(zab, from);
+  if (
+    role.name === 'looking' &&
+    message.type === 'NewLeader' &&
+    role.interrupted?.leader === from
+  ) {
+    return resumeCopy(zab, role.interrupted, message);
+  }
   if (role.name !== 'follower' || role.leader !== from) return;
   switch (message.type) {
     case 'NewEpoch':

@@ -33,6 +33,8 @@ export interface Looking {
   readonly wouldFollow: Set<ReplicaId>;
   /** Whether its candidate, which may be itself, knows that a majority would follow it. Ends with its vote. */
   isMajorityConfirmed: boolean;
+  /** K24: its last role, if the leader seemed silent in the middle of a copy. A late part resumes that role. */
+  interrupted: Follower | null;
 }
 
 export interface Follower {
@@ -95,6 +97,7 @@ export function initialLooking(): Looking {
     needsInvitation: false,
     wouldFollow: new Set(),
     isMajorityConfirmed: false,
+    interrupted: null,
   };
 }
 

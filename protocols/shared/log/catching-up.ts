@@ -8,7 +8,9 @@ import { integerSchema } from '#protocols/shared/contract/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Write } from '#protocols/shared/contract/replica.ts';
+import { firstAnswerSize, firstThatFit, sizeOf } from '#protocols/shared/kit/answer-sizes.ts';
 import { replaceFrom } from './durable.ts';
+import { type FetchWindow, initialWindow, resizeWindow, sizeToAsk } from './fetch-window.ts';
 import {
   baseDuringTransfers,
   mayServeEntries,
@@ -58,12 +60,15 @@ export interface Copy {
   last: number | null;
   /** The highest commit index that a part has named. */
   commit: number;
+  /** The protocol counts a timeout here before it repeats a question. */
+  readonly window: FetchWindow;
 }
 
 export const wantedSchema = v.strictObject({
   after: integerSchema,
   snapshot: integerSchema,
   offset: integerSchema,
+  size: integerSchema,
 });
 
 export const partSchema: v.GenericSchema<unknown, CatchUpPart> = v.strictObject({
@@ -76,16 +81,31 @@ export const partSchema: v.GenericSchema<unknown, CatchUpPart> = v.strictObject(
 
 /** Up to `after` the replica's log must be known to equal that of `from`, as it does up to its commit index. */
 export function beginCopy(from: ReplicaId, after: number): Copy {
-  return { from, after, entries: [], snapshot: null, ahead: new Map(), last: null, commit: 0 };
+  return {
+    from,
+    after,
+    entries: [],
+    snapshot: null,
+    ahead: new Map(),
+    last: null,
+    commit: 0,
+    window: initialWindow(),
+  };
+}
+
+/** The first part after the index `after`, for a replica that has not asked yet. */
+export function firstWanted(after: number): Wanted {
+  return { after, snapshot: 0, offset: 0, size: firstAnswerSize };
 }
 
 /** The part that `copy` needs next. */
 export function wantedBy(copy: Copy): Wanted {
+  const size = sizeToAsk(copy.window);
   if (copy.snapshot && !copy.snapshot.done) {
     // The replica's own position is gone from the sender's log, so any index below the base asks for the snapshot.
-    return { after: 0, snapshot: copy.after, offset: copy.snapshot.data.length };
+    return { after: 0, snapshot: copy.after, offset: copy.snapshot.data.length, size };
   }
-  return { after: endOfCopy(copy), snapshot: 0, offset: 0 };
+  return { after: endOfCopy(copy), snapshot: 0, offset: 0, size };
 }
 
 /** The last index of what has arrived. */
@@ -98,9 +118,13 @@ function lacksPieces(copy: Copy): boolean {
   return copy.snapshot !== null && !copy.snapshot.done;
 }
 
-/** The entries after the index `after`, which is at least the base of the log. */
-export function partAfter({ log, commitIndex }: LogState, after: number): CatchUpPart {
-  const entries = entriesFrom(log, after + 1);
+/** The entries after the index `after`, which is at least the base of the log, as far as they fit into `size`. */
+export function partAfter(
+  { log, commitIndex }: LogState,
+  after: number,
+  size = firstAnswerSize,
+): CatchUpPart {
+  const entries = firstThatFit(entriesFrom(log, after + 1), size);
   return { after, entries, piece: null, last: lastIndexOf(log), commit: commitIndex };
 }
 
@@ -112,7 +136,7 @@ export function partFor(
 ): CatchUpPart | null {
   const { log, snapshot, commitIndex: commit } = source.state;
   if (!snapshot || wanted.after >= log.baseIndex) {
-    const part = partAfter(source.state, wanted.after);
+    const part = partAfter(source.state, wanted.after, wanted.size);
     const { after, entries } = part;
     const span = { after, last: after + entries.length, bytes: () => bytesOfEntries(entries) };
     return mayServeEntries(source, asker, span) ? part : null;
@@ -154,8 +178,10 @@ export function addPart(copy: Copy, part: CatchUpPart): boolean {
   copy.last ??= part.last;
   copy.commit = Math.max(copy.commit, part.commit);
   const hasGrown = part.piece ? addPiece(copy, part.after, part.piece) : addEntries(copy, part);
-  if (hasGrown) joinAhead(copy);
-  return hasGrown || isComplete(copy);
+  if (!hasGrown) return isComplete(copy);
+  joinAhead(copy);
+  resizeWindow(copy.window, sizeOf(part));
+  return true;
 }
 
 function addEntries(copy: Copy, part: CatchUpPart): boolean {

@@ -17,6 +17,8 @@ export interface Wanted {
   /** The position of the snapshot that has arrived in part, or 0; and how many of its characters have. */
   readonly snapshot: number;
   readonly offset: number;
+  /** The size of the answer (K24). It has one entry at least, and fills one message at most. */
+  readonly size: number;
 }
 
 /** A snapshot, and the last position that it replaces. */
@@ -71,7 +73,7 @@ export function servePiece(
   const { position, snapshot } = snapshotBegun(source, asker, wanted) ?? newest;
   const { given } = recordQuestion(source, asker, { position, snapshot, idlePeriods: 0 });
   const offset = wanted.snapshot === position ? wanted.offset : 0;
-  const piece = pieceOf(snapshot.data, offset, limits.pieceCharactersMax);
+  const piece = pieceOf(snapshot.data, offset, Math.min(wanted.size, limits.pieceCharactersMax));
   return mayGivePiece(given, position, piece) ? { position, snapshot, piece } : null;
 }
 

@@ -7,6 +7,7 @@ import { transfersTimer } from '#protocols/shared/log/transfers.ts';
 import { noop, type Value } from '#protocols/paxos/messages.ts';
 import { fastPaxos, paxos } from '#protocols/paxos/protocol.ts';
 import { timers } from '#protocols/paxos/state.ts';
+import { anySize } from '../fixtures/answer-sizes.ts';
 import { r } from '../fixtures/ids.ts';
 import {
   accept,
@@ -22,7 +23,8 @@ import {
   Y,
 } from './test-bench.ts';
 
-const fetch = (slot: number, of = 0, offset = 0) => ({ type: 'Fetch', slot, of, offset }) as const;
+const fetch = (slot: number, of = 0, offset = 0, size = anySize) =>
+  ({ type: 'Fetch', slot, of, offset, size }) as const;
 const knows = (decidedUpTo: number) => ({ type: 'Decided', votes: [], decidedUpTo }) as const;
 const large = { taker: 2, requests: longRequests(10, 2) };
 
@@ -47,14 +49,14 @@ describe('a replica that lacks decisions', () => {
     expect(bench.receive(0, knows(0)).effects).toEqual([]);
     const { sent, timers: set } = bench.receive(0, knows(3));
     expect([sent, set]).toEqual([
-      [{ ...fetch(1), to: [0] }],
+      [{ ...fetch(1, 0, 0, 20_000), to: [0] }],
       { fetch: Array(2).fill(2 * profiles.fast.heartbeatTicks) },
     ]);
     expect(bench.receive(2, knows(3)).effects).toEqual([]);
     bench.timeout(timers.fetch);
-    expect(bench.receive(2, knows(3)).sent).toEqual([{ ...fetch(1), to: [2] }]);
+    expect(bench.receive(2, knows(3)).sent).toEqual([{ ...fetch(1, 0, 0, 2_000), to: [2] }]);
     expect(bench.receive(2, { ...knows(3), votes: [vote(1, 2, X)] }).sent).toEqual([
-      { ...fetch(2), to: [2] },
+      { ...fetch(2, 0, 0, 40_000), to: [2] },
     ]);
   });
 
@@ -62,14 +64,14 @@ describe('a replica that lacks decisions', () => {
     const { giver, first, second } = pieces();
     const bench = new PaxosTestBench(paxos);
     expect(bench.receive(0, second).effects).toEqual([]);
-    expect(bench.receive(0, first).sent).toEqual([{ ...fetch(1, 2, 10), to: [0] }]);
+    expect(bench.receive(0, first).sent).toEqual([{ ...fetch(1, 2, 10, 40_000), to: [0] }]);
     for (const wrong of [first, { ...second, of: 3 }])
       expect(bench.receive(0, wrong).effects).toEqual([]);
     bench.receive(0, knows(0));
     const { notes, sent } = bench.receive(2, second);
     expect([notes, sent]).toEqual([
       [{ note: 'snapshotRestored', lastIncludedIndex: 2, from: r(2) }],
-      [{ ...fetch(3), to: [2] }],
+      [{ ...fetch(3, 0, 0, 80_000), to: [2] }],
     ]);
     expect(bench.restarted().state).toMatchObject({ decidedUpTo: 2, lastApplied: 3 });
     expect(bench.service.digest()).toBe(giver.service.digest());
@@ -79,7 +81,7 @@ describe('a replica that lacks decisions', () => {
     const { first } = pieces();
     const bench = new PaxosTestBench(paxos);
     bench.receive(0, { ...first, of: 5 });
-    expect(bench.receive(0, first).sent).toMatchObject([fetch(1, 2, 10)]);
+    expect(bench.receive(0, first).sent).toMatchObject([fetch(1, 2, 10, 80_000)]);
     bench.receive(0, decided(vote(1, 2, X), vote(2, 2, Y)));
     expect([bench.receive(0, first).effects, bench.state.incoming]).toEqual([[], null]);
   });
@@ -112,7 +114,15 @@ describe('a replica that lacks decisions', () => {
     bench.receive(2, pieces().first);
     expect(bench.timeout(timers.poll).names).toEqual([]);
     bench.timeout(timers.fetch);
-    expect(bench.timeout(timers.poll).names).toEqual(['Fetch']);
+    expect([1, 2, 3].map(() => bench.timeout(timers.poll).names)).toEqual([[], [], ['Fetch']]);
+  });
+
+  test('[K24] asks nothing after an answer that it has had already', () => {
+    const bench = new PaxosTestBench(paxos);
+    const answer = { ...knows(3), votes: [vote(1, 2, X)] };
+    bench.receive(2, answer);
+    bench.timeout(timers.fetch);
+    expect(bench.receive(0, answer).sent).toEqual([]);
   });
 
   test('[K7] takes no snapshot whose numbers leave no room to count on', () => {

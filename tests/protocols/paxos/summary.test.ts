@@ -10,6 +10,7 @@ import { codec, noop, type PaxosMessage } from '#protocols/paxos/messages.ts';
 import { fastPaxos, multiPaxos, paxos } from '#protocols/paxos/protocol.ts';
 import { deedsMax, timers } from '#protocols/paxos/state.ts';
 import { detailOf, summarize, summarizeMessage, summarizeValue } from '#protocols/paxos/summary.ts';
+import { anySize } from '../fixtures/answer-sizes.ts';
 import { c, r, request, roster, firstClientOwner, putSummary } from '../fixtures/ids.ts';
 import {
   accept,
@@ -189,7 +190,11 @@ const messages: [PaxosMessage, string, string][] = [
   ],
   [refused(2, 3), 'Refused 2 refused heavy', 'ballot ballot ballot'],
   [decided(one), 'Decided null request heavy', 'fetch fetch fetch'],
-  [{ type: 'Fetch', slot: 1, of: 0, offset: 0 }, 'Fetch null request light', 'fetch fetch fetch'],
+  [
+    { type: 'Fetch', slot: 1, of: 0, offset: 0, size: anySize },
+    'Fetch null request light',
+    'fetch fetch fetch',
+  ],
   [{ type: 'Help', slot: 1, value: X }, 'Help null request heavy', 'client client client'],
   [{ type: 'PreVote', ballot: 2 }, 'PreVote null request heavy', 'ballot ballot ballot'],
   [

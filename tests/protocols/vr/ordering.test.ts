@@ -239,7 +239,7 @@ describe('a backup', () => {
       expect(result.sent).toEqual([{ ...getState(1, 1), to: [1] }]);
       expect(result.notes).toEqual([{ note: 'stateAsked', of: r(1), view: 1, reason: 'gap' }]);
       expect(bench.receive(1, message).sent).toEqual([]);
-      expect(bench.timeout('repeat').sent).toEqual(result.sent);
+      expect(bench.timeout('repeat').sent).toEqual([{ ...getState(1, 1, 2_000), to: [1] }]);
       const filled = bench.receive(1, newState(1, catchUpPart(1, [1, 1], { commit: 2 })));
       expect(filled).toMatchObject({
         order: ['persist', 'PrepareOk'],
@@ -278,11 +278,24 @@ describe('a backup', () => {
     bench.ignores(1, newState(0, catchUpPart(0, [0, 0])));
   });
 
+  test('[K24] goes on with its copy if a part comes after it has given up on the primary', () => {
+    const bench = backupBench(2, 1);
+    bench.receive(1, heartbeat(1, 3, 0, 0));
+    bench.receive(1, newState(1, catchUpPart(0, [1], { last: 3 })));
+    bench.timeout('patience');
+    expect(bench.timeout('repeat').sent).toEqual([]);
+    bench.receive(1, newState(1, catchUpPart(1, [1, 1])));
+    expect(bench.terms).toEqual([1, 1, 1]);
+  });
+
   test('[VR13] asks for more after each useful part, and not after a repeated one', () => {
     const bench = backupBench(2, 1);
     bench.receive(1, prepare(1, 3));
     const first = newState(1, catchUpPart(0, [1], { last: 3 }));
-    expect(bench.receive(1, first)).toMatchObject({ sent: [getState(1, 1)], armed: ['repeat'] });
+    expect(bench.receive(1, first)).toMatchObject({
+      sent: [getState(1, 1, 40_000)],
+      armed: ['repeat'],
+    });
     bench.ignores(1, first);
     expect(bench.terms).toEqual([]);
   });

@@ -79,7 +79,7 @@ describe('with a disk', () => {
     expect(bench.step(wake).armed).toEqual(['patience']);
     bench.receive(1, prepare(1, 2));
     bench.step(wake);
-    expect(bench.timeout('repeat').sent).toMatchObject([getState(1, 0)]);
+    expect(bench.timeout('repeat').sent).toMatchObject([getState(1, 0, 2_000)]);
   });
 });
 

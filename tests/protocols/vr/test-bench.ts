@@ -4,6 +4,7 @@ import type { VrNote } from '#protocols/vr/events.ts';
 import type { Message, VrMessage } from '#protocols/vr/messages.ts';
 import { vr } from '#protocols/vr/protocol.ts';
 import type { VrState } from '#protocols/vr/state.ts';
+import { firstAnswerSize } from '#protocols/shared/kit/answer-sizes.ts';
 import {
   entriesAfter,
   LogTestBench,
@@ -72,8 +73,8 @@ export const startView = (view: number, log: CatchUpPart) =>
 export const newState = (view: number, log: CatchUpPart) =>
   ({ type: 'NewState', view, log }) as const;
 
-export const getState = (view: number, after: number) =>
-  ({ type: 'GetState', view, wanted: { after, snapshot: 0, offset: 0 } }) as const;
+export const getState = (view: number, after: number, size = firstAnswerSize) =>
+  ({ type: 'GetState', view, wanted: { after, snapshot: 0, offset: 0, size } }) as const;
 
 export const recovery = (nonce: number, lives: number[] = []) =>
   ({ type: 'Recovery', nonce, lives }) as const;

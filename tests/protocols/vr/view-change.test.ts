@@ -6,6 +6,7 @@ import { logKey } from '#protocols/shared/log/durable.ts';
 import { LogTestBench, catchUpPart, snapshotPart } from '../fixtures/log-test-bench.ts';
 import { vr } from '#protocols/vr/protocol.ts';
 import { vrHarness } from '#protocols/vr/testing/index.ts';
+import { anySize } from '../fixtures/answer-sizes.ts';
 import { put, r, request } from '../fixtures/ids.ts';
 import {
   backupBench,
@@ -266,7 +267,7 @@ describe('the new primary', () => {
     const bench = viewChangeBench(1, [1, 0], [0]);
     const asked = bench.receive(2, doViewChange(1, 0, catchUpPart(2, [0], { commit: 2 })));
     expect(asked.sent).toEqual([{ ...getState(1, 1), to: [2] }]);
-    expect(bench.timeout('repeat').sent).toEqual(asked.sent);
+    expect(bench.timeout('repeat').sent).toEqual([{ ...getState(1, 1, 2_000), to: [2] }]);
     bench.timeout('patience');
     expect(bench.receive(0, doViewChange(1, 0, catchUpPart(0, [0, 0, 0, 0]))).order).toEqual([]);
     const result = bench.receive(2, newState(1, catchUpPart(1, [0, 0], { commit: 2 })));
@@ -280,7 +281,7 @@ describe('the new primary', () => {
     bench.receive(0, doViewChange(1, 0, catchUpPart(2, [], { commit: 2 })));
     expect(bench.timeout('repeat').sent).toEqual([{ ...getState(1, 0), to: [0] }]);
     bench.ignores(2, best);
-    expect(bench.timeout('repeat').sent).toEqual([{ ...getState(1, 0), to: [0] }]);
+    expect(bench.timeout('repeat').sent).toEqual([{ ...getState(1, 0, 2_000), to: [0] }]);
   });
 
   test('[VR9] takes a snapshot if the chosen log begins later, and sends only what follows it', () => {
@@ -391,7 +392,8 @@ describe('giving the log', () => {
       const long = put('x', 'x'.repeat(limits.valueCharactersMax));
       bench.request(...Array.from({ length: 10 }, (_, i) => request(i + 1, long)));
       const answers = () =>
-        [0, 1, 0, 1, 0].flatMap((after) => bench.receive(2, getState(1, after)).sent).length;
+        [0, 1, 0, 1, 0].flatMap((after) => bench.receive(2, getState(1, after, anySize)).sent)
+          .length;
       expect(answers()).toBe(3);
       if (end === 'timeout') bench.timeout('loans');
       else bench.step({ type: 'wake', elapsedTicks: 1 });

@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { logKey } from '#protocols/shared/log/durable.ts';
+import { anySize } from '../fixtures/answer-sizes.ts';
 import { put, r, request } from '../fixtures/ids.ts';
 import { catchUpPart, snapshotPart } from '../fixtures/log-test-bench.ts';
 import {
@@ -198,11 +199,16 @@ describe('synchronisation and broadcast at the leader', () => {
   test('[K11] repeated questions of either kind draw two full answers in a period', () => {
     const bench = leaderBench();
     bench.request(...longRequests(10));
-    const questions = [getHistory(2, 0), ackEpoch(2), getHistory(2, 1), ackEpoch(2, history(1, 2))];
+    const questions = [
+      ...[0, 1, 0].map((index) => getHistory(2, index, anySize)),
+      ackEpoch(2),
+      ackEpoch(2, history(1, 2)),
+    ];
     const answers = () => questions.flatMap((question) => bench.receive(1, question).sent).length;
-    expect(answers()).toBe(3);
+    // The rest of the quota has room for the small answer to one AckEpoch.
+    expect(answers()).toBe(3 + 1);
     bench.timeout('loans');
-    expect(answers()).toBe(2);
+    expect(answers()).toBe(2 + 1);
     expect(bench.step({ type: 'wake', elapsedTicks: 1 }).armed).toContain('loans');
   });
 });
@@ -278,15 +284,27 @@ describe('a follower', () => {
     expect([restarted.terms, restarted.state.currentEpoch]).toEqual([[1, 2], 3]);
   });
 
+  test('[K24] goes on with its copy if a part of its leader comes after it has begun an election', () => {
+    const bench = promisedBench([]);
+    bench.receive(2, newLeader(3, 0, catchUpPart(0, [1], { last: 2 })));
+    bench.timeout('election');
+    const rest = catchUpPart(1, [2]);
+    bench.receive(2, newLeader(2, 1, rest));
+    bench.receive(1, newLeader(3, 1, rest));
+    expect(bench.state.role.name).toBe('looking');
+    bench.receive(2, newLeader(3, 1, rest));
+    expect([bench.terms, bench.state.currentEpoch]).toEqual([[1, 2], 3]);
+  });
+
   test('[ZB4] asks for all after its commit index if it does not share the zxid before the part', () => {
     const bench = promisedBench([1, 1]);
     const first = newLeader(3, 2, catchUpPart(2, [2]));
     expect(bench.receive(2, first).sent).toEqual([{ ...getHistory(3, 0), to: [2] }]);
     expect(bench.receive(2, first).sent).toEqual([]);
-    expect(bench.timeout('retry').sent).toMatchObject([getHistory(3, 0)]);
+    expect(bench.timeout('retry').sent).toMatchObject([getHistory(3, 0, 2_000)]);
     expect(
       bench.receive(2, newLeader(3, 0, catchUpPart(0, [1, 2], { last: 3 }))).sent,
-    ).toMatchObject([getHistory(3, 2)]);
+    ).toMatchObject([getHistory(3, 2, 40_000)]);
     expect([bench.terms, bench.state.currentEpoch]).toEqual([[1, 1], 1]);
     bench.receive(2, first);
     expect([bench.terms, bench.state.currentEpoch]).toEqual([[1, 2, 2], 3]);

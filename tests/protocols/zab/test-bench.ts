@@ -4,6 +4,7 @@ import type { ZabNote } from '#protocols/zab/events.ts';
 import type { History, ZabMessage } from '#protocols/zab/messages.ts';
 import { zab } from '#protocols/zab/protocol.ts';
 import type { ZabState } from '#protocols/zab/state.ts';
+import { firstAnswerSize } from '#protocols/shared/kit/answer-sizes.ts';
 import { r } from '../fixtures/ids.ts';
 import {
   catchUpWantedAfter,
@@ -98,8 +99,8 @@ export const ackEpoch = (epoch: number, its = history(), isPromise = true) =>
   ({ type: 'AckEpoch', epoch, history: its, isPromise }) as const;
 export const newLeader = (epoch: number, afterEpoch: number, some: CatchUpPart) =>
   ({ type: 'NewLeader', epoch, afterEpoch, part: some }) as const;
-export const getHistory = (epoch: number, index: number) =>
-  ({ type: 'GetHistory', epoch, wanted: catchUpWantedAfter(index) }) as const;
+export const getHistory = (epoch: number, index: number, size = firstAnswerSize) =>
+  ({ type: 'GetHistory', epoch, wanted: catchUpWantedAfter(index, size) }) as const;
 export const ackNewLeader = (epoch: number, index: number) =>
   ({ type: 'AckNewLeader', epoch, index }) as const;
 export const upToDate = (epoch: number, commit: number) =>

@@ -28,6 +28,7 @@ import type { LogEntry } from '#protocols/shared/log/log.ts';
 import { collect, pieceOf } from '#protocols/shared/log/pieces.ts';
 import type { Snapshot } from '#protocols/shared/log/state.ts';
 import { compacting } from '#protocols/shared/log/testing.ts';
+import { anySize } from '../../fixtures/answer-sizes.ts';
 import { c, put, r, request } from '../../fixtures/ids.ts';
 import {
   catchUpWantedAfter,
@@ -99,7 +100,7 @@ describe('serving a state transfer', () => {
     const served = servePiece(
       source,
       r(1),
-      { after: has, snapshot: of, offset: nth * size },
+      { after: has, snapshot: of, offset: nth * size, size: anySize },
       placed(newest),
     );
     return served && `${served.position}/${served.piece.offset / size}`;
@@ -224,7 +225,7 @@ describe('a copy', () => {
     );
     expect(added).toEqual([true, false, false, true]);
     expect([wantedBy(copy), isComplete(copy), copy.commit]).toEqual([
-      catchUpWantedAfter(3),
+      catchUpWantedAfter(3, 80_000),
       false,
       2,
     ]);
@@ -251,9 +252,9 @@ describe('a copy', () => {
       catchUpPart(5, [2]),
     ].map((one) => addPart(copy, one));
     expect(added).toEqual([false, false, true, false, false, false, false]);
-    expect(wantedBy(copy)).toEqual({ after: 0, snapshot: 5, offset: 2 });
+    expect(wantedBy(copy)).toEqual({ after: 0, snapshot: 5, offset: 2, size: 80_000 });
     addPart(copy, half(5, 2, true));
-    expect(wantedBy(copy)).toEqual(catchUpWantedAfter(5));
+    expect(wantedBy(copy)).toEqual(catchUpWantedAfter(5, 160_000));
     expect(copy).toMatchObject({ entries: [], snapshot: { term: 2, data: 'abab' } });
   });
 
@@ -262,7 +263,7 @@ describe('a copy', () => {
     keepAhead(copy, 2, entriesAfter(2, [1, 1]));
     keepAhead(copy, 5, entriesAfter(5, [1]));
     addPart(copy, catchUpPart(0, [1], { last: 3 }));
-    expect(wantedBy(copy)).toEqual(catchUpWantedAfter(1));
+    expect(wantedBy(copy)).toEqual(catchUpWantedAfter(1, 40_000));
     addPart(copy, catchUpPart(1, [1], { last: 3 }));
     expect([isComplete(copy), copy.entries]).toEqual([true, entriesAfter(0, [1, 1, 1, 1])]);
   });
@@ -280,7 +281,7 @@ describe('a copy', () => {
     const copy = copyOf(0, { ...half(5, 0), last: 5 });
     expect(isComplete(copy)).toBe(false);
     addPart(copy, half(8, 0));
-    expect(wantedBy(copy)).toEqual({ after: 0, snapshot: 8, offset: 2 });
+    expect(wantedBy(copy)).toEqual({ after: 0, snapshot: 8, offset: 2, size: 80_000 });
   });
 
   test('[K7] [K11] takes no snapshot after which a log cannot grow, and no endless log', () => {

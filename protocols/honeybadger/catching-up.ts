@@ -6,32 +6,25 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { type Batch, firstBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { digestOf } from '#protocols/shared/slots/messages.ts';
-import { onFetchDecided } from '#protocols/shared/slots/transfer.ts';
-import type { Executed, Status } from './messages.ts';
+import { sendDecision } from '#protocols/shared/slots/helping.ts';
+import type { Executed } from './messages.ts';
 import type { Badger, BadgerState, ToldPart } from './state.ts';
 
 /** A replica that is behind asks once in each period of `mayAnswer`, and the present period may be almost over. */
 const periodsFollowed = 2;
 
 /**
- * Answers the STATUS of a replica that is behind. It has dropped the messages of the slots that run now. So it also gets
- * each new slot for a while, until it is near enough to keep their messages (HBR10).
+ * A replica that was behind has been sent all executed slots. It has dropped the messages of the slots that run now. So it
+ * also gets each new slot for a while, until it is near enough to keep their messages (HBR10).
  */
-export function sendExecuted(badger: Badger, to: ReplicaId, status: Status): void {
-  const { past, executed, followers } = badger.state;
-  if (status.executed >= executed) return;
-  // A replica that needs a state fetches it with the slot layer (HBR11).
-  if (past.every(({ start }) => status.executed < start.n)) return;
-  onFetchDecided(badger, to, { stable: status.stable, executed: status.executed, last: executed });
-  if (executed <= status.stable + limits.slotsPerAnswerMax) followers.set(to, periodsFollowed);
+export function addFollower({ followers }: BadgerState, id: ReplicaId): void {
+  followers.set(id, periodsFollowed);
 }
 
 /** Sends the slot that was just executed to the replicas that are catching up. */
 export function sendToFollowers(badger: Badger): void {
-  const before = badger.state.executed - 1;
-  for (const id of badger.state.followers.keys()) {
-    onFetchDecided(badger, id, { stable: before, executed: before, last: before + 1 });
-  }
+  const { followers, executed } = badger.state;
+  for (const id of followers.keys()) sendDecision(badger, id, executed);
 }
 
 /** Renews the quota of answers, and stops sending slots to replicas that no longer ask. Our addition (K11, HBR14). */

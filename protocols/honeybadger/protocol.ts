@@ -88,7 +88,7 @@ export const honeyBadger: Protocol<BadgerMessage, BadgerState, BadgerNote> = {
   promise: 'Up to f replicas may lie, and the network may be as slow as it likes. Nobody leads.',
   terms,
   timing: 'asynchronous',
-  version: 3,
+  version: 4,
   message: messageSchema,
   counts,
   clientMessage: signedRequestSchema,

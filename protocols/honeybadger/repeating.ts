@@ -7,11 +7,14 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { repeatStatements } from '#protocols/shared/kit/agreement/agreement.ts';
 import { mayAnswer, periodOf } from '#protocols/shared/kit/answers.ts';
-import { awaitsCheckpoint, checkpointsAbove } from '#protocols/shared/slots/checkpoints.ts';
+import { awaitsCheckpoint } from '#protocols/shared/slots/checkpoints.ts';
+import { sendMissing } from '#protocols/shared/slots/helping.ts';
+import { repeatUnlessArriving } from '#protocols/shared/slots/repeats.ts';
+import { quorumOf } from '#protocols/shared/slots/setting.ts';
 import { othersThan } from '#protocols/shared/slots/state.ts';
 import { catchUp, helperIfLagging, transferProgress } from '#protocols/shared/slots/transfer.ts';
 import { advanceBroadcast, giveBatch, repeatVotes } from './broadcast.ts';
-import { sendExecuted } from './catching-up.ts';
+import { addFollower } from './catching-up.ts';
 import { instanceOf, type Position, positionOf, type Status } from './messages.ts';
 import { sendShares } from './ordering.ts';
 import {
@@ -96,13 +99,15 @@ export function sendStatus(
   purpose: 'ask' | 'tell',
 ): void {
   const { state } = badger;
-  const { stable, executed, requests } = state;
+  const { stable, executed, requests, transfer, setting } = state;
+  // K24: f + 1 honest replicas are telling it what they have executed. It asks for their votes after that.
+  const isFetching = (transfer?.ahead.size ?? 0) >= quorumOf(setting);
   send(badger, to, {
     type: 'STATUS',
     stable: stable.n,
     executed,
-    undelivered: undeliveredUpTo(executed + 1, state).map(instanceOf),
-    running: runningUpTo(executed + 1, state).map(instanceOf),
+    undelivered: isFetching ? [] : undeliveredUpTo(executed + 1, state).map(instanceOf),
+    running: isFetching ? [] : runningUpTo(executed + 1, state).map(instanceOf),
     hasRequests: requests.size > 0,
     asksBack: purpose === 'ask',
   });
@@ -118,12 +123,12 @@ export function onStatus(badger: Badger, from: ReplicaId, status: Status): void 
     const proposal = next.proposals[state.setting.voters.indexOf(from)];
     if (proposal) proposal.hasRequests = true;
   }
-  sendExecuted(badger, from, status);
   if (mayAnswer(badger, from, 'status', limits.statusesAnsweredMax)) {
     if (status.asksBack) sendStatus(badger, [from], 'tell');
-    for (const message of checkpointsAbove(state, status.stable)) send(badger, [from], message);
+    const isLevel = sendMissing(badger, from, status);
+    if (isLevel && status.executed < state.executed) addFollower(state, from);
   }
-  repeatMissing(badger, from, status);
+  repeatUnlessArriving(badger, from, () => repeatMissing(badger, from, status));
 }
 
 /** Repeats its own messages that a STATUS asks for: each at most twice in a period, however it is asked for (K11). */

@@ -22,8 +22,9 @@ import { takeRequests } from '#protocols/shared/slots/clients.ts';
 import { onSlotMessage, resumeSigning } from '#protocols/shared/slots/replica.ts';
 import { type Ordering, othersThan, stopSigning } from '#protocols/shared/slots/state.ts';
 import { onFetchTimeout, updateTransfer } from '#protocols/shared/slots/transfer.ts';
+import { onProbeTimeout, probeTimer } from '#protocols/shared/kit/probes.ts';
 import { onBroadcast, onFetchBatch, repeatVotes } from './broadcast.ts';
-import { forgetExecuted, inParts, onExecuted, onPeriodEnd } from './catching-up.ts';
+import { addFollower, forgetExecuted, inParts, onExecuted, onPeriodEnd } from './catching-up.ts';
 import { noAgreementsWrite, recover, slotPrefixes } from './durable.ts';
 import type { BadgerNote } from './events.ts';
 import { type BadgerMessage, type Position, positionOf } from './messages.ts';
@@ -116,6 +117,9 @@ function orderingOf(badger: () => Badger): Ordering<Decision> {
       const batch = badger().state.slots.get(n)?.executed;
       return batch ? inParts(n, batch) : null;
     },
+    askForStatus: (id) => sendStatus(badger(), [id], 'ask'),
+    lacksProofs: true,
+    onAllSent: (asker) => addFollower(badger().state, asker),
     bytesOf: (parts) => slotBytes + bytesOfBatch(parts.flatMap(({ requests }) => requests)),
     forget(n) {
       const { state, effects } = badger();
@@ -159,6 +163,7 @@ function handle(badger: Badger, event: Event<BadgerMessage>): void {
     case 'timeout':
       if (event.timer === answersTimer) onPeriodEnd(badger.state);
       if (event.timer === fetchTimer) onFetchTimeout(badger);
+      if (event.timer === probeTimer) onProbeTimeout(badger, badger.state.turns);
       if (event.timer === pauseTimer) onPauseTimeout(badger);
       if (event.timer === repeatTimer) onRepeatTimeout(badger);
       return;

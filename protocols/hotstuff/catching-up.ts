@@ -1,7 +1,7 @@
 /** How a replica that fell behind catches up: by the blocks that it lacks, or by a whole state. */
 import { hasHadEnough, mayAnswer, sendAnswer } from '#protocols/shared/kit/answers.ts';
 import { listBytesMax } from '#protocols/shared/kit/requests/batches.ts';
-import { givePieces, type Pieces } from '#protocols/shared/kit/certified-state.ts';
+import { givePieces, isCheaperThan, type Pieces } from '#protocols/shared/kit/certified-state.ts';
 import {
   admitOffer,
   askAfterTimeout,
@@ -10,15 +10,24 @@ import {
   fastestSource,
   hasGiven,
   isFetching,
+  isIdle,
   noDownloads,
   type PieceQuestion,
   takeOffer,
   takePiece,
 } from '#protocols/shared/kit/downloads.ts';
-import { armFetch, disarmFetch } from '#protocols/shared/kit/helper-turns.ts';
+import {
+  backOff,
+  countAnswer,
+  endTurns,
+  extendTurn,
+  startTurn,
+} from '#protocols/shared/kit/helper-turns.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { statementBytesMax, bytesOfBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
+import { firstThatFit, sizeOf } from '#protocols/shared/kit/answer-sizes.ts';
+import { awaitAnswer, type Probe, takeProbe } from '#protocols/shared/kit/probes.ts';
 import { digestOf, type Node, saidIn } from './certificates.ts';
 import { makeStable, keepDigest } from './execution.ts';
 import { installWrites } from './durable.ts';
@@ -46,19 +55,23 @@ import {
   othersThan,
 } from './state.ts';
 
-// If a replica's missing blocks are deleted, it fetches a state in pieces from all (C15; `kit/downloads.ts`).
+// If a replica's missing blocks are deleted or dearer, it fetches a state in pieces from all (C15; `kit/downloads.ts`).
 
 /**
- * Offers a state instead of the deleted blocks above height `above`. The state is kept long enough to be fetched:
+ * Offers a state instead of the blocks above height `above`. The state is kept long enough to be fetched:
  * otherwise each new checkpoint would make the receiver start again.
  */
 function offerStable(hotStuff: HotStuff, to: ReplicaId, above: number): void {
   const { state } = hotStuff;
-  const offer = [state.offered, state.stable].find((held) => held && held.height > above);
+  const offer = stateAbove(hotStuff, above);
   if (!offer || !mayAnswer(hotStuff, to, `stable ${offer.height}`)) return;
   state.offered ??= offer;
   const { block, certificate } = offer;
   sendAnswer<HotStuffMessage>(hotStuff, to, { type: 'STABLE', block, certificate });
+}
+
+function stateAbove({ state }: HotStuff, above: number): StableCheckpoint | null {
+  return [state.offered, state.stable].find((held) => held && held.height > above) ?? null;
 }
 
 /**
@@ -164,6 +177,7 @@ export function onStateData(
       dropDownloadsUpTo(downloads, height);
       install(hotStuff, outcome.proof, outcome.state, from);
       fetching.failures = 0;
+      fetching.takesState = false;
       beginTurn(hotStuff, fetching, findHelper(state));
       return askForBlocks(hotStuff, fetching, state.committed.height);
   }
@@ -228,7 +242,7 @@ export function updateFetch(hotStuff: HotStuff): void {
   const { fetching, committed } = state;
   const missing = state.stopped === null ? missingIn(state) : null;
   if (!missing) {
-    if (fetching) disarmFetch(hotStuff);
+    if (fetching) endTurns(hotStuff, state.turns);
     state.fetching = null;
     return;
   }
@@ -237,7 +251,8 @@ export function updateFetch(hotStuff: HotStuff): void {
     block: missing.block,
     above: committed.height,
     failures: 0,
-    stage: 'asked',
+    reached: null,
+    takesState: true,
     piecesAtTurn: 0,
     offers: new Map(),
     downloads: noDownloads(),
@@ -249,9 +264,8 @@ export function updateFetch(hotStuff: HotStuff): void {
 function beginTurn(hotStuff: HotStuff, fetching: Fetching, helper: ReplicaId): void {
   const { state } = hotStuff;
   state.helper = helper;
-  fetching.stage = 'asked';
   fetching.piecesAtTurn = downloadProgress(fetching.downloads, state.setting.voters);
-  armFetch(hotStuff, fetching.failures);
+  startTurn(hotStuff, state.turns);
 }
 
 /** Also asks while a state is being fetched: perhaps only a liar has that state, and the others have the blocks. */
@@ -262,53 +276,78 @@ function askForBlocks(hotStuff: HotStuff, fetching: Fetching, above: number): vo
   const { block } = missing;
   fetching.block = block;
   fetching.above = above;
+  fetching.reached = null;
   state.helper = findHelper(state);
   if (hasGiven(fetching.downloads, state.helper)) return;
   note(hotStuff, { note: 'blocksFetched', from: state.helper, height: above });
-  send(hotStuff, [state.helper], { type: 'FETCH', block, above });
+  const { takesState } = fetching;
+  send(hotStuff, [state.helper], {
+    type: 'FETCH',
+    block,
+    above,
+    size: state.turns.size,
+    takesState,
+  });
+  awaitAnswer(hotStuff, state.turns, state.helper);
 }
 
-/**
- * Ends the helper's turn, and asks silent sources of a state again. The missing block may be on another branch, so each
- * further failure asks from a lower height. Our addition (C13, K23).
- */
+/** Ends the helper's turn, and asks silent sources of a state again. Our addition (C13, K23). */
 export function onFetchTimeout(hotStuff: HotStuff): void {
-  const { state } = hotStuff;
-  const { fetching, committed } = state;
+  const { fetching, turns } = hotStuff.state;
   if (!fetching) return;
   askForPieces(hotStuff, askAfterTimeout(fetching.downloads));
-  if (fetching.stage === 'answered') {
-    fetching.stage = 'ending';
-    return armFetch(hotStuff, fetching.failures);
-  }
+  if (extendTurn(hotStuff, turns)) return;
+  if (!hasNewPieces(hotStuff, fetching)) backOff(hotStuff, turns);
+  askNextHelper(hotStuff, fetching);
+}
+
+/** Asks the next helper at once if the answer is lost. While a state is fetched, the timer must run out. Our addition (K24). */
+export function onProbe(hotStuff: HotStuff, from: ReplicaId, probe: Probe): void {
+  const { fetching, turns } = hotStuff.state;
+  const isLost = takeProbe(hotStuff, turns, from, probe);
+  if (isLost && fetching && isIdle(fetching.downloads)) askNextHelper(hotStuff, fetching);
+}
+
+/** The missing block may be on another branch, so each further failure asks from a lower height (C13). */
+function askNextHelper(hotStuff: HotStuff, fetching: Fetching): void {
+  const { state } = hotStuff;
   const lower = fetching.above - Math.floor(2 ** (fetching.failures - 1));
-  const pieces = downloadProgress(fetching.downloads, state.setting.voters);
-  if (pieces <= fetching.piecesAtTurn) fetching.failures++;
+  if (!hasNewPieces(hotStuff, fetching)) fetching.failures++;
   beginTurn(hotStuff, fetching, nextHelper(state));
-  askForBlocks(hotStuff, fetching, Math.max(committed.height, lower));
+  askForBlocks(hotStuff, fetching, Math.max(state.committed.height, fetching.reached ?? lower));
+}
+
+function hasNewPieces({ state }: HotStuff, { downloads, piecesAtTurn }: Fetching): boolean {
+  return downloadProgress(downloads, state.setting.voters) > piecesAtTurn;
 }
 
 /**
- * Sends the requested blocks, lowest first, as many as fit one message. Offers a state if the lowest are deleted. Our
- * addition: the paper leaves out how missing blocks are fetched (C13).
+ * Sends the requested blocks, lowest first, as many as fit the question and one message. Offers a state if the lowest
+ * are deleted, or if it is cheaper. Our addition: the paper leaves out how missing blocks are fetched (C13).
  */
 export function onFetch(
   hotStuff: HotStuff,
   from: ReplicaId,
   message: Extract<HotStuffMessage, { type: 'FETCH' }>,
 ): void {
-  const { above } = message;
+  const { above, size, takesState } = message;
   if (hasHadEnough(hotStuff, from)) return;
   const branch = branchAbove(above, hotStuff.state.nodes.get(message.block) ?? null);
   if (branch[0]?.block.height !== above + 1) return offerStable(hotStuff, from, above);
+  const history = branch.map(({ block }) => block);
+  const offer = takesState ? stateAbove(hotStuff, above) : null;
+  if (offer && isCheaperThan(offer.snapshot, history.slice(0, offer.height - above))) {
+    return offerStable(hotStuff, from, above);
+  }
 
+  const count = firstThatFit(history.slice(0, limits.blocksPerMessageMax), size).length;
   const blocks: Block[] = [];
   let lastQC: Certificate | null = null;
   // There is room for one block at least, since none has a larger batch than `batchSchema` lets through.
   let bytes = limits.votersMax * statementBytesMax;
   for (const { digest, block } of branch) {
     bytes += bytesOfBlock(block);
-    const isFull = blocks.length >= limits.blocksPerMessageMax || bytes > listBytesMax;
+    const isFull = blocks.length >= count || bytes > listBytesMax;
     if (isFull || !mayAnswer(hotStuff, from, digest)) {
       lastQC = block.justify;
       break;
@@ -361,18 +400,14 @@ export function onBlocks(
     last = addBlock(hotStuff, block, { parent, digest });
   }
   if (!last) return note(hotStuff, { note: 'blocksRefused', from });
-  // The blocks of a late answer are here already.
-  if (last.height <= fetching.above || !missingIn(state)) return;
-  if (added.length > 0) fetching.failures = 0;
-  if (last.digest === fetching.block || isFullAnswer(added)) {
-    if (fetching.stage === 'ending') beginTurn(hotStuff, fetching, nextHelper(state));
-    else fetching.stage = 'answered';
+  if (added.length > 0) {
+    fetching.failures = 0;
+    fetching.reached = last.height;
   }
-  askForBlocks(hotStuff, fetching, last.height);
-}
-
-/** Whether these blocks fill most of a message. With less, a helper does not prolong its turn. */
-function isFullAnswer(blocks: readonly Block[]): boolean {
-  const bytes = blocks.reduce((sum, block) => sum + bytesOfBlock(block), 0);
-  return blocks.length >= limits.blocksPerMessageMax || bytes > listBytesMax / 2;
+  // The answer to an earlier question brings no new one: two open questions would bring each block twice (K24).
+  const isAwaited = blocks[0]?.height === fetching.above + 1;
+  if (!isAwaited || !missingIn(state)) return;
+  countAnswer(state.turns, sizeOf(added));
+  if (state.turns.isEnding) beginTurn(hotStuff, fetching, nextHelper(state));
+  askForBlocks(hotStuff, fetching, Math.max(last.height, fetching.reached ?? 0));
 }

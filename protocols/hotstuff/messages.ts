@@ -11,6 +11,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { type Batch, batchSchema } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { type Signed, signedSchema } from '#protocols/shared/kit/signatures/signed.ts';
+import { type Probe, probeSchema } from '#protocols/shared/kit/probes.ts';
 
 // The messages of HotStuff. Votes and timeouts are signed by replicas, and so is the digest of a proposed block; a
 // certificate holds the votes that make it. Unsigned messages carry their own proof.
@@ -129,8 +130,18 @@ export type HotStuffMessage =
   /** The proposal that the sender received, sent because somebody voted for another block of that view. */
   | { readonly type: 'HEARD'; readonly statement: Signed<Proposal> }
   | { readonly type: 'REQUEST'; readonly requests: Batch }
-  /** Asks for `block` and its ancestors above height `above`. */
-  | { readonly type: 'FETCH'; readonly block: string; readonly above: number }
+  /**
+   * Asks for `block` and its ancestors above height `above`, as far as they fit into `size`. With `takesState`, a state
+   * is welcome instead if it is cheaper (K24).
+   */
+  | {
+      readonly type: 'FETCH';
+      readonly block: string;
+      readonly above: number;
+      readonly size: number;
+      readonly takesState: boolean;
+    }
+  | Probe
   /** Ascending, each the parent of the next. With the certificate of the last, all can be accepted (C13). */
   | {
       readonly type: 'BLOCKS';
@@ -285,7 +296,14 @@ export const messageSchema: v.GenericSchema<unknown, HotStuffMessage> = v.varian
   v.strictObject({ type: v.literal('SYNC'), sync: syncSchema, asks: v.boolean() }),
   v.strictObject({ type: v.literal('HEARD'), statement: signedSchema(proposalSchema) }),
   v.strictObject({ type: v.literal('REQUEST'), requests: batchSchema }),
-  v.strictObject({ type: v.literal('FETCH'), block: digestSchema, above: integerSchema }),
+  v.strictObject({
+    type: v.literal('FETCH'),
+    block: digestSchema,
+    above: integerSchema,
+    size: integerSchema,
+    takesState: v.boolean(),
+  }),
+  probeSchema,
   v.strictObject({
     type: v.literal('BLOCKS'),
     blocks: v.pipe(v.array(blockSchema), v.maxLength(limits.blocksPerMessageMax)),

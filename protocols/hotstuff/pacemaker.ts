@@ -2,6 +2,7 @@
 import { answersTimer, mayAnswer } from '#protocols/shared/kit/answers.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { fetchTimer } from '#protocols/shared/kit/helper-turns.ts';
+import { probeTimer } from '#protocols/shared/kit/probes.ts';
 import type { Outage } from '#protocols/shared/contract/outage.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
@@ -28,6 +29,8 @@ export const timers = {
   view: 'view',
   /** Runs while a block is missing. When it expires, the next replica is asked (C13, K23). */
   fetch: fetchTimer,
+  /** When it ends, the replica checks whether the helper's answer is lost (K24). */
+  probe: probeTimer,
   /** Runs while nothing is to be committed. Then replicas that may have missed commits are asked where they are. */
   laggards: 'laggards',
   /** Answers to others are counted until it expires (K11). */

@@ -189,7 +189,7 @@ function protocolOf(name: string, title: string, options: Form): HotStuffProtoco
     promise: 'Some may lie too. Leaders take turns, and messages grow with n, not with its square.',
     form: { of: 'HotStuff', title: formTitle, why },
     terms,
-    version: 7,
+    version: 8,
     message: messageSchema,
     counts,
     clientMessage: signedRequestSchema,

@@ -1,6 +1,7 @@
 /** One HotStuff replica: hands each event to its handler and returns the effects. */
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { DurableState, Event, Replica } from '#protocols/shared/contract/replica.ts';
+import { onProbeTimeout } from '#protocols/shared/kit/probes.ts';
 import {
   addBlock,
   learnCertificate,
@@ -21,6 +22,7 @@ import {
   onFetch,
   onFetchState,
   onFetchTimeout,
+  onProbe,
   onStable,
   onStateData,
   onStatePieces,
@@ -118,6 +120,8 @@ function onTimeout(hotStuff: HotStuff, timer: string): void {
       if (state.timedView === null) return;
       state.timedView = null;
       return onViewTimeout(hotStuff);
+    case timers.probe:
+      return onProbeTimeout(hotStuff, hotStuff.state.turns);
     case timers.fetch:
       return onFetchTimeout(hotStuff);
     case timers.laggards:
@@ -156,6 +160,8 @@ function onReceive(hotStuff: HotStuff, { from, message }: Received): void {
       return waitForBatch(hotStuff, message.requests);
     case 'FETCH':
       return onFetch(hotStuff, from, message);
+    case 'PROBE':
+      return onProbe(hotStuff, from, message);
     case 'BLOCKS':
       return onBlocks(hotStuff, from, message);
     case 'STABLE':

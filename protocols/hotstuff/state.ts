@@ -2,7 +2,7 @@
 import type { Answered } from '#protocols/shared/kit/answers.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Downloads } from '#protocols/shared/kit/downloads.ts';
-import { helperAfter, type TurnStage } from '#protocols/shared/kit/helper-turns.ts';
+import { helperAfter, initialTurns, type Turns } from '#protocols/shared/kit/helper-turns.ts';
 import { RequestPool } from '#protocols/shared/kit/requests/request-pool.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { Effect } from '#protocols/shared/contract/replica.ts';
@@ -48,8 +48,10 @@ export interface Fetching {
   above: number;
   /** Turns that have brought nothing, since the last new block or state. */
   failures: number;
-  /** Of the turn of {@link HotStuffState.helper}. */
-  stage: TurnStage;
+  /** The height of the last new block that has come since the open question; `null` if none has. */
+  reached: number | null;
+  /** It has installed no state yet. After one it needs blocks, or it might never get level while people write. */
+  takesState: boolean;
   /** The `downloadProgress` when that turn began. */
   piecesAtTurn: number;
   /** Of each replica the last offer whose list of pieces has not come yet. */
@@ -145,6 +147,7 @@ export interface HotStuffState {
   fetching: Fetching | null;
   /** The replica that is asked for missing blocks, or was asked last (K23). */
   helper: ReplicaId;
+  readonly turns: Turns;
   /** Recent answers to others (K11). */
   readonly answered: Answered;
 }
@@ -201,6 +204,7 @@ export function initialState({ self }: ReplicaContext, setting: Setting): HotStu
     fruitlessViews: 0,
     fetching: null,
     helper: self,
+    turns: initialTurns(),
     answered: new Map(),
   };
 }

@@ -195,6 +195,7 @@ export function summarizeMessage(message: HotStuffMessage): MessageSummary {
     case 'SYNC':
       return { ...plain, term: message.sync.highQC.view, heavy: false };
     case 'FETCH':
+    case 'PROBE':
     case 'FETCH-STATE':
     case 'STABLE':
       return { ...plain, heavy: false };
@@ -407,6 +408,7 @@ class Sorter implements CountSorter<HotStuffMessage> {
       case 'SYNC':
       case 'HEARD':
       case 'FETCH':
+      case 'PROBE':
       case 'BLOCKS':
       case 'STABLE':
       case 'FETCH-STATE':

@@ -4,6 +4,7 @@ import { absentInARow, type Outage } from '#protocols/shared/contract/outage.ts'
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { answersTimer } from '#protocols/shared/kit/answers.ts';
 import { fetchTimer } from '#protocols/shared/kit/helper-turns.ts';
+import { probeTimer } from '#protocols/shared/kit/probes.ts';
 import { awaitsCheckpoint } from '#protocols/shared/slots/checkpoints.ts';
 import { transferProgress } from '#protocols/shared/slots/transfer.ts';
 import { primaryOf } from './setting.ts';
@@ -20,6 +21,8 @@ export const timers = {
   status: 'status',
   /** A replica that is behind asks the next helper when it ends (K23). */
   fetch: fetchTimer,
+  /** When it ends, the replica checks whether the helper's answer is lost (K24). */
+  probe: probeTimer,
   /** Limits how often others are answered; the count restarts when the timer ends (K11). */
   answers: answersTimer,
 } as const;

@@ -118,7 +118,7 @@ export const pbft: Protocol<PbftMessage, PbftState, PbftNote> = {
   tagline: 'Everybody checks with everybody',
   promise: 'Up to f replicas may even lie. All sign what they say, and liars are convicted.',
   terms,
-  version: 7,
+  version: 8,
   message: messageSchema,
   counts,
   clientMessage: v.union([signedRequestSchema, clientQuerySchema(['quorum'])]),

@@ -4,8 +4,10 @@ import { damage } from '#protocols/shared/kit/damage.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { DurableState, Event, Replica } from '#protocols/shared/contract/replica.ts';
 import { notYetSigned, toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
-import { checkpointsAbove, noteReached } from '#protocols/shared/slots/checkpoints.ts';
+import { noteReached } from '#protocols/shared/slots/checkpoints.ts';
 import { emptyHistory, snapshotOf } from '#protocols/shared/slots/execution.ts';
+import { sendMissing } from '#protocols/shared/slots/helping.ts';
+import { repeatUnlessArriving } from '#protocols/shared/slots/repeats.ts';
 import {
   loadStable,
   onSlotMessage,
@@ -17,7 +19,6 @@ import { type Ordering, othersThan, stopSigning } from '#protocols/shared/slots/
 import {
   catchUp,
   helperIfLagging,
-  isFarBehind,
   onFetchTimeout,
   updateTransfer,
 } from '#protocols/shared/slots/transfer.ts';
@@ -83,6 +84,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { strangers } from '#protocols/shared/contract/rights.ts';
 import { bytesOfBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
+import { onProbeTimeout } from '#protocols/shared/kit/probes.ts';
 
 type Received = Extract<Event<PbftMessage>, { type: 'receive' }>;
 type Unverified = Extract<Event<PbftMessage>, { type: 'unverified' }>;
@@ -146,6 +148,9 @@ function orderingOf(state: PbftState, pbft: () => Pbft): Ordering<Decided> {
       if (!leads(state)) state.requests.deleteAllOf(strangers);
     },
     executeReady: () => executeReady(pbft()),
+    askForStatus(id) {
+      pbft().effects.push({ type: 'send', to: [id], message: statusOf(state, 'ask') });
+    },
     onWaiting(request) {
       if (leads(state)) state.queue.add(request, pbft().context.service);
     },
@@ -188,6 +193,8 @@ function onTimeout(pbft: Pbft, timer: string): void {
       return onNewViewTimeout(pbft);
     case timers.status:
       return onStatusTimeout(pbft);
+    case timers.probe:
+      return onProbeTimeout(pbft, pbft.state.turns);
     case timers.fetch:
       return onFetchTimeout(pbft);
     case timers.answers:
@@ -431,12 +438,19 @@ function onStatus(pbft: Pbft, from: ReplicaId, status: Status): void {
     effects.push({ type: 'send', to: [from], message });
   };
   if (!status.reply) send(statusOf(state, 'reply'));
-  sendView(pbft, status, send);
-  for (const message of checkpointsAbove(state, status.stable)) send(message);
-  if (isFarBehind(status.executed, state)) return;
+  const isLevel = sendMissing(pbft, from, status);
+  repeatUnlessArriving(pbft, from, () => {
+    sendView(pbft, status, send);
+    if (isLevel) sendOpenSlots(pbft, from, status);
+  });
+}
+
+/** Sends what `from` lacks of the slots that neither of the two has executed. */
+function sendOpenSlots(pbft: Pbft, from: ReplicaId, status: Status): void {
+  const { state } = pbft;
   let bytes = 0;
   for (const slot of slotsInOrder(state)) {
-    if (slot.n <= status.executed) continue;
+    if (slot.n <= Math.max(status.executed, state.executed)) continue;
     for (const message of missingOf(slot, status, pbft)) {
       sendAnswer(pbft, from, message);
       if ('batch' in message) bytes += bytesOfBatch(message.batch);

@@ -277,6 +277,8 @@ class Sorter implements CountSorter<PbftMessage> {
       case 'FETCH':
       case 'FETCH-BATCH':
       case 'FETCH-DECIDED':
+      case 'AHEAD':
+      case 'PROBE':
       case 'STATE':
       case 'DATA':
         return 'help';

@@ -5,18 +5,14 @@
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { mayAnswer, sendAnswer } from '#protocols/shared/kit/answers.ts';
-import { listBytesMax } from '#protocols/shared/kit/requests/batches.ts';
-import { bytesOfBatch, firstBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
-import { awaitsCheckpoint, checkpointsAbove } from '#protocols/shared/slots/checkpoints.ts';
+import { firstBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
+import { awaitsCheckpoint } from '#protocols/shared/slots/checkpoints.ts';
+import { sendMissing } from '#protocols/shared/slots/helping.ts';
+import { repeatUnlessArriving } from '#protocols/shared/slots/repeats.ts';
 import { forwardTo } from '#protocols/shared/kit/requests/signed-requests.ts';
 import { weakQuorumOf } from '#protocols/shared/slots/setting.ts';
 import { othersThan } from '#protocols/shared/slots/state.ts';
-import {
-  catchUp,
-  helperIfLagging,
-  isFarBehind,
-  transferProgress,
-} from '#protocols/shared/slots/transfer.ts';
+import { catchUp, helperIfLagging, transferProgress } from '#protocols/shared/slots/transfer.ts';
 import type { OfRound, Status } from './messages.ts';
 import { hasBegun, steps, waitingRequests } from './rounds.ts';
 import { type Height, send, stepOf, type Tendermint, type TendermintState } from './state.ts';
@@ -143,26 +139,15 @@ export function onStatus(tm: Tendermint, from: ReplicaId, status: Status): void 
   raisePosition(state, from, status.height - 1);
   if (!mayAnswer(tm, from, `status ${current.n}`, limits.statusesAnsweredMax)) return;
 
-  for (const message of checkpointsAbove(state, status.stable)) send(tm, [from], message);
-  if (!isFarBehind(status.height - 1, state)) sendDecisions(tm, from, status.height);
-  if (status.height === current.n) {
-    relay(tm, from, status);
-  } else if (status.height < current.n) {
-    relay(tm, from, { round: 0, hasProposal: false, lacksFrom: 0 });
-  }
+  const isLevel = sendMissing(tm, from, { stable: status.stable, executed: status.height - 1 });
+  repeatUnlessArriving(tm, from, () => {
+    if (status.height === current.n) {
+      relay(tm, from, status);
+    } else if (status.height < current.n && isLevel) {
+      relay(tm, from, { round: 0, hasProposal: false, lacksFrom: 0 });
+    }
+  });
   if (!status.reply) sendStatus(tm, [from], 'reply');
-}
-
-/** Sends the decisions from height `first` on that are still kept, about as many bytes as fill one message. */
-function sendDecisions(tm: Tendermint, to: ReplicaId, first: number): void {
-  const { current, stable, decisions } = tm.state;
-  let bytes = 0;
-  for (let n = Math.max(first, stable.n + 1); n < current.n && bytes < listBytesMax; n++) {
-    const decision = decisions.get(n);
-    if (!decision || !mayAnswer(tm, to, `decided ${n}`)) continue;
-    sendAnswer(tm, to, decision);
-    bytes += bytesOfBatch(decision.batch);
-  }
 }
 
 /** Passes on why this replica is in its round, its valid value's proof, and all that it has of the round. */

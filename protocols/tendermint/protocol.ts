@@ -118,7 +118,7 @@ export const tendermint: Protocol<TendermintMessage, TendermintState, Tendermint
   tagline: 'Two votes and a lock',
   promise: 'Some may lie too. Proposers take turns, and locks protect what may be decided.',
   terms,
-  version: 3,
+  version: 4,
   message: messageSchema,
   counts,
   clientMessage: signedRequestSchema,

@@ -19,6 +19,7 @@ import {
 import { statementBytesMax } from '#protocols/shared/slots/setting.ts';
 import { type Ordering, othersThan, stopSigning } from '#protocols/shared/slots/state.ts';
 import { onFetchTimeout, updateTransfer } from '#protocols/shared/slots/transfer.ts';
+import { onProbeTimeout, probeTimer } from '#protocols/shared/kit/probes.ts';
 import {
   fetchMissing,
   notePosition,
@@ -84,6 +85,7 @@ function orderingOf(state: TendermintState, tm: () => Tendermint): Ordering<Deci
       for (const key of decisions.keys()) if (key <= n) decisions.delete(key);
     },
     onRestored: () => beginHeight(tm()),
+    askForStatus: (id) => sendStatus(tm(), [id], 'ask'),
     executeReady: () => executeReady(tm()),
     onStopped: () => cancelTimers(tm()),
   };
@@ -154,6 +156,8 @@ function onTimeout(tm: Tendermint, timer: string): void {
       return onStepTimeout(tm, timer);
     case statusTimer:
       return onStatusTimeout(tm);
+    case probeTimer:
+      return onProbeTimeout(tm, tm.state.turns);
     case fetchTimer:
       return onFetchTimeout(tm);
     case answersTimer:

@@ -420,7 +420,10 @@ const waiting: readonly HotStuffBug[] = [
       seenIn: 'C13',
       breaks: 'liveness',
     },
-    (effect) => (effect.type === 'setTimer' && effect.timer === timers.fetch ? null : effect),
+    (effect) =>
+      effect.type === 'setTimer' && (effect.timer === timers.fetch || effect.timer === timers.probe)
+        ? null
+        : effect,
   ),
 ];
 

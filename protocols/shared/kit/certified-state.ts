@@ -6,6 +6,7 @@
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
+import { firstAnswerSize, sizeOf } from './answer-sizes.ts';
 import { type Answering, mayAnswer, sendAnswer } from './answers.ts';
 import { sha256Hex } from './encoding/digest.ts';
 import { slicesOf } from './encoding/slices.ts';
@@ -28,6 +29,19 @@ export function withDigests(pieces: readonly string[]): Pieces {
 /** Whether `data` is the piece that has this digest. A protocol's rules export it, so that tests can replace it. */
 export function isPiece(data: string, digest: string): boolean {
   return sha256Hex(data) === digest;
+}
+
+/** A state costs some round trips, and its receiver cannot show the history. So it must save this size at least. */
+const savingMin = 3 * firstAnswerSize;
+
+/** K24: whether a replica should fetch `state` in place of the decisions or blocks that lead to it. */
+export function isCheaperThan(state: Pieces, history: Iterable<object>): boolean {
+  let rest = sizeOf(state.pieces) + sizeOf(state.pieceDigests) + savingMin;
+  for (const item of history) {
+    rest -= sizeOf(item);
+    if (rest < 0) return true;
+  }
+  return false;
 }
 
 /** The pieces that a replica asks for, of the state at `checkpoint`. */

@@ -5,7 +5,7 @@ import { bytesOfText, listBytesMax } from '#protocols/shared/kit/requests/batche
 import { toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { checkpointWrite, stableWrites } from './durable.ts';
 import { historyOf, snapshotOf } from './execution.ts';
-import type { Checkpoint, SlotMessage } from './messages.ts';
+import type { Checkpoint } from './messages.ts';
 import { isNear } from './rules.ts';
 import { quorumOf, weakQuorumOf } from './setting.ts';
 import {
@@ -130,19 +130,6 @@ export function makeStable(core: SlotsCore, proof: CheckpointProof, snapshot: Sn
   effects.push({ type: 'note', note: { note: 'checkpointStable', n } });
 }
 
-/** What a replica whose stable checkpoint is `theirs` lacks: the proof of a later one, and this replica's own. */
-export function checkpointsAbove(
-  { self, stable, checkpoints }: SlotState,
-  theirs: number,
-): SlotMessage[] {
-  const messages: SlotMessage[] = [];
-  if (theirs < stable.n) messages.push({ type: 'STABLE', checkpoints: stable.checkpoints });
-  for (const statement of checkpoints.get(self)?.values() ?? []) {
-    if (statement.body.n > theirs) messages.push({ type: 'CHECKPOINT', statement });
-  }
-  return messages;
-}
-
 /** Whether this replica waits for checkpoints of the others, or for their state. */
 export function awaitsCheckpoint(state: SlotState): boolean {
   return state.proven !== null || state.snapshots.size > 0 || hasFallenBehind(state);
@@ -177,11 +164,11 @@ export function relevanceOfCheckpoint(
   return { countsFor: `CHECKPOINT ${n} ${digest}`, wanted: quorumOf(setting) - held };
 }
 
-// A replica keeps old states and the decisions after them for others that are behind (P12). Catching up takes time, and
+// A replica keeps offered states and the decisions after them for others that are behind (P12). Catching up takes time, and
 // the others go on meanwhile. So a state and the decisions after it are kept until twice the size of a state has been
 // decided since. A replica that fetches faster than people write can then catch up.
 
-// There are at most two such stretches: the state of the first stays available until the second is full too.
+// There are at most two such stretches: the first stays available until the second is full too.
 
 /** Keeps the decisions up to `proof`, just before it becomes the stable checkpoint and its slots are deleted. */
 function keepPast(core: SlotsCore, proof: CheckpointProof, snapshot: Snapshot): void {
@@ -196,13 +183,16 @@ function keepPast(core: SlotsCore, proof: CheckpointProof, snapshot: Snapshot): 
   last.stable.set(proof.n, proof);
   const bytesMax = Math.max(listBytesMax, bytesOfText(snapshot.pieces));
   if (last.bytes < bytesMax) return;
-  state.past = [last, stretchFrom(proof, snapshot)];
+  state.past = [last, stretchFrom(proof)];
 }
 
-/** Deletes old states and decisions once every other replica has reached the stable checkpoint. */
+/** Deletes old decisions once every other replica has reached the stable checkpoint, and the states that are of no use. */
 function forgetPast(state: SlotState): void {
-  const { self, setting, past, reached, stable, stableSnapshot } = state;
-  if (past[0].start === stable) return;
+  const { self, setting, past, reached, stable, offered } = state;
   const isBehind = (id: ReplicaId): boolean => id !== self && (reached.get(id) ?? 0) < stable.n;
-  if (!setting.voters.some(isBehind)) state.past = [stretchFrom(stable, stableSnapshot)];
+  if (past[0].start !== stable && !setting.voters.some(isBehind))
+    state.past = [stretchFrom(stable)];
+  for (const [id, { proof }] of offered) {
+    if (proof.n < state.past[0].start.n || proof.n <= (reached.get(id) ?? 0)) offered.delete(id);
+  }
 }

@@ -12,6 +12,7 @@ import { answer } from './clients.ts';
 import type { SlotRules } from './rules.ts';
 import type { SlotsCore, LedgerSlot, SlotState, Snapshot } from './state.ts';
 import { applyRequest } from '#protocols/shared/kit/requests/signed-requests.ts';
+import { sizeOf } from '#protocols/shared/kit/answer-sizes.ts';
 
 /**
  * P10: executes the decided `batch` as the next slot, and answers its clients. `checkpointIfDue` must follow.
@@ -27,6 +28,8 @@ export function executeSlot(
   const { state, rules, context } = core;
   state.executed++;
   remember(state, state.executed, digest);
+  if (state.transfer)
+    state.transfer.received += sizeOf(core.ordering.decided(state.executed) ?? batch);
   for (const [i, request] of batch.entries()) {
     const execute = (index: number) =>
       outcomes?.[i] ?? rules.execute(context.service, request, index);

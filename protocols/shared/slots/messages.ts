@@ -9,6 +9,7 @@ import {
   writeBatch,
 } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { type Signed, signedSchema } from '#protocols/shared/kit/signatures/signed.ts';
+import { type Probe, probeSchema } from '#protocols/shared/kit/probes.ts';
 
 /** The digest of a batch. It does not cover the clients' signatures. */
 export const digestOf: (batch: Batch) => string = digester('synod/pbft/batch/5', writeBatch);
@@ -26,25 +27,31 @@ export type SlotMessage =
   | { readonly type: 'REQUEST'; readonly requests: Batch }
   /** A stable checkpoint with its proof. */
   | { readonly type: 'STABLE'; readonly checkpoints: readonly Signed<Checkpoint>[] }
-  /** Offers a state if the decisions are deleted: a stable checkpoint, and the digests of all pieces of its state. */
+  /** Offers a state in place of decisions: a stable checkpoint, and the digests of all pieces of its state. */
   | {
       readonly type: 'STATE';
       readonly checkpoints: readonly Signed<Checkpoint>[];
       readonly pieces: readonly string[];
     }
+  /** The sender can give the decisions up to `executed`. It also ends each answer to a FETCH-DECIDED (K24). */
+  | { readonly type: 'AHEAD'; readonly executed: number }
   | FetchDecided
+  | Probe
   | Fetch
   | StateData;
 
 /**
- * Asks for the decisions after `executed` and up to `last`, with the proofs of the checkpoints above `stable`; or for a
+ * Asks for the decisions after `executed`, with the proofs of the checkpoints above `stable`; or for a
  * state if they are deleted.
  */
 export interface FetchDecided {
   readonly type: 'FETCH-DECIDED';
   readonly stable: number;
   readonly executed: number;
-  readonly last: number;
+  /** The size of the answer (K24). It has one decision at least. */
+  readonly size: number;
+  /** Whether a state is also welcome if it is only cheaper. */
+  readonly takesState: boolean;
 }
 
 /** Asks for pieces of the state at checkpoint `n`, by their index. */
@@ -86,7 +93,8 @@ export const slotSchemas = [
     type: v.literal('FETCH-DECIDED'),
     stable: integerSchema,
     executed: integerSchema,
-    last: integerSchema,
+    size: integerSchema,
+    takesState: v.boolean(),
   }),
   v.strictObject({
     type: v.literal('FETCH'),
@@ -104,4 +112,6 @@ export const slotSchemas = [
     piece: integerSchema,
     data: v.pipe(v.string(), v.maxLength(limits.chunkCharactersMax)),
   }),
+  v.strictObject({ type: v.literal('AHEAD'), executed: integerSchema }),
+  probeSchema,
 ] as const;

@@ -4,9 +4,11 @@ import { onCheckpoint, sendCheckpoint } from './checkpoints.ts';
 import { onForwarded } from './clients.ts';
 import type { Stored } from './durable.ts';
 import { restoreState, snapshotFrom } from './execution.ts';
+import { onFetch, onFetchDecided } from './helping.ts';
 import type { SlotMessage } from './messages.ts';
+import { endRepetition } from './repeats.ts';
 import { type SlotsCore, stretchFrom } from './state.ts';
-import { onFetch, onFetchDecided, onStable, onState, onStateData } from './transfer.ts';
+import { onAhead, onProbe, onStable, onState, onStateData } from './transfer.ts';
 
 /** Hands a message of the layer to its handler: requests (PBFT §4.1), checkpoints (§4.3) and state transfer. */
 export function onSlotMessage(core: SlotsCore, from: ReplicaId, message: SlotMessage): void {
@@ -17,8 +19,13 @@ export function onSlotMessage(core: SlotsCore, from: ReplicaId, message: SlotMes
       return onCheckpoint(core, message.statement);
     case 'STABLE':
       return refuseUnless(core, from, onStable(core, message.checkpoints));
+    case 'AHEAD':
+      return onAhead(core, from, message.executed);
     case 'FETCH-DECIDED':
       return onFetchDecided(core, from, message);
+    case 'PROBE':
+      endRepetition(core, from, message);
+      return onProbe(core, from, message);
     case 'STATE':
       return onState(core, from, message);
     case 'FETCH':
@@ -41,7 +48,7 @@ export function loadStable(core: SlotsCore, { stable, pieces }: Stored): boolean
   if (snapshot.digest !== stable.digest || !restoreState(core, snapshot)) return false;
   state.stable = stable;
   state.stableSnapshot = snapshot;
-  state.past = [stretchFrom(stable, snapshot)];
+  state.past = [stretchFrom(stable)];
   effects.push({ type: 'note', note: { note: 'stateInstalled', n: stable.n, from: null } });
   return true;
 }

@@ -8,7 +8,7 @@ import type { Answered } from '#protocols/shared/kit/answers.ts';
 import type { Pieces } from '#protocols/shared/kit/certified-state.ts';
 import { NumberTable } from '#protocols/shared/kit/collections/number-table.ts';
 import type { Downloads } from '#protocols/shared/kit/downloads.ts';
-import { helperAfter, type TurnStage } from '#protocols/shared/kit/helper-turns.ts';
+import { helperAfter, initialTurns, type Turns } from '#protocols/shared/kit/helper-turns.ts';
 import { RequestPool } from '#protocols/shared/kit/requests/request-pool.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { stoppedWrite } from './durable.ts';
@@ -40,11 +40,15 @@ export interface LedgerSlot {
   history: string | null;
 }
 
-/** One old state and the decisions after it. */
+/** A stable checkpoint with its state. */
+export interface ProvenState {
+  readonly proof: CheckpointProof;
+  readonly snapshot: Snapshot;
+}
+
+/** The decisions after an old checkpoint. */
 export interface Stretch<D> {
   readonly start: CheckpointProof;
-  /** The state there; `null` for 0. */
-  readonly snapshot: Snapshot | null;
   /** By sequence number. */
   readonly decided: Map<number, D>;
   /** `start` and later stable checkpoints, by sequence number. Each moves the window of a replica that is behind. */
@@ -55,17 +59,17 @@ export interface Stretch<D> {
 
 /** A transfer from other replicas to this one. */
 export interface StateTransfer {
-  /** Of the turn of {@link SlotState.helper}. */
-  stage: TurnStage;
-  /** The `transferProgress` when the timer was set. */
-  progressAtTimer: string;
-  /** The number of turns that ended with a whole timeout without progress. */
-  inVain: number;
-  /** The number of slots that a question asks for. */
-  slotsAsked: number;
-  /** The open question is answered once this slot is executed. */
-  awaited: number;
-  /** The states that are sent instead if the decisions are deleted. */
+  /** The replica whose turn it is. */
+  helper: ReplicaId;
+  /** The size of the decisions that were executed since the open question. */
+  received: number;
+  /** The `downloadProgress` when the turn began. */
+  piecesAtTurn: number;
+  /** The last slot of each replica that says that it is ahead; each is above `executed`. */
+  readonly ahead: Map<ReplicaId, number>;
+  /** It has installed no state yet. After one it needs decisions, or it might never get level while people write. */
+  takesState: boolean;
+  /** The states that are sent in place of decisions. */
   readonly downloads: Downloads<CheckpointProof>;
 }
 
@@ -87,8 +91,10 @@ export interface SlotState<D = unknown> {
   stable: CheckpointProof;
   /** The state there; `null` before the first. */
   stableSnapshot: Snapshot | null;
-  /** Old states and the decisions after them, for replicas that are behind. Oldest first. */
+  /** Old decisions, for replicas that are behind. Oldest first. */
   past: readonly [Stretch<D>] | readonly [Stretch<D>, Stretch<D>];
+  /** For each replica the state that it fetches from this one. `past` has the decisions after it. */
+  readonly offered: Map<ReplicaId, ProvenState>;
   /** For each other replica the last checkpoint that it claims to have. */
   readonly reached: Map<ReplicaId, number>;
   /** Own checkpoints above `stable`. */
@@ -98,8 +104,9 @@ export interface SlotState<D = unknown> {
   /** A proven checkpoint above `executed`: this replica is behind (P12). */
   proven: CheckpointProof | null;
   transfer: StateTransfer | null;
-  /** The replica whose turn it is to be asked for decisions (K23). */
+  /** The replica that was asked for help last, and that a transfer asks first (K23). */
   helper: ReplicaId;
+  readonly turns: Turns;
   /** The slot that f + 1 others had reached at the last call of `helperIfLagging`. */
   due: number;
 
@@ -107,6 +114,8 @@ export interface SlotState<D = unknown> {
   readonly requests: RequestPool;
   /** What this replica sent to others recently (K11). */
   readonly answered: Answered;
+  /** The replicas to which a large repetition may still be on its way (K24). */
+  readonly repeatingTo: Set<ReplicaId>;
 }
 
 /** What the layer needs from the protocol that fills the slots. */
@@ -117,6 +126,8 @@ export interface Ordering<D> {
   leader(): ReplicaId | null;
   /** The message that tells the decision of slot `n` above h; `null` if there is none. */
   decided(n: number): D | null;
+  /** That message has no proof, and counts only if f + 1 replicas send it. */
+  readonly lacksProofs?: true;
   /** An upper bound for the size of that message. */
   bytesOf(decided: D): number;
   /** Deletes what it holds in memory for the slots up to `n`, the new stable checkpoint. */
@@ -125,8 +136,12 @@ export interface Ordering<D> {
   onRestored(): void;
   /** Executes the decided slots that follow `executed`. */
   executeReady(): void;
+  /** Sends `id` a STATUS that it answers with its own. */
+  askForStatus(id: ReplicaId): void;
   /** A request has begun to wait. */
   onWaiting?(request: SignedRequest): void;
+  /** An answer to `asker` has reached the last executed slot. */
+  onAllSent?(asker: ReplicaId): void;
   onStopped?(): void;
   /** The view in which this outcome is only tentative; `null` if it is final. */
   tentativeIn?(outcome: RequestOutcome): number | null;
@@ -155,22 +170,25 @@ export function initialSlotState<D>(self: ReplicaId, setting: SlotSetting): Slot
     ledger: new NumberTable(),
     stable: genesis,
     stableSnapshot: null,
-    past: [stretchFrom(genesis, null)],
+    past: [stretchFrom(genesis)],
+    offered: new Map(),
     reached: new Map(),
     snapshots: new Map(),
     checkpoints: new Map(),
     proven: null,
     transfer: null,
     helper: helperAfter(self, setting.voters, setting.voters),
+    turns: initialTurns(),
     due: 0,
     requests: new RequestPool(),
     answered: new Map(),
+    repeatingTo: new Set(),
   };
 }
 
 /** A stretch that begins at this stable checkpoint, without decisions yet. */
-export function stretchFrom<D>(start: CheckpointProof, snapshot: Snapshot | null): Stretch<D> {
-  return { start, snapshot, decided: new Map(), stable: new Map([[start.n, start]]), bytes: 0 };
+export function stretchFrom<D>(start: CheckpointProof): Stretch<D> {
+  return { start, decided: new Map(), stable: new Map([[start.n, start]]), bytes: 0 };
 }
 
 export function othersThan({ self, setting }: Readonly<SlotState>): ReplicaId[] {

@@ -4,6 +4,6 @@ import type { SlotMessage } from './messages.ts';
 
 export function summarizeSlotMessage({ type: name }: SlotMessage): MessageSummary {
   const shape = name === 'CHECKPOINT' ? 'granted' : 'request';
-  const isLight = name === 'CHECKPOINT' || name === 'FETCH' || name === 'FETCH-DECIDED';
+  const isLight = ['CHECKPOINT', 'AHEAD', 'PROBE', 'FETCH', 'FETCH-DECIDED'].includes(name);
   return { name, term: null, shape, heavy: !isLight };
 }

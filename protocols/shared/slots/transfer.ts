@@ -1,12 +1,10 @@
 /**
- * P12: a replica that is behind a proven checkpoint asks the others in turn for the missing decisions
- * (`kit/helper-turns.ts`). If these are deleted, it is offered a state instead, and fetches that in pieces from all
+ * P12: a replica that is behind asks the others in turn for the missing decisions
+ * (`kit/helper-turns.ts`). If these are deleted or dearer, it is offered a state instead, and fetches that in pieces from all
  * (`kit/downloads.ts`). Then it asks for the decisions after that state.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { limits } from '#protocols/shared/contract/limits.ts';
-import { mayAnswer, sendAnswer } from '#protocols/shared/kit/answers.ts';
-import { givePieces, type Pieces } from '#protocols/shared/kit/certified-state.ts';
+import type { Pieces } from '#protocols/shared/kit/certified-state.ts';
 import {
   admitOffer,
   askAfterTimeout,
@@ -15,17 +13,26 @@ import {
   fastestSource,
   hasGiven,
   isFetching,
+  isIdle,
   noDownloads,
   type PieceQuestion,
   takeOffer,
   takePiece,
 } from '#protocols/shared/kit/downloads.ts';
-import { armFetch, disarmFetch, helperAfter } from '#protocols/shared/kit/helper-turns.ts';
+import {
+  backOff,
+  countAnswer,
+  endTurns,
+  extendTurn,
+  helperAfter,
+  startTurn,
+} from '#protocols/shared/kit/helper-turns.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
+import { awaitAnswer, type Probe, takeProbe } from '#protocols/shared/kit/probes.ts';
 import { keepCheckpoint, learnProof, makeStable } from './checkpoints.ts';
 import { restoreState } from './execution.ts';
-import type { Checkpoint, Fetch, FetchDecided, SlotMessage, StateData } from './messages.ts';
-import { weakQuorumOf } from './setting.ts';
+import type { Checkpoint, SlotMessage, StateData } from './messages.ts';
+import { quorumOf, weakQuorumOf } from './setting.ts';
 import {
   type CheckpointProof,
   type SlotsCore,
@@ -34,13 +41,6 @@ import {
   stretchFrom,
   type StateTransfer,
 } from './state.ts';
-
-/**
- * The slots that a transfer asks for at first, and at least. The number doubles with each full answer, and halves with
- * each that is late. So a long delay costs few round trips, and little bandwidth brings few decisions twice.
- */
-const slotsAskedFirst = limits.slotsPerAnswerMax / 4;
-const slotsAskedMin = limits.slotsPerAnswerMax / 16;
 
 /**
  * Learns a stable checkpoint from its proof, and catches up if it is behind (PBFT §4.3; P12). Returns whether the proof
@@ -72,65 +72,120 @@ export function updateTransfer(core: SlotsCore): void {
     return;
   }
   dropDownloadsUpTo(transfer.downloads, executed);
-  // The last question brings the slots after the proven checkpoint.
-  if (executed >= transfer.awaited) onAnswered(core, transfer);
-  if (proven) return;
+  for (const [id, n] of transfer.ahead) if (n <= executed) transfer.ahead.delete(id);
+  // The end of an answer is awaited, since it may say that the helper has gone on.
+  if (transfer.received === 0) endIfLevel(core, transfer);
+}
+
+/** Ends the transfer if nobody is known to be ahead. Returns whether it did. */
+function endIfLevel(core: SlotsCore, { ahead }: StateTransfer): boolean {
+  const { state } = core;
+  if (state.proven || ahead.size > 0) return false;
   state.transfer = null;
-  disarmFetch(core);
+  endTurns(core, state.turns);
+  return true;
 }
 
 /** Begins a transfer if this replica is behind a proven checkpoint, unless one runs. */
 export function catchUp(core: SlotsCore): void {
-  const { state } = core;
-  if (!state.proven || state.transfer) return;
-  state.transfer = {
-    stage: 'asked',
-    progressAtTimer: '',
-    inVain: 0,
-    slotsAsked: slotsAskedFirst,
-    awaited: 0,
-    downloads: noDownloads(),
-  };
-  beginTurn(core, state.transfer, state.helper);
+  const { proven, transfer, helper } = core.state;
+  if (proven && !transfer) beginTransfer(core, helper, new Map());
 }
 
-/** The open question is answered, so the next one asks for more. Our addition (P12, K23). */
-function onAnswered(core: SlotsCore, transfer: StateTransfer): void {
-  transfer.slotsAsked = Math.min(2 * transfer.slotsAsked, limits.slotsPerAnswerMax);
-  if (transfer.stage === 'ending') return beginTurn(core, transfer, nextHelper(core.state));
-  transfer.stage = 'answered';
-  askForDecisions(core, transfer);
+function beginTransfer(core: SlotsCore, helper: ReplicaId, ahead: StateTransfer['ahead']): void {
+  const transfer: StateTransfer = {
+    helper,
+    received: 0,
+    piecesAtTurn: 0,
+    ahead,
+    takesState: true,
+    downloads: noDownloads(),
+  };
+  core.state.transfer = transfer;
+  beginTurn(core, transfer, helper);
+  askForDecisions(core, transfer, copiesAsked(core));
+}
+
+/**
+ * `from` says that it has executed slot `n`. That begins a transfer, or ends an answer: then the next question follows,
+ * if the answer has brought something. The last question brings the slots whose votes came while they were beyond the
+ * window. Our addition (P12, K24).
+ */
+export function onAhead(core: SlotsCore, from: ReplicaId, n: number): void {
+  const { state } = core;
+  const { transfer, executed } = state;
+  if (!othersThan(state).includes(from)) return;
+  if (!transfer) {
+    if (n > executed) beginTransfer(core, from, new Map([[from, n]]));
+    return;
+  }
+  if (n > executed) transfer.ahead.set(from, n);
+  // Without proofs, the answer of any replica may be the one that completes f + 1.
+  const isAwaited = from === transfer.helper || core.ordering.lacksProofs;
+  if (!isAwaited || transfer.received === 0) return;
+  countAnswer(state.turns, transfer.received * copiesAsked(core));
+  if (state.turns.isEnding) beginTurn(core, transfer, nextHelper(state, transfer));
+  askForDecisions(core, transfer, copiesAsked(core));
 }
 
 /** Ends the helper's turn, and asks silent sources of a state again. Our addition (P12, K23). */
 export function onFetchTimeout(core: SlotsCore): void {
   const { state } = core;
-  const { transfer } = state;
+  const { transfer, setting } = state;
   if (!transfer) return;
-  askForPieces(core, askAfterTimeout(transfer.downloads));
-  if (transfer.stage === 'answered') {
-    transfer.stage = 'ending';
-    return startTimer(core, transfer);
+  const { downloads, ahead } = transfer;
+  askForPieces(core, askAfterTimeout(downloads));
+  if (extendTurn(core, state.turns)) return;
+  if (downloadProgress(downloads, setting.voters) <= transfer.piecesAtTurn) {
+    // Liars alone must not keep a transfer going. An honest replica repeats its claim after the next STATUS.
+    if (isSurelyBehind(state)) backOff(core, state.turns);
+    else ahead.delete(transfer.helper);
   }
-  if (transfer.progressAtTimer === transferProgress(state)) transfer.inVain++;
-  transfer.slotsAsked = Math.max(transfer.slotsAsked / 2, slotsAskedMin);
-  beginTurn(core, transfer, nextHelper(state));
+  askNextHelper(core, transfer);
+}
+
+/** Asks the next helper at once if the answer is lost. While a state is fetched, the timer must run out. Our addition (K24). */
+export function onProbe(core: SlotsCore, from: ReplicaId, probe: Probe): void {
+  const { state } = core;
+  const { transfer } = state;
+  const isLost = takeProbe(core, state.turns, from, probe);
+  if (!isLost || !transfer || !isIdle(transfer.downloads)) return;
+  if (!isSurelyBehind(state)) transfer.ahead.delete(from);
+  askNextHelper(core, transfer);
+}
+
+/** Repeats the open question, unless nobody is left to ask. */
+function askNextHelper(core: SlotsCore, transfer: StateTransfer): void {
+  const { state } = core;
+  if (endIfLevel(core, transfer)) return;
+  beginTurn(core, transfer, nextHelper(state, transfer));
+  askForDecisions(core, transfer, 1);
+}
+
+/** Whether a proof or f + 1 replicas say so. */
+function isSurelyBehind({ proven, transfer, setting }: SlotState): boolean {
+  return proven !== null || (transfer?.ahead.size ?? 0) >= weakQuorumOf(setting);
 }
 
 function beginTurn(core: SlotsCore, transfer: StateTransfer, helper: ReplicaId): void {
-  core.state.helper = helper;
-  transfer.stage = 'asked';
-  startTimer(core, transfer);
-  askForDecisions(core, transfer);
+  const { state } = core;
+  transfer.helper = helper;
+  // Without a proof, a liar could choose whom `helperIfLagging` names.
+  if (state.proven) state.helper = helper;
+  transfer.piecesAtTurn = downloadProgress(transfer.downloads, state.setting.voters);
+  startTurn(core, state.turns);
 }
 
-function startTimer(core: SlotsCore, transfer: StateTransfer): void {
-  transfer.progressAtTimer = transferProgress(core.state);
-  armFetch(core, transfer.inVain);
+/** The next of those that say that they are ahead. If these may all lie and there is a proof, the next of all. */
+function nextHelper(state: SlotState, { helper, ahead }: StateTransfer): ReplicaId {
+  const mayAllLie = ahead.size < weakQuorumOf(state.setting);
+  const candidates = state.proven && mayAllLie ? othersThan(state) : [...ahead.keys()];
+  return helperAfter(helper, state.setting.voters, candidates);
 }
 
-function nextHelper(state: SlotState): ReplicaId {
-  return helperAfter(state.helper, state.setting.voters, othersThan(state));
+/** How many replicas get a new question. Without proofs, f + 1 must answer although f are silent. */
+function copiesAsked({ state, ordering }: SlotsCore): number {
+  return ordering.lacksProofs ? quorumOf(state.setting) : 1;
 }
 
 /** A text that changes when this replica executes a slot, or gets pieces of a state that an honest replica has. */
@@ -138,15 +193,28 @@ export function transferProgress({ executed, transfer, setting }: SlotState): st
   return `${executed} ${transfer ? downloadProgress(transfer.downloads, setting.voters) : 0}`;
 }
 
-/** Also asks while a state is being fetched: perhaps only a liar has that state, and the others have the decisions. */
-function askForDecisions({ state, effects }: SlotsCore, transfer: StateTransfer): void {
-  const { executed, proven, helper } = state;
-  const stable = state.stable.n;
-  const last = Math.min(executed + transfer.slotsAsked, stable + limits.slotsPerAnswerMax);
-  transfer.awaited = Math.min(last, proven?.n ?? last);
-  if (hasGiven(transfer.downloads, helper)) return;
-  const message: SlotMessage = { type: 'FETCH-DECIDED', stable, executed, last };
-  effects.push({ type: 'send', to: [helper], message });
+/**
+ * Asks `count` replicas: the helper and those before it, so that the next helper is a new one. Also asks while a state is
+ * being fetched: perhaps only a liar has that state, and the others have the decisions.
+ */
+function askForDecisions(core: SlotsCore, transfer: StateTransfer, count: number): void {
+  const { state, effects } = core;
+  const { helper, takesState, downloads } = transfer;
+  const others = othersThan(state);
+  const next = others.indexOf(helper) + 1;
+  const inTurn = [...others.slice(next), ...others.slice(0, next)];
+  const to = inTurn.slice(-count).filter((id) => !takesState || !hasGiven(downloads, id));
+  transfer.received = 0;
+  if (to.length === 0) return;
+  const message: SlotMessage = {
+    type: 'FETCH-DECIDED',
+    stable: state.stable.n,
+    executed: state.executed,
+    size: Math.ceil(state.turns.size / copiesAsked(core)),
+    takesState,
+  };
+  effects.push({ type: 'send', to, message });
+  awaitAnswer(core, state.turns, helper);
 }
 
 function askForPieces({ effects }: SlotsCore, questions: readonly PieceQuestion[]): void {
@@ -170,7 +238,7 @@ export function helperIfLagging(state: SlotState, positions: readonly number[]):
   // A transfer has its own turns, but a liar may have begun it with an old proof.
   const covered = transfer && proven ? proven.n + setting.window : executed;
   if (covered >= due) return null;
-  state.helper = nextHelper(state);
+  state.helper = helperAfter(state.helper, setting.voters, othersThan(state));
   return state.helper;
 }
 
@@ -190,7 +258,10 @@ export function onState(
   const proof = rules.stableProof(checkpoints, setting);
   if (!proof || rules.checkpointDigest(pieceDigests) !== proof.digest) {
     effects.push({ type: 'note', note: { note: 'stateRefused', n: proof?.n ?? 0, from } });
-    if (from === state.helper) beginTurn(core, transfer, nextHelper(state));
+    if (from === transfer.helper) {
+      transfer.ahead.delete(from);
+      askNextHelper(core, transfer);
+    }
     return;
   }
   const { downloads } = transfer;
@@ -220,11 +291,12 @@ export function onStateData(core: SlotsCore, from: ReplicaId, { n, piece, data }
     case 'incomplete':
       return askForPieces(core, outcome.questions);
     case 'whole': {
-      const helper = fastestSource(downloads, state.setting.voters) ?? state.helper;
+      const helper = fastestSource(downloads, state.setting.voters) ?? transfer.helper;
       dropDownloadsUpTo(downloads, n);
       install(core, outcome.proof, outcome.state, from);
-      transfer.slotsAsked = slotsAskedFirst;
-      return beginTurn(core, transfer, helper);
+      transfer.takesState = false;
+      beginTurn(core, transfer, helper);
+      return askForDecisions(core, transfer, copiesAsked(core));
     }
   }
 }
@@ -236,67 +308,8 @@ function install(core: SlotsCore, proof: CheckpointProof, whole: Pieces, from: R
   const snapshot = { n, digest, ...whole };
   if (!restoreState(core, snapshot)) return;
   makeStable(core, proof, snapshot);
-  state.past = [stretchFrom(proof, snapshot)];
+  state.past = [stretchFrom(proof)];
+  state.offered.clear();
   effects.push({ type: 'note', note: { note: 'stateInstalled', n, from } });
   core.ordering.executeReady();
-}
-
-// The side of the replica that helps.
-
-/**
- * Whether a replica that has `executed` this much needs a transfer before it can use the newest slots. Its STATUS then
- * brings none of them: they would come from all, again and again, and fill a slow link.
- */
-export function isFarBehind(executed: number, { stable, setting }: SlotState): boolean {
-  return executed + setting.window < stable.n;
-}
-
-/**
- * Sends the decisions after `executed`, or offers a state if they are deleted. The proof of each checkpoint among them
- * moves the window of `from`, so that one answer can fill several windows. Our addition (P12).
- */
-export function onFetchDecided(
-  core: SlotsCore,
-  from: ReplicaId,
-  { stable, executed, last }: Omit<FetchDecided, 'type'>,
-): void {
-  const { state, ordering } = core;
-  const [older, newer = older] = state.past;
-  if (executed < older.start.n) return offerState(core, from);
-  const end = Math.min(last, stable + limits.slotsPerAnswerMax, state.executed);
-  for (let n = stable + 1; n <= end; n++) {
-    const decided = ordering.decided(n) ?? older.decided.get(n) ?? newer.decided.get(n);
-    if (n > executed && decided && mayAnswer(core, from, `decided ${n}`)) {
-      // A decision is the protocol's own message, or a list of them. The layer does not know them.
-      sendAnswer(core, from, ...([decided].flat() as SlotMessage[]));
-    }
-    const proof = older.stable.get(n) ?? newer.stable.get(n);
-    if (proof && mayAnswer(core, from, `stable ${n}`)) {
-      sendAnswer<SlotMessage>(core, from, { type: 'STABLE', checkpoints: proof.checkpoints });
-    }
-  }
-}
-
-function offerState(core: SlotsCore, to: ReplicaId): void {
-  const [first, last = first] = core.state.past;
-  if (!last.snapshot || !mayAnswer(core, to, `state ${last.start.n}`)) return;
-  const { checkpoints } = last.start;
-  const pieces = last.snapshot.pieceDigests;
-  sendAnswer<SlotMessage>(core, to, { type: 'STATE', checkpoints, pieces });
-}
-
-/**
- * Sends pieces of a state, or offers another state if that one is deleted. PBFT §4.3 asks for such a transfer; the
- * messages are ours (P12).
- */
-export function onFetch(core: SlotsCore, from: ReplicaId, { n, pieces }: Fetch): void {
-  const snapshot = core.state.past.find(({ start }) => start.n === n)?.snapshot;
-  if (!snapshot) return offerState(core, from);
-  const asked = { by: from, checkpoint: n, wanted: pieces };
-  givePieces<SlotMessage>(core, asked, snapshot, (piece, data) => ({
-    type: 'DATA',
-    n,
-    piece,
-    data,
-  }));
 }

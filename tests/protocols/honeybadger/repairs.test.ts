@@ -6,6 +6,7 @@ import { inParts } from '#protocols/honeybadger/catching-up.ts';
 import { createReplica } from '#protocols/honeybadger/replica.ts';
 import { agreementKey } from '#protocols/shared/kit/agreement/agreement.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
+import { anySize } from '../fixtures/answer-sizes.ts';
 import { put, r, roster } from '../fixtures/ids.ts';
 import { batch, checkpoint, signedRequest } from '../pbft/statements.ts';
 import {
@@ -33,6 +34,9 @@ const proofOf = (n: number, digest: string) =>
 /** The first timeout notices the last progress, and the second that there was no more. */
 const waitInVain = (bench: BadgerTestBench) =>
   [bench.timeout('repeat'), bench.timeout('repeat')].flat();
+
+const fetchAfter = (executed: number) =>
+  ({ type: 'FETCH-DECIDED', stable: 0, executed, size: anySize, takesState: false }) as const;
 
 describe('[HBR12] the timer', () => {
   test('doubles three times without progress, and is short again at once after progress', () => {
@@ -99,9 +103,9 @@ describe('[HBR12] the timer', () => {
     expect([sentLines(effects)[0], noteEffectsIn(effects)]).toEqual(['STATUS 123', []]);
   });
 
-  test('[HBR11] turns to the next replica for a state', () => {
+  test('[HBR11] asks a quorum, and then one more replica at each timeout', () => {
     const bench = new BadgerTestBench();
-    expect(sentLines(bench.receive(3, proofOf(8, 'a'.repeat(64))))).toEqual(['FETCH-DECIDED 1']);
+    expect(sentLines(bench.receive(3, proofOf(8, 'a'.repeat(64))))).toEqual(['FETCH-DECIDED 231']);
     expect(sentLines(bench.timeout('fetch'))).toEqual(['FETCH-DECIDED 2']);
   });
 
@@ -303,7 +307,7 @@ describe('[HBR14] a replica that is behind', () => {
       const escaped = upTo(24).map((seq) => signedRequest(seq, put('x', '\u0001'.repeat(16_384))));
       bench.announceExecuted(1, escaped);
       bench.announceExecuted(2, []);
-      expect(slotsTold(bench.receive(3, statusMessage()))).toEqual([1, 1, 1]);
+      expect(slotsTold(bench.receive(3, fetchAfter(0)))).toEqual([1, 1, 1]);
     });
   });
 });
@@ -312,12 +316,12 @@ describe('[HBR14] a replica that helps', () => {
   test('[K11] tells each missed slot once in a period, with the proofs of checkpoints', () => {
     const bench = new BadgerTestBench({ checkpointEvery: 2 });
     bench.advance(5);
-    const effects = bench.receive(3, statusMessage({ executed: 1 }));
+    const effects = bench.receive(3, fetchAfter(1));
     expect(messagesIn(effects, 'EXECUTED')).toEqual(
       upTo(5, 2).flatMap((n) => inParts(n, batch(n))),
     );
     expect(sentLines(effects).slice(0, 2)).toEqual(['EXECUTED 3', 'STABLE 3']);
-    expect(slotsTold(bench.receive(3, statusMessage()))).toEqual([1]);
+    expect(slotsTold(bench.receive(3, fetchAfter(0)))).toEqual([1]);
   });
 
   test('then sends each new slot, in this period and the next', () => {
@@ -337,9 +341,9 @@ describe('[HBR14] a replica that helps', () => {
     const last = limits.slotsPerAnswerMax;
     bench.advance(last);
     bench.receive(1, statusMessage({ stable: last, executed: last }));
-    bench.receive(2, statusMessage());
+    bench.receive(2, fetchAfter(0));
     expect(sentLines(bench.announceExecuted(last + 1, []))).toEqual(['EXECUTED 2']);
-    expect(slotsTold(bench.receive(3, statusMessage()))).toEqual(upTo(last));
+    expect(slotsTold(bench.receive(3, fetchAfter(0)))).toEqual(upTo(last));
     expect(sentLines(bench.announceExecuted(last + 2, []))).toEqual(['EXECUTED 2']);
   });
 
@@ -347,10 +351,9 @@ describe('[HBR14] a replica that helps', () => {
     const before = new BadgerTestBench({ checkpointEvery: 2 });
     before.advance(3);
     const bench = new BadgerTestBench({ checkpointEvery: 2, disk: before.disk });
-    expect(sentLines(bench.receive(3, statusMessage({ executed: 1 })))).toEqual(['STABLE 3']);
+    expect(sentLines(bench.receive(3, statusMessage({ executed: 1 })))).toEqual(['AHEAD 3']);
     expect(slotsTold(bench.receive(2, statusMessage({ stable: 2, executed: 2 })))).toEqual([3]);
-    const question = { type: 'FETCH-DECIDED', stable: 0, executed: 1, last: 64 } as const;
-    expect(sentLines(bench.receive(3, question))).toEqual(['STATE 3']);
+    expect(sentLines(bench.receive(3, fetchAfter(1)))).toEqual(['STATE 3']);
   });
 
   test('[K11] counts old slots by their size, empty ones too', () => {

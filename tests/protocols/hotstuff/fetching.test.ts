@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Block, HotStuffMessage } from '#protocols/hotstuff/messages.ts';
 import type { StableCheckpoint } from '#protocols/hotstuff/state.ts';
+import { anySize } from '../fixtures/answer-sizes.ts';
 import { diskKeysOf, noteLines, sendLines, timerLines } from '../fixtures/format-effects.ts';
 import { put, r } from '../fixtures/ids.ts';
 import { batch, signedRequest } from '../pbft/statements.ts';
@@ -35,7 +36,14 @@ describe('[C13] a replica that lacks a certified block', () => {
     const bench = new HotStuffTestBench();
     const effects = bench.receive(syncMessage({ highQC: certificate(block1, [1, 2, 3]) }));
     expect(sentOfType(effects, 'FETCH')).toEqual([
-      { type: 'FETCH', to: [r(1)], block: digestOf(block1), above: 0 },
+      {
+        type: 'FETCH',
+        to: [r(1)],
+        block: digestOf(block1),
+        above: 0,
+        size: 20_000,
+        takesState: true,
+      },
     ]);
     expect(noteLines(effects)).toContain('blocksFetched from=1 height=0');
     expect([timerLines('fetch', effects), timerLines('view', effects)]).toEqual([
@@ -93,7 +101,24 @@ describe('[C13] a replica that lacks a certified block', () => {
       bench.receive(answering(blocks.slice(0, 5), blocks[4]));
       return sentOfType(bench.timeout('fetch'), 'FETCH').map(({ above }) => above);
     });
-    expect(heights).toEqual([5, 4, 3, 1]);
+    expect(heights).toEqual([5, 4, 2, 0]);
+  });
+
+  test('[K24] asks the next signer at once if its probe returns before the answer', () => {
+    const bench = benchMissingBlock(block4);
+    expect(sendLines(bench.timeout('probe'))).toEqual(['PROBE to 0']);
+    expect(sendLines(bench.receive({ type: 'PROBE', tag: 1, isReply: true }, r(0)))).toEqual([
+      'FETCH to 1',
+    ]);
+  });
+
+  test('[K24] keeps the blocks of a late answer, and skips them after the open question', () => {
+    const bench = benchMissingBlock(block5);
+    bench.receive(answering([block1], block1));
+    expect(sendLines(bench.receive(answering([block1, block2, block3], block3)))).toEqual([]);
+    expect(sentOfType(bench.receive(answering([block2], block2)), 'FETCH')).toMatchObject([
+      { above: 3 },
+    ]);
   });
 
   test('[K13] asks the next signer after a sleep', () => {
@@ -159,7 +184,13 @@ describe('[C13] a replica that lacks a certified block', () => {
 
 describe('[C13] a question for blocks', () => {
   const asked = (bench: HotStuffTestBench, block: Block, above: number) =>
-    sentOfType(bench.receive({ type: 'FETCH', block: digestOf(block), above }, r(0)), 'BLOCKS');
+    sentOfType(
+      bench.receive(
+        { type: 'FETCH', block: digestOf(block), above, size: anySize, takesState: false },
+        r(0),
+      ),
+      'BLOCKS',
+    );
 
   test('brings those above the height, lowest first; [K11] each once in a period', () => {
     const bench = benchWithBlocks(block1, block2, block3, block4);
@@ -311,7 +342,13 @@ describe('[C15] a state', () => {
 
   test('is offered if the blocks are deleted; [K11] offer, list and pieces come once in a period', () => {
     const questions: HotStuffMessage[] = [
-      { type: 'FETCH', block: digestOf(blocks.at(-1) as Block), above: 0 },
+      {
+        type: 'FETCH',
+        block: digestOf(blocks.at(-1) as Block),
+        above: 0,
+        size: anySize,
+        takesState: false,
+      },
       { type: 'FETCH-STATE', height, pieces: [1, 99] },
       { type: 'FETCH-STATE', height, pieces: [] },
     ];
@@ -326,14 +363,17 @@ describe('[C15] a state', () => {
   });
 
   test('is not offered to a replica that has that height', () => {
-    expect(giver.receive({ type: 'FETCH', block: 'e'.repeat(64), above: height }, r(1))).toEqual(
-      [],
-    );
+    expect(
+      giver.receive(
+        { type: 'FETCH', block: 'e'.repeat(64), above: height, size: anySize, takesState: false },
+        r(1),
+      ),
+    ).toEqual([]);
   });
 
   if (isFullSize) {
     test.each<HotStuffMessage>([
-      { type: 'FETCH', block: 'e'.repeat(64), above: 0 },
+      { type: 'FETCH', block: 'e'.repeat(64), above: 0, size: anySize, takesState: false },
       { type: 'FETCH-STATE', height: 4, pieces: [] },
     ])('[C14] that $type has asked for is kept with its blocks for 512 more', (question) => {
       const bench = new HotStuffTestBench({ self: r(0), ...frequentCheckpoints });

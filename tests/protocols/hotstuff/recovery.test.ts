@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Block, HotStuffMessage } from '#protocols/hotstuff/messages.ts';
+import { anySize } from '../fixtures/answer-sizes.ts';
 import { r } from '../fixtures/ids.ts';
 import { batch } from '../pbft/statements.ts';
 import { HotStuffTestBench, noteEffectsOf, sentOfType, sentVotesOf } from './test-bench.ts';
@@ -70,7 +71,10 @@ describe('[C13] [CS21] missing blocks', () => {
     let due = sentOfType(bench.propose(long.at(-1) as Block), 'FETCH');
     for (let rounds = 0; due.length > 0 && rounds < 5; rounds++) {
       const { block, above } = due[0] as (typeof due)[number];
-      const [given] = sentOfType(giver.receive({ type: 'FETCH', block, above }, r(3)), 'BLOCKS');
+      const [given] = sentOfType(
+        giver.receive({ type: 'FETCH', block, above, size: anySize, takesState: false }, r(3)),
+        'BLOCKS',
+      );
       due = sentOfType(bench.receive(given as HotStuffMessage), 'FETCH');
     }
     expect(bench.state.committed.digest).toBe(giver.state.committed.digest);

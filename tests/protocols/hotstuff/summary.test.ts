@@ -18,6 +18,7 @@ import { genesisDigest } from '#protocols/hotstuff/certificates.ts';
 import { basicHotStuffHarness } from '#protocols/hotstuff/testing/index.ts';
 import { hotStuff } from '#protocols/hotstuff/protocol.ts';
 import type { HotStuffState } from '#protocols/hotstuff/state.ts';
+import { anySize } from '../fixtures/answer-sizes.ts';
 import { r, roster, putSummary } from '../fixtures/ids.ts';
 import { batch } from '../pbft/statements.ts';
 import { HotStuffTestBench } from './test-bench.ts';
@@ -354,7 +355,7 @@ test.each<[HotStuffMessage, number | null, boolean, string]>([
   [{ type: 'REQUEST', requests: [] }, null, true, 'client'],
   [{ type: 'HEARD', statement: proposalOf(second).statement }, 2, true, 'help'],
   [syncMessage({ highQC: shown }), 2, false, 'help'],
-  [{ type: 'FETCH', block: '', above: 0 }, null, false, 'help'],
+  [{ type: 'FETCH', block: '', above: 0, size: anySize, takesState: false }, null, false, 'help'],
   [{ type: 'BLOCKS', blocks: [], lastQC: null }, null, true, 'help'],
   [{ type: 'STABLE', block: second, certificate: shown }, null, false, 'help'],
   [{ type: 'FETCH-STATE', height: 1, pieces: [] }, null, false, 'help'],

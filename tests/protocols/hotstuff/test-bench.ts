@@ -49,7 +49,7 @@ export class HotStuffTestBench extends ReplicaTestBench<
     return this.step({ type: 'request', requests: seqs.map((seq) => signedRequest(seq)) });
   }
 
-  timeout(timer: 'view' | 'fetch' | 'laggards' | 'answers'): readonly HotStuffEffect[] {
+  timeout(timer: 'view' | 'fetch' | 'probe' | 'laggards' | 'answers'): readonly HotStuffEffect[] {
     return this.step({ type: 'timeout', timer });
   }
 

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { PbftMessage } from '#protocols/pbft/messages.ts';
 import { digestOf } from '#protocols/shared/slots/messages.ts';
+import { anySize } from '../fixtures/answer-sizes.ts';
 import { r } from '../fixtures/ids.ts';
 import { PbftTestBench, sentMessages } from './test-bench.ts';
 import { batch, messageWith, checkpoint, newView, viewChange } from './statements.ts';
@@ -37,7 +38,11 @@ function brought(bench: PbftTestBench, question: PbftMessage, times = 1, by = 3)
 
 test.each<[string, PbftMessage, number]>([
   ['a STATUS', status, limits.statusesAnsweredMax],
-  ['a FETCH-DECIDED', { type: 'FETCH-DECIDED', stable: 0, executed: 0, last: 64 }, 1],
+  [
+    'a FETCH-DECIDED',
+    { type: 'FETCH-DECIDED', stable: 0, executed: 0, size: anySize, takesState: false },
+    1,
+  ],
   ['a FETCH of a piece', { type: 'FETCH', n: 2, pieces: [0, 0, 0] }, 1],
   ['a FETCH of a deleted state', { type: 'FETCH', n: 1, pieces: [0] }, 1],
   ['a FETCH-BATCH', { type: 'FETCH-BATCH', n: 3, digest: digestOf(batch(3)) }, 1],

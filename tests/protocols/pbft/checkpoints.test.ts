@@ -150,7 +150,7 @@ describe('[PS27] [P12] a replica that is more than a window behind', () => {
     },
   );
 
-  test.each([10, 70])(
+  test.each([10, 40])(
     '%i small slots behind, it gets decisions with their proof, and no state',
     (slots) => {
       const cluster = new PbftTestCluster(4);

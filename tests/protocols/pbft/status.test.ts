@@ -220,8 +220,9 @@ describe('a STATUS', () => {
     },
   );
 
-  test('brings the proof of a later checkpoint', () => {
-    expect(answerOf(benchStableAtTwo(), {})).toBe('STABLE');
+  test('brings the proof of a later checkpoint, unless its slots must be fetched', () => {
+    expect(answerOf(benchStableAtTwo(), { executed: 2 })).toBe('STABLE');
+    expect(answerOf(benchStableAtTwo(), {})).toBe('AHEAD');
   });
 
   test('brings no pre-prepare whose batch is missing', () => {
@@ -230,13 +231,31 @@ describe('a STATUS', () => {
     );
   });
 
-  test('[K11] brings little more than one message of batches', () => {
+  test('[K11] [K24] brings no large decisions, and little more than one message of other batches', () => {
     const bench = new PbftTestBench();
     const texts = (n: number) =>
       [0, 1, 2, 3].map((i) => signedRequest(4 * n + i, put('k', 'x'.repeat(16_000))));
     for (const n of [1, 2, 3, 4]) bench.decide(n, texts(n));
-    expect(answerOf(bench, {})).toBe('DECIDED DECIDED DECIDED');
+    expect(answerOf(bench, {})).toBe('AHEAD');
+    for (const n of [6, 7, 8, 9]) bench.decide(n, texts(n));
+    expect(answerOf(bench, { executed: 4 })).toBe('DECIDED DECIDED DECIDED PROBE');
   });
+
+  test.each([
+    ['first', []],
+    ['later', ['STATUS to 3']],
+  ] as const)(
+    '[K24] brings a large answer again only after the %s probe has returned',
+    (tag, asked) => {
+      const bench = new PbftTestBench();
+      bench.decide(2, [signedRequest(1, put('k', 'x'.repeat(16_000)))]);
+      const answer = () => sendLines(bench.receive(statusMessage({ reply: true }), r(3)));
+      const whole = ['DECIDED to 3', 'PROBE to 3'];
+      expect([answer(), answer(), answer()]).toEqual([whole, ['PROBE to 3'], []]);
+      expect(sendLines(bench.receive({ type: 'PROBE', tag, isReply: true }, r(3)))).toEqual(asked);
+      expect(answer()).toEqual(whole);
+    },
+  );
 });
 
 describe('[K13] after a sleep a replica', () => {

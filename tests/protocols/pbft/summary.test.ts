@@ -7,6 +7,7 @@ import type { PbftMessage } from '#protocols/pbft/messages.ts';
 import { digestOf } from '#protocols/shared/slots/messages.ts';
 import { counts, detailOf, detailSchema } from '#protocols/pbft/summary.ts';
 import { pbft } from '#protocols/pbft/protocol.ts';
+import { anySize } from '../fixtures/answer-sizes.ts';
 import { r, roster, putSummary } from '../fixtures/ids.ts';
 import { PbftTestBench } from './test-bench.ts';
 import {
@@ -239,7 +240,13 @@ test.each<[PbftMessage, number | null, string, boolean, string]>([
   [{ type: 'BATCH', n: 1, batch: [] }, null, 'request', true, 'help'],
   [{ type: 'FETCH-BATCH', n: 1, digest: unknownDigest }, null, 'request', false, 'help'],
   [{ type: 'STABLE', checkpoints: [] }, null, 'request', true, 'help'],
-  [{ type: 'FETCH-DECIDED', stable: 0, executed: 0, last: 1 }, null, 'request', false, 'help'],
+  [
+    { type: 'FETCH-DECIDED', stable: 0, executed: 0, size: anySize, takesState: false },
+    null,
+    'request',
+    false,
+    'help',
+  ],
   [{ type: 'FETCH', n: 1, pieces: [] }, null, 'request', false, 'help'],
   [{ type: 'STATE', checkpoints: [], pieces: [] }, null, 'request', true, 'help'],
   [{ type: 'DATA', n: 1, piece: 0, data: '' }, null, 'request', true, 'help'],

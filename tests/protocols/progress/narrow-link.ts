@@ -12,8 +12,10 @@ export interface CatchUpSetting {
   readonly protocol: ProtocolName;
   /** At least 4. */
   readonly seats: number;
-  /** The replica misses so many writes, one after the other. */
+  /** The replica misses so many writes. */
   readonly writes: number;
+  /** So many of them are sent at once, and may share a batch. Default: 1. */
+  readonly burst?: number;
   /** The length of each value. Values are random text. */
   readonly characters: number;
   /** The writes go to so many keys in turn. Default: 24. */
@@ -73,13 +75,14 @@ export function measureCatchUp(setting: CatchUpSetting, kBPerSecond: number): Ca
 function writeHistory(
   cluster: ProgressCluster,
   present: readonly number[],
-  { writes, characters, keys = 24, checkpointEvery }: CatchUpSetting,
+  { writes, characters, keys = 24, burst = 1, checkpointEvery }: CatchUpSetting,
 ): void {
   const { clients } = cluster.simulation;
   for (const i of range(writes)) {
     const value = noise(`${i}`, characters, 'base64url');
     // Three clients write, since each has only a share of the store.
     clients.ask(present[i % 3] as number, put(`k${i % keys}`, value));
+    if ((i + 1) % burst > 0) continue;
     cluster.run(60_000, () => clients.history.at(-1)?.answeredAt !== null);
   }
   for (const machine of checkpointEvery ? present : []) {

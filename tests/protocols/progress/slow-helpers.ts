@@ -16,6 +16,8 @@ export interface Absence {
   readonly characters: number;
   /** Slots or blocks between two checkpoints; 0: the protocol's own number. */
   readonly every: number;
+  /** The store is large already, so the history is cheaper than a state (K24). */
+  readonly hasLargeStore?: true;
   /** The others restart at the end, so they keep no decisions from before their checkpoint. */
   readonly isHistoryLost?: true;
   /** It was only cut off, so it asks nobody by itself. The next write shows it that it is behind. */
@@ -24,7 +26,7 @@ export interface Absence {
 
 export const absences = {
   'a state': { writes: 36, characters: 7_000, every: 8, isHistoryLost: true },
-  'many decisions': { writes: 100, characters: 1, every: 0 },
+  'many decisions': { writes: 100, characters: 1, every: 10_000, hasLargeStore: true },
   'a few decisions': { writes: 13, characters: 1, every: 0, isUnnoticed: true },
 } satisfies Record<string, Absence>;
 
@@ -72,6 +74,9 @@ export class Comeback {
     this.away = nodes - 1;
     this.liars = pace ? range(faultsTolerated(nodes)) : [];
     cluster.write(0);
+    for (const i of range(absence.hasLargeStore ? 16 : 0)) {
+      cluster.waitFor(cluster.ask(i % this.away, `large${i}`, 16_000));
+    }
     cluster.run(cluster.timeout);
     if (absence.isUnnoticed) cluster.setAway(this.away, 'both');
     else cluster.crash(this.away);
@@ -115,13 +120,14 @@ export class Comeback {
     const isLevel = () => cluster.commitIndex(away) >= committed;
     const since = cluster.now;
     this.isBack = true;
-    this.hasInstalled = false;
     if (this.absence.isUnnoticed) {
       cluster.setAway(away, null);
       cluster.ask(0);
     } else {
       cluster.act({ type: 'restart', machine: away });
     }
+    // The state from its own disk does not count.
+    this.hasInstalled = false;
     for (const machine of this.liars) cluster.act({ type: 'toss', machine });
     while (!isLevel() && cluster.now < since + 120_000) cluster.run(20);
     return isLevel() ? cluster.now - since : Infinity;
@@ -138,12 +144,10 @@ export class Comeback {
     /** It knows how far the victim is, and needs no question. */
     const nextDecision = (step: Step): Send[] => {
       const n = simulation.summary(this.away)?.executed?.n ?? 0;
-      const message = { type: 'FETCH-DECIDED', stable: n, executed: n, last: n + 1 };
+      const message = { type: 'FETCH-DECIDED', stable: n, executed: n, size: 0, takesState: false };
       step({ type: 'timeout', timer: 'answers' });
       const answers = step({ type: 'receive', from: victim, message }).filter(isForVictim);
-      const [decision, proof] = answers;
-      if (!decision || !decisions.includes(typeOf(decision))) return [];
-      return proof && typeOf(proof) === 'STABLE' ? [decision, proof] : [decision];
+      return answers.some((one) => decisions.includes(typeOf(one))) ? answers : [];
     };
 
     return ({ another, durable }) => {
@@ -157,6 +161,8 @@ export class Comeback {
       const holdBack = (effect: Effect<unknown, unknown>): Effect<unknown, unknown>[] => {
         if (!isForVictim(effect)) return [effect];
         const type = typeOf(effect);
+        // A returned probe would end its turn.
+        if (type === 'PROBE') return [];
         if (![...decisions, 'DATA', 'BLOCKS'].includes(type)) return [effect];
         if (gives === 'all') held.push(effect);
         else if (!decisions.includes(type)) held.push(firstBlockOf(effect));

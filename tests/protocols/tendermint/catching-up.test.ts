@@ -6,6 +6,7 @@ import { statementBytesMax } from '#protocols/shared/slots/setting.ts';
 import { digestOf } from '#protocols/shared/slots/messages.ts';
 import type { TendermintMessage } from '#protocols/tendermint/messages.ts';
 import type { TendermintEffect } from '#protocols/tendermint/state.ts';
+import { anySize } from '../fixtures/answer-sizes.ts';
 import { put, r } from '../fixtures/ids.ts';
 import { batch, signedRequest } from '../pbft/statements.ts';
 import { signedBy, checkpoint, stableCheckpoints } from '../pbft/forensic-statements.ts';
@@ -246,24 +247,32 @@ describe('a replica that is asked', () => {
     expect(sentLines(bench.receive(1, question))).toEqual(['RELAY']);
   });
 
-  test('gives about one message of large decisions for each question', () => {
+  test('[K24] only says that it is ahead if the decisions are large', () => {
     const text = 'x'.repeat(limits.valueCharactersMax);
     const large = (n: number) =>
       [1, 2, 3, 4, 5, 6].map((i) => signedRequest(6 * n + i, put('k', text)));
     expect(
       sentLines(new TendermintTestBench().decideUpTo(4, large).receive(1, emptyStatusMessage)),
-    ).toEqual(['DECISION', 'DECISION']);
+    ).toEqual(['AHEAD']);
   });
 
-  test('gives its stable checkpoint, and only the decisions above it', () => {
+  test('gives the decisions up to its stable checkpoint only to a replica that fetches them', () => {
     const bench = new TendermintTestBench().decideUpTo(17);
     bench.confirm(16);
     expect([bench.state.decisions.keys(), sentLines(bench.receive(1, emptyStatusMessage))]).toEqual(
-      [[17], ['STABLE', 'DECISION']],
+      [[17], ['AHEAD']],
     );
     expect(
-      sentLines(bench.receive(2, { type: 'FETCH-DECIDED', stable: 0, executed: 15, last: 64 })),
-    ).toEqual(['DECISION', 'STABLE', 'DECISION']);
+      sentLines(
+        bench.receive(2, {
+          type: 'FETCH-DECIDED',
+          stable: 0,
+          executed: 15,
+          size: anySize,
+          takesState: false,
+        }),
+      ),
+    ).toEqual(['DECISION', 'STABLE', 'DECISION', 'AHEAD']);
   });
 
   test('[K11] counts the precommits too when it keeps old decisions for others', () => {

@@ -5,7 +5,6 @@ import { listBytesMax } from '#protocols/shared/kit/requests/batches.ts';
 import { readBack } from '#protocols/shared/kit/damage.ts';
 import {
   awaitsCheckpoint,
-  checkpointsAbove,
   learnProof,
   relevanceOfCheckpoint,
 } from '#protocols/shared/slots/checkpoints.ts';
@@ -13,6 +12,7 @@ import { batchWrite, noBatchWrite, readStored } from '#protocols/shared/slots/du
 import { historyOf, snapshotFrom } from '#protocols/shared/slots/execution.ts';
 import { loadStable, resumeSigning } from '#protocols/shared/slots/replica.ts';
 import * as rules from '#protocols/shared/slots/rules.ts';
+import { sendMissing } from '#protocols/shared/slots/helping.ts';
 import { applyWrites } from '#runtime/host/storage.ts';
 import {
   diskKeysOf,
@@ -175,8 +175,10 @@ test.each([
 ])('with h = 2 and its own checkpoint 4, a replica sends one with h = %i: %j', (theirs, types) => {
   const layer = new SlotTestBench().goOn(3);
   layer.decide();
-  expect(checkpointsAbove(layer.state, theirs).map(({ type }) => type)).toEqual(types);
-  expect(checkpointsAbove(new SlotTestBench().state, theirs)).toEqual([]);
+  const sentBy = (one: SlotTestBench) =>
+    sendLines(one.step((core) => sendMissing(core, r(3), { stable: theirs, executed: 4 })));
+  expect(sentBy(layer)).toEqual(types.map((type) => `${type} to 3`));
+  expect(sentBy(new SlotTestBench())).toEqual([]);
 });
 
 test.each<[string, boolean, (layer: SlotTestBench) => unknown]>([

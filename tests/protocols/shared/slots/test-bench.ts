@@ -22,6 +22,7 @@ import { testService } from '../../fixtures/service.ts';
 interface Decided {
   readonly type: 'DECIDED';
   readonly n: number;
+  readonly requests: Batch;
 }
 
 export type Effects = Effect<SlotMessage | Decided, SlotNote>[];
@@ -64,6 +65,7 @@ export class SlotTestBench {
         },
         onRestored: () => this.calls.push('restored'),
         executeReady: () => this.calls.push('executeReady'),
+        askForStatus: () => this.calls.push('askForStatus'),
         onWaiting: ({ seq }) => this.calls.push(`waiting ${seq}`),
         onStopped: () => this.calls.push('stopped'),
       },
@@ -91,7 +93,7 @@ export class SlotTestBench {
   /** Executes the next slot. */
   decide(requests: Batch = batch(this.state.executed + 1)): Effects {
     const n = this.state.executed + 1;
-    this.#decided.set(n, { type: 'DECIDED', n });
+    this.#decided.set(n, { type: 'DECIDED', n, requests });
     return this.step((core) => {
       core.effects.push({ type: 'persist', writes: [batchWrite(n, digestOf(requests), requests)] });
       executeSlot(core, digestOf(requests), requests);

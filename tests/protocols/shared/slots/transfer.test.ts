@@ -5,9 +5,10 @@ import { takeRequests } from '#protocols/shared/slots/clients.ts';
 import { executedAbove, historyOf } from '#protocols/shared/slots/execution.ts';
 import type { SlotMessage } from '#protocols/shared/slots/messages.ts';
 import { catchUp, helperIfLagging, onFetchTimeout } from '#protocols/shared/slots/transfer.ts';
+import { anySize } from '../../fixtures/answer-sizes.ts';
 import { diskKeysOf, noteLines, sendLines, timerLines } from '../../fixtures/format-effects.ts';
-import { r } from '../../fixtures/ids.ts';
-import { batch } from '../../pbft/statements.ts';
+import { put, r } from '../../fixtures/ids.ts';
+import { batch, signedRequest } from '../../pbft/statements.ts';
 import { type Effects, SlotTestBench, messagesIn, stableMessage } from './test-bench.ts';
 
 /** A replica that has only the state after slot `last`, of which each slot wrote one piece. */
@@ -47,20 +48,22 @@ function fetching(layer = new SlotTestBench()): SlotTestBench {
 
 const timeout = (layer: SlotTestBench): Effects => layer.step(onFetchTimeout);
 
-/** Executes up to slot `last`, and returns the questions for decisions: `2 up to 64` asks replica 2. */
-function questionsUntil(layer: SlotTestBench, last: number): string[] {
-  const effects: Effects = [];
-  while (layer.state.executed < last) {
-    effects.push(...layer.decide([]));
-    if (layer.state.executed % 2 === 0) effects.push(...layer.signed([0, 2], layer.state.executed));
-  }
-  return questionsIn(effects);
+/** Replica `from` answers with one decision of about this size. Returns the questions that follow. */
+function answer(layer: SlotTestBench, from: number, characters: number): string[] {
+  const effects = layer.decide([
+    signedRequest(layer.state.executed + 1, put('k', 'v'.repeat(characters))),
+  ]);
+  expect(questionsIn(effects)).toEqual([]);
+  return questionsIn(layer.receive(from, ahead(2_000)));
 }
 
+const ahead = (executed: number) => ({ type: 'AHEAD', executed }) as const;
+
+/** The questions for decisions: `2 for 20k` asks replica 2 for a size of 20,000. */
 function questionsIn(effects: Effects): string[] {
   return effects.flatMap((effect) =>
     effect.type === 'send' && effect.message.type === 'FETCH-DECIDED'
-      ? `${sendLines([effect])[0]?.at(-1)} up to ${effect.message.last}`
+      ? `${sendLines([effect])[0]?.at(-1)} for ${Math.round(effect.message.size / 1_000)}k`
       : [],
   );
 }
@@ -76,7 +79,7 @@ describe('a replica that is behind', () => {
     const layer = new SlotTestBench().goOn(3);
     const effects = layer.receive(0, stableMessage(6));
     expect(sendLines(effects)).toEqual(['FETCH-DECIDED to 2']);
-    expect(messagesIn(effects)).toMatchObject([{ stable: 2, executed: 3, last: 67 }]);
+    expect(messagesIn(effects)).toMatchObject([{ stable: 2, executed: 3, size: 20_000 }]);
     expect(layer.receive(0, stableMessage(8))).toEqual([]);
   });
 
@@ -86,42 +89,64 @@ describe('a replica that is behind', () => {
     expect(sendLines(new SlotTestBench().signed([0, 2, 3], 38))).toEqual(['FETCH-DECIDED to 2']);
   });
 
-  test('asks the others in turn, and waits twice as long after every f + 1, up to four times', () => {
+  test('asks the others in turn, and waits twice as long after every f + 1, up to eight times', () => {
     const layer = behind();
     const effects = [1, 2, 3, 4, 5, 6].flatMap(() => timeout(layer));
     expect(sendLines(effects).map((line) => line.at(-1))).toEqual(['3', '0', '2', '3', '0', '2']);
-    expect(timerLines('fetch', effects)).toEqual(['150', '300', '300', '600', '600', '600']);
+    expect(timerLines('fetch', effects)).toEqual(['150', '300', '300', '600', '600', '1200']);
   });
 
-  test('asks the same helper for twice as many slots after each full answer, up to a limit', () => {
-    expect(questionsUntil(farBehind(), 448)).toEqual(['2 up to 192', '2 up to 446', '2 up to 700']);
-  });
-
-  test('[K23] asks the next helper for half as many after a part of an answer, and waits no longer', () => {
+  test('[K24] asks the same helper for more at the end of each answer, and for no other word of it', () => {
     const layer = farBehind();
-    const effects = [1, 2, 3].flatMap((n) => {
-      questionsUntil(layer, n);
-      return timeout(layer);
-    });
-    expect(questionsIn(effects)).toEqual(['3 up to 33', '0 up to 18', '2 up to 19']);
-    expect(timerLines('fetch', effects)).toEqual(['150', '150', '150']);
+    expect([1, 2].flatMap(() => answer(layer, 2, 15_000))).toEqual(['2 for 20k', '2 for 31k']);
+    expect(layer.receive(2, ahead(2_000))).toEqual([]);
+    expect(answer(layer, 3, 15_000)).toEqual([]);
+  });
+
+  test('[K23] asks the next helper at the timeout, although small answers have come', () => {
+    const layer = farBehind();
+    answer(layer, 2, 1);
+    const effects = timeout(layer);
+    expect([questionsIn(effects), timerLines('fetch', effects)]).toEqual([['3 for 20k'], ['150']]);
   });
 
   test('[K23] lets a helper that has answered in full finish its open question, and no more', () => {
     const finishing = farBehind();
     const stalling = farBehind();
     for (const layer of [finishing, stalling]) {
-      questionsUntil(layer, 64);
+      answer(layer, 2, 15_000);
       expect(questionsIn(timeout(layer))).toEqual([]);
     }
-    expect(questionsUntil(finishing, 192)).toEqual(['3 up to 446']);
-    expect(questionsIn(timeout(stalling))).toEqual(['3 up to 128']);
+    expect(answer(finishing, 2, 15_000)).toEqual(['3 for 23k']);
+    expect(questionsIn(timeout(stalling))).toEqual(['3 for 20k']);
   });
 
-  test('ends the transfer when it has reached the proven checkpoint', () => {
+  test('[K24] asks the next helper at once if the answer is lost, unless it fetches a state', () => {
+    const asked = [behind(), fetching()].map((layer) =>
+      questionsIn(layer.receive(2, { type: 'PROBE', tag: 1, isReply: true })),
+    );
+    expect(asked).toEqual([['3 for 20k'], []]);
+  });
+
+  test('[K24] asks only the first of the voters that say that they are ahead, and then these in turn', () => {
+    const layer = new SlotTestBench();
+    const effects = [9, 0, 3].flatMap((from) => layer.receive(from, ahead(3)));
+    expect(questionsIn(effects)).toEqual(['0 for 20k']);
+    expect(questionsIn(timeout(layer))).toEqual(['3 for 20k']);
+  });
+
+  test('[K22] asks once if only a liar says that it is ahead', () => {
+    const layer = new SlotTestBench();
+    const effects = [3, 4, 5].flatMap((n) => layer.receive(0, ahead(n)));
+    expect(questionsIn([...effects, ...timeout(layer)])).toEqual(['0 for 20k']);
+    expect(layer.state.transfer).toBeNull();
+  });
+
+  test('ends the transfer with a last question when it has reached the proven checkpoint', () => {
     const layer = new SlotTestBench();
     layer.receive(0, stableMessage(2, new SlotTestBench().goOn(2).state.stable.digest));
-    expect(layer.goOn(3).state.transfer).toBeNull();
+    expect(questionsIn(layer.goOn(3).receive(2, ahead(3)))).toEqual(['2 for 20k']);
+    expect(layer.state.transfer).toBeNull();
     expect(timeout(layer)).toEqual([]);
   });
 
@@ -185,7 +210,7 @@ describe('an offered state', () => {
   test('[K23] does not end the turns: a helper that has given no piece is asked for decisions', () => {
     const layer = fetching();
     layer.receive(3, piece(4));
-    expect([1, 2].map(() => questionsIn(timeout(layer)))).toEqual([[], ['0 up to 16']]);
+    expect([1, 2].map(() => questionsIn(timeout(layer)))).toEqual([[], ['0 for 20k']]);
   });
 
   test('is dropped once decisions have brought the replica that far', () => {
@@ -217,7 +242,7 @@ describe('a piece', () => {
     const effects = layer.receive(3, piece(0));
     expect(noteLines(effects)).toEqual(['checkpointStable n=10', 'stateInstalled from=3 n=10']);
     expect(messagesIn(effects)).toEqual([
-      { type: 'FETCH-DECIDED', stable: 10, executed: 10, last: 74 },
+      { type: 'FETCH-DECIDED', stable: 10, executed: 10, size: 20_000, takesState: false },
     ]);
     expect(sendLines(effects)).toEqual(['FETCH-DECIDED to 0']);
     expect(layer.service.digest()).toBe(giver.service.digest());
@@ -240,35 +265,75 @@ describe('a replica that helps', () => {
         m.type === 'STABLE' ? `proof${m.checkpoints[0]?.body.n}` : 'n' in m ? m.n : m.type,
       )
       .join(' ');
-  const asked = (layer: SlotTestBench, stable: number, executed: number, last = 999): string =>
-    numbered(layer.receive(3, { type: 'FETCH-DECIDED', stable, executed, last }));
+  const asked = (layer: SlotTestBench, stable: number, executed: number, size = anySize): string =>
+    numbered(
+      layer.receive(3, {
+        type: 'FETCH-DECIDED',
+        stable,
+        executed,
+        size,
+        takesState: false,
+      }),
+    );
 
   test('sends the decisions after those of the asker, each window with its proof; [K11] once in a period', () => {
     const layer = new SlotTestBench().goOn(9);
-    expect(asked(layer, 2, 5)).toBe('proof4 6 proof6 7 8 proof8 9');
-    expect(asked(layer, 0, 3)).toBe('proof2 4 5');
+    expect(asked(layer, 2, 5)).toBe('proof4 6 proof6 7 8 proof8 9 AHEAD');
+    expect(asked(layer, 0, 3)).toBe('proof2 4 5 AHEAD');
   });
 
-  test('sends no decision after the last that is asked for', () => {
-    expect(asked(new SlotTestBench().goOn(9), 2, 3, 5)).toBe('4 proof4 5');
+  test('[K24] sends the decisions that fit the size, and one at least', () => {
+    const answers = [0, 12_000].map((size) =>
+      asked(new SlotTestBench().goOn(9, 5_000), 2, 3, size),
+    );
+    expect(answers).toEqual(['4 proof4 AHEAD', '4 proof4 5 AHEAD']);
+  });
+
+  test('[K24] offers a state that saves much, unless the asker has just taken one', () => {
+    const layer = new SlotTestBench();
+    for (let n = 1; n <= 8; n++) {
+      layer.decide([signedRequest(1, put('k', 'v'.repeat(16_000)))]);
+      if (n % 2 === 0) layer.signed([0, 2], n);
+    }
+    const answerTo = (executed: number, takesState: boolean) =>
+      numbered(
+        layer.receive(3, {
+          type: 'FETCH-DECIDED',
+          stable: executed,
+          executed,
+          size: 0,
+          takesState,
+        }),
+      );
+    expect([answerTo(0, true), answerTo(0, false), answerTo(4, true)]).toEqual([
+      'STATE',
+      '1 AHEAD',
+      '5 AHEAD',
+    ]);
   });
 
   test('[K11] sends a limited number of decisions for one question', () => {
     const layer = new SlotTestBench();
     for (let i = 0; i < 300; i++) layer.decide([]);
-    expect(asked(layer, 2, 256)).toBe('257 258');
+    expect(asked(layer, 2, 256)).toBe('257 258 AHEAD');
   });
 
-  test('finds the decisions in both stretches, and offers the later state if older ones are asked for', () => {
+  test('finds the decisions in both stretches, and keeps the state that it offers for older ones', () => {
     const layer = new SlotTestBench();
     layer.decisionBytes = 300_000;
     layer.goOn(10);
-    expect(asked(layer, 4, 4)).toBe('5 6 proof6 7 8 proof8 9 10 proof10');
-    const effects = layer.receive(3, { type: 'FETCH-DECIDED', stable: 2, executed: 3, last: 9 });
+    expect(asked(layer, 4, 4)).toBe('5 6 proof6 7 8 proof8 9 10 proof10 AHEAD');
+    const effects = layer.receive(3, {
+      type: 'FETCH-DECIDED',
+      stable: 2,
+      executed: 3,
+      size: anySize,
+      takesState: false,
+    });
     expect(messagesIn(effects)).toMatchObject([
-      { type: 'STATE', checkpoints: { 0: { body: { n: 8 } } } },
+      { type: 'STATE', checkpoints: { 0: { body: { n: 10 } } } },
     ]);
-    expect(numbered(layer.receive(3, { type: 'FETCH', n: 4, pieces: [0] }))).toBe('4');
+    expect(numbered(layer.goOn(14).receive(3, { type: 'FETCH', n: 10, pieces: [0] }))).toBe('10');
   });
 
   test('sends the pieces that exist; [K11] once in a period', () => {

@@ -1,0 +1,71 @@
+/**
+ * K24: tells a lost answer from one that is still arriving, as TCP's tail loss probe does. A replica that waits for an
+ * answer sends its helper a short PROBE, and the helper returns it. A link keeps the order of its messages, unless it has
+ * a fault. So if the PROBE returns first, no answer is on its way. A liar can only end its own turn with it.
+ */
+import * as v from 'valibot';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { type Answering, mayAnswer } from './answers.ts';
+
+export const probeSchema = v.strictObject({
+  type: v.literal('PROBE'),
+  /** The sender's number for its question; or a word of `../slots/repeats.ts`, which probes for its own answers. */
+  tag: v.union([integerSchema, v.picklist(['first', 'later'])]),
+  isReply: v.boolean(),
+});
+
+export type Probe = Readonly<v.InferOutput<typeof probeSchema>>;
+
+export const probeTimer = 'probe';
+
+export interface Probing {
+  /** The number of the last question. */
+  question: number;
+  /** The replica that has that question; `null` if no answer is awaited. */
+  awaited: ReplicaId | null;
+}
+
+/** Call it after each question. */
+export function awaitAnswer(asker: Answering, probing: Probing, helper: ReplicaId): void {
+  probing.question++;
+  probing.awaited = helper;
+  armProbe(asker);
+}
+
+function armProbe({ context: { timing }, effects }: Answering): void {
+  const ticks = timing.heartbeatTicks + 2 * timing.flightTicks;
+  effects.push({ type: 'setTimer', timer: probeTimer, ticksMin: ticks, ticksMax: ticks });
+}
+
+export function stopProbing({ effects }: Answering, probing: Probing): void {
+  if (probing.awaited === null) return;
+  probing.awaited = null;
+  effects.push({ type: 'cancelTimer', timer: probeTimer });
+}
+
+/** Sends a PROBE, again and again until the answer comes or the turn ends. Our addition (K24). */
+export function onProbeTimeout(asker: Answering<Probe>, { question, awaited }: Probing): void {
+  if (awaited === null) return;
+  const message: Probe = { type: 'PROBE', tag: question, isReply: false };
+  asker.effects.push({ type: 'send', to: [awaited], message });
+  armProbe(asker);
+}
+
+/** K11: an honest replica sends at most three in a period for its questions, and one for each STATUS. */
+const probesAnsweredMax = 3 + limits.statusesAnsweredMax;
+
+/** Returns the PROBE of another replica to it. For a reply, the result says whether the open question is lost. */
+export function takeProbe(
+  replica: Answering<Probe>,
+  probing: Probing,
+  from: ReplicaId,
+  probe: Probe,
+): boolean {
+  if (probe.isReply) return from === probing.awaited && probe.tag === probing.question;
+  if (mayAnswer(replica, from, 'probe', probesAnsweredMax)) {
+    replica.effects.push({ type: 'send', to: [from], message: { ...probe, isReply: true } });
+  }
+  return false;
+}

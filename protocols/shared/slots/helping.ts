@@ -1,0 +1,144 @@
+/** P12: what a replica sends to another one that is behind. `transfer.ts` has the side of that one. */
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { sizeOf } from '#protocols/shared/kit/answer-sizes.ts';
+import { hasHadEnough, mayAnswer, sendAnswer } from '#protocols/shared/kit/answers.ts';
+import { givePieces, isCheaperThan } from '#protocols/shared/kit/certified-state.ts';
+import type { Fetch, FetchDecided, SlotMessage } from './messages.ts';
+import { shareOfAnswer } from './repeats.ts';
+import type { ProvenState, SlotsCore, SlotState } from './state.ts';
+
+/** The stable checkpoint and the last executed slot of another replica, as it says. */
+type Position = Pick<FetchDecided, 'stable' | 'executed'>;
+
+/**
+ * Answers a STATUS with the checkpoints and decisions that its sender lacks. All replicas get that STATUS, so each sends
+ * only its share of one answer. If more is missing, it says that it is ahead, and the other fetches from one (K24).
+ * Returns whether it has left nothing to fetch.
+ */
+export function sendMissing(core: SlotsCore, to: ReplicaId, theirs: Position): boolean {
+  const { state, effects } = core;
+  const { self, stable, executed, checkpoints } = state;
+  const send = (message: SlotMessage) => effects.push({ type: 'send', to: [to], message });
+  const isBelowStable = theirs.executed < stable.n;
+  if (!isBelowStable && theirs.stable < stable.n) {
+    send({ type: 'STABLE', checkpoints: stable.checkpoints });
+  }
+  for (const statement of checkpoints.get(self)?.values() ?? []) {
+    if (statement.body.n > theirs.stable) send({ type: 'CHECKPOINT', statement });
+  }
+  const missing = isBelowStable ? [] : [...decisionsBetween(core, theirs.executed, executed)];
+  const size = missing.reduce((sum, decided) => sum + sizeOfLists(decided), 0);
+  if (isBelowStable || size > shareOfAnswer(state)) {
+    send({ type: 'AHEAD', executed });
+    return false;
+  }
+  for (let n = theirs.executed + 1; n <= executed; n++) sendDecision(core, to, n);
+  return true;
+}
+
+function decisionOf({ state, ordering }: SlotsCore, n: number): object | null {
+  const [older, newer = older] = state.past;
+  return older.decided.get(n) ?? newer.decided.get(n) ?? ordering.decided(n) ?? null;
+}
+
+/** The size of a decision's requests and votes. A protocol may build the message anew for each question, but not these (K11). */
+function sizeOfLists(decided: object): number {
+  const fields = [decided].flat().flatMap((message): unknown[] => Object.values(message));
+  const items = fields.filter((field): field is object[] => Array.isArray(field)).flat();
+  return items.reduce<number>((sum, item) => sum + sizeOf(item), 0);
+}
+
+function* decisionsBetween(core: SlotsCore, after: number, last: number): Generator<object> {
+  for (let n = after + 1; n <= last; n++) {
+    const decided = decisionOf(core, n);
+    if (decided) yield decided;
+  }
+}
+
+/** Sends the decision of slot `n`, once in a period (K11). Returns whether it did. */
+export function sendDecision(core: SlotsCore, to: ReplicaId, n: number): boolean {
+  const decided = decisionOf(core, n);
+  if (!decided || !mayAnswer(core, to, `decided ${n}`)) return false;
+  // A decision is the protocol's own message, or a list of them. The layer does not know them.
+  sendAnswer(core, to, ...([decided].flat() as SlotMessage[]));
+  return true;
+}
+
+/**
+ * Sends the decisions after `executed`, or offers a state if they are deleted or dearer. The proof of each checkpoint
+ * among them moves the window of `from`, so that one answer can fill several windows. Our addition (P12, K24).
+ */
+export function onFetchDecided(core: SlotsCore, from: ReplicaId, question: FetchDecided): void {
+  const { state, ordering } = core;
+  const { stable, executed } = question;
+  if (hasHadEnough(core, from)) return;
+  if (needsState(core, from, question)) return offerState(core, from, executed);
+  const [older, newer = older] = state.past;
+  const end = Math.min(stable + limits.slotsPerAnswerMax, state.executed);
+  let room = question.size;
+  let hasSent = false;
+  let n = stable + 1;
+  for (; n <= end; n++) {
+    const decided = n > executed && decisionOf(core, n);
+    if (decided) {
+      room -= sizeOfLists(decided);
+      if (room < 0 && n > executed + 1) break;
+      hasSent = sendDecision(core, from, n) || hasSent;
+    }
+    const proof = older.stable.get(n) ?? newer.stable.get(n);
+    if (proof && mayAnswer(core, from, `stable ${n}`)) {
+      sendAnswer<SlotMessage>(core, from, { type: 'STABLE', checkpoints: proof.checkpoints });
+    }
+  }
+  if (!hasSent) return;
+  sendAnswer<SlotMessage>(core, from, { type: 'AHEAD', executed: state.executed });
+  if (n > state.executed) ordering.onAllSent?.(from);
+}
+
+function needsState(
+  core: SlotsCore,
+  asker: ReplicaId,
+  { executed, takesState }: FetchDecided,
+): boolean {
+  if (executed < core.state.past[0].start.n) return true;
+  const offer = takesState ? stateFor(core.state, asker, executed) : null;
+  if (!offer) return false;
+  return isCheaperThan(offer.snapshot, decisionsBetween(core, executed, offer.proof.n));
+}
+
+/** The state that `asker` fetches already, if it is after slot `after`; otherwise the newest, if there is one. */
+function stateFor(state: SlotState, asker: ReplicaId, after: number): ProvenState | null {
+  const { offered, stable: proof, stableSnapshot: snapshot } = state;
+  const begun = offered.get(asker);
+  if (begun && begun.proof.n > after) return begun;
+  return snapshot && { proof, snapshot };
+}
+
+function offerState(core: SlotsCore, to: ReplicaId, after: number): void {
+  const offer = stateFor(core.state, to, after);
+  if (!offer || !mayAnswer(core, to, `state ${offer.proof.n}`)) return;
+  core.state.offered.set(to, offer);
+  const { checkpoints } = offer.proof;
+  const pieces = offer.snapshot.pieceDigests;
+  sendAnswer<SlotMessage>(core, to, { type: 'STATE', checkpoints, pieces });
+}
+
+/**
+ * Sends pieces of a state, or offers another state if it lacks that one. PBFT §4.3 asks for such a transfer; the
+ * messages are ours (P12).
+ */
+export function onFetch(core: SlotsCore, from: ReplicaId, { n, pieces }: Fetch): void {
+  const { state } = core;
+  if (!state.setting.voters.includes(from)) return;
+  const offer = stateFor(state, from, n - 1);
+  if (offer?.proof.n !== n) return offerState(core, from, n);
+  state.offered.set(from, offer);
+  const asked = { by: from, checkpoint: n, wanted: pieces };
+  givePieces<SlotMessage>(core, asked, offer.snapshot, (piece, data) => ({
+    type: 'DATA',
+    n,
+    piece,
+    data,
+  }));
+}

@@ -8,7 +8,7 @@ import { probeTimer } from '#protocols/shared/kit/probes.ts';
 import { awaitsCheckpoint } from '#protocols/shared/slots/checkpoints.ts';
 import { transferProgress } from '#protocols/shared/slots/transfer.ts';
 import { primaryOf } from './setting.ts';
-import { type Pbft, type PbftState, slotsInOrder } from './state.ts';
+import { type Pbft, type PbftState, seatsChangingView, slotsInOrder } from './state.ts';
 import { committedOutcome } from '#protocols/shared/slots/state.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 
@@ -155,5 +155,6 @@ function progressOf(state: PbftState): string {
   let phase = 'empty';
   if (next?.prePrepare) phase = 'pre-prepared';
   if (next?.prepared?.prePrepare.body.view === view) phase = 'prepared';
+  if (!active) phase = `${seatsChangingView(state).length} view changes`;
   return `${view} ${active} ${phase} ${stable.n} ${transferProgress(state)}`;
 }

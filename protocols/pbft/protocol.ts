@@ -12,6 +12,7 @@ import { seconds } from '#protocols/shared/contract/words.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';
 import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
 import { executedAbove } from '#protocols/shared/slots/execution.ts';
+import { codec } from './codec.ts';
 import { pbftEvents, type PbftNote } from './events.ts';
 import { pbftAccountability } from './evidence.ts';
 import { messageSchema, type PbftMessage } from './messages.ts';
@@ -120,6 +121,7 @@ export const pbft: Protocol<PbftMessage, PbftState, PbftNote> = {
   terms,
   version: 8,
   message: messageSchema,
+  codec,
   counts,
   clientMessage: v.union([signedRequestSchema, clientQuerySchema(['quorum'])]),
   events: pbftEvents,

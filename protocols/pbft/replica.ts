@@ -31,6 +31,7 @@ import {
   type Pbft,
   type PbftEffect,
   type PbftState,
+  seatsChangingView,
   type Slot,
   slotAt,
   slotsInOrder,
@@ -75,6 +76,7 @@ import {
   onRequestTimeout,
   onViewChange,
   ownViewChangeMessage,
+  passOnNewView,
   requeueRequests,
   sendViewChange,
 } from './view-change.ts';
@@ -396,7 +398,6 @@ function onStatusTimeout(pbft: Pbft): void {
     effects.push({ type: 'send', to: laggards(state), message: statusOf(state, 'ask') });
     return;
   }
-  if (state.viewChange) sendViewChange(pbft, state.viewChange);
   if (state.overdue !== null) sendComplaint(pbft);
   askForNews(pbft);
   fetchMissing(pbft);
@@ -422,6 +423,7 @@ function statusOf(state: PbftState, purpose: 'ask' | 'reply'): Status {
     executed,
     prePrepared: accepted.map(({ n }) => n),
     prepared: prepared.map(({ n }) => n),
+    ...(!active && { viewChanges: seatsChangingView(state) }),
     reply: purpose === 'reply',
     ...(state.overdue !== null && { complains: true }),
   };
@@ -434,13 +436,10 @@ function statusOf(state: PbftState, purpose: 'ask' | 'reply'): Status {
 function onStatus(pbft: Pbft, from: ReplicaId, status: Status): void {
   const { state, effects } = pbft;
   if (!mayAnswer(pbft, from, 'status', limits.statusesAnsweredMax)) return;
-  const send = (message: PbftMessage): void => {
-    effects.push({ type: 'send', to: [from], message });
-  };
-  if (!status.reply) send(statusOf(state, 'reply'));
+  if (!status.reply) effects.push({ type: 'send', to: [from], message: statusOf(state, 'reply') });
   const isLevel = sendMissing(pbft, from, status);
   repeatUnlessArriving(pbft, from, () => {
-    sendView(pbft, status, send);
+    sendView(pbft, from, status);
     if (isLevel) sendOpenSlots(pbft, from, status);
   });
 }
@@ -460,16 +459,16 @@ function sendOpenSlots(pbft: Pbft, from: ReplicaId, status: Status): void {
   }
 }
 
-/** Helps the other replica into this view: sends the NEW-VIEW, or this replica's own VIEW-CHANGE. */
-function sendView({ state }: Pbft, status: Status, send: (message: PbftMessage) => void): void {
-  const { view, active, newView } = state;
+/** Helps the other replica into this view: sends the NEW-VIEW, or this replica's own VIEW-CHANGE if it lacks that. */
+function sendView(pbft: Pbft, to: ReplicaId, status: Status): void {
+  const { state, effects } = pbft;
+  const { view, active, self, setting } = state;
   if (status.view > view || (status.view === view && status.active)) return;
-  if (active) {
-    if (newView) send({ type: 'NEW-VIEW', statement: newView });
-    return;
-  }
-  const own = state.viewChanges.get(state.self);
-  if (own?.body.view === view) send(ownViewChangeMessage(state, own));
+  if (active) return passOnNewView(pbft, to);
+  const own = state.viewChanges.get(self);
+  const hasIt = status.view === view && status.viewChanges?.includes(setting.voters.indexOf(self));
+  if (own?.body.view !== view || hasIt) return;
+  effects.push({ type: 'send', to: [to], message: ownViewChangeMessage(state, own) });
 }
 
 /** The messages that the sender of `status` lacks for a slot that it has not executed. */

@@ -7,7 +7,7 @@ import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { type Answering, mayAnswer } from './answers.ts';
+import { type Answering, mayAnswer, periodOf } from './answers.ts';
 
 export const probeSchema = v.strictObject({
   type: v.literal('PROBE'),
@@ -34,8 +34,10 @@ export function awaitAnswer(asker: Answering, probing: Probing, helper: ReplicaI
   armProbe(asker);
 }
 
+const probesPerPeriod = 3;
+
 function armProbe({ context: { timing }, effects }: Answering): void {
-  const ticks = timing.heartbeatTicks + 2 * timing.flightTicks;
+  const ticks = Math.ceil(periodOf(timing) / probesPerPeriod) + 2 * timing.flightTicks;
   effects.push({ type: 'setTimer', timer: probeTimer, ticksMin: ticks, ticksMax: ticks });
 }
 
@@ -53,8 +55,8 @@ export function onProbeTimeout(asker: Answering<Probe>, { question, awaited }: P
   armProbe(asker);
 }
 
-/** K11: an honest replica sends at most three in a period for its questions, and one for each STATUS. */
-const probesAnsweredMax = 3 + limits.statusesAnsweredMax;
+/** K11: an honest replica probes for its questions, and once for each STATUS. */
+const probesAnsweredMax = probesPerPeriod + limits.statusesAnsweredMax;
 
 /** Returns the PROBE of another replica to it. For a reply, the result says whether the open question is lost. */
 export function takeProbe(

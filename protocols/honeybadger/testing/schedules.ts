@@ -92,5 +92,5 @@ export const differentDeliveries = scriptOf(
   'two halves deliver different batches first',
   [...[0, 1, 2, 3].map((client) => write(0, client, 'soup')), ...lostReadies],
   5_000,
-  { ...evenLinks, switches: ['real-coins'], seed: 6 },
+  { ...evenLinks, switches: ['real-coins'], seed: 8 },
 );

@@ -38,6 +38,22 @@ const workerProgram: Rolldown.CodeSplittingGroup = {
   minSize: 20_000,
 };
 
+/** Makes libsodium one file for all workers. `prefetch-workers.ts` finds it by its name. */
+const sodiumChunk: Plugin = {
+  name: 'synod-sodium-chunk',
+  // Only Node reaches this call. The bundler's helper for it would make the file differ from worker to worker.
+  transform: {
+    filter: { id: /\/libsodium\.mjs$/ },
+    handler: (code) => code.replace('require("crypto")', 'undefined'),
+  },
+  outputOptions(options) {
+    const pattern = String(options.chunkFileNames);
+    const chunkFileNames = ({ name }: Rolldown.PreRenderedChunk): string =>
+      name === 'libsodium-wrappers' ? pattern.replace('[hash]', 'libsodium-[hash]') : pattern;
+    return { ...options, chunkFileNames };
+  },
+};
+
 const onDemand = onDemandChunkPlugins();
 /** A slow machine is no reason for a warning. */
 const checks = { bundlerTimings: false };
@@ -73,7 +89,7 @@ export default defineConfig({
   },
   worker: {
     format: 'es',
-    plugins: () => [onDemand.worker],
+    plugins: () => [onDemand.worker, sodiumChunk],
     rolldownOptions: {
       // Workers share modules, and one worker needs at once what another loads on demand.
       checks: { ...checks, ineffectiveDynamicImport: false },
@@ -106,6 +122,7 @@ export default defineConfig({
       '@typescript/vfs',
       'fflate',
       'idb',
+      'libsodium-wrappers',
       'peerjs',
       'pure-rand/generator/xoroshiro128plus',
       'simple-peer',

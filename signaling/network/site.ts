@@ -139,8 +139,11 @@ const pathOf = (request: IncomingMessage): string => request.url?.split('?')[0] 
 
 /** Workers have the policy of their script, not of the page. Most need only their own modules. */
 const workerPolicy = "default-src 'none'; script-src 'self'";
+/** Without WebCrypto, the workers of client and replica compile libsodium. */
+const webAssemblyPolicy = `${workerPolicy} 'wasm-unsafe-eval'`;
+const clientWorkerPattern = /\/client\.worker\b[^/]*$/;
 /** The workers that can run a person's file also fetch and compile the sandbox. No policy allows `eval`. */
-const sandboxPolicy = `${workerPolicy} 'wasm-unsafe-eval'; connect-src 'self'`;
+const sandboxPolicy = `${webAssemblyPolicy}; connect-src 'self'`;
 export const sandboxWorkerPattern = /\/(replica|replay|step|judge|trial)\.worker\b[^/]*$/;
 /** The service worker copies our files. */
 const serviceWorkerPolicy = "default-src 'none'; connect-src 'self'";
@@ -156,6 +159,7 @@ function policyOf(path: string): string {
   if (path === embedPath) return embedPolicy;
   if (path === '/service-worker.js') return serviceWorkerPolicy;
   if (!path.endsWith('.js')) return pagePolicy;
+  if (clientWorkerPattern.test(path)) return webAssemblyPolicy;
   return sandboxWorkerPattern.test(path) ? sandboxPolicy : workerPolicy;
 }
 

@@ -31,6 +31,7 @@ beforeAll(async () => {
     writeFileSync(join(folder, name), name);
   }
   writeFileSync(join(folder, '_app/immutable/replica.worker-3f2a.js'), 'export {};');
+  writeFileSync(join(folder, '_app/immutable/client.worker-3f2a.js'), 'export {};');
   const script = join(folder, '_app/immutable/app.3f2a.js');
   writeFileSync(script, 'export {};');
   writeFileSync(`${script}.gz`, 'in gzip');
@@ -131,6 +132,12 @@ test('the page cannot be framed, and a worker loads its own modules only', async
 test('a worker that runs files may fetch and compile the sandbox, and may not use eval', async () => {
   expect(await ask('/_app/immutable/replica.worker-3f2a.js')).toMatch(
     /policy: default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; connect-src 'self'\r/i,
+  );
+});
+
+test('the worker of the client may compile libsodium, and may fetch nothing', async () => {
+  expect(await ask('/_app/immutable/client.worker-3f2a.js')).toMatch(
+    /policy: default-src 'none'; script-src 'self' 'wasm-unsafe-eval'\r/i,
   );
 });
 

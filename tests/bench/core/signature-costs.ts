@@ -10,6 +10,7 @@ import {
 } from '#runtime/host/crypto/ed25519.ts';
 import { createEpochSigner, EpochVerifier } from '#runtime/host/crypto/signatures.ts';
 import type { Signer } from '#runtime/host/crypto/signer.ts';
+import { loadSodium } from '#runtime/host/crypto/sodium.ts';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { SymbolicKeys } from '#runtime/simulator/signatures/symbolic.ts';
 import { runInTimeSlice } from '#runtime/host/time-slices.ts';
@@ -39,17 +40,19 @@ export async function signatureCosts(times: number): Promise<SignatureCosts> {
     for (const body of bodies) signedText(domain, body);
   });
   await symbolic(bodies, took);
-  for (const [name, maybe] of [
-    ['WebCrypto', subtle],
-    ['noble', null],
+  const sodium = await loadSodium();
+  for (const [name, maybe, library] of [
+    ['WebCrypto', subtle, null],
+    ['libsodium', null, sodium],
+    ['noble', null, null],
   ] as const) {
-    const sign = await createEd25519Sign(secretKey, maybe);
+    const sign = await createEd25519Sign(secretKey, maybe, () => library);
     const signer = createEpochSigner({ self, publicKey, sign }, domain);
     const signed: Signed<Body>[] = [];
     await took(`sign, ${name}`, async () => {
       for (const body of bodies) signed.push(await signer.sign(body));
     });
-    const verify = createEd25519Verify(maybe);
+    const verify = createEd25519Verify(maybe, () => library);
     const verifier = verifierBy(verify);
     await took(`verify, ${name}, one after the other`, async () => {
       for (const statement of signed) await verifier.verify(statement);

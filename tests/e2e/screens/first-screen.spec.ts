@@ -12,6 +12,7 @@ import { listWorkerFiles, startFilesOf, staticImportsOf } from '../helpers/worke
 
 const firstScreenBytesMax = 100_000;
 const workersBytesMax = 238_000;
+const sodiumBytesMax = 149_000;
 
 /** The size of these files in a release, however this build was compressed. */
 async function releaseBytesOf(files: readonly string[]): Promise<number> {
@@ -45,6 +46,15 @@ test('the workers of replica and client stay within their budget, because only o
   const bytes = await releaseBytesOf([...startFilesOf('replica'), ...startFilesOf('client')]);
   console.log(`the two workers: ${bytes} bytes in a release`);
   expect(bytes).toBeLessThan(workersBytesMax);
+});
+
+test('the workers share one file of libsodium, which the copy in the browser leaves out', async () => {
+  const files = listWorkerFiles().filter((file) => file.includes('/libsodium-'));
+  expect(files).toHaveLength(1);
+  const bytes = await releaseBytesOf(files);
+  console.log(`libsodium: ${bytes} bytes in a release`);
+  expect(bytes).toBeLessThan(sodiumBytesMax);
+  expect(readFileSync('build/_app/files.json', 'utf8')).not.toContain('libsodium');
 });
 
 test(

@@ -1,4 +1,4 @@
-/** What is promised of keys and signatures, in Node and in Chromium, with WebCrypto and without. */
+/** What is promised of keys and signatures, in Node and in Chromium, with WebCrypto, libsodium and noble. */
 import { isAcceptableKey, memberIdOf } from '#protocols/shared/contract/keys.ts';
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { concatBytes, utf8ToBytes } from '@noble/hashes/utils.js';
@@ -8,7 +8,9 @@ import { createEd25519Verify } from '#runtime/host/crypto/ed25519.ts';
 import { createIdentity, createIdentitySigner, identityOf } from '#runtime/room/seats/identity.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 import { cryptographyOf } from '#runtime/host/crypto/cryptography.ts';
+import { loadSodium } from '#runtime/host/crypto/sodium.ts';
 import {
+  edgeCaseVectors,
   mixedOrderKey,
   rfc8032Vectors,
   nonCanonicalKey,
@@ -17,10 +19,17 @@ import {
 } from './signature-vectors.ts';
 import { nonEmpty } from '../../setup/present.ts';
 
+const sodium = await loadSodium();
+const edgeCases = edgeCaseVectors().map((vector) => ({
+  ...vector,
+  zip215: ed25519.verify(vector.signature, vector.message, vector.publicKey),
+}));
+
 export function identityContractSuite(subtle: SubtleCrypto): void {
   const verifiers = [
     ['with WebCrypto', createEd25519Verify(subtle)],
     ['without a secure context', createEd25519Verify(null)],
+    ['with libsodium', createEd25519Verify(null, () => sodium)],
     ['as the room uses it', browserThreadPlatform.crypto.verify],
   ] as const;
   const message = utf8ToBytes('a vote');
@@ -54,12 +63,21 @@ export function identityContractSuite(subtle: SubtleCrypto): void {
       expect(await verify(vector.publicKey, vector.message, vector.signature)).toBe(true);
     });
 
-    test('says of every signature by a key of small order what ZIP215 says', async () => {
-      for (const { publicKey, message: text, signature } of nonEmpty(smallOrderKeys)) {
-        const zip215 = ed25519.verify(signature, text, publicKey);
-        expect(await verify(publicKey, text, signature)).toBe(zip215);
+    test('says of every edge case what ZIP215 says', async () => {
+      for (const { title, publicKey, message: text, signature, zip215 } of nonEmpty(edgeCases)) {
+        expect(await verify(publicKey, text, signature), title).toBe(zip215);
       }
     });
+  });
+
+  test('libsodium alone accepts fewer edge cases than ZIP215, and no others', () => {
+    const verdicts = edgeCases.map(({ publicKey, message: text, signature, zip215 }) => {
+      if (sodium.crypto_sign_verify_detached(signature, text, publicKey)) {
+        return zip215 ? 'both' : 'libsodium';
+      }
+      return zip215 ? 'ZIP215' : 'neither';
+    });
+    expect(new Set(verdicts)).toEqual(new Set(['both', 'ZIP215', 'neither']));
   });
 
   test('WebCrypto alone would refuse some of them: the last word is noble’s', async () => {
@@ -83,13 +101,14 @@ export function identityContractSuite(subtle: SubtleCrypto): void {
   });
 
   test.each([
-    ['with WebCrypto', subtle],
-    ['without', null],
-  ])('signing %s gives the signatures of RFC 8032', async (_, maybe) => {
+    ['with WebCrypto', cryptographyOf(subtle)],
+    ['with libsodium', cryptographyOf(null, () => sodium)],
+    ['with noble', cryptographyOf(null)],
+  ])('signing %s gives the signatures of RFC 8032', async (_, crypto) => {
     for (const { secretKey, publicKey, message: text, signature } of nonEmpty(rfc8032Vectors)) {
       const identity = identityOf(secretKey);
       expect(identity.publicKey).toEqual(publicKey);
-      const signer = await createIdentitySigner({ crypto: cryptographyOf(maybe) }, identity);
+      const signer = await createIdentitySigner({ crypto }, identity);
       expect(await signer.sign(text)).toEqual(signature);
       expect(signer.publicKey).toEqual(publicKey);
     }

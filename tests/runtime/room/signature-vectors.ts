@@ -112,3 +112,53 @@ export const nonCanonicalKey = hexToBytes(`ee${'ff'.repeat(30)}7f`);
 export const mixedOrderKey = Point.fromBytes(ed25519.getPublicKey(new Uint8Array(32).fill(9)))
   .add(Point.fromHex(order8))
   .toBytes();
+
+/** Signs with the parts `ofKey` and `ofNonce` of small order added to the key and to R. With `nonce` 0, R has small order. */
+function signWithTorsion(ofKey: number, ofNonce: number, nonce: bigint): SignatureVector {
+  const secret = 123_456_789n;
+  const pointOf = (times: bigint, part: number): Uint8Array =>
+    Point.BASE.multiplyUnsafe(times)
+      .add(torsion[part] as (typeof torsion)[number])
+      .toBytes();
+  const publicKey = pointOf(secret, ofKey);
+  const R = pointOf(nonce, ofNonce);
+  const title = `key with part ${ofKey}, nonce ${nonce} with part ${ofNonce}`;
+  const message = utf8ToBytes(title);
+  const s = Fn.create(nonce + scalar(sha512(concatBytes(R, publicKey, message))) * secret);
+  return { title, publicKey, message, signature: concatBytes(R, Fn.toBytes(s)) };
+}
+
+/** Second spellings of points of small order: y = p and y = p + 1 with both signs, and x = 0 with a sign. */
+const nonCanonicalPoints = [
+  ...['ed', 'ee'].flatMap((low) => ['7f', 'ff'].map((high) => low + 'ff'.repeat(30) + high)),
+  `01${'00'.repeat(30)}80`,
+  `ec${'ff'.repeat(31)}`,
+];
+
+/** The kinds of signatures in "Taming the many EdDSAs" (Chalkias, Garillot and Nikolaenko, 2020) and in ZIP215. */
+export function edgeCaseVectors(): SignatureVector[] {
+  const parts = [0, 1, 2, 4];
+  const withTorsion = parts.flatMap((ofKey) =>
+    parts.flatMap((ofNonce) => [0n, 77n].map((nonce) => signWithTorsion(ofKey, ofNonce, nonce))),
+  );
+  const honest = signWithTorsion(0, 0, 77n);
+  const R = honest.signature.slice(0, 32);
+  const s = scalar(honest.signature.slice(32));
+  const otherScalars = [s + Fn.ORDER, s + 8n * Fn.ORDER, Fn.ORDER - s, Fn.ORDER, 0n].map(
+    (other) => ({
+      ...honest,
+      title: `s = ${other}`,
+      signature: concatBytes(R, hexToBytes(other.toString(16).padStart(64, '0')).toReversed()),
+    }),
+  );
+  const points = [...nonCanonicalPoints, order8, bytesToHex(honest.publicKey)];
+  const respelled = points.flatMap((key) =>
+    points.map((nonce) => ({
+      title: `key ${key} and R ${nonce}, s = 0`,
+      publicKey: hexToBytes(key),
+      message: honest.message,
+      signature: concatBytes(hexToBytes(nonce), new Uint8Array(32)),
+    })),
+  );
+  return [...withTorsion, ...otherScalars, ...respelled, ...smallOrderKeys];
+}

@@ -1,13 +1,14 @@
 /**
  * Lists the files of the build that only somebody who writes or runs code needs: the editor, TypeScript, the judge and
  * the sandbox. The browser's copy gets them only when they are used, so it downloads 2.5 MB instead of 4.8 MB (gzip).
+ * The same holds for libsodium: of the browsers that can make a copy, only older ones need it.
  */
 import { posix } from 'node:path';
 import type { Plugin, Rolldown } from 'vite';
 
 /** A lazy import of one of these modules is an on-demand entry. What the rest imports statically stays in the copy. */
 const onDemand =
-  /\/src\/(routes\/code|lib\/(runtime\/sandbox|features\/own-code))\/|\/watched-sandbox\.ts$/;
+  /\/src\/(routes\/code|lib\/(runtime\/sandbox|features\/own-code))\/|\/watched-sandbox\.ts$|\/libsodium-wrappers\//;
 
 /** SvelteKit wraps each page in a module of its own, so there the chunk's other modules say which page it is. */
 function isOnDemandEntry({ facadeModuleId, moduleIds }: Rolldown.OutputChunk): boolean {

@@ -7,6 +7,7 @@ import {
   type Ed25519Verify,
 } from './ed25519.ts';
 import { createKeyAgreement, type KeyAgreement } from './key-agreement.ts';
+import type { SodiumSource } from './sodium.ts';
 
 /** Each `secretKey` is the 32-byte seed of RFC 8032. */
 export interface Cryptography {
@@ -17,10 +18,16 @@ export interface Cryptography {
   readonly runInTimeSlice: RunInTimeSlice;
 }
 
-/** @param subtle `null`: noble alone, as in an insecure context */
-export const cryptographyOf = (subtle: SubtleCrypto | null): Cryptography => ({
-  createSign: (secretKey) => createEd25519Sign(secretKey, subtle),
-  verify: createEd25519Verify(subtle),
+/**
+ * @param subtle `null` in an insecure context
+ * @param sodium absent: noble does all that `subtle` cannot do
+ */
+export const cryptographyOf = (
+  subtle: SubtleCrypto | null,
+  sodium?: SodiumSource,
+): Cryptography => ({
+  createSign: (secretKey) => createEd25519Sign(secretKey, subtle, sodium),
+  verify: createEd25519Verify(subtle, sodium),
   createAgree: (secretKey) => createKeyAgreement(secretKey, subtle),
   runInTimeSlice,
 });

@@ -1,14 +1,15 @@
 /**
  * Ed25519 with the same rule for all replicas: ZIP215, the default of @noble/curves. Verifiers disagree on crafted
  * signatures, so one liar could split replicas that use different verifiers. ZIP215 accepts every signature that
- * WebCrypto accepts. So WebCrypto, which is six times as fast, checks first, and noble checks again what WebCrypto
- * refuses. Without a secure context there is no WebCrypto, and noble does everything.
+ * WebCrypto or libsodium accepts. So one of these checks first, about ten times as fast, and noble checks again what it
+ * refuses. Without a secure context there is no WebCrypto. Then noble does everything, unless libsodium is ready.
  */
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { runInTimeSlice } from '../time-slices.ts';
 import { importSecretKey } from './import-secret.ts';
+import type { Sodium, SodiumSource } from './sodium.ts';
 
 /** Whether `signature` of `message` is valid for `publicKey` under ZIP215. Never rejects. */
 export type Ed25519Verify = (
@@ -31,20 +32,44 @@ export function browserSubtleCrypto(): SubtleCrypto | null {
   return ((globalThis.crypto as Crypto | undefined)?.subtle as SubtleCrypto | undefined) ?? null;
 }
 
-/** @param secretKey the 32-byte seed of RFC 8032. @param subtle `null`: noble alone. */
+/** Older browsers have WebCrypto without Ed25519. Never rejects. */
+export async function hasEd25519(subtle: SubtleCrypto | null): Promise<boolean> {
+  return (await importSecretKey('Ed25519', new Uint8Array(keyBytes).fill(1), subtle)) !== null;
+}
+
+/**
+ * @param secretKey the 32-byte seed of RFC 8032
+ * @param sodiumSource asked only if `subtle` is `null` or lacks Ed25519
+ */
 export async function createEd25519Sign(
   secretKey: Uint8Array,
   subtle: SubtleCrypto | null,
+  sodiumSource?: SodiumSource,
 ): Promise<Ed25519Sign> {
   const key = await importSecretKey('Ed25519', secretKey, subtle);
+  if (key && subtle) {
+    return async (message) => new Uint8Array(await subtle.sign('Ed25519', key, message.slice()));
+  }
+  // Asking now lets the library load before the first message.
+  let sodium = sodiumSource?.();
+  let sodiumKey: Uint8Array | undefined;
   return async (message) => {
-    if (!key || !subtle) return ed25519.sign(message, secretKey);
-    return new Uint8Array(await subtle.sign('Ed25519', key, message.slice()));
+    sodium ??= sodiumSource?.();
+    if (!sodium) return ed25519.sign(message, secretKey);
+    sodiumKey ??= sodium.crypto_sign_seed_keypair(secretKey).privateKey;
+    return sodium.crypto_sign_detached(message, sodiumKey);
   };
 }
 
-/** A verifier with its own cache of imported keys. `subtle` `null`: noble alone. */
-export function createEd25519Verify(subtle: SubtleCrypto | null): Ed25519Verify {
+/**
+ * A verifier with its own cache of imported keys.
+ *
+ * @param sodiumSource asked only if `subtle` is `null` or does not import a key
+ */
+export function createEd25519Verify(
+  subtle: SubtleCrypto | null,
+  sodiumSource?: SodiumSource,
+): Ed25519Verify {
   const imported = new BoundedMap<string, Promise<CryptoKey | null>>(importedKeysMax);
   const importKey = (publicKey: Uint8Array): Promise<CryptoKey | null> => {
     const name = bytesToHex(publicKey);
@@ -59,20 +84,35 @@ export function createEd25519Verify(subtle: SubtleCrypto | null): Ed25519Verify 
     const key = await importKey(publicKey);
     if (key && subtle && (await isAcceptedByWebCrypto(subtle, { key, message, signature })))
       return true;
-    return runInTimeSlice(() => ed25519.verify(signature, message, publicKey));
+    return runInTimeSlice(() => {
+      const sodium = key ? null : sodiumSource?.();
+      if (sodium && isAcceptedBySodium(sodium, { key: publicKey, message, signature })) return true;
+      return ed25519.verify(signature, message, publicKey);
+    });
   };
 }
 
-interface VerifyInput {
-  readonly key: CryptoKey;
+interface VerifyInput<Key> {
+  readonly key: Key;
   readonly message: Uint8Array;
   readonly signature: Uint8Array;
 }
 
-async function isAcceptedByWebCrypto(subtle: SubtleCrypto, input: VerifyInput): Promise<boolean> {
+async function isAcceptedByWebCrypto(
+  subtle: SubtleCrypto,
+  input: VerifyInput<CryptoKey>,
+): Promise<boolean> {
   try {
     const { key, message, signature } = input;
     return await subtle.verify('Ed25519', key, signature.slice(), message.slice());
+  } catch {
+    return false;
+  }
+}
+
+function isAcceptedBySodium(sodium: Sodium, input: VerifyInput<Uint8Array>): boolean {
+  try {
+    return sodium.crypto_sign_verify_detached(input.signature, input.message, input.key);
   } catch {
     return false;
   }

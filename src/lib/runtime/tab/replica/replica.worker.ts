@@ -6,11 +6,11 @@ import {
   type FromReplicaWorker,
   type ToReplicaWorker,
 } from '../worker-messages.ts';
-import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
+import { signingWorkerPlatform } from '#runtime/platform/browser-signing-worker.ts';
 
 const scope = self as unknown as DedicatedWorkerGlobalScope;
 
-const replica = new ReplicaProcess(browserThreadPlatform, (message: FromReplicaWorker) => {
+const replica = new ReplicaProcess(signingWorkerPlatform, (message: FromReplicaWorker) => {
   scope.postMessage(message, transferablesOf(message));
 });
 scope.onmessage = ({ data }: MessageEvent<ToReplicaWorker>) => replica.onMessage(data);

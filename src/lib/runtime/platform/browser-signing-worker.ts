@@ -1,0 +1,11 @@
+/** The platform of the workers that sign and verify: those of the replica and of the client. */
+import { cryptographyOf } from '#runtime/host/crypto/cryptography.ts';
+import { browserSubtleCrypto } from '#runtime/host/crypto/ed25519.ts';
+import { loadSodium, sodiumOnDemand } from '#runtime/host/crypto/sodium.ts';
+import { browserThreadPlatform } from './browser-thread.ts';
+import type { Platform } from './platform.ts';
+
+export const signingWorkerPlatform: Platform = {
+  ...browserThreadPlatform,
+  crypto: cryptographyOf(browserSubtleCrypto(), sodiumOnDemand(loadSodium)),
+};

@@ -1,0 +1,79 @@
+/** One real tab without a secure context, and so without WebCrypto. `lan.spec.ts` has several, on another machine. */
+import type { Page } from '@playwright/test';
+import { lightLaunchOptions } from '../../setup/chromium.ts';
+import { nonEmpty, present } from '../../setup/present.ts';
+import { startWithBots } from '../helpers/bots.ts';
+import { expect, test } from '../helpers/fixtures.ts';
+import { startRoom, waitCommitted, writeKey } from '../helpers/room.ts';
+import { listWorkerFiles } from '../helpers/worker-files.ts';
+
+const args = [...(lightLaunchOptions.args ?? []), '--host-resolver-rules=MAP synod.test 127.0.0.1'];
+test.use({
+  launchOptions: { ...lightLaunchOptions, args },
+  baseURL: ({ server }, use) => use(`http://synod.test:${server.port}`),
+});
+
+const sodiumFile = /\/libsodium-/;
+
+async function commit(page: Page, value: string): Promise<void> {
+  await writeKey(page, 'over', value);
+  await waitCommitted([{ name: 'Ana', page }], 'over', value);
+}
+
+/** Runs in a worker. Returns how often it has used this function of its libsodium since it was first asked. */
+async function countCalls({ path, name }: { path: string; name: string }): Promise<number> {
+  const { default: sodium } = await import(path);
+  await sodium.ready;
+  if (sodium.calls === undefined) {
+    const real = sodium[name];
+    sodium.calls = 0;
+    sodium[name] = (...values: unknown[]) => {
+      const result = real(...values);
+      if (result) sodium.calls++;
+      return result;
+    };
+  }
+  return sodium.calls;
+}
+
+test('over plain http, the workers sign and verify with libsodium, and the page may not compile it', async ({
+  page,
+  consoleErrors,
+}) => {
+  await startWithBots(page, 4, { protocol: 'pbft' });
+  expect(await page.evaluate(() => 'subtle' in crypto)).toBe(false);
+  const path = present(listWorkerFiles().find((file) => sodiumFile.test(file))).slice(
+    'build'.length,
+  );
+  const usersAmong = async (kind: string, name: string): Promise<number> => {
+    const workers = nonEmpty(page.workers().filter((worker) => worker.url().includes(kind)));
+    const calls = workers.map((worker) => worker.evaluate(countCalls, { path, name }));
+    return (await Promise.all(calls)).filter((count) => count > 0).length;
+  };
+  const users = async () => ({
+    replicas: await usersAmong('replica.worker', 'crypto_sign_verify_detached'),
+    clients: await usersAmong('client.worker', 'crypto_sign_detached'),
+  });
+  await users();
+  await commit(page, 'libsodium');
+  await expect.poll(users).toEqual({ replicas: 4, clients: 1 });
+
+  consoleErrors.expect(/WebAssembly/);
+  const compileEmptyModule = () => WebAssembly.compile(Uint8Array.of(0, 97, 115, 109, 1, 0, 0, 0));
+  await expect(page.evaluate(compileEmptyModule)).rejects.toThrow(/Content Security/i);
+});
+
+test('the lobby downloads libsodium', async ({ page }) => {
+  const download = page.waitForResponse(sodiumFile);
+  await startRoom(page, 'Ana');
+  expect((await download).ok()).toBe(true);
+});
+
+test('a cluster works while libsodium does not arrive', async ({ page, context }) => {
+  let requests = 0;
+  await context.route(sodiumFile, () => void requests++);
+  await startWithBots(page, 4, { protocol: 'pbft' });
+  await commit(page, 'noble');
+  // The page asks once, and the workers do too.
+  expect(requests).toBeGreaterThan(1);
+});

@@ -5,7 +5,7 @@
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema, type Result } from './client.ts';
 import { executionOf, type StoreCommand, type StoreWrite } from './commands.ts';
-import { DigestedMap, sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
+import { DigestedMap } from '#protocols/shared/kit/encoding/digest.ts';
 import { limits } from './limits.ts';
 import { type Share, strangers } from './rights.ts';
 
@@ -34,10 +34,6 @@ export const storeSnapshotSchema = v.strictObject({
 });
 /** Equal stores serialise to equal texts. */
 export type StoreSnapshot = v.InferOutput<typeof storeSnapshotSchema>;
-
-/** 64 lowercase hex digits that name the store with which an epoch ends, and the next one begins. */
-export const storeSnapshotDigest = ({ store, shares, holders }: StoreSnapshot): string =>
-  sha256Hex(`synod/store/1 ${JSON.stringify([store, shares, holders])}`);
 
 /** What members compete for. The rest is set aside: the share of strangers, and the least share of each grant. */
 const contestedBytes =

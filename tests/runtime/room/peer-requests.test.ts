@@ -55,13 +55,13 @@ test('a question is prolonged only until the end of its series, and none is sent
   expect(late).toEqual({ sent: 0, result: null });
 });
 
-test('a question is repeated until it is aborted', async () => {
+test('a question is sent once, and waits until it is aborted', async () => {
   const stop = new AbortController();
-  const seen = askBen({ repeatMs: 100, signal: stop.signal });
+  const seen = askBen({ signal: stop.signal });
   await vi.advanceTimersByTimeAsync(250);
   stop.abort();
   const late = askBen({ signal: stop.signal });
   await vi.advanceTimersByTimeAsync(500);
-  expect(seen).toEqual({ sent: 3, result: null });
+  expect(seen).toEqual({ sent: 1, result: null });
   expect(late).toEqual({ sent: 0, result: null });
 });

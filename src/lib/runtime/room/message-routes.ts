@@ -41,11 +41,10 @@ export function messageRoutesOf(
 
     // From one epoch to the next.
     ended: (from, end) => session.ends.onReport(from, end),
-    stateWanted: async (from, { state }) => {
-      const snapshot = await session.baseStates.find(state);
-      if (snapshot !== null) session.router.send(from, { type: 'state', state, snapshot });
-    },
-    state: (_from, { state, snapshot }) => session.baseStates.offer(state, snapshot),
+    stateWanted: (from, message) => session.baseStates.onMessage(from, message),
+    state: (from, message) => session.baseStates.onMessage(from, message),
+    pieceWanted: (from, message) => session.baseStates.onMessage(from, message),
+    piece: (from, message) => session.baseStates.onMessage(from, message),
     shareKeyWanted: (from) => session.shareKeys.answer(from),
     shareKey: (from, { shareKey }) => session.shareKeys.onShareKey(from, shareKey),
 

@@ -3,7 +3,6 @@ import * as v from 'valibot';
 import { behaviourSchema } from '#protocols/shared/checking/behaviour.ts';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
 import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
-import { storeSnapshotSchema } from '#protocols/shared/contract/state-machine.ts';
 import { signalingLimits } from '#signaling/rules/messages.ts';
 import { replicaSettingsSchema } from '#runtime/controls/actions.ts';
 import { linkFaultSchema } from '#runtime/controls/link-fault.ts';
@@ -21,6 +20,7 @@ import { fileClaimSchema, fileOfferSchema, sampleOrderSchema } from './files/mes
 import { invitationSchema } from './invitations.ts';
 import { pairAnswerSchema, pairRequestSchema } from './config/device-pairing.ts';
 import { historyMessageSchema, historyWantedSchema } from './epoch/history-collector.ts';
+import { stateMessageSchemas } from './epoch/state-download.ts';
 import { recordingSchema, recordingWantedSchema } from './recording/recording-exchange.ts';
 import { rollCallAnswerSchema, rollCallStatusSchema } from './roll-call/messages.ts';
 import { activeSchema } from './writing/idle-tracker.ts';
@@ -158,14 +158,7 @@ export const roomMessageSchema = v.variant('type', [
     sides: v.strictTuple([sideSchema, sideSchema]),
     grounds: v.unknown(),
   }),
-  /** Asks for the state an epoch starts from. */
-  v.strictObject({ type: v.literal('stateWanted'), state: digestSchema }),
-  /** The state itself. The receiver checks it against the digest. */
-  v.strictObject({
-    type: v.literal('state'),
-    state: digestSchema,
-    snapshot: storeSnapshotSchema,
-  }),
+  ...stateMessageSchemas,
   historyWantedSchema,
   historyMessageSchema,
   recordingWantedSchema,

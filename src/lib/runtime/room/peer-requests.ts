@@ -6,7 +6,7 @@ import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
 
 /** Give at least one of `waitMs`, `until` and `signal`. The first that is reached ends the request. */
 export interface PeerRequest<Answer> {
-  /** Sends the request. */
+  /** Sends the request. It is called once. */
   readonly send: () => void;
   /** Whether an answer belongs to this request, and not to an earlier one. Absent: each does. */
   readonly accepts?: (answer: Answer) => boolean;
@@ -15,15 +15,12 @@ export interface PeerRequest<Answer> {
   /** The end of the time that a series of requests may take together, on the clock. After it, nothing is sent. */
   readonly until?: number;
   readonly signal?: AbortSignal | undefined;
-  /** Sends the request again this often, in ms. Absent: once. */
-  readonly repeatMs?: number;
 }
 
 interface PendingRequest<Key, Answer> extends PeerRequest<Answer> {
   readonly key: Key;
   readonly end: (answer: Answer | null) => void;
   limitTimer: TimerHandle | null;
-  repeatTimer: TimerHandle | null;
 }
 
 /** The pending requests of one kind. A key says who or what is asked for: a member, or a digest. */
@@ -45,11 +42,9 @@ export class PeerRequests<Key, Answer> {
         ...request,
         key,
         limitTimer: null,
-        repeatTimer: null,
         end: (answer) => {
           this.#open.delete(open);
           this.#clear(open.limitTimer);
-          this.#clear(open.repeatTimer);
           signal?.removeEventListener('abort', giveUp);
           resolve(answer);
         },
@@ -57,7 +52,7 @@ export class PeerRequests<Key, Answer> {
       this.#open.add(open);
       signal?.addEventListener('abort', giveUp);
       this.#startLimit(open);
-      this.#send(open);
+      request.send();
     });
   }
 
@@ -83,13 +78,6 @@ export class PeerRequests<Key, Answer> {
     const ms = Math.min(waitMs, until - this.#clock.now());
     this.#clear(open.limitTimer);
     if (ms < Infinity) open.limitTimer = this.#clock.setTimeout(() => open.end(null), ms);
-  }
-
-  #send(open: PendingRequest<Key, Answer>): void {
-    if (open.repeatMs !== undefined) {
-      open.repeatTimer = this.#clock.setTimeout(() => this.#send(open), open.repeatMs);
-    }
-    open.send();
   }
 
   #clear(timer: TimerHandle | null): void {

@@ -23,7 +23,7 @@ import { MemberReplicaControls } from './member-replica-controls.ts';
 import { RoomForensics } from './accountability/forensics.ts';
 import { ShareKeyCollector } from './accountability/share-key-collector.ts';
 import { DeviceReporter, type DeviceReport } from './entry/device-report.ts';
-import { BaseStateStore } from './epoch/base-state.ts';
+import { BaseStateStore } from './epoch/base-state-store.ts';
 import { EpochEndReports } from './epoch/epoch-end-reports.ts';
 import { type EpochEvent, EpochRun } from './epoch/epoch-run.ts';
 import { RoomFreeze } from './epoch/freeze.ts';
@@ -145,9 +145,7 @@ export class RoomSession {
     });
     this.echoes = new EchoCounter({ ...parts, configStore: this.configStore });
     this.pairing = new DevicePairing({ ...parts, configStore: this.configStore });
-    this.baseStates = new BaseStateStore(seat, clock, (state) =>
-      broadcast({ type: 'stateWanted', state }),
-    );
+    this.baseStates = new BaseStateStore({ ...parts, ends: () => this.ends.reports });
     this.ends = new EpochEndReports({ ...parts, router, baseStates: this.baseStates });
     this.seatClaims = new MembershipExchange({
       ...parts,
@@ -184,7 +182,8 @@ export class RoomSession {
       facilitators: () => this.facilitators,
       keyOf: (member: MemberId) => this.relays.keyOf(member),
       isRelayed: () => this.relays.messenger.clusterMembers !== null,
-      send: (to: MemberId, message: RoomMessage) => this.router.send(to, message),
+      linked: () => this.relays.messenger.linked(),
+      send: (to: MemberId, ...messages: RoomMessage[]) => this.router.send(to, ...messages),
       broadcast: (message: RoomMessage) => this.router.broadcast(message),
       catchUpMessages: () => catchUpMessagesOf(this),
       emit: (event: SessionEvent) => this.#emit(event),
@@ -413,6 +412,7 @@ export class RoomSession {
     run.setFrozen(this.freeze.frozen);
     run.setDevice(this.controls.device);
     const { carried } = genesis;
+    if (carried) this.baseStates.serve(carried.state);
     void run.begin((stopped) =>
       carried ? this.baseStates.obtain(carried.state, stopped) : Promise.resolve(null),
     );

@@ -1,19 +1,6 @@
-/**
- * The state that an epoch starts from. Members who have it store it with their seat; the others ask for it. It is
- * checked against the digest in the genesis, so anybody may supply it.
- */
-import * as v from 'valibot';
+/** Which state an epoch ends with, by the reports of its seats. The next epoch starts from it. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { Json } from '#protocols/shared/contract/replica.ts';
-import {
-  storeSnapshotDigest,
-  storeSnapshotSchema,
-  type StoreSnapshot,
-} from '#protocols/shared/contract/state-machine.ts';
-import type { Clock } from '#runtime/tab/clock.ts';
-import type { Seat } from '../seats/seats.ts';
 import { isCorroborated, confirmationsNeededAmong } from '../corroboration.ts';
-import { PeerRequests } from '../peer-requests.ts';
 import type { EpochRun } from './epoch-run.ts';
 
 /** A member's report that it has executed the `stop` of an epoch. */
@@ -83,53 +70,4 @@ export function hasNoCommonEndState(ends: readonly EpochEndReport[], run: Ending
   );
   const needed = confirmationsNeededAmong(membership.voters.length, setting);
   return Math.max(0, ...supporters) + silent.length < needed;
-}
-
-/** How often a member asks everybody again, in ms. */
-const askMs = 1_000;
-
-const recordKey = (digest: string): string => `state/${digest}`;
-
-export class BaseStateStore {
-  readonly #seat: Seat;
-  readonly #ask: (digest: string) => void;
-  /** By the digest of the state. */
-  readonly #requests: PeerRequests<string, StoreSnapshot>;
-
-  /** `ask` sends a request for the state with this digest to everybody. */
-  constructor(seat: Seat, clock: Clock, ask: (digest: string) => void) {
-    this.#seat = seat;
-    this.#ask = ask;
-    this.#requests = new PeerRequests(clock);
-  }
-
-  /** Stores the final state of this tab's replica. */
-  async save(digest: string, snapshot: StoreSnapshot): Promise<void> {
-    await this.#seat.put(recordKey(digest), snapshot as unknown as Json);
-    this.#requests.answer(digest, snapshot);
-  }
-
-  /** The stored state with this digest; `null` if there is none. */
-  async find(digest: string): Promise<StoreSnapshot | null> {
-    const stored = await this.#seat.get(recordKey(digest));
-    if (!stored.ok || stored.value === undefined) return null;
-    const parsed = v.safeParse(storeSnapshotSchema, stored.value);
-    return parsed.success ? parsed.output : null;
-  }
-
-  /** The state with this digest. Asks until somebody supplies it; `null` if `signal` ends that first. */
-  async obtain(digest: string, signal: AbortSignal): Promise<StoreSnapshot | null> {
-    const stored = await this.find(digest);
-    if (stored) return stored;
-    return this.#requests.ask(digest, { send: () => this.#ask(digest), repeatMs: askMs, signal });
-  }
-
-  /** Handles a state that somebody sent. Resolves to the problem with it, `null` if there is none. */
-  async offer(digest: string, snapshot: StoreSnapshot): Promise<string | null> {
-    if (!this.#requests.isOpen(digest)) return null;
-    if (storeSnapshotDigest(snapshot) !== digest)
-      return 'a state whose digest is not the one asked for';
-    await this.save(digest, snapshot);
-    return null;
-  }
 }

@@ -4,7 +4,8 @@ import type { Clock } from '#runtime/tab/clock.ts';
 import type { FromReplicaWorker } from '#runtime/tab/worker-messages.ts';
 import type { RoomMessage } from '../messages.ts';
 import type { RoomRouter } from '../router.ts';
-import { withEpochEndReport, type BaseStateStore, type EpochEndReport } from './base-state.ts';
+import type { BaseStateStore } from './base-state-store.ts';
+import { withEpochEndReport, type EpochEndReport } from './base-state.ts';
 
 type EndMessage = Extract<RoomMessage, { type: 'ended' }>;
 

@@ -161,7 +161,7 @@ export class MessageGuard {
 
   /**
    * Notes what this tab sends. A question allows its answer. An answer delays the asker's next question by its own
-   * cost, since a question of a hundred bytes may bring a whole state.
+   * cost, since a question of a hundred bytes may bring a megabyte.
    */
   sent(to: MemberId, section: FrameSection): void {
     const message = section.kind === 'room' ? classifySection(section, this.table) : null;

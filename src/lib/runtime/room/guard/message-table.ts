@@ -27,7 +27,6 @@ import { allowedSenders, type MessageRule } from './message-rule.ts';
 const { all, seats, facilitators } = allowedSenders;
 
 const messageKB = limits.messageBytesMax / 1_000;
-const sectionKB = meshLimits.sectionBytesMax / 1_000;
 const frameKB = meshLimits.frameBytesMax / 1_000;
 
 /** Sections of kind `room`. */
@@ -58,10 +57,12 @@ export const roomMessageRules: Readonly<Record<RoomMessage['type'], MessageRule>
   fileOffer: { from: facilitators, kB: 385, rate: [4, 800], travels: 'newest' },
   sampleOrder: { from: facilitators, kB: 0.1, rate: [4, 1], travels: 'to one' },
 
-  // From one epoch to the next. A tab asks for the state once a second.
+  // From one epoch to the next. `state` lists the digests of the pieces.
   ended: { from: all, kB: 0.3, rate: [16, 5], travels: 'newest' },
   stateWanted: { from: all, kB: 0.2, rate: [2, 1], travels: 'link' },
-  state: { from: all, kB: sectionKB, rate: [2, 500], travels: 'link', answers: 'stateWanted' },
+  state: { from: all, kB: 284, rate: [2, 500], travels: 'link', answers: 'stateWanted' },
+  pieceWanted: { from: all, kB: 0.2, rate: [500, 100], travels: 'link' },
+  piece: { from: all, kB: 25, rate: [250, 500], travels: 'link', answers: 'pieceWanted' },
   shareKeyWanted: { from: facilitators, kB: 0.1, rate: [2, 1], travels: 'to one' },
   shareKey: { from: all, kB: 1, rate: [2, 2], travels: 'to one', answers: 'shareKeyWanted' },
 

@@ -10,7 +10,7 @@ import {
   type Sandbox,
 } from '#protocols/shared/contract/sandbox.ts';
 import type { Service } from '#protocols/shared/contract/service.ts';
-import { storeSnapshotDigest } from '#protocols/shared/contract/state-machine.ts';
+import { storeDigestOf, storePiecesOf } from '#runtime/host/store-pieces.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
@@ -455,6 +455,6 @@ export class ReplicaProcess {
     });
     if (!isEnd) return;
     const snapshot = service.store.snapshot();
-    this.#post({ type: 'ended', index, digest: storeSnapshotDigest(snapshot), snapshot });
+    this.#post({ type: 'ended', index, digest: storeDigestOf(storePiecesOf(snapshot)), snapshot });
   }
 }

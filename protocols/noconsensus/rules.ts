@@ -2,6 +2,7 @@
 import { ownerOf } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
+import { textBytesOf } from '#protocols/shared/contract/share-bytes.ts';
 import { memberBytesMax } from '#protocols/shared/contract/state-machine.ts';
 import type { Switch } from '#protocols/shared/contract/switches.ts';
 import { ancestorsMax, type Stamp, type Version } from './messages.ts';
@@ -38,7 +39,7 @@ export function replaces(version: Version, held: Version | undefined): boolean {
 const stampBytes = 128;
 
 export const bytesOf = (version: Version | undefined): number =>
-  version ? stampBytes + 2 * (version.key.length + (version.value?.length ?? 0)) : 0;
+  version ? stampBytes + textBytesOf(version.key) + textBytesOf(version.value ?? '') : 0;
 
 /** The bytes in a replica's store: all, and those with the stamps of one member. */
 interface UsedBytes {

@@ -28,8 +28,17 @@ export const limits = {
   storeBytesKept: 2_048,
   /** Members with a share of their own, at a time: twice a full room. */
   grantsMax: 128,
-  /** What all keys without a grant have together: keys in the client table, bytes in the store, places in a pool. */
-  strangers: { membersMax: 64, storeBytesMax: 65_536, requestsWaitingMax: 256 },
+  /** What all keys without a grant have together. */
+  strangers: {
+    /** Keys in the client table, and their sessions besides the newest of each. */
+    membersMax: 64,
+    olderSessionsMax: 128,
+    /** Kept results, which every snapshot contains. The newest result may exceed this. */
+    resultBytesMax: 131_072,
+    storeBytesMax: 65_536,
+    /** Places in a pool. */
+    requestsWaitingMax: 256,
+  },
   /** Sessions in the table that makes requests execute once. Above this the member with the most loses its oldest. */
   clientSessionsMax: 4_096,
   /** Results kept for one session; a client may have this many requests in flight. */

@@ -121,7 +121,7 @@ export class Rights {
     this.#granted.add(member);
   }
 
-  /** `member` becomes a stranger. What it has in the client table stays there, so none of its requests executes twice. */
+  /** `member` becomes a stranger. It stays in the client table, so none of its requests executes twice. */
   withdraw(member: MemberId): void {
     this.#granted.delete(member);
   }

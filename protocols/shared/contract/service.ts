@@ -93,7 +93,8 @@ export class Service {
     const session = this.#sessions.open(request.client);
     if (!session) return refuse(index, 'too-many-clients');
     this.#sessions.forgetBelow(session, Math.min(ackedBelow, seq));
-    if (!this.#sessions.makeRoom(session)) return refuse(index, 'too-many-in-flight');
+    const shortage = this.#sessions.makeRoom(session);
+    if (shortage) return refuse(index, shortage);
     const result = this.#run(command, session.owner, index);
     const lacksSpace = !result.ok && result.error === 'state-full';
     if (lacksSpace && session.owner.share === strangers) {
@@ -101,6 +102,10 @@ export class Service {
     }
     const outcome = { index, result };
     this.#sessions.keep(session, seq, outcome);
+    // This comes last, because a withdrawal may close the sender's own session.
+    if (result.ok && (command.op === 'grant' || command.op === 'withdraw')) {
+      this.#sessions.updateShare(command.member);
+    }
     return outcome;
   }
 
@@ -178,7 +183,6 @@ export class Service {
       if (isFull) return failure('too-many-clients');
       rights.grant(order.member);
     }
-    this.#sessions.updateShare(order.member);
     return { ok: true, value: null };
   }
 }

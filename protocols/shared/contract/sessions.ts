@@ -1,7 +1,8 @@
 /**
  * The client table (Raft dissertation §6.3): which requests of a client executed, and their results. All members share
  * it, so none may fill it at the others' expense: when space runs out, the share (`rights.ts`) that holds the most loses
- * its oldest part. A share that holds less than an equal part therefore never loses anything.
+ * its oldest part. A share that holds less than an equal part therefore never loses anything. All strangers together
+ * have a small share, also while there is space, because every checkpoint contains the table.
  *
  * A member never leaves the table within an epoch, so none of its requests executes twice. Instead, only so many
  * strangers get in. The table depends only on the executed requests, so it is equal on all replicas.
@@ -11,6 +12,7 @@ import { clientIdSchema, integerSchema, resultSchema, type Result } from './clie
 import { ownerOf, type ClientId, type MemberId } from './ids.ts';
 import { limits } from './limits.ts';
 import { type Rights, type Share, strangers } from './rights.ts';
+import { textBytesOf } from './share-bytes.ts';
 import { NumberTable } from '#protocols/shared/kit/collections/number-table.ts';
 
 /** The result of a request, and the log index at which it executed. A retry gets the same outcome. */
@@ -58,6 +60,19 @@ interface Owner {
 
 /** Bytes that one kept result costs in addition to its value: its numbers and its slot in a table. */
 const resultFrameBytes = 64;
+/** What an error adds besides its name. */
+const errorFrameBytes = 12;
+
+/** How much of something a member holds. */
+type Measure = (owner: Owner) => number;
+
+const resultBytesOf: Measure = ({ resultBytes }) => resultBytes;
+/** A member's newest session is never closed. */
+const olderSessionsOf: Measure = ({ sessions }) => Math.max(0, sessions.length - 1);
+const ifStranger =
+  (held: Measure): Measure =>
+  (owner) =>
+    owner.share === strangers ? held(owner) : 0;
 
 const forgotten: RequestOutcome = {
   index: 0,
@@ -69,6 +84,8 @@ export class Sessions {
   readonly #owners = new Map<MemberId, Owner>();
   readonly #rights: Pick<Rights, 'shareOf'>;
   #resultBytes = 0;
+  /** The part of `#resultBytes` that strangers hold. */
+  #resultBytesOfStrangers = 0;
 
   constructor(rights: Pick<Rights, 'shareOf'>) {
     this.#rights = rights;
@@ -87,10 +104,15 @@ export class Sessions {
     return this.#sessions.get(client)?.owner.share ?? this.#rights.shareOf(ownerOf(client));
   }
 
-  /** The grant of `member` has changed. */
+  /** The grant of `member` has changed. Without one, it keeps only what fits the share of strangers. */
   updateShare(member: MemberId): void {
     const owner = this.#owners.get(member);
-    if (owner) owner.share = this.#rights.shareOf(member);
+    if (!owner) return;
+    owner.share = this.#rights.shareOf(member);
+    this.#resultBytesOfStrangers = this.#sum(ifStranger(resultBytesOf));
+    if (owner.share !== strangers) return;
+    this.#trimSessionsOfStrangers();
+    this.#trimResultsOfStrangers(null);
   }
 
   outcomeOf(client: ClientId, seq: number): RequestOutcome | null {
@@ -107,9 +129,9 @@ export class Sessions {
     const known = this.#sessions.get(client);
     if (known) return known;
     if (!this.#hasPlaceFor(ownerOf(client))) return null;
+    if (this.shareOf(client) === strangers) this.#trimSessionsOfStrangers();
     if (this.#sessions.size >= limits.clientSessionsMax) {
-      // A member's newest session is never closed.
-      const most = this.#most(({ sessions }) => sessions.length - 1);
+      const most = this.#most(olderSessionsOf);
       if (!most) return null;
       this.#closeOldest(most);
     }
@@ -128,18 +150,18 @@ export class Sessions {
   }
 
   /**
-   * Makes room for one more result of `session`. Returns `false` if only the session's own results could be dropped:
-   * its client has too many requests in flight, and its next acknowledgement makes room.
+   * Makes room for one more result of `session`, and returns `null`. If only the session's own results could be dropped,
+   * it returns why there is no room. Then the client's next acknowledgement makes room, or a stranger's grant does.
    */
-  makeRoom(session: Session): boolean {
-    if (session.results.size >= limits.resultsPerClientMax) return false;
-    while (this.#resultBytes >= limits.resultBytesMax) {
-      const most = this.#most(({ resultBytes }) => resultBytes);
-      const oldest = most?.sessions.find(({ results }) => results.size > 0);
-      if (!oldest || oldest === session) return false;
-      this.forgetBelow(oldest, Math.min(...oldest.results.keys()) + 1);
+  makeRoom(session: Session): 'too-many-in-flight' | 'too-many-clients' | null {
+    if (session.results.size >= limits.resultsPerClientMax) return 'too-many-in-flight';
+    if (session.owner.share === strangers && !this.#trimResultsOfStrangers(session)) {
+      return 'too-many-clients';
     }
-    return true;
+    while (this.#resultBytes >= limits.resultBytesMax) {
+      if (!this.#dropResult(resultBytesOf, session)) return 'too-many-in-flight';
+    }
+    return null;
   }
 
   keep(session: Session, seq: number, outcome: RequestOutcome): void {
@@ -166,6 +188,7 @@ export class Sessions {
     this.#sessions.clear();
     this.#owners.clear();
     this.#resultBytes = 0;
+    this.#resultBytesOfStrangers = 0;
     for (const client of closed) this.#ownerOf(client).closed = client;
     for (const [client, forgottenBelow, results] of sessions) {
       const session = this.#add(client, forgottenBelow);
@@ -200,6 +223,34 @@ export class Sessions {
     if (owner.closed === null || owner.closed < oldest.client) owner.closed = oldest.client;
   }
 
+  /** Leaves room for one more. */
+  #trimSessionsOfStrangers(): void {
+    const held = ifStranger(olderSessionsOf);
+    for (let count = this.#sum(held); count >= limits.strangers.olderSessionsMax; count--) {
+      this.#closeOldest(this.#most(held) as Owner);
+    }
+  }
+
+  /** Returns whether there is room for one more, without a loss for `spared`. */
+  #trimResultsOfStrangers(spared: Session | null): boolean {
+    while (this.#resultBytesOfStrangers >= limits.strangers.resultBytesMax) {
+      if (!this.#dropResult(ifStranger(resultBytesOf), spared)) return false;
+    }
+    return true;
+  }
+
+  /** Drops the oldest result of the member that holds the most, unless it is of `spared`. Returns whether it did. */
+  #dropResult(held: Measure, spared: Session | null): boolean {
+    const oldest = this.#most(held)?.sessions.find(({ results }) => results.size > 0);
+    if (!oldest || oldest === spared) return false;
+    this.forgetBelow(oldest, Math.min(...oldest.results.keys()) + 1);
+    return true;
+  }
+
+  #sum(held: Measure): number {
+    return [...this.#owners.values()].reduce((sum, owner) => sum + held(owner), 0);
+  }
+
   #hasPlaceFor(member: MemberId): boolean {
     if (this.#owners.has(member) || this.#rights.shareOf(member) !== strangers) return true;
     const others = [...this.#owners.values()].filter(({ share }) => share === strangers);
@@ -210,10 +261,9 @@ export class Sessions {
    * Of the share that holds the most, the member that holds the most; `null` if nobody holds anything. Ties go to the
    * lowest id, because the order of members differs by replica.
    */
-  #most(held: (owner: Owner) => number): Owner | null {
+  #most(held: Measure): Owner | null {
     const owners = [...this.#owners.values()].filter((owner) => held(owner) > 0);
-    let ofStrangers = 0;
-    for (const owner of owners) if (owner.share === strangers) ofStrangers += held(owner);
+    const ofStrangers = this.#sum(ifStranger(held));
     const ofShare = (owner: Owner): number =>
       owner.share === strangers ? ofStrangers : held(owner);
     let most: Owner | null = null;
@@ -234,6 +284,7 @@ export class Sessions {
   #count(owner: Owner, bytes: number): void {
     owner.resultBytes += bytes;
     this.#resultBytes += bytes;
+    if (owner.share === strangers) this.#resultBytesOfStrangers += bytes;
   }
 }
 
@@ -242,5 +293,6 @@ function byName(a: Pick<Session, 'client'>, b: Pick<Session, 'client'>): number 
 }
 
 function bytesOf({ result }: RequestOutcome): number {
-  return resultFrameBytes + 2 * (result.value?.length ?? 0);
+  const errorBytes = result.ok ? 0 : errorFrameBytes + result.error.length;
+  return resultFrameBytes + errorBytes + textBytesOf(result.value ?? '');
 }

@@ -8,6 +8,7 @@ import { executionOf, type StoreCommand, type StoreWrite } from './commands.ts';
 import { DigestedMap } from '#protocols/shared/kit/encoding/digest.ts';
 import { limits } from './limits.ts';
 import { type Share, strangers } from './rights.ts';
+import { entryBytesOf } from './share-bytes.ts';
 
 /** An entry counts at least two bytes. */
 const entriesMax = limits.stateBytesMax / 2;
@@ -124,7 +125,7 @@ export class KeyValueStore {
     let growth = 0;
     for (let i = 0; i < writes.length; i++) {
       const { key, value } = writes[i] as StoreWrite;
-      growth += sizeOf(key, value) - (this.#charges.get(key)?.bytes ?? 0);
+      growth += entryBytesOf(key, value) - (this.#charges.get(key)?.bytes ?? 0);
     }
     if (growth <= 0) return true;
     if (this.#bytes + growth > limits.stateBytesMax) return false;
@@ -132,7 +133,7 @@ export class KeyValueStore {
     let held = before;
     for (const { key, value } of writes) {
       const charge = this.#charges.get(key);
-      held += sizeOf(key, value) - (charge?.holding.share === share ? charge.bytes : 0);
+      held += entryBytesOf(key, value) - (charge?.holding.share === share ? charge.bytes : 0);
     }
     if (share === strangers) return held <= limits.strangers.storeBytesMax;
     return held <= memberBytesMax(this.#bytes - before - this.#heldBy(strangers));
@@ -144,7 +145,7 @@ export class KeyValueStore {
 
   #write({ key, value }: StoreWrite, share: Share): void {
     const charge = this.#charges.get(key) ?? this.#addCharge(key, share);
-    const bytes = sizeOf(key, value);
+    const bytes = entryBytesOf(key, value);
     this.#count(charge.holding, -charge.bytes);
     // No share limits a write that needs no more space. If it moved the key, two shares could empty each other for ever.
     if (bytes > charge.bytes) charge.holding = this.#holdingOf(share);
@@ -173,9 +174,4 @@ export class KeyValueStore {
     holding.bytes += bytes;
     this.#bytes += bytes;
   }
-}
-
-/** Two bytes per UTF-16 code unit: the same on every replica, and never less than the UTF-8 size in a JSON text. */
-function sizeOf(key: string, value: string | null): number {
-  return value === null ? 0 : 2 * (key.length + value.length);
 }

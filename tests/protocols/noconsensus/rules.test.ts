@@ -192,7 +192,7 @@ if (isFullSize) {
     expect(messages.filter((one) => !v.is(messageSchema, one))).toEqual([]);
     const bytes = messages.map((one) => JSON.stringify(one).length);
     expect(Math.max(...bytes)).toBeLessThan(limits.messageBytesMax);
-    expect(a.service.store.entries()).toHaveLength(40);
+    expect(a.service.store.entries()).toHaveLength(12);
     expect(a.service.digest()).toBe(b.service.digest());
     expect(results(a.ask(99, { op: 'delete', key: '1 0' }))).toMatchObject([{ ok: true }]);
   });
@@ -232,7 +232,8 @@ test('[NC7] a bucket that needs several messages is repaired part by part', () =
     return probe.replica.state.versions.digests[0] !== 0;
   };
   const keys = Array.from({ length: 400 }, (_, i) => `k${i}`).filter(isInFirstBucket);
-  for (const [i, key] of keys.entries()) a.ask(i + 1, { op: 'put', key, value: longest }, 1, c(i));
+  const value = 'x'.repeat(limits.valueCharactersMax);
+  for (const [i, key] of keys.entries()) a.ask(i + 1, { op: 'put', key, value }, 1, c(i));
   const parts = repair(a, b, 3).filter((one) => one.type === 'Repair' && one.upTo !== null);
   expect(parts.length).toBeGreaterThan(0);
   expect(b.service.store.entries()).toHaveLength(keys.length);

@@ -5,14 +5,15 @@
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { entryBytesOf } from '#protocols/shared/contract/share-bytes.ts';
 import type { HallStore } from './connection.ts';
 import { hallLimits, type HallPut } from './messages.ts';
 
-/** In bytes as the store counts them: two for each UTF-16 code unit of a key and its value. */
+/** In bytes as the store counts them. */
 const hallSpaceLimits = {
   /** For all guests. A script can use it up. */
   commonBytes: 32_768,
-  /** After that, each of the earliest guests still has room for one write of the largest size. */
+  /** After that, each of the earliest guests still has room for one write of the largest size in Latin letters. */
   ownersMax: 400,
   ownBytes: 2 * (hallLimits.keyCharactersMax + hallLimits.valueCharactersMax),
   /** A key counts at least this much, so that the list of keys stays short. */
@@ -111,7 +112,7 @@ export class HallStoreSpace {
   }
 
   #growthOf({ key, value }: HallPut): number {
-    const bytes = Math.max(hallSpaceLimits.keyBytesMin, 2 * (key.length + value.length));
+    const bytes = Math.max(hallSpaceLimits.keyBytesMin, entryBytesOf(key, value));
     return Math.max(0, bytes - (this.#keys.get(key) ?? 0));
   }
 

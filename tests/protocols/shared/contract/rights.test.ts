@@ -161,7 +161,7 @@ describe('[T10] the client table', () => {
     expect(log.send(latecomer, get)).toBe('ok');
   });
 
-  test('gives sessions and results to all strangers as to one member', () => {
+  test('gives sessions and results to all strangers within one share', () => {
     const log = new Log();
     log.send(founder, put('x', essay));
     for (let session = 1; session <= 100; session++) log.send(watcher, put('y', ''), { session });
@@ -171,7 +171,7 @@ describe('[T10] the client table', () => {
     for (let session = 1; session <= 70; session++) {
       for (let key = 0; key < 64; key++) log.send(madeUp(key), get, { session });
     }
-    expect(log.service.clients).toHaveLength(limits.clientSessionsMax);
+    expect(log.service.clients).toHaveLength(1 + 100 + 64 + limits.strangers.olderSessionsMax);
     expect(own()).toEqual(before);
   });
 
@@ -259,5 +259,78 @@ describe('[T10] the store', () => {
     for (const later of [log, new Log({}, log)]) {
       expect([later.fill(r(0)), later.fill(madeUp(1))]).toEqual([0, 0]);
     }
+  });
+});
+
+describe('[T10] a checkpoint', () => {
+  const bytesOf = (value: unknown): number => Buffer.byteLength(JSON.stringify(value));
+  const tableBytes = ({ service }: Log): number => bytesOf(service.checkpoint().sessions);
+  const longestResultBytes = 6 * essay.length;
+  const ofStrangersMax = limits.strangers.resultBytesMax + longestResultBytes;
+
+  /** `get` reads the value with the longest encoding. */
+  function withLongValue(): Log {
+    const log = new Log();
+    log.send(founder, put('x', '\u0001'.repeat(essay.length)));
+    log.send(founder, put('y', ''));
+    return log;
+  }
+
+  test.each([
+    ['control characters', '\u0001'.repeat(500)],
+    ['Chinese', '語'.repeat(500)],
+    ['quotes', '"'.repeat(500)],
+    ['nothing', ''],
+  ])('has no more than the share of strangers, if their values are %s', (_, value) => {
+    const log = new Log();
+    let keys = 0;
+    while (log.send(madeUp(0), put(keys.toString(36), value)) === 'ok') keys++;
+    const bytes = bytesOf(log.service.store.snapshot());
+    expect(bytes).toBeLessThan(limits.strangers.storeBytesMax);
+    expect(bytes).toBeGreaterThan(limits.strangers.storeBytesMax / 2);
+  });
+
+  test.each([1, 1_000])('keeps few results of %d keys that never acknowledge', (keys) => {
+    const log = withLongValue();
+    const request = { client: c(2), seq: 1, ackedBelow: 1, command: put('late', 'comer') };
+    const outcome = log.service.execute(request, 1);
+    for (let i = 0; i < 1_000; i++) log.send(madeUp(i % keys), get, { isAcked: false });
+    expect(tableBytes(log)).toBeLessThan(ofStrangersMax);
+    expect(log.service.outcomeOf(request)).toEqual(outcome);
+  });
+
+  test('keeps few sessions of strangers', () => {
+    const log = new Log();
+    for (let session = 1; session <= 1_000; session++)
+      log.send(madeUp(session % 10), get, { session });
+    expect(log.service.clients).toHaveLength(10 + limits.strangers.olderSessionsMax);
+  });
+
+  test('has room for more results of a latecomer after its grant', () => {
+    const log = withLongValue();
+    const read = () => log.send(latecomer, get, { isAcked: false });
+    expect([read(), read(), read()]).toEqual(['ok', 'ok', 'too-many-clients']);
+    log.send(founder, grant(latecomer));
+    expect(read()).toBe('ok');
+  });
+
+  test('counts the results of a member as they are encoded, and loses them with its grant', () => {
+    const log = withLongValue();
+    for (let i = 0; i < 63; i++) log.send(watcher, get, { isAcked: false });
+    expect(tableBytes(log)).toBeLessThan(limits.resultBytesMax + longestResultBytes);
+    log.send(founder, withdraw(watcher));
+    expect(tableBytes(log)).toBeLessThan(limits.strangers.resultBytesMax);
+  });
+
+  test('is the same on a replica that fetched the state, also if a withdrawal closes its own session', () => {
+    const [running, restarted] = [false, true].map((restarts) => {
+      const log = new Log();
+      for (let session = 1; session <= 200; session++) log.send(founder, get, { session });
+      log.send(founder, withdraw(founder));
+      if (restarts) log.restart();
+      for (let i = 0; i < 2_100; i++) log.send(madeUp(i % 3), get, { isAcked: false });
+      return log.service.digest();
+    });
+    expect(restarted).toBe(running);
   });
 });

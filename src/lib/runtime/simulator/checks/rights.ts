@@ -22,6 +22,7 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import type { Effect } from '#protocols/shared/contract/replica.ts';
 import { strangers, type InitialRights, type Share } from '#protocols/shared/contract/rights.ts';
+import { entryBytesOf } from '#protocols/shared/contract/share-bytes.ts';
 
 type Effects = readonly Effect<unknown, unknown>[];
 
@@ -99,27 +100,25 @@ export class RightsCheck {
   }
 
   #membersHaveRoomFor(writes: readonly StoreWrite[]): boolean {
-    let bytes = writes.reduce((sum, { key, value }) => sum + bytesOf(key, value), 0);
+    let bytes = writes.reduce((sum, { key, value }) => sum + entryBytesOf(key, value), 0);
     for (const [share, held] of this.#bytes) if (share !== strangers) bytes += held;
     return bytes <= memberBytesMax;
   }
 
   #write({ key, value }: StoreWrite, writer: Share): void {
     const old = this.#store.get(key);
-    if (old) this.#count(old.share, -bytesOf(key, old.value));
+    if (old) this.#count(old.share, -entryBytesOf(key, old.value));
     if (value === null) return void this.#store.delete(key);
-    const share = old && value.length <= old.value.length ? old.share : writer;
+    const share =
+      old && entryBytesOf(key, value) <= entryBytesOf(key, old.value) ? old.share : writer;
     this.#store.set(key, { value, share });
-    this.#count(share, bytesOf(key, value));
+    this.#count(share, entryBytesOf(key, value));
   }
 
   #count(share: Share, bytes: number): void {
     this.#bytes.set(share, (this.#bytes.get(share) ?? 0) + bytes);
   }
 }
-
-const bytesOf = (key: string, value: string | null): number =>
-  value === null ? 0 : 2 * (key.length + value.length);
 
 /** The indices at which a request only got the outcome of its earlier execution. */
 function repeatsIn(effects: Effects): ReadonlySet<number> {

@@ -45,7 +45,7 @@ function pursue(
     if (round > 100) throw new Error('asks without end');
     const next = open.flatMap((question) => {
       if (question.about === 'slots') {
-        return page.onAnswer(question.replica, other.from(question.first));
+        return page.onAnswer(question.replica, other.from(question.first, question.count));
       }
       slots.push(question.slot);
       return [];
@@ -100,6 +100,17 @@ describe('no false alarm', () => {
     expect(page.executed(ledger(80).slice(50))).toEqual([]);
   });
 
+  test('a replica that has loaded a state gets one slot from each other that agrees', () => {
+    const all = ledger(200);
+    const page = pageOf(all.slice(0, 100));
+    page.compare(other, claimOf(all));
+    const questions = page.executed([{ ...claimOf(all), digest: null }]);
+    expect(questions).toEqual([{ about: 'slots', replica: other, first: 37, count: 1 }]);
+    const answer = pageOf(all).from(37, 1);
+    expect(answer).toEqual(all.slice(99, 100));
+    expect(page.onAnswer(other, answer)).toEqual([]);
+  });
+
   test('a restart that executes again, and a state that was fetched, change nothing', () => {
     const all = ledger(50);
     const page = pageOf(all);
@@ -113,7 +124,7 @@ describe('no false alarm', () => {
   test('a liar that only claims another history shows no slot that differs, and is asked for no votes', () => {
     const page = pageOf(ledger(50));
     const questions = page.compare(other, { n: 50, history: sha256Hex('a lie') });
-    expect(questions).toEqual([{ about: 'slots', replica: other, first: 1 }]);
+    expect(questions).toEqual([{ about: 'slots', replica: other, first: 1, count: 64 }]);
     expect(page.onAnswer(other, ledger(50))).toEqual([]);
     expect(page.onAnswer(other, ledger(50, 3, 'unasked'))).toEqual([]);
   });

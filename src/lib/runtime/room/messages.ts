@@ -134,6 +134,8 @@ export const roomMessageSchema = v.variant('type', [
     type: v.literal('slotsWanted'),
     cluster: clusterIdSchema,
     first: integerSchema,
+    /** Of the slots that fit one answer, only so many of the newest. */
+    count: v.pipe(integerSchema, v.minValue(1), v.maxValue(slotsPerAnswerMax)),
   }),
   v.strictObject({
     type: v.literal('slots'),

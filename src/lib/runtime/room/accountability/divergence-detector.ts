@@ -24,8 +24,13 @@ const claimsMin = 2;
 const claimsMax = 32;
 
 export type DigestQuestion =
-  /** For its slots from `first` on, {@link slotsPerAnswerMax} of them. */
-  | { readonly about: 'slots'; readonly replica: ReplicaId; readonly first: number }
+  /** For the newest `count` slots that it knows among the {@link slotsPerAnswerMax} from `first` on. */
+  | {
+      readonly about: 'slots';
+      readonly replica: ReplicaId;
+      readonly first: number;
+      readonly count: number;
+    }
   /** It claims another decision of this slot than this tab's replica: both must show their votes. */
   | {
       readonly about: 'votes';
@@ -42,6 +47,8 @@ interface SlotSearch {
   claims: number;
   /** The first slot of the open question; `null`: there is none. */
   first: number | null;
+  /** Whether that question asks only for the newest slot. */
+  isProbe: boolean;
   /** A slot that differs, while this looks for an earlier one. */
   suspect: number | null;
 }
@@ -50,6 +57,7 @@ const newSlotSearch = (pause: number): SlotSearch => ({
   pause,
   claims: 0,
   first: null,
+  isProbe: false,
   suspect: null,
 });
 
@@ -99,14 +107,14 @@ export class DivergenceDetector {
     return this.#own.get(n) ?? null;
   }
 
-  /** What this tab's replica executed from slot `first` on, to answer a question. */
-  from(first: number): readonly ExecutedSlot[] {
+  /** What this tab's replica executed from slot `first` on, to answer a question: the newest `count`, at least 1. */
+  from(first: number, count = slotsPerAnswerMax): readonly ExecutedSlot[] {
     const slots: ExecutedSlot[] = [];
     for (let n = first; n < first + slotsPerAnswerMax; n++) {
       const slot = this.#own.get(n);
       if (slot) slots.push(slot);
     }
-    return slots;
+    return slots.slice(-count);
   }
 
   /** Handles an answer of `from`. Answers without a question are ignored. */
@@ -115,6 +123,10 @@ export class DivergenceDetector {
     const first = search?.first;
     if (!search || first === null || first === undefined) return [];
     search.first = null;
+    if (search.isProbe) {
+      const agrees = slots.every(({ n, history }) => this.#own.get(n)?.history === history);
+      return agrees ? [] : this.#ask(from, first, search);
+    }
     const shared = slots
       .filter(({ n }) => n >= first && n < first + slotsPerAnswerMax)
       .sort((a, b) => a.n - b.n)
@@ -151,19 +163,24 @@ export class DivergenceDetector {
     return this.#ask(from, n - slotsPerAnswerMax + 1, newSlotSearch(pause));
   }
 
+  /** One slot shows whether the histories differ. This tab has just caught up, so its link may be narrow. */
   #askAll(): DigestQuestion[] {
     const first = this.#last - slotsPerAnswerMax + 1;
-    return [...this.#claimants].flatMap((replica) => this.#ask(replica, first));
+    return [...this.#claimants].flatMap((replica) =>
+      this.#ask(replica, first, newSlotSearch(claimsMin), 1),
+    );
   }
 
   #ask(
     replica: ReplicaId,
     from: number,
-    search: SlotSearch = newSlotSearch(claimsMin),
+    search: SlotSearch,
+    count = slotsPerAnswerMax,
   ): DigestQuestion[] {
     const first = Math.max(1, from);
     search.first = first;
+    search.isProbe = count < slotsPerAnswerMax;
     this.#searches.set(replica, search);
-    return [{ about: 'slots', replica, first }];
+    return [{ about: 'slots', replica, first, count }];
   }
 }

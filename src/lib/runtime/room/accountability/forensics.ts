@@ -227,7 +227,7 @@ export class RoomForensics {
       case 'fork':
         return this.archive?.offerFork(from, message) ?? null;
       case 'slotsWanted': {
-        const slots = [...this.#divergence.from(message.first)];
+        const slots = [...this.#divergence.from(message.first, message.count)];
         this.#options.send(from, { type: 'slots', cluster: message.cluster, slots });
         return null;
       }
@@ -255,7 +255,12 @@ export class RoomForensics {
     for (const question of questions) {
       const { replica } = question;
       if (question.about === 'slots') {
-        send(replica, { type: 'slotsWanted', cluster, first: question.first });
+        send(replica, {
+          type: 'slotsWanted',
+          cluster,
+          first: question.first,
+          count: question.count,
+        });
         continue;
       }
       const { slot, times } = question;

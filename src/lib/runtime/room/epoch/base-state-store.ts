@@ -100,7 +100,8 @@ export class BaseStateStore {
     const held = await served.pieces;
     if (!held) return;
     if (question.type === 'stateWanted') {
-      return send(to, { type: 'state', state, pieceDigests: held.pieceDigests });
+      const pieceDigests = question.hasList ? [] : held.pieceDigests;
+      return send(to, { type: 'state', state, pieceDigests });
     }
     const data = held.pieces[question.piece];
     if (data !== undefined) send(to, { type: 'piece', state, piece: question.piece, data });

@@ -1,6 +1,7 @@
 /**
  * Fetches one state from other members, with the downloads of the protocols (K23). The state's digest covers the
- * digests of its pieces. So this tab first asks for that list, and then asks each source for different pieces.
+ * digests of its pieces. So this tab first asks for that list, and then asks each member who has answered for
+ * different pieces.
  *
  * Each further source may send one piece in vain, so the download begins with few. A source that drips looks like a
  * narrow link, so their number doubles in each period. After a period in which nothing came, everybody is asked.
@@ -23,7 +24,8 @@ import { storeDigestOf } from '#runtime/host/store-pieces.ts';
 
 /** In each, `state` is the digest of the state that an epoch starts from. */
 export const stateMessageSchemas = [
-  v.strictObject({ type: v.literal('stateWanted'), state: digestSchema }),
+  v.strictObject({ type: v.literal('stateWanted'), state: digestSchema, hasList: v.boolean() }),
+  /** The sender has the state. The list is empty if the asker has it already. */
   v.strictObject({
     type: v.literal('state'),
     state: digestSchema,
@@ -46,7 +48,7 @@ export type SendStateMessages = (to: MemberId, ...messages: StateMessage[]) => v
 /** The time between two calls of {@link StateDownload.tick}, in ms. */
 export const downloadPeriodMs = 1_000;
 const firstSources = 3;
-/** Links lose a question only when they break, so a silent member is asked again only after this many periods. */
+/** Links lose a question only when they break, so it is repeated only after this many periods; for a piece, also after a quiet one. */
 const periodsPerRepeat = 3;
 /** The downloads of a protocol tell several states apart by this number. Here there is one state. */
 const checkpoint = 0;
@@ -59,6 +61,8 @@ export class StateDownload {
   readonly #downloads = noDownloads<null>();
   /** The linked members that were asked. */
   #asked: readonly MemberId[] = [];
+  /** Those of them that have answered. One that then sends a false piece stays here, and is not asked again. */
+  #holders: readonly MemberId[] = [];
   #pieceDigests: readonly string[] | null = null;
   #periods = 0;
   /** Whether nothing has come in this period. */
@@ -77,10 +81,10 @@ export class StateDownload {
   tick(linked: readonly MemberId[]): void {
     if (this.isWhole) return;
     const asked = this.#asked.filter((id) => linked.includes(id));
-    if (this.#periods++ % periodsPerRepeat === 0) {
-      if (this.#pieceDigests) this.#askForPieces(askAfterTimeout(this.#downloads));
-      else this.#ask(asked);
-    }
+    this.#holders = this.#holders.filter((id) => asked.includes(id));
+    const isRepeat = this.#periods++ % periodsPerRepeat === 0;
+    if (isRepeat || this.#isQuiet) this.#askForPieces(askAfterTimeout(this.#downloads));
+    if (isRepeat) this.#ask(asked.filter((id) => !this.#holders.includes(id)));
     const count = this.#isQuiet ? linked.length : Math.max(firstSources, asked.length);
     const added = linked.filter((id) => !asked.includes(id)).slice(0, count);
     this.#asked = [...asked, ...added];
@@ -100,24 +104,23 @@ export class StateDownload {
   }
 
   #onList(from: MemberId, pieceDigests: readonly string[]): string | null {
-    if (this.#pieceDigests) return null;
-    if (storeDigestOf({ pieceDigests }) !== this.#state) {
+    // An empty list may answer an earlier download, which nobody has waited for to its end.
+    if (this.#holders.includes(from) || (this.#pieceDigests ?? pieceDigests).length === 0)
+      return null;
+    if (!this.#pieceDigests && storeDigestOf({ pieceDigests }) !== this.#state) {
       return 'a state whose digest is not the one asked for';
     }
-    this.#pieceDigests = pieceDigests;
+    this.#pieceDigests ??= pieceDigests;
+    this.#holders = [...this.#holders, from];
     this.#isQuiet = false;
-    this.#ask([...new Set([from, ...this.#asked])]);
+    const offer = { checkpoint, proof: null, pieceDigests: this.#pieceDigests };
+    this.#askForPieces(takeOffer(this.#downloads, { from, offer, others: [], own: null }));
     return null;
   }
 
-  /** Asks for the list of digests, or makes these members sources of pieces. */
   #ask(members: readonly MemberId[]): void {
-    const pieceDigests = this.#pieceDigests;
-    const offer = pieceDigests && { checkpoint, proof: null, pieceDigests };
-    for (const from of members) {
-      if (!offer) this.#send(from, { type: 'stateWanted', state: this.#state });
-      else this.#askForPieces(takeOffer(this.#downloads, { from, offer, others: [], own: null }));
-    }
+    const hasList = this.#pieceDigests !== null;
+    for (const to of members) this.#send(to, { type: 'stateWanted', state: this.#state, hasList });
   }
 
   #askForPieces(questions: readonly PieceQuestion[]): void {

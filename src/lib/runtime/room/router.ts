@@ -53,6 +53,12 @@ export class RoomRouter {
     this.#transport.send(to, messages.map(encodeSection));
   }
 
+  /** Like {@link send} to each of these members, but encodes the message only once. */
+  multicast(members: readonly MemberId[], message: RoomMessage): void {
+    const section = encodeSection(message);
+    for (const to of members) this.#transport.send(to, [section]);
+  }
+
   /** Sends to all other members, as far as the message's row lets it travel. */
   broadcast(message: RoomMessage): void {
     this.#transport.broadcast(encodeSection(message));

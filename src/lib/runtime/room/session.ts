@@ -8,13 +8,19 @@ import {
   type Door,
   isInHall,
   initialOpenDoor,
+  policySignerOf,
   type SignedPolicy,
 } from '#signaling/rules/signed-policy.ts';
 import type { FaultyMesh } from '#runtime/mesh/faults.ts';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
 import type { ReplicaMachineState } from '#runtime/tab/replica/replica-machine.ts';
 import { periodicCheckSlackMs } from '#runtime/tab/clock.ts';
-import { otherPartitionSide, type RoomConfig } from './config/room-config.ts';
+import {
+  otherPartitionSide,
+  type RoomConfig,
+  type SignedRoomConfig,
+} from './config/room-config.ts';
+import { configRecipientsOf } from './config/config-recipients.ts';
 import { FacilitatorPresence } from './config/facilitator-presence.ts';
 import { RoomConfigStore, type RoomConfigUpdate } from './config/config-store.ts';
 import { EchoCounter } from './config/concurrent-epochs.ts';
@@ -140,7 +146,7 @@ export class RoomSession {
     });
     this.configStore = new RoomConfigStore({
       ...parts,
-      onNewest: (signed) => broadcast({ type: 'roomConfig', signed }),
+      onNewest: (signed) => this.#passOn(signed),
       adopted: (event) => this.#adopt(event),
     });
     this.echoes = new EchoCounter({ ...parts, configStore: this.configStore });
@@ -381,6 +387,17 @@ export class RoomSession {
     if (state !== 'connecting') this.presence.linksChanged();
     if (this.relays.needs(status)) this.#emit({ type: 'link', status });
     this.#changed();
+  }
+
+  #passOn(signed: SignedRoomConfig): void {
+    const recipients = configRecipientsOf({
+      self: this.id,
+      signer: policySignerOf(signed.policy),
+      facilitators: this.facilitators,
+      linked: this.relays.messenger.linked(),
+      linksOf: (member) => this.members.get(member)?.linkedWith ?? [],
+    });
+    this.router.multicast(recipients, { type: 'roomConfig', signed });
   }
 
   #adopt(event: RoomConfigUpdate): void {

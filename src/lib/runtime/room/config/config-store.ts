@@ -50,7 +50,7 @@ export interface RoomConfigStoreOptions {
   readonly founder: MemberId;
   readonly clock: Pick<Clock, 'now'>;
   readonly activities: readonly Activity[];
-  /** Called when a room config outranks all earlier ones. The caller passes it on to everybody. */
+  /** Called when a room config outranks all earlier ones. The caller passes it on. */
   readonly onNewest: (signed: SignedRoomConfig) => void;
   readonly adopted: (event: RoomConfigUpdate) => void;
 }

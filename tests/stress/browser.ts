@@ -4,6 +4,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromiumLaunchOptions } from '../setup/chromium.ts';
+import { collectGarbage } from '../setup/heap.ts';
 import { ServerProcess } from '../setup/server-process.ts';
 import { probeScript } from './probe/script.ts';
 import { StressTab } from './tab.ts';
@@ -141,20 +142,4 @@ export class StressBrowser {
     if (this.ownsServer) await this.server.kill();
     await rm(this.folder, { recursive: true, force: true });
   }
-}
-
-/** Playwright's `requestGC` leaves out the workers, so this sends each of them the same command. */
-async function collectGarbage(page: Page): Promise<void> {
-  await page.requestGC();
-  const session = await page.context().newCDPSession(page);
-  const workers: string[] = [];
-  session.on('Target.attachedToTarget', ({ sessionId }) => workers.push(sessionId));
-  await session.send('Target.setAutoAttach', { autoAttach: true, waitForDebuggerOnStart: false });
-  for (const sessionId of workers) {
-    const answered = new Promise((go) => session.once('Target.receivedMessageFromTarget', go));
-    const message = JSON.stringify({ id: 1, method: 'HeapProfiler.collectGarbage' });
-    await session.send('Target.sendMessageToTarget', { sessionId, message });
-    await answered;
-  }
-  await session.detach();
 }

@@ -69,6 +69,19 @@ const benchmarks = () => [
     .addOption(repeat())
     .action(running((run) => run.measureIdle)),
 
+  benchmark('heap', 'The heaps of a page and its workers, in a room that writes by itself', {
+    details:
+      'It collects the garbage and prints them each minute. A tab keeps bounded histories, which such a room fills only in hours; --writes fills them sooner.',
+    example: 'npm run lab -- bench-browser heap --protocol pbft --writes 240',
+  })
+    .addOption(protocol())
+    .addOption(integersOption('--tabs <counts>', sizesHelp, [1, 7]))
+    .addOption(integerOption('--minutes <count>', 'for each room', [1, 1_440]).default(30))
+    .addOption(
+      integerOption('--writes <count>', 'further writes in a minute', [0, 6_000]).default(0),
+    )
+    .action(running((run) => run.measureHeap)),
+
   benchmark('demo', 'A demo in tabs: first commit, conviction, and processor time', {
     details:
       'Each run presses the button on the first page, with an empty cache. The times end when the last tab shows the result. The processor time is that of the whole browser while the room writes, divided by its tabs, which are all visible.',

@@ -14,6 +14,7 @@ import { benchHostileKeys, missedHostileTargets } from './hall/bench-hostile.ts'
 import { benchHomePage } from './home.ts';
 import { hotStuffBenchmark } from './hotstuff.ts';
 import { benchIdleRoom } from './idle-room.ts';
+import { benchLongLife, type LongLifeOptions } from './long-life.ts';
 import { pbftBenchmark } from './pbft.ts';
 import { raftBenchmark } from './raft.ts';
 import type { BenchRoundOptions, ResultRow, CommitBenchmark } from './commit-benchmark.ts';
@@ -58,7 +59,9 @@ const chosenProtocols = ({ protocol }: Pick<RoomOptions, 'protocol'>): Benched[]
   protocol?.map((name) => parseChoiceOption('--protocol', name, benched)) ?? benched;
 
 /** @throws BadArgumentsError if the options leave no room to measure */
-function roomsOf(options: RoomOptions): { protocol: Benched; n: number }[] {
+function roomsOf(
+  options: Pick<RoomOptions, 'protocol' | 'tabs'>,
+): { protocol: Benched; n: number }[] {
   const chosen = chosenProtocols(options);
   const rooms = chosen.flatMap((protocol) =>
     (options.tabs ?? sections[protocol].n)
@@ -132,6 +135,16 @@ export async function* measureHall(url: string, options: HallOptions) {
 export async function* measureIdle(url: string, { tabs: n, repeat }: Repeated & { tabs: number }) {
   const done = showRepetitions('idle', n, repeat);
   yield { of: 'idle', n, row: await benchIdleRoom(url, n, { repeat, done }) };
+}
+
+export async function* measureHeap(
+  url: string,
+  options: Pick<RoomOptions, 'protocol' | 'tabs'> & LongLifeOptions,
+) {
+  for (const room of roomsOf(options)) {
+    for await (const row of benchLongLife(url, room, options))
+      yield { of: room.protocol, n: room.n, row };
+  }
 }
 
 export async function* measureDemo(url: string, options: Pick<RoomOptions, 'protocol' | 'repeat'>) {

@@ -30,7 +30,6 @@ export async function* benchLongLife(
   const tabs = await openBenchTabs(url, n, protocol, 'wifi');
   await leaderOf(tabs);
   const page = present(tabs.pages[0]);
-  await page.emulateMedia({ reducedMotion: 'reduce' });
   for (const other of tabs.pages.slice(1)) await other.evaluate(() => synod.screen?.show(false));
   await page.evaluate(keepBusy, writes);
   for (let minute = 0; minute <= minutes; minute++) {

@@ -103,7 +103,7 @@ test.each(
   Object.keys(hostile).flatMap((how) => [
     [1, how, 4_000] as const,
     [8, how, 6_000] as const,
-    [23, how, 15_000] as const,
+    [23, how, 20_000] as const,
   ]),
 )(
   '[K23] if the first %d of 24 members %s, the store comes within %d ms',

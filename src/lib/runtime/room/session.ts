@@ -8,13 +8,19 @@ import {
   type Door,
   isInHall,
   initialOpenDoor,
+  policySignerOf,
   type SignedPolicy,
 } from '#signaling/rules/signed-policy.ts';
 import type { FaultyMesh } from '#runtime/mesh/faults.ts';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
 import type { ReplicaMachineState } from '#runtime/tab/replica/replica-machine.ts';
 import { periodicCheckSlackMs } from '#runtime/tab/clock.ts';
-import { otherPartitionSide, type RoomConfig } from './config/room-config.ts';
+import {
+  otherPartitionSide,
+  type RoomConfig,
+  type SignedRoomConfig,
+} from './config/room-config.ts';
+import { configRecipientsOf } from './config/config-recipients.ts';
 import { FacilitatorPresence } from './config/facilitator-presence.ts';
 import { RoomConfigStore, type RoomConfigUpdate } from './config/config-store.ts';
 import { EchoCounter } from './config/concurrent-epochs.ts';
@@ -23,7 +29,7 @@ import { MemberReplicaControls } from './member-replica-controls.ts';
 import { RoomForensics } from './accountability/forensics.ts';
 import { ShareKeyCollector } from './accountability/share-key-collector.ts';
 import { DeviceReporter, type DeviceReport } from './entry/device-report.ts';
-import { BaseStateStore } from './epoch/base-state.ts';
+import { BaseStateStore } from './epoch/base-state-store.ts';
 import { EpochEndReports } from './epoch/epoch-end-reports.ts';
 import { type EpochEvent, EpochRun } from './epoch/epoch-run.ts';
 import { RoomFreeze } from './epoch/freeze.ts';
@@ -145,14 +151,12 @@ export class RoomSession {
     });
     this.configStore = new RoomConfigStore({
       ...parts,
-      onNewest: (signed) => broadcast({ type: 'roomConfig', signed }),
+      onNewest: (signed) => this.#passOn(signed),
       adopted: (event) => this.#adopt(event),
     });
     this.echoes = new EchoCounter({ ...parts, configStore: this.configStore });
     this.pairing = new DevicePairing({ ...parts, configStore: this.configStore });
-    this.baseStates = new BaseStateStore(seat, clock, (state) =>
-      broadcast({ type: 'stateWanted', state }),
-    );
+    this.baseStates = new BaseStateStore({ ...parts, ends: () => this.ends.reports });
     this.ends = new EpochEndReports({ ...parts, router, baseStates: this.baseStates });
     this.seatClaims = new MembershipExchange({
       ...parts,
@@ -189,7 +193,8 @@ export class RoomSession {
       facilitators: () => this.facilitators,
       keyOf: (member: MemberId) => this.relays.keyOf(member),
       isRelayed: () => this.relays.messenger.clusterMembers !== null,
-      send: (to: MemberId, message: RoomMessage) => this.router.send(to, message),
+      linked: () => this.relays.messenger.linked(),
+      send: (to: MemberId, ...messages: RoomMessage[]) => this.router.send(to, ...messages),
       broadcast: (message: RoomMessage) => this.router.broadcast(message),
       catchUpMessages: () => catchUpMessagesOf(this),
       emit: (event: SessionEvent) => this.#emit(event),
@@ -396,6 +401,17 @@ export class RoomSession {
     this.#changed();
   }
 
+  #passOn(signed: SignedRoomConfig): void {
+    const recipients = configRecipientsOf({
+      self: this.id,
+      signer: policySignerOf(signed.policy),
+      facilitators: this.facilitators,
+      linked: this.relays.messenger.linked(),
+      linksOf: (member) => this.members.get(member)?.linkedWith ?? [],
+    });
+    this.router.multicast(recipients, { type: 'roomConfig', signed });
+  }
+
   #adopt(event: RoomConfigUpdate): void {
     if (this.#left) return;
     const { roomConfig } = event;
@@ -425,6 +441,7 @@ export class RoomSession {
     run.setFrozen(this.freeze.frozen);
     run.setDevice(this.controls.device);
     const { carried } = genesis;
+    if (carried) this.baseStates.serve(carried.state);
     void run.begin((stopped) =>
       carried ? this.baseStates.obtain(carried.state, stopped) : Promise.resolve(null),
     );

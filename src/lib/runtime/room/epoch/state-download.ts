@@ -1,0 +1,132 @@
+/**
+ * Fetches one state from other members, with the downloads of the protocols (K23). The state's digest covers the
+ * digests of its pieces. So this tab first asks for that list, and then asks each member who has answered for
+ * different pieces.
+ *
+ * Each further source may send one piece in vain, so the download begins with few. A source that drips looks like a
+ * narrow link, so their number doubles in each period. After a period in which nothing came, everybody is asked.
+ */
+import * as v from 'valibot';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { wellFormed } from '#protocols/shared/contract/commands.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { isPiece, type Pieces } from '#protocols/shared/kit/certified-state.ts';
+import {
+  askAfterTimeout,
+  noDownloads,
+  takeOffer,
+  takePiece,
+  type PieceQuestion,
+} from '#protocols/shared/kit/downloads.ts';
+import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
+import { storeDigestOf } from '#runtime/host/store-pieces.ts';
+
+/** In each, `state` is the digest of the state that an epoch starts from. */
+export const stateMessageSchemas = [
+  v.strictObject({ type: v.literal('stateWanted'), state: digestSchema, hasList: v.boolean() }),
+  /** The sender has the state. The list is empty if the asker has it already. */
+  v.strictObject({
+    type: v.literal('state'),
+    state: digestSchema,
+    pieceDigests: v.pipe(v.array(digestSchema), v.maxLength(limits.statePiecesMax), v.readonly()),
+  }),
+  v.strictObject({ type: v.literal('pieceWanted'), state: digestSchema, piece: integerSchema }),
+  v.strictObject({
+    type: v.literal('piece'),
+    state: digestSchema,
+    piece: integerSchema,
+    data: v.pipe(v.string(), v.maxLength(limits.chunkCharactersMax), wellFormed),
+  }),
+] as const;
+export type StateMessage = v.InferOutput<(typeof stateMessageSchemas)[number]>;
+type StateAnswer = Extract<StateMessage, { type: 'state' | 'piece' }>;
+
+/** Sends in one frame. */
+export type SendStateMessages = (to: MemberId, ...messages: StateMessage[]) => void;
+
+/** The time between two calls of {@link StateDownload.tick}, in ms. */
+export const downloadPeriodMs = 1_000;
+const firstSources = 3;
+/** Links lose a question only when they break, so it is repeated only after this many periods; for a piece, also after a quiet one. */
+const periodsPerRepeat = 3;
+/** The downloads of a protocol tell several states apart by this number. Here there is one state. */
+const checkpoint = 0;
+
+export class StateDownload {
+  /** `null` until all pieces have come. */
+  whole: Pieces | null = null;
+  readonly #state: string;
+  readonly #send: SendStateMessages;
+  readonly #downloads = noDownloads<null>();
+  /** The linked members that were asked. */
+  #asked: readonly MemberId[] = [];
+  /** Those of them that have answered. One that then sends a false piece stays here, and is not asked again. */
+  #holders: readonly MemberId[] = [];
+  #pieceDigests: readonly string[] | null = null;
+  #periods = 0;
+  /** Whether nothing has come in this period. */
+  #isQuiet = false;
+
+  constructor(state: string, send: SendStateMessages) {
+    this.#state = state;
+    this.#send = send;
+  }
+
+  get isWhole(): boolean {
+    return this.whole !== null;
+  }
+
+  /** Begins a period. `linked` has all members that can be asked now, the most promising first. */
+  tick(linked: readonly MemberId[]): void {
+    if (this.isWhole) return;
+    const asked = this.#asked.filter((id) => linked.includes(id));
+    this.#holders = this.#holders.filter((id) => asked.includes(id));
+    const isRepeat = this.#periods++ % periodsPerRepeat === 0;
+    if (isRepeat || this.#isQuiet) this.#askForPieces(askAfterTimeout(this.#downloads));
+    if (isRepeat) this.#ask(asked.filter((id) => !this.#holders.includes(id)));
+    const count = this.#isQuiet ? linked.length : Math.max(firstSources, asked.length);
+    const added = linked.filter((id) => !asked.includes(id)).slice(0, count);
+    this.#asked = [...asked, ...added];
+    this.#isQuiet = true;
+    this.#ask(added);
+  }
+
+  /** Returns what is wrong with the answer, `null` if nothing is. */
+  onAnswer(from: MemberId, answer: StateAnswer): string | null {
+    if (answer.type === 'state') return this.#onList(from, answer.pieceDigests);
+    const outcome = takePiece(this.#downloads, { ...answer, from, checkpoint }, { isPiece });
+    if (outcome.type === 'false') return 'a piece whose digest is not the one asked for';
+    this.#isQuiet = false;
+    if (outcome.type === 'whole') this.whole = outcome.state;
+    else this.#askForPieces(outcome.questions);
+    return null;
+  }
+
+  #onList(from: MemberId, pieceDigests: readonly string[]): string | null {
+    // An empty list may answer an earlier download, which nobody has waited for to its end.
+    if (this.#holders.includes(from) || (this.#pieceDigests ?? pieceDigests).length === 0)
+      return null;
+    if (!this.#pieceDigests && storeDigestOf({ pieceDigests }) !== this.#state) {
+      return 'a state whose digest is not the one asked for';
+    }
+    this.#pieceDigests ??= pieceDigests;
+    this.#holders = [...this.#holders, from];
+    this.#isQuiet = false;
+    const offer = { checkpoint, proof: null, pieceDigests: this.#pieceDigests };
+    this.#askForPieces(takeOffer(this.#downloads, { from, offer, others: [], own: null }));
+    return null;
+  }
+
+  #ask(members: readonly MemberId[]): void {
+    const hasList = this.#pieceDigests !== null;
+    for (const to of members) this.#send(to, { type: 'stateWanted', state: this.#state, hasList });
+  }
+
+  #askForPieces(questions: readonly PieceQuestion[]): void {
+    const state = this.#state;
+    for (const { to, pieces } of questions) {
+      this.#send(to, ...pieces.map((piece) => ({ type: 'pieceWanted', state, piece }) as const));
+    }
+  }
+}

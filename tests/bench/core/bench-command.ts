@@ -27,7 +27,7 @@ export const benchCommand = () =>
     .addOption(integerOption('--repeat <count>', 'repetitions', [1, 1_000]).default(5))
     .addOption(integerOption('--commands <count>', commandsHelp, [1, 1e9]).default(40_000))
     .addOption(integerOption('--files <count>', filesHelp, [1, 1_000]))
-    .addOption(integersOption('--seats <counts>', 'venue: sizes of rooms (default: 7,25)', [4, 31]))
+    .addOption(integersOption('--seats <counts>', 'venue: sizes of rooms (default: 7,25)', [5, 31]))
     .addOption(seedsOption('venue: one room for each seed (default: 1..3)'))
     .addOption(listOption('--situations <names>', situationsHelp))
     .option('--json', 'one JSON object at the end instead of the tables')

@@ -1,7 +1,9 @@
 /** `npm run lab -- bench venue`: simulated rooms at the venue `classroom`. README.md explains each figure. */
 import { readFileSync } from 'node:fs';
 import { parseChoiceOption } from '#cli/options.ts';
-import type { ProtocolName } from '#protocols/registry.ts';
+import { hasLog } from '#protocols/shared/contract/protocol.ts';
+import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
+import { measureCatchUp } from '../../protocols/progress/narrow-link.ts';
 import { seedsIn } from '../../room-simulation/seeds.ts';
 import { RoomFailure } from '../../room-simulation/simulated-room.ts';
 import {
@@ -20,10 +22,13 @@ import { median, type BenchOptions, type ResultRow } from '../core/measure.ts';
 type Figures = Readonly<Record<string, string>>;
 
 const mainProtocols: readonly ProtocolName[] = ['raft', 'pbft', 'hotstuff'];
+const protocolsWithLog = protocolNames.filter((name) => hasLog(protocolNamed(name)));
 const writingMs = 20_000;
 
 const seconds = (ms: number): string =>
   ms === Infinity ? `>${patienceMs / 1_000}` : (ms / 1_000).toFixed(1);
+
+const kB = (bytes: number): string => (bytes / 1_000).toFixed(0);
 
 async function burst(setup: ClassSetup): Promise<Figures> {
   const { ms, isDeposed } = await inClass(setup, (room) => allWrite(room, setup.protocol));
@@ -37,7 +42,7 @@ const situations = {
   crash: (setup) =>
     inClass(setup, async (room) => {
       // Timeouts are random. In a large room, the many draws even that out.
-      const crashes = setup.seats > 7 ? 3 : 9;
+      const crashes = setup.seats > 7 ? 1 : 9;
       const times: number[] = [];
       while (times.length < crashes && !times.includes(Infinity))
         times.push(await crashLeader(room));
@@ -60,10 +65,20 @@ const situations = {
     return {
       'has the store, s': seconds(late.startMs),
       'first answer, s': seconds(late.answerMs),
-      'received, kB': (late.bytes / 1_000).toFixed(0),
+      'received, kB': kB(late.bytes),
     };
   },
-} satisfies Record<string, (setup: ClassSetup) => Promise<Figures>>;
+  'catch-up'(setup) {
+    const missed = { ...setup, writes: 100, characters: 8 };
+    const fast = measureCatchUp(missed, Infinity);
+    const narrow = measureCatchUp(missed, 100);
+    return {
+      'fast link, kB': kB(fast.bytes),
+      'at 100 kB/s, kB': kB(narrow.bytes),
+      'at 100 kB/s, s': seconds(narrow.ms),
+    };
+  },
+} satisfies Record<string, (setup: ClassSetup) => Figures | Promise<Figures>>;
 
 type SituationName = keyof typeof situations;
 
@@ -113,7 +128,9 @@ export async function* measureVenue(options: BenchOptions): AsyncGenerator<Resul
     parseChoiceOption('--situations', name, situationNames),
   );
   for (const situation of chosen ?? situationNames) {
-    for (const protocol of options.protocol ?? mainProtocols) {
+    const usual = situation === 'catch-up' ? protocolsWithLog : mainProtocols;
+    const protocols = options.protocol?.filter((name) => protocolsWithLog.includes(name)) ?? usual;
+    for (const protocol of protocols) {
       for (const seats of options.seats ?? [7, 25])
         yield* rowsOf(situation, { protocol, seats }, options);
     }

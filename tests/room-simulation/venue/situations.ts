@@ -112,9 +112,19 @@ export async function allWrite(room: SimulatedRoom, protocol: ProtocolName) {
   return { ms, isDeposed: isDeposed() };
 }
 
+/** A resting HotStuff shows its last proposer as the leader. The next write needs the seat after that one. */
+function nextProposerIn(room: SimulatedRoom): Person {
+  const shown = leaderIn(room) ?? room.founder;
+  const { id, run } = sessionOf(shown);
+  if (!run || familyOf(run.setting.protocol).title !== 'HotStuff') return shown;
+  const { voters } = run.setting;
+  const next = voters[(voters.indexOf(id) + 1) % voters.length];
+  return room.people.find((person) => sessionOf(person).id === next) as Person;
+}
+
 /** The leader crashes, and somebody else writes. Resolves to the time to the answer, after the leader has restarted. */
 export async function crashLeader(room: SimulatedRoom): Promise<number> {
-  const leader = leaderIn(room) ?? room.founder;
+  const leader = nextProposerIn(room);
   const writer = room.people.findLast((person) => person !== leader) as Person;
   const began = room.now;
   sessionOf(leader).controls.perform({ type: 'crash' });

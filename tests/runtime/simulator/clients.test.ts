@@ -6,6 +6,7 @@ import { quietWorld } from '#protocols/shared/checking/schedule.ts';
 import { harnessOf, logProtocols, sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 import { Simulation } from '#runtime/simulator/simulation.ts';
+import { present } from '../../setup/present.ts';
 
 const essay: Command = { op: 'put', key: 'essay', value: 'x'.repeat(limits.valueCharactersMax) };
 const essaysThatFill = limits.resultBytesMax / (2 * limits.valueCharactersMax);
@@ -36,6 +37,12 @@ class Room {
     this.#simulation.inject({ type: 'vanish', at: this.#simulation.queue.now, client });
   }
 
+  /** The encoded size of the client table in a replica's checkpoint. */
+  get tableBytes(): number {
+    const { sessions } = present(this.#simulation.machines[0]?.service).checkpoint();
+    return Buffer.byteLength(JSON.stringify(sessions));
+  }
+
   /** The answer that a client gets to one write within half a second. */
   write(client: number, value: string): string {
     this.ask(client, { op: 'put', key: 'colour', value });
@@ -53,6 +60,15 @@ describe.each(sampleProtocols(logProtocols))('%s', (protocol) => {
     room.vanish(0);
     room.run(2_000);
     for (let i = 0; i < 10; i++) expect(room.write(1, `teal ${i}`)).toBe('done');
+  });
+
+  test('[T10] kept results count as they are encoded', () => {
+    const room = new Room(protocol, 1);
+    const value = '\u0001'.repeat(limits.valueCharactersMax);
+    expect(room.write(0, value)).toBe('done');
+    room.ask(0, ...Array<Command>(30).fill({ op: 'get', key: 'colour' }));
+    room.run(2_000);
+    expect(Math.abs(room.tableBytes - limits.resultBytesMax)).toBeLessThan(6 * value.length);
   });
 
   test('a client that was refused because of too much in flight can continue', () => {

@@ -4,10 +4,11 @@ import { absentInARow, type Outage } from '#protocols/shared/contract/outage.ts'
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { answersTimer } from '#protocols/shared/kit/answers.ts';
 import { fetchTimer } from '#protocols/shared/kit/helper-turns.ts';
+import { probeTimer } from '#protocols/shared/kit/probes.ts';
 import { awaitsCheckpoint } from '#protocols/shared/slots/checkpoints.ts';
 import { transferProgress } from '#protocols/shared/slots/transfer.ts';
 import { primaryOf } from './setting.ts';
-import { type Pbft, type PbftState, slotsInOrder } from './state.ts';
+import { type Pbft, type PbftState, seatsChangingView, slotsInOrder } from './state.ts';
 import { committedOutcome } from '#protocols/shared/slots/state.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 
@@ -20,6 +21,8 @@ export const timers = {
   status: 'status',
   /** A replica that is behind asks the next helper when it ends (K23). */
   fetch: fetchTimer,
+  /** When it ends, the replica checks whether the helper's answer is lost (K24). */
+  probe: probeTimer,
   /** Limits how often others are answered; the count restarts when the timer ends (K11). */
   answers: answersTimer,
 } as const;
@@ -152,5 +155,6 @@ function progressOf(state: PbftState): string {
   let phase = 'empty';
   if (next?.prePrepare) phase = 'pre-prepared';
   if (next?.prepared?.prePrepare.body.view === view) phase = 'prepared';
+  if (!active) phase = `${seatsChangingView(state).length} view changes`;
   return `${view} ${active} ${phase} ${stable.n} ${transferProgress(state)}`;
 }

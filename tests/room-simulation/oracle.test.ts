@@ -115,7 +115,15 @@ test('a lie that waits for the next view, and says that it waits for a command, 
 test('without a planted fault the same room passes, and the report counts it as excused', async () => {
   const run = await afterWrite(lesson);
   expect(run).toMatchObject({ failure: null, recovered: { verdict: 'ok' } });
-  const outcome = { ...run, seed: 1, protocol: 'raft', keys: null, acts: [], failure: null };
+  const outcome = {
+    ...run,
+    seed: 1,
+    protocol: 'raft',
+    venue: 'ideal',
+    keys: null,
+    acts: [],
+    failure: null,
+  };
   const report = campaignReportOf([outcome, { ...outcome, excusedBy: null }]).lines.join('\n');
   expect(report).toMatch(/^1 of 2 runs were excused .*: 1 after a lesson, 0 after too many lies/m);
   expect(report).toContain(': 1 linearizable, 0 undecided');

@@ -1,5 +1,5 @@
 /** How a replica that fell behind catches up: by the blocks that it lacks, or by a whole state. */
-import { hasHadEnough, mayAnswer, sendAnswer } from '#protocols/shared/kit/answers.ts';
+import { mayAnswer, sendAnswer } from '#protocols/shared/kit/answers.ts';
 import { listBytesMax } from '#protocols/shared/kit/requests/batches.ts';
 import { givePieces, isCheaperThan, type Pieces } from '#protocols/shared/kit/certified-state.ts';
 import {
@@ -331,7 +331,6 @@ export function onFetch(
   message: Extract<HotStuffMessage, { type: 'FETCH' }>,
 ): void {
   const { above, size, takesState } = message;
-  if (hasHadEnough(hotStuff, from)) return;
   const branch = branchAbove(above, hotStuff.state.nodes.get(message.block) ?? null);
   if (branch[0]?.block.height !== above + 1) return offerStable(hotStuff, from, above);
   const history = branch.map(({ block }) => block);

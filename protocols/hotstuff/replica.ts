@@ -1,4 +1,5 @@
 /** One HotStuff replica: hands each event to its handler and returns the effects. */
+import { answerFromHistory } from '#protocols/shared/kit/answers.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { DurableState, Event, Replica } from '#protocols/shared/contract/replica.ts';
 import { onProbeTimeout } from '#protocols/shared/kit/probes.ts';
@@ -159,7 +160,7 @@ function onReceive(hotStuff: HotStuff, { from, message }: Received): void {
     case 'REQUEST':
       return waitForBatch(hotStuff, message.requests);
     case 'FETCH':
-      return onFetch(hotStuff, from, message);
+      return answerFromHistory(hotStuff, from, () => onFetch(hotStuff, from, message));
     case 'PROBE':
       return onProbe(hotStuff, from, message);
     case 'BLOCKS':

@@ -63,7 +63,7 @@ export function mayAnswer(
 const spent = 'bytes';
 
 /** Whether `asker` has had all its bytes in this period. It asks again later, or asks another replica. */
-export function hasHadEnough({ state }: Pick<Answering, 'state'>, asker: ReplicaId): boolean {
+function hasHadEnough({ state }: Pick<Answering, 'state'>, asker: ReplicaId): boolean {
   return (state.answered.get(asker)?.get(spent) ?? 0) >= limits.answerBytesMax;
 }
 
@@ -78,4 +78,24 @@ export function sendAnswer<M>(giver: Answering<M>, asker: ReplicaId, ...messages
     given.set(spent, (given.get(spent) ?? 0) + JSON.stringify(message).length);
     giver.effects.push({ type: 'send', to: [asker], message });
   }
+}
+
+/** An honest replica rarely asks for what it was just given. */
+const fruitlessQuestionsMax = 16;
+
+/**
+ * Runs `answer`, which searches the history, unless `asker` has had enough. A question that brings nothing still costs
+ * that search, so only a few of them are heard in a period.
+ */
+export function answerFromHistory(
+  giver: Pick<Answering, 'state'>,
+  asker: ReplicaId,
+  answer: () => void,
+): void {
+  const { answered } = giver.state;
+  const count = (what: string): number => answered.get(asker)?.get(what) ?? 0;
+  if (hasHadEnough(giver, asker) || count('fruitless') >= fruitlessQuestionsMax) return;
+  const before = count(spent);
+  answer();
+  if (count(spent) === before) answered.get(asker)?.set('fruitless', count('fruitless') + 1);
 }

@@ -2,7 +2,7 @@
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { sizeOf } from '#protocols/shared/kit/answer-sizes.ts';
-import { hasHadEnough, mayAnswer, sendAnswer } from '#protocols/shared/kit/answers.ts';
+import { mayAnswer, sendAnswer } from '#protocols/shared/kit/answers.ts';
 import { givePieces, isCheaperThan } from '#protocols/shared/kit/certified-state.ts';
 import type { Fetch, FetchDecided, SlotMessage } from './messages.ts';
 import { shareOfAnswer } from './repeats.ts';
@@ -72,7 +72,6 @@ export function sendDecision(core: SlotsCore, to: ReplicaId, n: number): boolean
 export function onFetchDecided(core: SlotsCore, from: ReplicaId, question: FetchDecided): void {
   const { state, ordering } = core;
   const { stable, executed } = question;
-  if (hasHadEnough(core, from)) return;
   if (needsState(core, from, question)) return offerState(core, from, executed);
   const [older, newer = older] = state.past;
   const end = Math.min(stable + limits.slotsPerAnswerMax, state.executed);

@@ -1,4 +1,5 @@
 /** Where a protocol hands over to the layer: at the start, and for the layer's messages. */
+import { answerFromHistory } from '#protocols/shared/kit/answers.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { onCheckpoint, sendCheckpoint } from './checkpoints.ts';
 import { onForwarded } from './clients.ts';
@@ -22,7 +23,7 @@ export function onSlotMessage(core: SlotsCore, from: ReplicaId, message: SlotMes
     case 'AHEAD':
       return onAhead(core, from, message.executed);
     case 'FETCH-DECIDED':
-      return onFetchDecided(core, from, message);
+      return answerFromHistory(core, from, () => onFetchDecided(core, from, message));
     case 'PROBE':
       endRepetition(core, from, message);
       return onProbe(core, from, message);

@@ -67,6 +67,8 @@ export interface StateTransfer {
   piecesAtTurn: number;
   /** The last slot of each replica that says that it is ahead; each is above `executed`. */
   readonly ahead: Map<ReplicaId, number>;
+  /** Those that said so, and brought nothing in their turn. Their word counts again after the next useful answer. */
+  readonly doubted: Set<ReplicaId>;
   /** It has installed no state yet. After one it needs decisions, or it might never get level while people write. */
   takesState: boolean;
   /** The states that are sent in place of decisions. */

@@ -4,6 +4,8 @@
  * (`kit/downloads.ts`). Then it asks for the decisions after that state.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { mayAnswer } from '#protocols/shared/kit/answers.ts';
 import type { Pieces } from '#protocols/shared/kit/certified-state.ts';
 import {
   admitOffer,
@@ -98,6 +100,7 @@ function beginTransfer(core: SlotsCore, helper: ReplicaId, ahead: StateTransfer[
     received: 0,
     piecesAtTurn: 0,
     ahead,
+    doubted: new Set(),
     takesState: true,
     downloads: noDownloads(),
   };
@@ -116,10 +119,13 @@ export function onAhead(core: SlotsCore, from: ReplicaId, n: number): void {
   const { transfer, executed } = state;
   if (!othersThan(state).includes(from)) return;
   if (!transfer) {
-    if (n > executed) beginTransfer(core, from, new Map([[from, n]]));
+    // K11: a liar can end its transfer at once, and each new one sends questions.
+    const mayBegin = n > executed && mayAnswer(core, from, 'ahead', limits.statusesAnsweredMax);
+    if (mayBegin) beginTransfer(core, from, new Map([[from, n]]));
     return;
   }
-  if (n > executed) transfer.ahead.set(from, n);
+  if (transfer.received > 0) transfer.doubted.clear();
+  if (n > executed && !transfer.doubted.has(from)) transfer.ahead.set(from, n);
   // Without proofs, the answer of any replica may be the one that completes f + 1.
   const isAwaited = from === transfer.helper || core.ordering.lacksProofs;
   if (!isAwaited || transfer.received === 0) return;
@@ -133,13 +139,13 @@ export function onFetchTimeout(core: SlotsCore): void {
   const { state } = core;
   const { transfer, setting } = state;
   if (!transfer) return;
-  const { downloads, ahead } = transfer;
+  const { downloads } = transfer;
   askForPieces(core, askAfterTimeout(downloads));
   if (extendTurn(core, state.turns)) return;
   if (downloadProgress(downloads, setting.voters) <= transfer.piecesAtTurn) {
     // Liars alone must not keep a transfer going. An honest replica repeats its claim after the next STATUS.
     if (isSurelyBehind(state)) backOff(core, state.turns);
-    else ahead.delete(transfer.helper);
+    else doubt(transfer, transfer.helper);
   }
   askNextHelper(core, transfer);
 }
@@ -150,8 +156,13 @@ export function onProbe(core: SlotsCore, from: ReplicaId, probe: Probe): void {
   const { transfer } = state;
   const isLost = takeProbe(core, state.turns, from, probe);
   if (!isLost || !transfer || !isIdle(transfer.downloads)) return;
-  if (!isSurelyBehind(state)) transfer.ahead.delete(from);
+  if (!isSurelyBehind(state)) doubt(transfer, from);
   askNextHelper(core, transfer);
+}
+
+function doubt({ ahead, doubted }: StateTransfer, helper: ReplicaId): void {
+  ahead.delete(helper);
+  doubted.add(helper);
 }
 
 /** Repeats the open question, unless nobody is left to ask. */
@@ -259,7 +270,7 @@ export function onState(
   if (!proof || rules.checkpointDigest(pieceDigests) !== proof.digest) {
     effects.push({ type: 'note', note: { note: 'stateRefused', n: proof?.n ?? 0, from } });
     if (from === transfer.helper) {
-      transfer.ahead.delete(from);
+      doubt(transfer, from);
       askNextHelper(core, transfer);
     }
     return;

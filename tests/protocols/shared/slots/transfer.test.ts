@@ -355,3 +355,45 @@ describe('a replica that helps', () => {
     expect(giver.receive(from, { type: 'FETCH', n: 10, pieces: [0] })).toEqual([]);
   });
 });
+
+describe('[K11] liars', () => {
+  const ahead = { type: 'AHEAD', executed: 1e6 } as const;
+
+  test('begin only a few transfers in a period', () => {
+    const layer = new SlotTestBench();
+    const effects = Array.from({ length: 100 }, (_, i) => [
+      ...layer.receive(3, ahead),
+      ...layer.receive(3, { type: 'PROBE', tag: i + 1, isReply: true }),
+    ]);
+    expect(sendLines(effects.flat())).toHaveLength(limits.statusesAnsweredMax);
+  });
+
+  test('cannot keep a transfer open by renewing their claims in turn', () => {
+    const layer = new SlotTestBench(7);
+    const isOpen = [1, 2].map(() => {
+      for (const liar of [5, 6]) layer.receive(liar, ahead);
+      layer.step(onFetchTimeout);
+      return layer.state.transfer !== null;
+    });
+    expect(isOpen).toEqual([true, false]);
+  });
+
+  test.each([
+    [2, true],
+    [100, false],
+  ])('that have sent one question %i times are still heard: %s', (times, isHeard) => {
+    const layer = new SlotTestBench();
+    const ask = () =>
+      layer.receive(3, {
+        type: 'FETCH-DECIDED',
+        stable: 0,
+        executed: 0,
+        size: 1e9,
+        takesState: false,
+      });
+    layer.decide(batch(1));
+    for (let i = 0; i < times; i++) ask();
+    layer.decide(batch(2));
+    expect(sendLines(ask()).length > 0).toBe(isHeard);
+  });
+});

@@ -69,7 +69,7 @@ const benchmarks = () => [
     .addOption(repeat())
     .action(running((run) => run.measureIdle)),
 
-  benchmark('heap', 'The heaps of a page and its workers, in a room that writes by itself', {
+  benchmark('heap', 'The heaps of a tab in a room that writes by itself', {
     details:
       'It collects the garbage and prints them each minute. A tab keeps bounded histories, which such a room fills only in hours; --writes fills them sooner.',
     example: 'npm run lab -- bench-browser heap --protocol pbft --writes 240',

@@ -167,7 +167,16 @@ describe('the drawing', () => {
   const pbft = { protocol: 'pbft', keepWriting: true } as const;
 
   test('[PB24] shows who was told what and who compared, for ten seconds and through a view change', () =>
-    inOrderedRoom(pbft, async (room, [ana, ben]) => {
+    inOrderedRoom(pbft, async (room, [ana, ben, cleo, dan]) => {
+      // A PREPARE that overtakes the proposal is not answered with the other version. These delays prevent that.
+      for (const [from, to] of [
+        [ben, cleo],
+        [dan, cleo],
+        [cleo, ben],
+        [cleo, dan],
+      ] as const) {
+        performAction(from, { type: 'setLink', fault: { peer: sessionOf(to).id, delayMs: 100 } });
+      }
       await room.pass(1_700);
       startFirstLie(ana);
       await expectConviction(room, ana);
@@ -179,8 +188,7 @@ describe('the drawing', () => {
         '… | Ben | Dan',
         '… | Cleo',
       ]);
-      // A backup whose PREPARE overtakes Cleo's proposal is not sent her version.
-      expect(drawn.comparisons.join()).toMatch(/^Cleo and (Ben|Dan)(,Cleo and Dan)?$/);
+      expect(drawn.comparisons).toEqual(['Cleo and Ben', 'Cleo and Dan']);
       const conviction = present(viewOf(ben).convictions[0]);
       const waiting = () => protocolUiOf('pbft').waitingSlot?.(conviction, viewOf(ben).seats);
       // A vote that completes no quorum comes with the regular report. Cleo counts no commit for the other version.

@@ -36,7 +36,7 @@ test('a delta is short and needs its own base; a keyframe needs none', () => {
 });
 
 test('a text that does not fit a packed message has no delta', () => {
-  expect(encodeDelta(noise(20_000))).toBeNull();
+  expect(encodeDelta(noise(40_000))).toBeNull();
 });
 
 test('[T3] a keyframe that is too large or cut short is malformed', () => {

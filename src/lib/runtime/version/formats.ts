@@ -17,7 +17,7 @@ export const storedFormats = {
   savedRun: { name: 'saved run', version: 3 },
   transcript: { name: 'transcript', version: 3 },
   /** Also raise it when the simulator plays the same script in another way. */
-  scriptLink: { name: 'link', version: 3 },
+  scriptLink: { name: 'link', version: 4 },
 } as const satisfies Record<string, StoredFormat>;
 
 /**

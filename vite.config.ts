@@ -103,7 +103,7 @@ export default defineConfig({
   build: {
     target: buildTarget,
     // The code of a room is one chunk. Every room needs all of it, so splitting it would save nothing.
-    chunkSizeWarningLimit: 700,
+    chunkSizeWarningLimit: 750,
     reportCompressedSize: false,
     rolldownOptions: { checks },
   },

@@ -211,8 +211,9 @@ describe.each(protocolNames)('%s', (name) => {
         const fewer = Object.fromEntries(
           fields.filter((f) => f !== field).map((f) => [f, object[f]]),
         );
-        // These two fields exist only with a switch. Written lies that do not know them must stay valid.
-        const isOptional = name === 'pbft' && ['complains', 'complaints'].includes(field);
+        // These fields exist only with a switch, or during a view change. Written lies that do not know them must stay valid.
+        const isOptional =
+          name === 'pbft' && ['complains', 'complaints', 'viewChanges'].includes(field);
         expect(v.is(protocol.message, fewer)).toBe(isOptional);
         expect(v.is(protocol.message, { ...object, extra: 1 })).toBe(false);
         if (typeof object[field] !== 'number') return;

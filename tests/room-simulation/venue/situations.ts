@@ -89,6 +89,8 @@ function watchLeader(room: SimulatedRoom, protocol: ProtocolName): () => boolean
   if (!isTimeout) {
     const leader = leaderIn(room);
     if (!leader) return () => false;
+    // After collisions, this coordinator begins a classic ballot by itself.
+    if (protocol === 'fastpaxos') return () => leaderIn(room) !== leader;
     const term = summaryOf(leader)?.term;
     return () => leaderIn(room) !== leader || summaryOf(leader)?.term !== term;
   }

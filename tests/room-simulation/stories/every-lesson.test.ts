@@ -31,6 +31,11 @@ test.each(
   expect(failure, `${describeLecturePlan(plan)}\n${lectureCommandOf(plan)}\n`).toBeNull();
 });
 
+test('whose-log strikes out a lost operation that comes back to its old place', async () => {
+  const plan = lecturePlanOf({ lesson: 'whose-log', seed: 31_803_270, people: 3 });
+  expect((await playLecture(plan)).failure).toBeNull();
+});
+
 // Other lessons begin the step again.
 test.each(lessonsForRooms.filter(hasSecretCards))(
   '$id has true pictures although the lecturer reloads in its last step',

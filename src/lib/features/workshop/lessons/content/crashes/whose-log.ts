@@ -59,7 +59,9 @@ function competingLogs(observed: ObservedCluster): StepPicture {
     const hasWon = [one.name, partner.name].includes(winner);
     const cells = log.map((command, i) => {
       const state = i < committed ? 'done' : 'open';
-      const cell = valueCell(formatLogEntry(command), one.log[i] === command ? state : 'lost');
+      // A client sends a lost operation again, and the new view may give it the same place.
+      const isKept = one.log[i] === command && one.terms[i] === terms[i];
+      const cell = valueCell(formatLogEntry(command), isKept ? state : 'lost');
       return hasWon ? markedCell({ ...cell, note: 'wins' }) : cell;
     });
     return { label: `View ${terms.at(-1) ?? 0}: ${one.name}, ${partner.name}`, cells };

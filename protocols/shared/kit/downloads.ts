@@ -269,6 +269,11 @@ export function hasGiven<P>({ sources }: Downloads<P>, id: ReplicaId): boolean {
   return (sources.get(id)?.given ?? 0) > 0;
 }
 
+/** The pieces that came from all present sources. */
+export function piecesGiven<P>(downloads: Downloads<P>): number {
+  return ranking(downloads).reduce((sum, { given }) => sum + given, 0);
+}
+
 /** The sources with the number of pieces that each has given, the highest first. */
 function ranking<P>({ sources }: Downloads<P>): { id: ReplicaId; given: number }[] {
   return [...sources].map(([id, { given }]) => ({ id, given })).sort((a, b) => b.given - a.given);

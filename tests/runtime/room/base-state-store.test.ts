@@ -53,7 +53,7 @@ function createStore(send: SendStateMessages, linked: () => readonly MemberId[] 
 }
 
 /** Downloads from members with these conducts, for at most a minute. */
-async function download(conducts: readonly Conduct[], kBps = 100) {
+async function download(conducts: readonly Conduct[], kBps = 100, waitMs = Infinity) {
   const began = Date.now();
   const seen = { ms: Infinity, bytes: 0, questions: 0, refused: new Set<MemberId>() };
   const holders = new Map<MemberId, BaseStateStore>();
@@ -77,7 +77,8 @@ async function download(conducts: readonly Conduct[], kBps = 100) {
     holders.set(r(i), holder);
   }
   const stop = new AbortController();
-  const both = Promise.all([store.obtain(state, stop.signal), store.obtain(state, stop.signal)]);
+  const limit = { signal: stop.signal, waitMs };
+  const both = Promise.all([store.obtain(state, limit), store.obtain(state, limit)]);
   void both.then(() => (seen.ms = Date.now() - began));
   await vi.advanceTimersByTimeAsync(60_000);
   stop.abort();
@@ -126,6 +127,19 @@ test.each([0, 10])(
     expect((await download([lossy])).ms).toBeLessThan(12_000);
   },
 );
+
+test('a limited wait lasts while new pieces arrive, and copies do not prolong it', async () => {
+  const slow = await download([honest], 10, 10_000);
+  expect(slow.obtained).toEqual([snapshot, snapshot]);
+  expect(slow.ms).toBeGreaterThan(20_000);
+
+  const repeating: Conduct = (deliver) => (answer) => {
+    if (answer.type !== 'piece' || answer.piece === 0) setInterval(() => deliver(answer), 1_000);
+  };
+  const stuck = await download([repeating], 100, 10_000);
+  expect(stuck.obtained).toEqual([null, null]);
+  expect(stuck.ms).toBeLessThan(15_000);
+});
 
 test('a silent member is asked rarely, and only while somebody waits', async () => {
   expect(await download([silent])).toMatchObject({ obtained: [null, null], questions: 21 });

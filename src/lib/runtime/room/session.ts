@@ -443,7 +443,7 @@ export class RoomSession {
     const { carried } = genesis;
     if (carried) this.baseStates.serve(carried.state);
     void run.begin((stopped) =>
-      carried ? this.baseStates.obtain(carried.state, stopped) : Promise.resolve(null),
+      carried ? this.baseStates.obtain(carried.state, { signal: stopped }) : Promise.resolve(null),
     );
     this.#emit({ type: 'epoch', run });
   }

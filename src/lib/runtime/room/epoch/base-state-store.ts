@@ -15,7 +15,7 @@ import { parseSlices } from '#protocols/shared/kit/encoding/slices.ts';
 import { storePiecesOf } from '#runtime/host/store-pieces.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
-import { PeerRequests } from '../peer-requests.ts';
+import { PeerRequests, type PeerRequest } from '../peer-requests.ts';
 import type { Seat } from '../seats/seats.ts';
 import type { EpochEndReport } from './base-state.ts';
 import {
@@ -68,10 +68,16 @@ export class BaseStateStore {
     this.#requests.answer(digest, snapshot);
   }
 
-  /** The state with this digest. Asks until somebody supplies it; `null` if `signal` ends that first. */
-  async obtain(digest: string, signal: AbortSignal): Promise<StoreSnapshot | null> {
+  /**
+   * The state with this digest. Asks until somebody supplies it; `null` if `limit` ends that first. Its `waitMs` begins
+   * again with each new piece.
+   */
+  async obtain(
+    digest: string,
+    limit: Pick<PeerRequest<StoreSnapshot>, 'signal' | 'waitMs'>,
+  ): Promise<StoreSnapshot | null> {
     const stored = await this.#find(digest);
-    return stored ?? this.#requests.ask(digest, { send: () => this.#download(digest), signal });
+    return stored ?? this.#requests.ask(digest, { send: () => this.#download(digest), ...limit });
   }
 
   /** Resolves to what is wrong with the message, `null` if nothing is. */
@@ -82,7 +88,9 @@ export class BaseStateStore {
     }
     const download = this.#downloads.get(message.state);
     if (!download || download.isWhole) return null;
+    const before = download.progress;
     const problem = download.onAnswer(from, message);
+    if (download.progress > before) this.#requests.prolong();
     const snapshot = download.whole && parseSlices(storeSnapshotSchema, download.whole.pieces);
     if (snapshot) await this.save(message.state, snapshot);
     return problem;

@@ -39,8 +39,8 @@ export interface LinearizabilityResult extends Omit<RoomHistory, 'histories'> {
   readonly errorMs: number;
 }
 
-/** How long to wait for the initial state of the epoch, in ms. */
-const stateMsMax = 10_000;
+/** How long to wait for the next piece of the epoch's initial state, in ms. */
+const pieceMsMax = 10_000;
 const why = 'nobody here has the state that this epoch began with';
 const nobodyKnows = { verdict: { verdict: 'unknown', key: '', why }, keys: 0 } as const;
 
@@ -122,9 +122,7 @@ export class LinearizabilityCheck {
   async #initial(): Promise<ReadonlyMap<string, string> | null> {
     const { carried } = this.#run.genesis;
     if (!carried) return new Map();
-    const patience = new AbortController();
-    this.#platform.clock.setTimeout(() => patience.abort(), stateMsMax);
-    const state = await this.#room.baseStates.obtain(carried.state, patience.signal);
+    const state = await this.#room.baseStates.obtain(carried.state, { waitMs: pieceMsMax });
     return state && new Map(state.store);
   }
 

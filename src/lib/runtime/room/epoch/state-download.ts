@@ -15,6 +15,7 @@ import { isPiece, type Pieces } from '#protocols/shared/kit/certified-state.ts';
 import {
   askAfterTimeout,
   noDownloads,
+  piecesGiven,
   takeOffer,
   takePiece,
   type PieceQuestion,
@@ -75,6 +76,11 @@ export class StateDownload {
 
   get isWhole(): boolean {
     return this.whole !== null;
+  }
+
+  /** Grows only with a piece that was missing. */
+  get progress(): number {
+    return piecesGiven(this.#downloads);
   }
 
   /** Begins a period. `linked` has all members that can be asked now, the most promising first. */

@@ -5,10 +5,7 @@ import type { FrameSection } from '#runtime/mesh/transport.ts';
 import { workerMessageRules } from '#runtime/room/guard/message-table.ts';
 import { SimulatedSocket } from './world/server.ts';
 import { SimulatedPeerConnection } from './world/web-rtc.ts';
-
-/** A packet carries this many bytes, and its headers cost this many more. */
-const packetBytes = 1_200;
-const headerBytes = 100;
+import { bytesOnAir } from './world/wifi.ts';
 
 export interface TrafficAmount {
   /** On the air, with the headers of packets. */
@@ -28,8 +25,6 @@ export interface Traffic {
   readonly rest: TrafficAmount;
 }
 
-const onAir = (bytes: number): number => bytes + headerBytes * Math.ceil(bytes / packetBytes);
-
 function kindOf({ kind, bytes }: FrameSection): string {
   if (kind !== 'room' && kind !== 'trace') return kind;
   return /^\{"type":"(\w+)"/.exec(String.fromCharCode(...bytes.subarray(0, 40)))?.[1] ?? kind;
@@ -44,7 +39,7 @@ class TrafficTally {
   add(kind: string, bytes: number, times: number): void {
     const before = this.#byKind.get(kind) ?? { bytes: 0, messages: 0 };
     this.#byKind.set(kind, {
-      bytes: before.bytes + times * onAir(bytes),
+      bytes: before.bytes + times * bytesOnAir(bytes),
       messages: before.messages + times,
     });
   }

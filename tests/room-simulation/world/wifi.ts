@@ -24,6 +24,9 @@ export const retransmitMsAfter = (failures: number): number => 400 * 2 ** Math.m
 
 const packetsFor = (bytes: number): number => Math.max(1, Math.ceil(bytes / payloadBytesMax));
 
+/** A message of `bytes`, with the headers of its packets. */
+export const bytesOnAir = (bytes: number): number => bytes + headerBytes * packetsFor(bytes);
+
 /** A queue that is served at a fixed rate. */
 export class Bottleneck {
   /** All that has entered it, with headers and retransmissions. */

@@ -36,6 +36,11 @@ export interface Proposal {
   readonly acceptors: ReplicaId[];
 }
 
+export interface LeaderProposal extends Proposal {
+  /** The newest round of heartbeats when it was last sent. */
+  sentInRound: number;
+}
+
 /** A ballot of this replica, in any form of Paxos. It is not on the disk, and ends with a crash. */
 export interface OwnBallot {
   /** `preparing` is phase 1, and `proposing` phase 2. With a leader, `asking` comes before both (MP10). */
@@ -59,7 +64,7 @@ export interface MultiProposer extends OwnBallot, Leading {
   /** Who answered its PreVote; later, who answered since it last checked its quorum. */
   readonly heard: Set<ReplicaId>;
   /** Its proposals in slots that it has not executed; at most `limits.slotsUndecidedMax`. */
-  readonly open: NumberTable<Proposal>;
+  readonly open: NumberTable<LeaderProposal>;
   /** The highest slot that is in use, as far as it knows. New commands go above it. */
   last: number;
   /** `last` when it began to lead. It serves reads once these slots are decided (MP13). */

@@ -17,6 +17,7 @@ import {
   promisedIn,
   send,
   timers,
+  type LeaderProposal,
   type MultiProposer,
   type Paxos,
 } from '../state.ts';
@@ -100,16 +101,26 @@ function repeatOverdue(paxos: Paxos, leader: MultiProposer): void {
   for (let slot = state.decidedUpTo + 1; slot <= leader.overdueUpTo; slot++) {
     if (state.decided.has(slot)) continue;
     const proposal = leader.open.get(slot);
-    if (proposal) {
-      const silent = state.voters.filter((id) => !proposal.acceptors.includes(id));
-      send(paxos, silent, acceptOf(paxos, leader, slot, [proposal.vote.value]));
-    } else if (isFastSlot(state, slot)) {
-      repairSlot(paxos, leader, slot);
-    }
+    if (proposal) repeatIfLost(paxos, leader, proposal);
+    else if (isFastSlot(state, slot)) repairSlot(paxos, leader, slot);
     // The repair may have begun a new ballot (FP8).
     if (state.multiProposer !== leader) return;
   }
   leader.overdueUpTo = leader.last;
+}
+
+/**
+ * K25: repeats an Accept for the acceptors that have answered a later heartbeat instead. For the others, it may still be
+ * on its way, and a copy would only delay it.
+ */
+function repeatIfLost(paxos: Paxos, leader: MultiProposer, proposal: LeaderProposal): void {
+  const { vote, acceptors, sentInRound } = proposal;
+  const missed = paxos.state.voters.filter(
+    (id) => !acceptors.includes(id) && (leader.rounds.get(id) ?? 0) > sentInRound,
+  );
+  if (missed.length === 0) return;
+  proposal.sentInRound = leader.round;
+  send(paxos, missed, acceptOf(paxos, leader, vote.slot, [vote.value]));
 }
 
 /** MP14: a lease is this part of the time for which a follower refuses other ballots. The rest is for clocks that drift. */

@@ -122,7 +122,8 @@ export function propose(
   for (const batch of cutIntoBatches(values, valueBytes, limits.slotsUndecidedMax)) {
     send(paxos, state.voters, acceptOf(paxos, leader, slot, batch));
     for (const value of batch) {
-      leader.open.set(slot, { vote: { slot, ballot, step, value }, acceptors: [] });
+      const vote = { slot, ballot, step, value };
+      leader.open.set(slot, { vote, acceptors: [], sentInRound: leader.round });
       leader.last = Math.max(leader.last, slot);
       slot++;
     }

@@ -181,16 +181,20 @@ describe('the leader', () => {
     expect(bench.receive(0, accepted(1, 1)).sent).toEqual([]);
   });
 
-  test('repeats an undecided proposal with every second heartbeat, to those that have not accepted it', () => {
+  test('[K25] repeats an undecided proposal only for those that have answered a later heartbeat', () => {
     const bench = leaderBench(multiPaxos, { n: 5 });
     for (const seq of [1, 2]) bench.write(valueOf(1, seq));
     bench.receive(0, accepted(1, 1, { count: 2 }));
     bench.receive(2, accepted(1, 2));
-    const beats = Array.from({ length: 6 }, () => bench.timeout(timers.heartbeat));
-    expect(beats.map(({ sent }) => sent.length)).toEqual([1, 1, 1, 2, 1, 2]);
-    expect(beats[3]?.sent).toMatchObject([
-      { values: [], slot: 1, round: 5, to: [0, 2, 3, 4] },
-      { values: [valueOf(1, 1)], slot: 1, to: [2, 3, 4] },
+    const fourBeats = () => Array.from({ length: 4 }, () => bench.timeout(timers.heartbeat));
+    expect(fourBeats().map(({ sent }) => sent.length)).toEqual([1, 1, 1, 1]);
+
+    for (const from of [0, 3]) bench.receive(from, accepted(1, 1, { count: 0, round: 2 }));
+    const beats = fourBeats();
+    expect(beats.map(({ sent }) => sent.length)).toEqual([1, 2, 1, 1]);
+    expect(beats[1]?.sent).toMatchObject([
+      { values: [], slot: 1, round: 7, to: [0, 2, 3, 4] },
+      { values: [valueOf(1, 1)], slot: 1, to: [3] },
     ]);
     expect(beats[0]?.timers).toEqual({ heartbeat: [50, 50] });
   });

@@ -17,5 +17,6 @@ export const honeyBadgerGuide: Guide = {
       sources: [{ title: 'hbbft', url: 'https://github.com/poanetwork/hbbft' }],
     },
   ],
-  usesRemark: 'It is far less used than the protocols with a leader.',
+  usesRemark:
+    'It is far less used than the protocols with a leader. Its messages grow with the cube of the seats, so keep a cluster of phones small.',
 };

@@ -6,7 +6,11 @@ import { firstBatch, type Batch } from '#protocols/shared/kit/requests/signed-ba
 import { leaderOf } from './rules.ts';
 import { beginningOf, type HotStuff, note, othersThan } from './state.ts';
 import type { Node } from './certificates.ts';
-import { hasClientSignature, forwardTo } from '#protocols/shared/kit/requests/signed-requests.ts';
+import {
+  hasClientSignature,
+  forwardTo,
+  remindOthers,
+} from '#protocols/shared/kit/requests/signed-requests.ts';
 
 /**
  * Keeps the requests of its own clients, and forwards new ones to all, since any later leader may have to propose them.
@@ -19,7 +23,7 @@ export function onRequest(hotStuff: HotStuff, messages: readonly ClientMessage[]
     note(hotStuff, { note: 'requestsRefused', reason: 'unsigned', count });
   }
   if (hotStuff.state.stopped !== null) return refuse(hotStuff, requests, 'stopped-voting');
-  forward(hotStuff, enqueue(hotStuff, requests));
+  forwardTo(hotStuff, othersThan(hotStuff.state), enqueue(hotStuff, requests));
 }
 
 /** Answers executed requests again, and queues the rest. Returns those that were not queued before. */
@@ -57,13 +61,10 @@ export function waitForBatch({ state, context }: HotStuff, batch: Batch): void {
   }
 }
 
-function forward(hotStuff: HotStuff, requests: readonly SignedRequest[]): void {
-  forwardTo(hotStuff, othersThan(hotStuff.state), requests);
-}
-
-/** Sends the next waiting requests to everybody again: a replica that missed them does not know that there is work. */
+/** Sends the next waiting requests to everybody again. */
 export function forwardAgain(hotStuff: HotStuff): void {
-  forward(hotStuff, firstBatch(hotStuff.state.requests.inTurn()));
+  const { state } = hotStuff;
+  remindOthers(hotStuff, othersThan(state), state.requests.inTurn());
 }
 
 /** Whether any request waits. Drops those that have executed, or that their client gave up. */
@@ -78,7 +79,10 @@ export function batchUpon(parent: Node, { state, context }: HotStuff): Batch {
     if (node.height <= state.committed.height) break;
     taken.push(node.block.batch);
   }
-  return firstBatch(state.requests.unanswered(context.service, taken));
+  return firstBatch(
+    state.requests.unanswered(context.service, taken),
+    state.setting.voters.length - 1,
+  );
 }
 
 /**

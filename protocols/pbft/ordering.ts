@@ -79,8 +79,8 @@ function contentOf(batch: Batch | null): 'missing' | 'none' | 'commands' {
 
 /** The next batch, from the members in turn (K11). Drops queued requests that have executed meanwhile. */
 function takeBatch(pbft: Pbft): Batch {
-  const { queue } = pbft.state;
-  const batch = firstBatch(queue.unanswered(pbft.context.service));
+  const { queue, setting } = pbft.state;
+  const batch = firstBatch(queue.unanswered(pbft.context.service), setting.voters.length - 1);
   for (const request of batch) queue.delete(request);
   return batch;
 }

@@ -5,11 +5,10 @@
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { mayAnswer, sendAnswer } from '#protocols/shared/kit/answers.ts';
-import { firstBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { awaitsCheckpoint } from '#protocols/shared/slots/checkpoints.ts';
 import { sendMissing } from '#protocols/shared/slots/helping.ts';
 import { repeatUnlessArriving } from '#protocols/shared/slots/repeats.ts';
-import { forwardTo } from '#protocols/shared/kit/requests/signed-requests.ts';
+import { remindOthers } from '#protocols/shared/kit/requests/signed-requests.ts';
 import { weakQuorumOf } from '#protocols/shared/slots/setting.ts';
 import { othersThan } from '#protocols/shared/slots/state.ts';
 import { catchUp, helperIfLagging, transferProgress } from '#protocols/shared/slots/transfer.ts';
@@ -103,8 +102,7 @@ export function onStatusTimeout(tm: Tendermint): void {
   if (!isStuck) return sendStatus(tm, behind, 'ask');
   const others = othersThan(state);
   sendStatus(tm, others, 'ask');
-  // A replica that missed the requests does not know that the height has begun.
-  forwardTo(tm, others, firstBatch(waitingRequests(tm)));
+  remindOthers(tm, others, waitingRequests(tm));
   for (const digest of missingBatches(state.current)) {
     send(tm, others, { type: 'FETCH-BATCH', height: state.current.n, digest });
   }

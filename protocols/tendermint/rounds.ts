@@ -92,7 +92,9 @@ function propose(tm: Tendermint): void {
   if (proposerOf(n, round, state.setting) !== state.self) return;
   if (!hasBegun(tm)) return;
   const valid = rules.valueToPropose(state.current);
-  const batch = (valid && batches.get(valid.digest)) ?? firstBatch(waitingRequests(tm));
+  const batch =
+    (valid && batches.get(valid.digest)) ??
+    firstBatch(waitingRequests(tm), state.setting.voters.length - 1);
   const digest = valid?.digest ?? digestOf(batch);
   const validRound = valid?.round ?? null;
   const proof = valid?.prevotes ?? [];

@@ -13,7 +13,7 @@ const list = benchmarkNames.map((name) => `  ${name.padEnd(14)}${benchmarks[name
 const commandsHelp = 'commands per measurement';
 const filesHelp = "students' files of each kind for the judge (default: all)";
 const situationsHelp =
-  'venue: some of burst, no-wasm, relay, crash, stall, writing, latecomer, catch-up';
+  'venue: some of burst, long-values, no-wasm, relay, crash, stall, writing, latecomer, catch-up';
 
 export const benchCommand = () =>
   defineSubcommand('bench', {

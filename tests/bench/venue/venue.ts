@@ -30,13 +30,16 @@ const seconds = (ms: number): string =>
 
 const kB = (bytes: number): string => (bytes / 1_000).toFixed(0);
 
-async function burst(setup: ClassSetup): Promise<Figures> {
-  const { ms, isDeposed } = await inClass(setup, (room) => allWrite(room, setup.protocol));
+async function burst(setup: ClassSetup, characters?: number): Promise<Figures> {
+  const { ms, isDeposed } = await inClass(setup, (room) =>
+    allWrite(room, setup.protocol, characters),
+  );
   return { 'last answer, s': seconds(ms), 'leader deposed': isDeposed ? 'yes' : 'no' };
 }
 
 const situations = {
   burst,
+  'long-values': (setup) => burst(setup, 1_000),
   'no-wasm': (setup) => burst({ ...setup, venue: 'classroom-without-wasm' }),
   relay: (setup) => burst({ ...setup, isRelayed: true }),
   crash: (setup) =>

@@ -32,6 +32,20 @@ test.each(['raft', 'pbft', 'hotstuff'] as const)(
 );
 
 if (isFullSize) {
+  // The small example has no flow control. In Fast Paxos, each vote carries its value to every replica.
+  const withFlowControl = withLog.filter((name) => !['small', 'fastpaxos'].includes(name));
+
+  test.each(withFlowControl)(
+    '[K25] %s: a burst of long values is answered, also if a phone leads',
+    (protocol) =>
+      inClass({ protocol, seats: 10, seed: 1 }, async (room) => {
+        // The first leader may be the lecturer's laptop, which has a cable.
+        await crashLeader(room);
+        const { ms } = await allWrite(room, protocol, 12_000);
+        expect(ms).toBeLessThan(20_000);
+      }),
+  );
+
   test('25 phones run PBFT through the relay alone: a burst deposes nobody, and a crash ends in one view change', () =>
     inClass({ protocol: 'pbft', seats: 25, seed: 1, isRelayed: true }, async (room) => {
       const { ms, isDeposed } = await allWrite(room, 'pbft');

@@ -104,11 +104,20 @@ function watchLeader(room: SimulatedRoom, protocol: ProtocolName): () => boolean
   return () => isDeposed;
 }
 
-/** Everybody writes once, at the same moment. `ms` is the time to the last answer. */
-export async function allWrite(room: SimulatedRoom, protocol: ProtocolName) {
+/** A text that hardly compresses. */
+const randomText = (seed: number, characters: number): string =>
+  createHash('shake256', { outputLength: characters })
+    .update(`${seed}`)
+    .digest('base64url')
+    .slice(0, characters);
+
+/** Everybody writes one value of `characters`, at the same moment. `ms` is the time to the last answer. */
+export async function allWrite(room: SimulatedRoom, protocol: ProtocolName, characters = 1) {
   const isDeposed = watchLeader(room, protocol);
   const began = room.now;
-  const writes = room.people.map((person) => submit(room, person));
+  const writes = room.people.map((person, i) =>
+    submit(room, person, { op: 'put', key: person.name, value: randomText(i, characters) }),
+  );
   const ms = (await lastAnswerTo(room, writes)) - began;
   await room.pass(settleMs);
   return { ms, isDeposed: isDeposed() };
@@ -170,10 +179,6 @@ export async function stall(room: SimulatedRoom, ms: number) {
   return { channelsMs, answerMs };
 }
 
-/** 10 kB that hardly compress. */
-const longText = (seed: number): string =>
-  createHash('shake256', { outputLength: 7_500 }).update(`${seed}`).digest('base64url');
-
 /**
  * Three people fill the store with 200 kB. A latecomer with 100 kB/s gets a seat in the next epoch, and writes as soon as
  * the replica runs. Both times count from the moment at which the latecomer learns of that epoch.
@@ -182,7 +187,7 @@ export async function seatLatecomer(room: SimulatedRoom, protocol: ProtocolName)
   for (let i = 0; i < 20; i++) {
     const writer = room.people[i % 3] as Person;
     await lastAnswerTo(room, [
-      submit(room, writer, { op: 'put', key: `k${i}`, value: longText(i) }),
+      submit(room, writer, { op: 'put', key: `k${i}`, value: randomText(i, 10_000) }),
     ]);
   }
   const late = room.invite({ link: { upKBps: 100, downKBps: 100 } });

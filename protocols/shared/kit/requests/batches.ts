@@ -22,14 +22,19 @@ export const listBytesMax = limits.messageBytesMax - headerBytesMax;
 
 /** An upper bound for the bytes of `message` as JSON text, and of a log entry that holds it. */
 export function requestBytes(message: ClientMessage): number {
-  if (isQuery(message)) return frameBytesMax + bytesPerCharacterMax * message.key.length;
+  return frameBytesMax + bytesPerCharacterMax * charactersIn(message);
+}
+
+/** The length of its keys and values together, in UTF-16 code units. */
+export function charactersIn(message: ClientMessage): number {
+  if (isQuery(message)) return message.key.length;
   const { command } = message;
   let characters = 0;
   for (const { name } of fieldsOf(command.op)) {
     const text = fieldIn(command, name);
     if (typeof text === 'string') characters += text.length;
   }
-  return frameBytesMax + bytesPerCharacterMax * characters;
+  return characters;
 }
 
 /** An upper bound for the bytes of `text` in the JSON text of a message. */

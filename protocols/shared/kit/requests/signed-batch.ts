@@ -1,6 +1,6 @@
 /** Batches of signed client requests that are ordered together. */
 import * as v from 'valibot';
-import { listBytesMax, requestBytes } from './batches.ts';
+import { charactersIn, listBytesMax, requestBytes } from './batches.ts';
 import { type Command, fieldIn, fieldsOf } from '#protocols/shared/contract/commands.ts';
 import type { Writer } from '../encoding/binary.ts';
 import { integerBlock, textBlock, writeHex } from '../encoding/binary-blocks.ts';
@@ -32,13 +32,26 @@ export const batchSchema: v.GenericSchema<unknown, Batch> = v.pipe(
   v.check((batch) => bytesOfBatch(batch) <= batchBytesMax, 'more than one message can carry'),
 );
 
-/** The first of `requests` that fit one message; at least one if there are any. */
-export function firstBatch(requests: Iterable<SignedRequest>): Batch {
+/** About what a cheap phone sends in a second, which is less than the timeouts of the pace *Wi-Fi*. */
+const broadcastBytesMax = 250_000;
+/** About what a request takes on the wire, compressed and without its text. */
+const usualRequestBytes = 150;
+
+/**
+ * The first of `requests` that fit one message; at least one if there are any.
+ *
+ * @param copies how often the batch will be sent. K25: the more copies, the smaller it is. All copies share one
+ *   uplink, so none arrives much before the last, and the receivers' timers run meanwhile.
+ */
+export function firstBatch(requests: Iterable<SignedRequest>, copies = 1): Batch {
   const batch: SignedRequest[] = [];
   let bytes = 0;
+  let broadcastBytes = 0;
   for (const request of requests) {
     bytes += requestBytes(request) + proofBytesMax;
-    if (batch.length > 0 && bytes > batchBytesMax) break;
+    broadcastBytes += copies * (usualRequestBytes + charactersIn(request));
+    const fits = bytes <= batchBytesMax && broadcastBytes <= broadcastBytesMax;
+    if (batch.length > 0 && !fits) break;
     batch.push(request);
     if (batch.length >= limits.requestsPerMessageMax) break;
   }

@@ -34,6 +34,18 @@ export function forwardTo(replica: Forwarder, to: readonly ReplicaId[], requests
   }
 }
 
+/**
+ * Sends the first of the waiting requests again: a replica that missed them does not know that there is work. K25: all
+ * replicas may do this at the same time, so each sends only a little.
+ */
+export function remindOthers(
+  replica: Forwarder,
+  others: readonly ReplicaId[],
+  waiting: Iterable<SignedRequest>,
+): void {
+  forwardTo(replica, others, firstBatch(waiting, (others.length + 1) * others.length));
+}
+
 type AppliedNote = NoteOf<{ repeated: typeof repeated; epochEnded: typeof epochEnded }>;
 
 /** The parts of a replica that are needed to apply a request. */

@@ -37,8 +37,10 @@ export interface Proposal {
 }
 
 export interface LeaderProposal extends Proposal {
-  /** The newest round of heartbeats when it was last sent. */
-  sentInRound: number;
+  /** The newest round of heartbeats when it was first sent. */
+  readonly sentInRound: number;
+  /** The same for the last repeat to each acceptor; absent before the first. */
+  repeatedInRound?: Map<ReplicaId, number>;
 }
 
 /** A ballot of this replica, in any form of Paxos. It is not on the disk, and ends with a crash. */

@@ -115,11 +115,12 @@ function repeatOverdue(paxos: Paxos, leader: MultiProposer): void {
  */
 function repeatIfLost(paxos: Paxos, leader: MultiProposer, proposal: LeaderProposal): void {
   const { vote, acceptors, sentInRound } = proposal;
-  const missed = paxos.state.voters.filter(
-    (id) => !acceptors.includes(id) && (leader.rounds.get(id) ?? 0) > sentInRound,
-  );
+  const repeatedInRound = (proposal.repeatedInRound ??= new Map<ReplicaId, number>());
+  const hasAnsweredLater = (id: ReplicaId): boolean =>
+    (leader.rounds.get(id) ?? 0) > (repeatedInRound.get(id) ?? sentInRound);
+  const missed = paxos.state.voters.filter((id) => !acceptors.includes(id) && hasAnsweredLater(id));
   if (missed.length === 0) return;
-  proposal.sentInRound = leader.round;
+  for (const id of missed) repeatedInRound.set(id, leader.round);
   send(paxos, missed, acceptOf(paxos, leader, vote.slot, [vote.value]));
 }
 

@@ -197,6 +197,10 @@ describe('the leader', () => {
       { values: [valueOf(1, 1)], slot: 1, to: [3] },
     ]);
     expect(beats[0]?.timers).toEqual({ heartbeat: [50, 50] });
+
+    // A repeat for one acceptor does not put off that for a slower one.
+    bench.receive(4, accepted(1, 1, { count: 0, round: 2 }));
+    expect(fourBeats()[1]?.sent[1]).toMatchObject({ values: [valueOf(1, 1)], to: [4] });
   });
 
   test('[MP10] needs the answers of a majority in each period', () => {

@@ -57,6 +57,8 @@ const checkpoint = 0;
 export class StateDownload {
   /** `null` until all pieces have come. */
   whole: Pieces | null = null;
+  /** The most pieces that it has had from its sources. A liar cannot raise this by starting again. */
+  progress = 0;
   readonly #state: string;
   readonly #send: SendStateMessages;
   readonly #downloads = noDownloads<null>();
@@ -76,11 +78,6 @@ export class StateDownload {
 
   get isWhole(): boolean {
     return this.whole !== null;
-  }
-
-  /** Grows only with a piece that was missing. */
-  get progress(): number {
-    return piecesGiven(this.#downloads);
   }
 
   /** Begins a period. `linked` has all members that can be asked now, the most promising first. */
@@ -104,6 +101,7 @@ export class StateDownload {
     const outcome = takePiece(this.#downloads, { ...answer, from, checkpoint }, { isPiece });
     if (outcome.type === 'false') return 'a piece whose digest is not the one asked for';
     this.#isQuiet = false;
+    this.progress = Math.max(this.progress, piecesGiven(this.#downloads));
     if (outcome.type === 'whole') this.whole = outcome.state;
     else this.#askForPieces(outcome.questions);
     return null;

@@ -57,7 +57,7 @@
   onmousedown={(event) => event.target instanceof HTMLInputElement || event.preventDefault()}
 >
   <PlaybackControls {timeTravel} />
-  <p class="number">
+  <p class="number" class:has-note={isCoarse}>
     {#if status}
       {@render status()}
     {:else if !header}
@@ -160,7 +160,14 @@
       flex: none;
     }
 
-    p,
+    p {
+      flex: 0 0 9em;
+      font-size: 11px;
+      line-height: 1.1;
+    }
+
+    p:not(.has-note),
+    p > :global(:not(.coarse)),
     .sliders :global(:is(.scale, .whole)) {
       display: none;
     }

@@ -110,7 +110,8 @@ function activityOf(seat: SeatView, status: string, context: StatusContext): rea
   const value = summary?.instances && screen.progress(summary)?.brief;
   if (value) return seat.liar ? [] : [{ text: value, tone }];
   if (summary && isCountingVotes(summary) && seat.condition === 'running') {
-    return [status, `${summary.votes.length} of ${quorum}`].map((text) => ({ text, tone }));
+    const votes = Math.min(summary.votes.length, quorum);
+    return [status, `${votes} of ${quorum}`].map((text) => ({ text, tone }));
   }
   return status === screen.terms.roles.follower ? [] : [{ text: status, tone }];
 }

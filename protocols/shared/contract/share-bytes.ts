@@ -11,7 +11,7 @@ const longCharacter = /[^ !#-[\]-~]/;
 const encoder = new TextEncoder();
 
 /** Without the quotes. A control character takes up to six bytes. */
-const encodedBytesOf = (text: string): number =>
+export const encodedBytesOf = (text: string): number =>
   longCharacter.test(text) ? encoder.encode(JSON.stringify(text)).length - 2 : text.length;
 
 export const textBytesOf = (text: string): number =>

@@ -22,19 +22,19 @@ export const listBytesMax = limits.messageBytesMax - headerBytesMax;
 
 /** An upper bound for the bytes of `message` as JSON text, and of a log entry that holds it. */
 export function requestBytes(message: ClientMessage): number {
-  return frameBytesMax + bytesPerCharacterMax * charactersIn(message);
+  return frameBytesMax + bytesPerCharacterMax * textSizeOf(message, (text) => text.length);
 }
 
-/** The length of its keys and values together, in UTF-16 code units. */
-export function charactersIn(message: ClientMessage): number {
-  if (isQuery(message)) return message.key.length;
+/** The sum of `sizeOf` over its keys and values. */
+export function textSizeOf(message: ClientMessage, sizeOf: (text: string) => number): number {
+  if (isQuery(message)) return sizeOf(message.key);
   const { command } = message;
-  let characters = 0;
+  let size = 0;
   for (const { name } of fieldsOf(command.op)) {
     const text = fieldIn(command, name);
-    if (typeof text === 'string') characters += text.length;
+    if (typeof text === 'string') size += sizeOf(text);
   }
-  return characters;
+  return size;
 }
 
 /** An upper bound for the bytes of `text` in the JSON text of a message. */

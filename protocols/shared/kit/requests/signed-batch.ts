@@ -1,6 +1,6 @@
 /** Batches of signed client requests that are ordered together. */
 import * as v from 'valibot';
-import { charactersIn, listBytesMax, requestBytes } from './batches.ts';
+import { listBytesMax, requestBytes, textSizeOf } from './batches.ts';
 import { type Command, fieldIn, fieldsOf } from '#protocols/shared/contract/commands.ts';
 import type { Writer } from '../encoding/binary.ts';
 import { integerBlock, textBlock, writeHex } from '../encoding/binary-blocks.ts';
@@ -11,6 +11,7 @@ import {
 } from '#protocols/shared/contract/client.ts';
 import { memberIdLength } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
+import { encodedBytesOf } from '#protocols/shared/contract/share-bytes.ts';
 
 /** Requests that are ordered as one unit. */
 export type Batch = readonly SignedRequest[];
@@ -40,16 +41,17 @@ const usualRequestBytes = 150;
 /**
  * The first of `requests` that fit one message; at least one if there are any.
  *
- * @param copies how often the batch will be sent. K25: the more copies, the smaller it is. All copies share one
- *   uplink, so none arrives much before the last, and the receivers' timers run meanwhile.
+ * @param copies how often a broadcast will send the batch; 0 if only the size of a message counts.
+ *   K25: the more copies, the smaller it is. All copies share one uplink, so none arrives much before the last,
+ *   and the receivers' timers run meanwhile.
  */
-export function firstBatch(requests: Iterable<SignedRequest>, copies = 1): Batch {
+export function firstBatch(requests: Iterable<SignedRequest>, copies = 0): Batch {
   const batch: SignedRequest[] = [];
   let bytes = 0;
   let broadcastBytes = 0;
   for (const request of requests) {
     bytes += requestBytes(request) + proofBytesMax;
-    broadcastBytes += copies * (usualRequestBytes + charactersIn(request));
+    broadcastBytes += copies * (usualRequestBytes + textSizeOf(request, encodedBytesOf));
     const fits = bytes <= batchBytesMax && broadcastBytes <= broadcastBytesMax;
     if (batch.length > 0 && !fits) break;
     batch.push(request);

@@ -22,11 +22,11 @@ export const listBytesMax = limits.messageBytesMax - headerBytesMax;
 
 /** An upper bound for the bytes of `message` as JSON text, and of a log entry that holds it. */
 export function requestBytes(message: ClientMessage): number {
-  return frameBytesMax + bytesPerCharacterMax * textSizeOf(message, (text) => text.length);
+  return frameBytesMax + bytesPerCharacterMax * sumOverTexts(message, (text) => text.length);
 }
 
 /** The sum of `sizeOf` over its keys and values. */
-export function textSizeOf(message: ClientMessage, sizeOf: (text: string) => number): number {
+export function sumOverTexts(message: ClientMessage, sizeOf: (text: string) => number): number {
   if (isQuery(message)) return sizeOf(message.key);
   const { command } = message;
   let size = 0;

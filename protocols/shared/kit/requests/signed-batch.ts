@@ -1,6 +1,6 @@
 /** Batches of signed client requests that are ordered together. */
 import * as v from 'valibot';
-import { listBytesMax, requestBytes, textSizeOf } from './batches.ts';
+import { listBytesMax, requestBytes, sumOverTexts } from './batches.ts';
 import { type Command, fieldIn, fieldsOf } from '#protocols/shared/contract/commands.ts';
 import type { Writer } from '../encoding/binary.ts';
 import { integerBlock, textBlock, writeHex } from '../encoding/binary-blocks.ts';
@@ -51,7 +51,7 @@ export function firstBatch(requests: Iterable<SignedRequest>, copies = 0): Batch
   let broadcastBytes = 0;
   for (const request of requests) {
     bytes += requestBytes(request) + proofBytesMax;
-    broadcastBytes += copies * (usualRequestBytes + textSizeOf(request, encodedBytesOf));
+    broadcastBytes += copies * (usualRequestBytes + sumOverTexts(request, encodedBytesOf));
     const fits = bytes <= batchBytesMax && broadcastBytes <= broadcastBytesMax;
     if (batch.length > 0 && !fits) break;
     batch.push(request);

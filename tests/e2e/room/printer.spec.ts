@@ -58,6 +58,8 @@ test('a wall shows the printer', async ({ page: wall }) => {
   await beScreen(wall);
   await addBots(wall);
   await pressInSlideMenu(wall, /^Start /);
+  // The lobby has a menu of its own, which closes when the cluster appears.
+  await expect(statusRegion(wall)).toContainText('leads');
   await pressInSlideMenu(wall, 'Printer');
   await expect(wall.getByRole('region', { name: 'Who is here' })).toContainText('3 of 3');
   await wall.evaluate(() =>

@@ -136,6 +136,15 @@ if (isFullSize) {
     expect(reached).toEqual(expect.arrayContaining([state, 'counted votes of keys']));
   });
 
+  test('a room whose quorum needs a former liar goes on in an empty epoch', async () => {
+    const plan = parseFuzzPlan(
+      '907383437 hotstuff wifi writing slow reputation; ' +
+        'Ana stops, Ben isolated insecure, Cleo isolated stops, Dan insecure 1500, Eva stops 1500; ' +
+        'lie as the leader 52 554 3000 twice, latecomer 47 647 1000, latecomer 50 61 1000, wipe 22 41 50',
+    );
+    expect((await playFuzzPlan(plan)).failure).toBeNull();
+  });
+
   test('a removal that the ballots do not follow fails, and is shrunk to the fewest keys', async () => {
     vi.spyOn(Moderation.prototype, 'isRemoved').mockReturnValue(false);
     const failed = await playFuzzPlan(

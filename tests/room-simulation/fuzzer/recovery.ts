@@ -1,5 +1,6 @@
 /** The faults end, people undo what they have pressed, and the room must come back by itself. */
 import type { HistoryVerdict } from '#protocols/shared/checking/linearizability/index.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { hasLog } from '#protocols/shared/contract/protocol.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { isSampleText } from '#runtime/controls/sample-commands.ts';
@@ -106,7 +107,7 @@ export class RecoveryCheck {
     await this.#endFaults();
     await this.#expect('outside', returnMs, () => this.#whoIsOutside(this.#admitted) ?? isBack());
     await this.#leaveLobby();
-    if (this.#oracle.isHarmed || !this.hasQuorum()) await this.#startEmpty();
+    if (this.#oracle.isHarmed || !this.hasQuorum(this.#oracle.liar)) await this.#startEmpty();
     await attack();
     await this.#expect('outside beside the script', returnMs, isBack);
     await this.#expect('no write beside the script', answerMs, this.#answerCheck(owed));
@@ -114,7 +115,7 @@ export class RecoveryCheck {
   }
 
   /** Whether enough voters are here with their disks, under each configuration that a replica knows. */
-  hasQuorum(): boolean {
+  hasQuorum(without: MemberId | null = null): boolean {
     const run = this.#session?.run;
     if (!run) return false;
     const sessions = this.#members.flatMap((person) => person.sessions);
@@ -124,9 +125,17 @@ export class RecoveryCheck {
       own ? [own.membership.voters, own.membership.votersOld] : [],
     );
     return configurations.every((voters) => {
-      const here = voters.filter((id) => sound.includes(id));
+      const here = voters.filter((id) => id !== without && sound.includes(id));
       return voters.length === 0 || here.length >= quorum(voters.length, run.genesis.switches);
     });
+  }
+
+  /**
+   * A lie can outlast *Stop lying*: after a vote for a far view, no vote of that signer counts any more. So the liar and
+   * the lost disks together are more than f faults then, and no answer is promised.
+   */
+  get #needsLiarForQuorum(): boolean {
+    return this.hasQuorum() && !this.hasQuorum(this.#oracle.liar);
   }
 
   async #endFaults(): Promise<void> {
@@ -164,7 +173,7 @@ export class RecoveryCheck {
   /** Gets everybody's write answered, in an empty epoch if the running one promises nothing. Returns whether it had no quorum. */
   async #serve(): Promise<boolean> {
     let hadNoQuorum = false;
-    if (!this.#oracle.isHarmed) {
+    if (!this.#oracle.isHarmed && !this.#needsLiarForQuorum) {
       const check = this.#answerCheck();
       await this.#expect('no answer', this.#deadlines.answerMs, () =>
         this.hasQuorum() ? check() : null,

@@ -126,6 +126,8 @@ async function tryForecast(room: SimulatedRoom, oracle: FuzzOracle, forecast: Fo
     throw failureOf(forecast, mustCommit ? 'no write commits' : 'a write commits');
   }
   bringBack?.();
+  // The next check needs a cluster that serves. A bare quorum may split its votes several times first.
+  if (outlook === 'stops') await room.until(deadlines.answerMs, () => hasCommitted() || isMoot());
 }
 
 /** Crashes the replica, or pauses one that would forget something in a crash. Returns a function that undoes this. */

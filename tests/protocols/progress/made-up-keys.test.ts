@@ -59,6 +59,8 @@ const ordersIn = ({ simulation }: ProgressCluster) =>
 function expectKeysToCostNothing(attack: Attack, keys: number): void {
   const { cluster, liar } = clusterWithLiar('G22', attack);
   provokeBursts(cluster, keys / keysPerBurst);
+  // Requests that only the liar has reach the others a few at a time (K25).
+  cluster.run(4 * cluster.timeout);
   const { applied } = cluster.simulation.monitor;
   expect(applied.length).toBeGreaterThan(keys);
   // Only a long attack fills the seat's own share too.

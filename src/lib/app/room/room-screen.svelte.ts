@@ -327,6 +327,7 @@ export class RoomScreen {
         this.#eventLogger.link(event.status);
         break;
       case 'noted':
+      case 'stepped':
       case 'watched':
         return;
     }

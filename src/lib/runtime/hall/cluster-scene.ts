@@ -17,6 +17,11 @@ export const sceneLimits = {
   countedMax: 40,
   /** In one lane of a timeline. */
   spansMax: 12,
+  /** Of a diagram of messages: its phases, and the fields that it shows of a message. */
+  phasesMax: 8,
+  carriedMax: 6,
+  /** Of a chain. */
+  blocksMax: 5,
   paperLinesMax: 24,
   /** Of a whole page of the printer. */
   linesPerPage: 5,
@@ -223,7 +228,61 @@ const banksSchema = v.strictObject({
 /** Two banks with their accounts. */
 export type SceneBanks = Of<typeof banksSchema>;
 
+const flag = v.exactOptional(v.literal(true));
+
+const flowSchema = v.strictObject({
+  type: v.literal('flow'),
+  /** Whether a client has a lane before those of the seats. */
+  hasClient: v.boolean(),
+  /** By seat: a word under its name, or none. */
+  roles: list(text, seatsMax),
+  /** It keeps room for this many phases, so that it does not move while it grows. */
+  columns: v.pipe(number, v.maxValue(sceneLimits.phasesMax)),
+  phases: list(
+    v.strictObject({
+      /** Of its messages. */
+      name: text,
+      /** Whether the sentence is about it. */
+      isNew: v.boolean(),
+      /** `null` is the client. `isLost`: its receiver has not got it. */
+      arrows: list(
+        v.strictObject({
+          from: v.nullable(place),
+          to: v.nullable(place),
+          isLost: flag,
+          isRefusal: flag,
+          isFaint: flag,
+        }),
+        seatsMax * seatsMax,
+      ),
+    }),
+    sceneLimits.phasesMax,
+  ),
+  /** The content of the new messages. */
+  carries: list(cellSchema, sceneLimits.carriedMax),
+  /** What each seat has after the last phase. */
+  rows: list(
+    v.strictObject({ label: text, cells: list(v.nullable(cellSchema), seatsMax) }),
+    rowsMax,
+  ),
+});
+/** Who sent which message to whom, phase by phase, as papers draw it. */
+export type SceneFlow = Of<typeof flowSchema>;
+
+const chainSchema = v.strictObject({
+  type: v.literal('chain'),
+  /** Oldest first. `link`: the label of its arrow to the block before it. */
+  blocks: list(
+    v.strictObject({ label: text, cell: cellSchema, link: text }),
+    sceneLimits.blocksMax,
+  ),
+});
+/** One branch of a block tree. */
+export type SceneChain = Of<typeof chainSchema>;
+
 const panelSchema = v.variant('type', [
+  flowSchema,
+  chainSchema,
   tableSchema,
   tallySchema,
   timelineSchema,

@@ -3,6 +3,7 @@ import type { ClientMessage, ClientReply, Result } from '#protocols/shared/contr
 import type { Command, StoreCommand } from '#protocols/shared/contract/commands.ts';
 import type { ClientId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { JobResult, Job, OperatorRequest, Ticks } from '#protocols/shared/contract/replica.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 
 /** The input of a step. */
 export type TracedCause<M> =
@@ -45,4 +46,10 @@ export interface TraceEvent<M, N> {
   readonly clock: readonly number[];
   readonly cause: TracedCause<M>;
   readonly effects: readonly TracedEffect<M, N>[];
+}
+
+/** A step with its whole messages, and the state of its replica right after it. */
+export interface SummarizedStep {
+  readonly event: TraceEvent<unknown, unknown>;
+  readonly summary: ReplicaSummary;
 }

@@ -10,6 +10,7 @@ import type { ProvedFork } from './accountability/evidence-archive.ts';
 import type { RoomConfigUpdate } from './config/config-store.ts';
 import type { ReplicaControlsEvent } from './member-replica-controls.ts';
 import type { EpochEvent, EpochRun } from './epoch/epoch-run.ts';
+import type { SummarizedStep } from '#runtime/host/trace.ts';
 import type { FaultDeclaration, LookBackMessage, MachineReport } from './messages.ts';
 import type { RollCallMessage } from './roll-call/messages.ts';
 
@@ -23,6 +24,8 @@ export type SessionEvent =
   | { readonly type: 'steps'; readonly from: ReplicaId; readonly batch: TraceBatch<unknown> }
   /** The notes of this tab's replica up to its last `steps`, which have only a sample of them if it is busy. */
   | { readonly type: 'noted'; readonly notes: readonly unknown[] }
+  /** Every step of this tab's replica, after `ReplicaMachine.reportSteps`. */
+  | ({ readonly type: 'stepped' } & SummarizedStep)
   | { readonly type: 'machine'; readonly from: ReplicaId; readonly report: MachineReport }
   /** Faults that a member declares for its links. They may cut it off. */
   | { readonly type: 'faults'; readonly from: ReplicaId; readonly faults: readonly LinkFault[] }

@@ -480,6 +480,7 @@ export class RoomSession {
       case 'ended':
         return void this.ends.reportOwn(run.setting.cluster, event);
       case 'settled':
+      case 'stepped':
       case 'watched':
         return this.#emit(event);
       case 'refused':

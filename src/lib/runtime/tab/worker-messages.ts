@@ -18,6 +18,7 @@ import type { Command } from '#protocols/shared/contract/commands.ts';
 import { foreignText } from '#protocols/shared/contract/foreign-text.ts';
 import type { DeviceSettings } from '#runtime/controls/actions.ts';
 import type { UnstoredWrites } from '#runtime/host/disk-cache.ts';
+import type { SummarizedStep } from '#runtime/host/trace.ts';
 import type { AddressedReply } from '#runtime/host/environment.ts';
 import type { ClientId, MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ExecutedSlot } from '#protocols/shared/contract/protocol.ts';
@@ -88,6 +89,8 @@ export type ToReplicaWorker =
   | { readonly type: 'section'; readonly from: MemberId; readonly section: FrameSection }
   /** The prefixes of the keys whose changes the page wants from now on. It may come before `boot`. */
   | { readonly type: 'watch'; readonly prefixes: readonly string[] }
+  /** Asks for `stepped` after every step from now on. It may come before `boot`. */
+  | { readonly type: 'reportSteps' }
   /** A direct connection to the client worker of the same tab. */
   | { readonly type: 'client'; readonly port: MessagePort }
   | { readonly type: 'pause' | 'wake' | 'freeze' | 'unfreeze' | 'stopRecording' }
@@ -217,6 +220,7 @@ export type FromReplicaWorker =
     }
   /** `bytes`: a batch for all screens. `notes`: for this tab only, also those that the batch leaves out. */
   | { readonly type: 'trace'; readonly bytes: Uint8Array; readonly notes: readonly unknown[] }
+  | ({ readonly type: 'stepped' } & SummarizedStep)
   /** The most recently written entries, newest first. The store has `total` entries. */
   | {
       readonly type: 'store';

@@ -4,10 +4,10 @@
   import { messageCountsIn, describeFlowStep, type FlowLane } from './message-flow-text.ts';
   import { watchWidth } from '#ui/base/kit/watch-width.ts';
   import Text from '#ui/base/translation/Text.svelte';
+  import PhaseArrows from '#ui/cluster/diagram/PhaseArrows.svelte';
 
   /** A lane for each party, and an arrow for each message. Time runs to the right if all steps fit, else downwards. */
   const { flow, lanes }: { flow: MessageFlow; lanes: readonly FlowLane[] } = $props();
-  const arrow = $props.id();
 
   /** Pixels that the names of the lanes need, and a letter in the name of a message. */
   const namesPx = 96;
@@ -21,17 +21,21 @@
   let width = $state(0);
   const isAcross = $derived(flow.steps.reduce((sum, step) => sum + stepPx(step), namesPx) <= width);
 
-  /** The point on the lane of `party`, at `time` per cent of a step. */
-  function point(party: FlowParticipant, time: number) {
-    const place = lanes.findIndex((lane) => lane.party === party);
-    const lane = `${(100 * (place + 0.5)) / lanes.length}%`;
-    return isAcross ? { x: `${time}%`, y: lane } : { x: lane, y: `${time}%` };
-  }
+  const laneOf = (party: FlowParticipant) => lanes.findIndex((lane) => lane.party === party);
+  const drawnLanes = $derived(
+    lanes.map(({ party }) => ({ isDotted: party === 'client' || party === flow.crashed })),
+  );
+  const arrowsOf = ({ messages }: FlowStep) =>
+    messages.map(({ from, to }) => ({
+      from: laneOf(from),
+      to: laneOf(to),
+      isLost: to === flow.crashed,
+    }));
 
-  function line(from: FlowParticipant, to: FlowParticipant) {
-    const start = point(from, 0);
-    const end = point(to, 100);
-    return { x1: start.x, y1: start.y, x2: end.x, y2: end.y };
+  /** The point on the lane of `party` at the end of a step. */
+  function endOf(party: FlowParticipant) {
+    const lane = `${(100 * (laneOf(party) + 0.5)) / lanes.length}%`;
+    return isAcross ? { x: '100%', y: lane } : { x: lane, y: '100%' };
   }
 </script>
 
@@ -64,34 +68,12 @@
           {/each}
           <span class="unseen"><Text value={describeFlowStep(step, flow)} /></span>
         </p>
-        <svg aria-hidden="true">
-          {#if i === 0}
-            <marker
-              id={arrow}
-              viewBox="0 0 12 6"
-              refX="12"
-              refY="3"
-              markerWidth="12"
-              markerHeight="6"
-              orient="auto"
-            >
-              <path d="M0 0 8 3 0 6z" />
-            </marker>
-          {/if}
-          {#each lanes as { party } (party)}
-            <line
-              class="lane"
-              class:dotted={party === 'client' || party === flow.crashed}
-              {...line(party, party)}
-            />
-          {/each}
-          {#each step.messages as { from, to }, j (j)}
-            <line class:lost={to === flow.crashed} marker-end="url(#{arrow})" {...line(from, to)} />
-          {/each}
-        </svg>
+        <div class="arrows">
+          <PhaseArrows lanes={drawnLanes} arrows={arrowsOf(step)} {isAcross} />
+        </div>
         <svg class="marks" aria-hidden="true">
           {#each step.deciders as party (party)}
-            <svg {...point(party, 100)}>
+            <svg {...endOf(party)}>
               <circle r="8" />
               <path d="M-3.5 0-1 2.5 3.5-2.5" />
             </svg>
@@ -103,7 +85,8 @@
 </div>
 
 <style>
-  div {
+  .across,
+  .down {
     display: grid;
     font-size: var(--t-xs);
     line-height: 1.3;
@@ -140,26 +123,10 @@
     overflow: visible;
   }
 
-  line {
-    stroke: var(--ink-soft);
-  }
-
-  marker path {
-    fill: var(--ink-soft);
-  }
-
-  .lane {
-    stroke: var(--line-strong);
-    stroke-opacity: 0.7;
-  }
-
-  .dotted {
-    stroke-dasharray: 2 4;
-  }
-
-  .lost {
-    stroke-dasharray: 4 3;
-    opacity: 0.45;
+  .arrows {
+    position: relative;
+    grid-area: lanes;
+    color: var(--ink-soft);
   }
 
   /* A tick lies on the border between two steps, above both. */

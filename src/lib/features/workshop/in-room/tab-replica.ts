@@ -1,5 +1,6 @@
 /** This tab's replica, as a lesson uses it: by the same controls as its owner, and seen by its own trace. */
 import { hasReplicaSettings } from '#runtime/controls/actions.ts';
+import type { SummarizedStep } from '#runtime/host/trace.ts';
 import type { TraceBatch } from '#runtime/host/trace-wire.ts';
 import type {
   LessonReplicaState,
@@ -26,12 +27,14 @@ export function tabLessonReplica(
   let lastSent: number | null = null;
   let batch: TraceBatch<unknown> | null = null;
   let store: LessonReplicaState['store'] = [];
+  let onStep: ((step: SummarizedStep) => void) | null = null;
 
   session.listen((event) => {
     switch (event.type) {
       case 'epoch':
         batch = null;
         store = [];
+        onStep = null;
         waiting.clear();
         break;
       case 'sent':
@@ -45,6 +48,9 @@ export function tabLessonReplica(
         break;
       case 'steps':
         if (event.from === session.id) batch = event.batch;
+        break;
+      case 'stepped':
+        onStep?.(event);
         break;
       case 'noted':
         for (const note of event.notes) onNote(note as ProtocolEvent);
@@ -76,6 +82,10 @@ export function tabLessonReplica(
     perform(action) {
       if (action.type === 'restartWiped') wipe();
       else session.controls.perform(action);
+    },
+    watchSteps(listener) {
+      onStep = listener;
+      session.run?.machine?.reportSteps();
     },
     awaitAnswer(onAnswer) {
       if (lastSent !== null) waiting.set(lastSent, onAnswer);

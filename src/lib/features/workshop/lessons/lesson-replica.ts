@@ -5,6 +5,7 @@ import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import type { ReplicaControls, ReplicaSettings } from '#runtime/controls/actions.ts';
 import type { ApplicationClient } from './applications.ts';
 import type { UnstoredWrites } from '#runtime/host/disk-cache.ts';
+import type { SummarizedStep } from '#runtime/host/trace.ts';
 import type { ReplicaReport } from './messages.ts';
 
 /** An event of the protocol, with its fields. */
@@ -43,6 +44,8 @@ export interface LessonReplica extends ReplicaControls {
   state(): LessonReplicaState | null;
   /** Calls `onAnswer` when the command that its client sent last is answered. */
   awaitAnswer(onAnswer: AnswerCallback): void;
+  /** Calls `onStep` after every step of its replica, until the cluster ends. */
+  watchSteps(onStep: (step: SummarizedStep) => void): void;
   /** Uniform over the 32-bit unsigned integers: from its device, or from the seed of a simulated cluster. */
   random(): number;
   /** `null` in a cluster without an application, and until the client is ready. */

@@ -25,6 +25,10 @@ export type RoleCandidate = Omit<LessonPlayer, 'role'>;
 export const lessonStepOf = ({ steps }: Lesson, { step }: Pick<LessonRun, 'step'>): LessonStep =>
   steps[step] ?? steps[0];
 
+/** Whether the steps after this one go through its messages. */
+export const isReviewed = ({ steps }: Lesson, { step }: Pick<LessonRun, 'step'>): boolean =>
+  steps[step + 1]?.isReview ?? false;
+
 /** The step that started the cluster of `step`. */
 export const clusterStartStep = ({ steps }: Lesson, step: number): number =>
   steps.findLastIndex(({ cluster }, i) => cluster && i <= step);

@@ -7,7 +7,13 @@ import { isSame } from '#protocols/shared/kit/same.ts';
 import type { PrinterStatusBoard } from '#features/printer/device/messages.ts';
 import { applicationOf, hasApplicationReport } from './applications.ts';
 import type { Ballots } from './votes/ballots.ts';
-import { isReplicaUp, unexpectedOutcome, type Lesson, type ObservedCluster } from './lesson.ts';
+import {
+  isReplicaUp,
+  unexpectedOutcome,
+  type Lesson,
+  type LessonOutcome,
+  type ObservedCluster,
+} from './lesson.ts';
 import { Interruptions } from './interruptions.ts';
 import {
   lessonLimits,
@@ -17,7 +23,7 @@ import {
   type ReplicaReport,
 } from './messages.ts';
 import type { AudienceVote } from '#runtime/hall/content.ts';
-import { enterLessonStep, phaseAfterQuestion } from './run-transitions.ts';
+import { enterLessonStep, phaseAfterQuestion, withReviewResult } from './run-transitions.ts';
 import { LessonStringTable } from './replica-report.ts';
 import {
   playerActOf,
@@ -46,7 +52,13 @@ import {
 } from './observed-cluster.ts';
 import { ReportHistory } from './scenes/report-history.ts';
 import { StepScenes } from './scenes/step-scenes.ts';
-import { hasEffect, outcomeSourceOf, stepOutcomeOf } from './step-outcome.ts';
+import {
+  hasEffect,
+  outcomeSourceOf,
+  reviewsAfter,
+  runOutcomeOf,
+  stepOutcomeOf,
+} from './step-outcome.ts';
 import { withVoteChange, withVoteCounts, withOpenedVote } from './votes/vote-state.ts';
 
 /** All in ms. */
@@ -283,13 +295,14 @@ export class LessonRunner {
     }
     this.run = withVoteCounts(
       this.lesson,
-      withOpenedVote(run, this.#box.isByName()),
+      withOpenedVote(withReviewResult(run), this.#box.isByName()),
       this.#box.ballots,
     );
     this.#elapsed = 0;
     this.#changedAt.clear();
     this.#closesAt = null;
     this.#completeAt = null;
+    if (run.phase === 'result' && run.step < run.replayTo) this.next();
   }
 
   /** Without what counts only for one step. */
@@ -359,7 +372,7 @@ export class LessonRunner {
   #expectationOfEffect(): 'expected' | 'unexpected' | null {
     const effect = this.#findEffect();
     if (!effect) return null;
-    const outcome = stepOutcomeOf(this.#collected(), effect.leftOut);
+    const outcome = runOutcomeOf(this.#collected(), effect.leftOut);
     return outcome?.isExpected === false ? 'unexpected' : 'expected';
   }
 
@@ -437,19 +450,24 @@ export class LessonRunner {
       this.#elapsed >= lessonTimeoutsMs.total
         ? `The step has waited too long for ${waits}.`
         : `The step was skipped while it waited for ${waits}.`;
-    const outcome = effect ? stepOutcomeOf(this.#collected(), leftOut) : unexpectedOutcome(missed);
-    if (!outcome) return this.#transition(enterLessonStep(lesson, run, run.step + 1));
-    const last = {
+    const collected = this.#collected();
+    const resultOf = (of: CollectedLessonReports, outcome: LessonOutcome) => ({
       ...outcome,
-      scene: buildLessonScene(this.#collected(), { sentence: outcome.text, leftOut }),
-      step: run.step,
-      source: effect ? outcomeSourceOf(this.#collected(), leftOut) : '',
+      scene: buildLessonScene(of, { sentence: outcome.text, leftOut }),
+      step: of.run.step,
+      source: effect ? outcomeSourceOf(of, leftOut) : '',
       ...(leftOut && { leftOut }),
       at: this.#getInput().now,
-    };
-    const replay = this.#scenes.replay();
-    this.#transition({ ...run, phase: 'result', results: [...run.results, last], replay });
-    if (run.step < run.replayTo) this.next();
+    });
+    const reviews = reviewsAfter(collected).flatMap((review) => {
+      const outcome = stepOutcomeOf(review, leftOut);
+      return outcome ? resultOf(review, outcome) : [];
+    });
+    const outcome = effect ? runOutcomeOf(collected, leftOut) : unexpectedOutcome(missed);
+    if (!outcome)
+      return this.#transition(enterLessonStep(lesson, { ...run, reviews }, run.step + 1));
+    const results = [...run.results, resultOf(collected, outcome)];
+    this.#transition({ ...run, phase: 'result', results, reviews, replay: this.#scenes.replay() });
   }
 
   /** @param standIns for the players who have not reported on this step */

@@ -22,6 +22,7 @@ import type {
 } from './messages.ts';
 import type { RealWorldCase } from './real-world-case.ts';
 import type { StepPicture } from './scenes/step-picture.ts';
+import type { Transmission } from './walk-throughs/transmissions.ts';
 
 export interface Lesson {
   /** Lowercase words with hyphens. Part of its address, so it never changes. */
@@ -103,6 +104,8 @@ export interface LessonStep {
    * most two steps have one. If none has, the verdict shows the result that answers the last question.
    */
   readonly recap?: string;
+  /** Nothing runs in it: it shows more of the last step that ran, by that step's reports. `walkThrough` sets this. */
+  readonly isReview?: true;
   /** Whether its result answers the last question. */
   readonly settles?: true;
   /** What a person learns from their own replica while the cards are secret. Gets the first entry that it had. */
@@ -246,6 +249,8 @@ export interface ObservedCluster extends Readonly<Record<LessonRole, ReportedRep
   }[];
   /** Messages for decisions in this step, without heartbeats and elections. */
   readonly messages: number;
+  /** The recorded messages of this cluster. Only a review, and the step before it, have any. */
+  readonly transmissions: () => readonly Transmission[];
   /** By evidence that the presenter has verified. */
   readonly convicted: readonly ReportedReplica[];
   readonly isForked: boolean;

@@ -14,6 +14,7 @@ import { allowedSenders } from '#runtime/room/guard/message-rule.ts';
 import { nameSchema } from '#signaling/rules/names.ts';
 import { agendaSchema, agendaPositionSchema, slideItemSchema } from './agenda.ts';
 import { lessonCommandMessages } from './commands.ts';
+import { messageRecordingSchema } from './walk-throughs/recorded-message.ts';
 import { voteAnswersMax } from '#runtime/hall/content.ts';
 import { sceneReplaySchema, clusterSceneSchema } from '#runtime/hall/cluster-scene.ts';
 
@@ -132,6 +133,8 @@ const runSchema = v.strictObject({
   isLate: v.boolean(),
   votes: list(voteStateSchema, lessonLimits.questionsMax),
   results: list(resultSchema, stepsMax),
+  /** The results of the reviews that are still to come. Only the presenter has them. */
+  reviews: v.exactOptional(list(resultSchema, stepsMax)),
   /** What led to the last result. */
   replay: v.exactOptional(sceneReplaySchema),
 });
@@ -339,6 +342,8 @@ const replicaSchema = v.strictObject({
   ),
   /** Only in a cluster with banks. */
   bankClient: v.exactOptional(bankClientReportSchema),
+  /** Empty unless the step runs, and reviews follow it. */
+  recording: messageRecordingSchema,
   /** Of this step. */
   notes: list(noteSchema, lessonLimits.notesMax),
   messages: count,

@@ -10,6 +10,7 @@ import { isReplicaUp, type Lesson, type ReportedReplica, type ObservedCluster } 
 import { lessonRoles, type ReplicaReport, type LessonRole, type LessonRun } from './messages.ts';
 import { decodeReplicaReport, type LessonStringTable } from './replica-report.ts';
 import type { ReportHistory } from './scenes/report-history.ts';
+import { transmissionsAmong } from './walk-throughs/transmissions.ts';
 import {
   playerActOf,
   clusterStartStep,
@@ -49,6 +50,7 @@ const emptyReport: ReplicaReport = {
   stamps: [],
   decisions: [],
   answers: [],
+  recording: [],
   notes: [],
   messages: 0,
   stalls: 0,
@@ -114,6 +116,11 @@ export function observeCluster(
     stepMs: Math.round(history.stepMs),
     historyOf: historyLookup(collected, by),
     messages: messagesOf(all),
+    transmissions: () =>
+      transmissionsAmong(
+        seats.map(({ role }) => by[role]),
+        strings,
+      ),
     convicted: among(convicted).map(({ role }) => by[role]),
     isForked,
     board: collected.board ?? emptyPrinterBoard,

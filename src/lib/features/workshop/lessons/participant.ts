@@ -34,11 +34,14 @@ import {
   clusterStartStep,
   hasSecretCards,
   isClusterStarting,
+  isReviewed,
+  isStepRunning,
   electsFirstLeader,
   lessonPlayersOf,
   lessonStepOf,
 } from './lesson-run.ts';
 import { StallInjector } from './stall-injector.ts';
+import { MessageRecorder } from './walk-throughs/message-recorder.ts';
 
 /** A bot waits this long with its act, so that people can read what it is going to do. In ms. */
 const readingMs = 3_000;
@@ -77,6 +80,8 @@ export class LessonParticipant {
   /** The command of each answer, as an index into `#strings`. */
   #commands: number[] = [];
   #notes: ReportedProtocolEvent[] = [];
+  /** Only in a lesson with a walk-through, once its replica runs. */
+  #recorder: MessageRecorder | null = null;
   /** How many messages its replica had sent before this step; `null` until people may act. */
   #sentBefore: number | null = null;
   #isPerformed = false;
@@ -148,6 +153,7 @@ export class LessonParticipant {
     if (run.epoch !== before.epoch) {
       this.#answers = [];
       this.#commands = [];
+      this.#recorder = null;
       this.firstEntry = '';
       this.#reload = undefined;
       this.#hasActed = false;
@@ -167,6 +173,7 @@ export class LessonParticipant {
     this.#stalls.tick(this.#stallMs, ms);
     const state = this.#state;
     if (!state) return;
+    this.#startRecording();
     this.#leads = state.summary.role === 'leader';
     const first = state.summary.log.find(({ kind }) => kind === 'command')?.batch.command;
     if (first) this.firstEntry ||= shortCommand(first);
@@ -254,6 +261,15 @@ export class LessonParticipant {
   get #stallMs(): number | null {
     if (this.#run.phase !== 'watch') return null;
     return this.act?.actions.find((one) => 'stallMs' in one)?.stallMs ?? null;
+  }
+
+  /** It begins before the first report on its replica, and so before anybody may act. */
+  #startRecording(): void {
+    if (this.#recorder || !this.#lesson.steps.some(({ isReview }) => isReview)) return;
+    const { protocol } = lessonClusterOf(this.#lesson, this.#run);
+    const recorder = new MessageRecorder(protocol, this.#ids('all'), this.#strings);
+    this.#replica.watchSteps((step) => recorder.add(step));
+    this.#recorder = recorder;
   }
 
   #ids(who: RoleSelector): MemberId[] {
@@ -410,6 +426,7 @@ export class LessonParticipant {
     // A command that waits for the others to press counts as unanswered.
     const isDue = !this.#isPerformed && this.act?.actions.some((one) => 'send' in one);
     const { protocol } = lessonClusterOf(this.#lesson, this.#run);
+    const needsRecording = isStepRunning(this.#run) && isReviewed(this.#lesson, this.#run);
     return {
       ...encodeReplicaReport(state, protocol, this.#strings),
       ...this.#application?.report,
@@ -417,6 +434,7 @@ export class LessonParticipant {
       commands: this.#commands.slice(-lessonLimits.itemsMax),
       firstEntry: this.#strings.numberOf(this.firstEntry),
       notes: this.#notes,
+      recording: needsRecording ? (this.#recorder?.recording ?? []) : [],
       stalls: this.#stalls.count,
       messages: clampReportedCount(this.#sent(state) - (this.#sentBefore ?? Infinity)),
     };

@@ -71,7 +71,16 @@ export function restartInterruptedStep(
 /** What follows the question of `step`. Without a cluster, nothing has to happen, and the last step is the verdict. */
 export function phaseAfterQuestion(lesson: Lesson, step: number): LessonRun['phase'] {
   if (!lessonHasCluster(lesson)) return step + 1 < lesson.steps.length ? 'result' : 'verdict';
-  return lessonStepOf(lesson, { step }).cluster ? 'setup' : 'act';
+  const { cluster, isReview } = lessonStepOf(lesson, { step });
+  if (isReview) return 'result';
+  return cluster ? 'setup' : 'act';
+}
+
+/** If `run` has just reached the result of a review, that moves from its `reviews` to its `results`. */
+export function withReviewResult(run: LessonRun): LessonRun {
+  const { replay: _replay, reviews: [next, ...reviews] = [], ...rest } = run;
+  if (run.phase !== 'result' || next?.step !== run.step) return run;
+  return { ...rest, results: [...run.results, next], reviews };
 }
 
 export function enterLessonStep(lesson: Lesson, run: LessonRun, step: number): LessonRun {

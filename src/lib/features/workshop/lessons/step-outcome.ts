@@ -8,7 +8,13 @@ import {
   type LessonStep,
   type ObservedCluster,
 } from './lesson.ts';
-import { lessonStepOf, memberMentionOf, sortedById, substituteRoles } from './lesson-run.ts';
+import {
+  isReviewed,
+  lessonStepOf,
+  memberMentionOf,
+  sortedById,
+  substituteRoles,
+} from './lesson-run.ts';
 import { outcomeSchema } from './messages.ts';
 import {
   observeCluster,
@@ -50,6 +56,23 @@ export function stepOutcomeOf(
     return senselessOutcome;
   }
 }
+
+/** The same reports for each review that follows their step. */
+export function reviewsAfter(collected: CollectedLessonReports): readonly CollectedLessonReports[] {
+  const { lesson, run } = collected;
+  if (!isReviewed(lesson, run)) return [];
+  const next = { ...collected, run: { ...run, step: run.step + 1 } };
+  return [next, ...reviewsAfter(next)];
+}
+
+/** The outcome of a step that has run. It is unexpected also if one of its reviews would be, so that none of them is shown. */
+export const runOutcomeOf = (
+  collected: CollectedLessonReports,
+  leftOut: MemberId | null,
+): LessonOutcome | null =>
+  reviewsAfter(collected)
+    .map((review) => stepOutcomeOf(review, leftOut))
+    .find((outcome) => outcome?.isExpected === false) ?? stepOutcomeOf(collected, leftOut);
 
 /** Names the players without whose report the step would have another outcome. */
 export function outcomeSourceOf(

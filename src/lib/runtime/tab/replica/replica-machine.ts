@@ -58,6 +58,7 @@ export class ReplicaMachine {
   #frozen = false;
   #device = faultlessDevice;
   #watched: readonly string[] = [];
+  #reportsSteps = false;
   /** The current or last incarnation; 0 before the first start. */
   #incarnation = 0;
   #behaviours: readonly Behaviour[] = [];
@@ -117,6 +118,7 @@ export class ReplicaMachine {
     this.#windows = new FlowWindows();
     this.#pendingLieChanges = 0;
     if (this.#watched.length > 0) this.watch(this.#watched);
+    if (this.#reportsSteps) this.#post({ type: 'reportSteps' });
     this.#post({
       type: 'boot',
       ...this.#options,
@@ -193,6 +195,12 @@ export class ReplicaMachine {
   watch(prefixes: readonly string[]): void {
     this.#watched = prefixes;
     this.#post({ type: 'watch', prefixes });
+  }
+
+  /** It reports each of its steps from now on, also after a restart. That is too slow for a busy cluster. */
+  reportSteps(): void {
+    if (!this.#reportsSteps) this.#post({ type: 'reportSteps' });
+    this.#reportsSteps = true;
   }
 
   step(step: Extract<ToReplicaWorker, { type: 'deliver' | 'expire' }>): void {

@@ -62,7 +62,10 @@ import { createWatchedSandboxLoader } from './watched-sandbox.ts';
 const publishMs = { live: 50, lecture: 100 } as const;
 
 type Boot = Extract<ToReplicaWorker, { type: 'boot' }>;
-type Live = Exclude<ToReplicaWorker, { type: 'boot' | 'traceWanted' | 'traceTaken' | 'watch' }>;
+type Live = Exclude<
+  ToReplicaWorker,
+  { type: 'boot' | 'traceWanted' | 'traceTaken' | 'watch' | 'reportSteps' }
+>;
 
 /** A running replica that has read its disk. */
 interface Running {
@@ -124,6 +127,7 @@ export class ReplicaProcess {
   #waiting = 'null';
   /** The number of writes in the memory of a lying disk that the page knows. */
   #unstoredWrites = 0;
+  #reportsSteps = false;
 
   constructor(platform: Platform, post: (message: FromReplicaWorker) => void) {
     this.#platform = platform;
@@ -153,6 +157,7 @@ export class ReplicaProcess {
     else if (message.type === 'traceWanted') this.#running?.feed.showNow();
     else if (message.type === 'traceTaken') this.#running?.feed.taken();
     else if (message.type === 'watch') this.#storeWatcher.set(message.prefixes);
+    else if (message.type === 'reportSteps') this.#reportsSteps = true;
     else if (this.#running) this.#handle(this.#running, message);
     else this.#early.push(message);
   }
@@ -204,6 +209,8 @@ export class ReplicaProcess {
       trace: (event) => {
         recorder.complete(event);
         feed.add(event);
+        if (this.#reportsSteps)
+          this.#post({ type: 'stepped', event, summary: protocol.summarize(core.state) });
         this.#storeWatcher.afterStep(event.effects);
         this.#noticeEnd(event, service);
         this.#noticeExecuted(protocol.executedAbove?.(core.state, this.#executed) ?? []);

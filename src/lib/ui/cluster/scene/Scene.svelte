@@ -6,6 +6,7 @@
   import { layoutRing, type PlacedSeat } from './layout.ts';
   import Panel from './panels/Panel.svelte';
   import { arePanelsStacked, panelSizeOf, type PanelContext } from './panels/panel-sizes.ts';
+  import { messageFlowIn } from './replica-view.ts';
   import SceneRing from './SceneRing.svelte';
   import { describeScene } from './scene-text.ts';
   import { largest } from './sizes.ts';
@@ -33,12 +34,14 @@
       return { panel, context, size: panelSizeOf(panel, context) };
     });
   const sized = $derived(sizedFor(isBrief ? 'half' : 'wide'));
-  const isStacked = $derived(hasRing || arePanelsStacked(sized.map(({ size }) => size)));
+  const hasFlow = $derived(messageFlowIn(scene) !== undefined);
+  const isStacked = $derived(hasRing || hasFlow || arePanelsStacked(sized.map(({ size }) => size)));
   const columns = $derived(isStacked && sized.length > 0 ? [sized] : sized.map((one) => [one]));
-  /** A panel that has the whole scene may have another form for a phone. Both are drawn, and the styles show one. */
+  /** A diagram, or a panel that has the whole scene, may have another form for a phone. Both are drawn, and the styles show one. */
   const upright = $derived.by(() => {
-    const [one] = hasRing || panels.length > 1 ? [] : sizedFor('phone');
-    return one?.size.width === sized[0]?.size.width ? undefined : one;
+    if (hasRing || (panels.length > 1 && !hasFlow)) return null;
+    const all = sizedFor('phone');
+    return all[0]?.size.width === sized[0]?.size.width ? null : all;
   });
 </script>
 
@@ -65,9 +68,10 @@
       </div>
     {/each}
     {#if upright}
-      {@const { panel, context, size } = upright}
-      <div class="column only-phone" style:--down={size.height}>
-        <Fitted {size}><Panel {panel} {context} /></Fitted>
+      <div class="column only-phone" style:--down={1}>
+        {#each upright as { panel, context, size }, k (k)}
+          <Fitted {size}><Panel {panel} {context} /></Fitted>
+        {/each}
       </div>
     {/if}
   </div>

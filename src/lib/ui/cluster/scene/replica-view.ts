@@ -2,12 +2,35 @@
 import {
   emptyScene,
   type ClusterScene,
+  type SceneFlow,
   type ScenePanel,
   type SceneSeat,
 } from '#runtime/hall/cluster-scene.ts';
+import { describeOwnMessages } from './panels/flow-text.ts';
+
+export const messageFlowIn = ({ panels }: ClusterScene): SceneFlow | undefined =>
+  panels.find((panel) => panel.type === 'flow');
+
+/** The messages of the others fade, and a sentence names its own. */
+function withOwnMessages(scene: ClusterScene, flow: SceneFlow, place: number): ClusterScene {
+  const phases = flow.phases.map((phase) => ({
+    ...phase,
+    arrows: phase.arrows.map(({ isFaint: _isFaint, ...arrow }) =>
+      arrow.from === place || arrow.to === place ? arrow : { ...arrow, isFaint: true as const },
+    ),
+  }));
+  return {
+    ...scene,
+    seats: scene.seats.map((seat, i) => ({ ...seat, isMarked: i === place })),
+    panels: scene.panels.map((panel) => (panel === flow ? { ...flow, phases } : panel)),
+    headline: describeOwnMessages(flow, scene.seats, place),
+  };
+}
 
 /** A replica knows its own state, and whom it takes for the leader. It cannot see who has crashed, is cut off, or lies. */
 export function sceneAsSeenBy(scene: ClusterScene, own: SceneSeat): ClusterScene {
+  const flow = messageFlowIn(scene);
+  if (flow) return withOwnMessages(scene, flow, scene.seats.indexOf(own));
   const leader = own.lead ? own : scene.seats[own.follows ?? -1];
   const seats = scene.seats.map((seat): SceneSeat => {
     const lead = seat === leader ? 'leads' : null;

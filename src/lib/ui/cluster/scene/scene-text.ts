@@ -4,9 +4,11 @@ import type {
   ClusterScene,
   SceneBanks,
   SceneCell,
+  SceneFlow,
   ScenePanel,
   SceneSeat,
 } from '#runtime/hall/cluster-scene.ts';
+import { describeFlowPhases } from './panels/flow-text.ts';
 import { describePrintedPages } from './panels/printed-pages.ts';
 
 const conditionLabels = {
@@ -70,9 +72,34 @@ function describeBanks({ banks, count }: SceneBanks): readonly string[] {
   return count ? [...sentences, `${count.label}: ${cellText(count.sum)}.`] : sentences;
 }
 
+function describeFlow(flow: SceneFlow, seats: readonly SceneSeat[]): readonly string[] {
+  const { carries, roles, rows } = flow;
+  const states = seats.flatMap(({ name }, place) => {
+    const cells = rows.map(
+      ({ label, cells }) => cells[place] && `${label}, ${cellText(cells[place])}`,
+    );
+    const state = joined([roles[place], ...cells], '; ');
+    return state ? `${name}: ${state}.` : [];
+  });
+  const content = joined(
+    carries.map(({ text }) => text),
+    '; ',
+  );
+  return [
+    ...describeFlowPhases(flow, seats),
+    content && `The last messages carry: ${content}.`,
+    ...states,
+  ];
+}
+
 function describePanel(panel: ScenePanel, seats: readonly SceneSeat[]): readonly string[] {
   if (panel.type === 'paper') return describePrintedPages(panel);
   if (panel.type === 'banks') return describeBanks(panel);
+  if (panel.type === 'flow') return describeFlow(panel, seats);
+  if (panel.type === 'chain')
+    return panel.blocks.map(
+      ({ label, cell, link }) => `${joined([label, link])}: ${cellText(cell)}.`,
+    );
   const sentence = (label: string, parts: readonly string[]): string =>
     `${joined([panel.title, label])}: ${parts.join('; ') || 'nothing'}.`;
   switch (panel.type) {

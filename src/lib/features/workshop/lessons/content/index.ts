@@ -6,6 +6,8 @@ import type { LessonRun } from '../messages.ts';
 import { aNewDiskLesson } from './crashes/a-new-disk.ts';
 import { alwaysOpenLesson } from './basics/always-open.ts';
 import { bothSidesLesson } from './basics/both-sides.ts';
+import { copyAndRepairLesson } from './crashes/copy-and-repair.ts';
+import { collectTheVotesLesson } from './byzantine/collect-the-votes.ts';
 import { deadOrSlowLesson } from './basics/dead-or-slow.ts';
 import { emptyDiskLesson } from './crashes/empty-disk.ts';
 import { emptySeatLesson } from './byzantine/empty-seat.ts';
@@ -35,6 +37,7 @@ import { powerCutLesson } from './basics/power-cut.ts';
 import { rollTheDiceLesson } from './basics/roll-the-dice.ts';
 import { threeCustomersLesson } from './practice/three-customers.ts';
 import { threeOfFiveLesson } from './crashes/three-of-five.ts';
+import { trustNobodyLesson } from './byzantine/trust-nobody.ts';
 import { tossForItLesson } from './randomized/toss-for-it.ts';
 import { twoAreLeftLesson } from './crashes/two-are-left.ts';
 import { twoBanksOrderLesson } from './practice/two-banks-order.ts';
@@ -66,16 +69,19 @@ export const lessons: readonly Lesson[] = [
   twoStubbornProposersLesson,
   whatALeaderSavesLesson,
   whoTakesOverLesson,
-  threeOfFiveLesson,
+  copyAndRepairLesson,
   twoAreLeftLesson,
+  threeOfFiveLesson,
   aNewDiskLesson,
   whoseLogLesson,
   emptyDiskLesson,
   oneLiarLesson,
   whomDoYouBelieveLesson,
   findTheLiarLesson,
+  trustNobodyLesson,
   onlyOneSawItLesson,
   twoLedgersLesson,
+  collectTheVotesLesson,
   isItFinalLesson,
   emptySeatLesson,
   whoTalksLesson,

@@ -26,6 +26,7 @@ import {
 import { areRolesSecret, publicSeatOrderOf } from '../roles/secret-roles.ts';
 import { observeCluster, type CollectedLessonReports } from '../observed-cluster.ts';
 import { assertSendable } from '../step-guard.ts';
+import { sceneFlowOf } from './flow.ts';
 import { formatLogEntry, textCell, type StepPanel, type StepPicture } from './step-picture.ts';
 
 interface SeatedReplica {
@@ -88,6 +89,11 @@ function sceneOf(sources: Sources): ClusterScene {
 }
 
 function panelOf(panel: StepPanel, seated: readonly SeatedReplica[]): ScenePanel | [] {
+  if (panel.type === 'flow')
+    return sceneFlowOf(
+      panel,
+      seated.map(({ replica }) => replica),
+    );
   if (panel.type !== 'table') return panel;
   if (seated.length === 0) return [];
   const rows = panel.rows
@@ -124,8 +130,10 @@ function seatsIn(seated: readonly SeatedReplica[], sources: Sources): readonly S
   const { collected, observed, picture, result } = sources;
   const { lesson, run, reports } = collected;
   const { distance, era, facts = [], hasWaits = true } = picture;
-  // Where every decision may have another leader, a crown would tell nothing.
-  const hasLeader = protocolNamed(lessonClusterOf(lesson, run).protocol).terms.stillLeads !== null;
+  // Where every decision may have another leader, a crown would tell nothing. A review shows an earlier moment.
+  const hasLeader =
+    !lessonStepOf(lesson, run).isReview &&
+    protocolNamed(lessonClusterOf(lesson, run).protocol).terms.stillLeads !== null;
   const sides = distance
     ? seated.map(({ replica }) => Number(distance.far.includes(replica)))
     : sideNumbers(seated);

@@ -8,7 +8,10 @@ import type { LessonRecord, LessonRun, Workshop } from '../messages.ts';
 
 const withoutScene = ({ scene: _scene, ...result }: LessonRecord['results'][number]) => result;
 
-function runWithShownScenes(lesson: Lesson, { replay, ...run }: LessonRun): LessonRun {
+function runWithShownScenes(
+  lesson: Lesson,
+  { replay, reviews: _reviews, ...run }: LessonRun,
+): LessonRun {
   const held = run.phase === 'result' ? run.results.at(-1) : undefined;
   const shown = [held, ...recapResultsOf(lesson, run)];
   const results = run.results.map((one) => (shown.includes(one) ? one : withoutScene(one)));

@@ -6,11 +6,13 @@ import { seconds } from '#protocols/shared/contract/words.ts';
 import type {
   SceneCell,
   SceneCellState,
+  SceneFlow,
   ScenePanel,
   SceneTable,
 } from '#runtime/hall/cluster-scene.ts';
 import { memberMentionOf } from '../lesson-run.ts';
 import type { ObservedCluster, ReportedReplica } from '../lesson.ts';
+import type { StepFlow } from './flow.ts';
 
 /**
  * Screens draw it while the step runs, and hold it at the result. So all of it must be true at every moment, also of a
@@ -49,7 +51,7 @@ export interface StepTable extends Omit<SceneTable, 'rows'> {
   readonly rows: readonly SeatRow[];
 }
 
-export type StepPanel = StepTable | Exclude<ScenePanel, SceneTable>;
+export type StepPanel = StepTable | StepFlow | Exclude<ScenePanel, SceneTable | SceneFlow>;
 
 /** A speech bubble at a seat. */
 export interface SeatFact {

@@ -4,6 +4,8 @@
   import Cell from '../Cell.svelte';
   import Banks from './Banks.svelte';
   import Bars from './Bars.svelte';
+  import Chain from './Chain.svelte';
+  import Flow from './Flow.svelte';
   import { areBanksStacked, withShortNames, type PanelContext } from './panel-sizes.ts';
   import PrintedPages from './PrintedPages.svelte';
   import SeatTable from './SeatTable.svelte';
@@ -27,6 +29,8 @@
 {:else if panel.type === 'tally'}<Tally tally={withShortNames(panel, context.scene)} />
 {:else if panel.type === 'timeline'}<Timeline timeline={panel} />
 {:else if panel.type === 'banks'}<Banks {panel} isStacked={areBanksStacked(panel, context)} />
+{:else if panel.type === 'flow'}<Flow flow={panel} {context} />
+{:else if panel.type === 'chain'}<Chain chain={panel} />
 {:else if panel.type === 'bars'}<Bars chart={panel} />
 {:else}<PrintedPages paper={panel} />{/if}
 

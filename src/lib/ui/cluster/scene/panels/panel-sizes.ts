@@ -4,6 +4,7 @@ import type {
   SceneBanks,
   SceneBars,
   SceneCell,
+  SceneFlow,
   ScenePanel,
   ScenePrintout,
   SceneTable,
@@ -26,6 +27,7 @@ import {
   type FittedSize,
 } from '../sizes.ts';
 import type { Size } from '#ui/cluster/stage/ring/geometry.ts';
+import { chainSizeOf, layoutFlow, type FlowLayout } from './flow-layout.ts';
 import { layoutPaper } from './printed-pages.ts';
 
 /** What a panel needs to know of the scene around it. */
@@ -253,6 +255,9 @@ export function arePanelsStacked(sizes: readonly Size[]): boolean {
   return typeOf(largest(widths), sum(heights)) > 1.2 * typeOf(sum(widths), largest(heights));
 }
 
+export const flowLayoutIn = (flow: SceneFlow, { scene, room }: PanelContext): FlowLayout =>
+  layoutFlow(flow, scene.seats, room === 'phone' ? 'down' : 'across');
+
 export function panelSizeOf(panel: ScenePanel, context: PanelContext): FittedSize {
   switch (panel.type) {
     case 'table':
@@ -263,6 +268,10 @@ export function panelSizeOf(panel: ScenePanel, context: PanelContext): FittedSiz
       return timelineSizeOf(panel);
     case 'banks':
       return banksSizeOf(panel, context);
+    case 'flow':
+      return flowLayoutIn(panel, context);
+    case 'chain':
+      return chainSizeOf(panel);
     case 'bars':
       return barsSizeOf(panel);
     case 'paper':

@@ -1,91 +1,138 @@
-import { list } from '#protocols/shared/contract/words.ts';
-import {
-  allHaveLunch,
-  writeLunchAct,
-  unexpectedOutcome,
-  type Lesson,
-  type ObservedCluster,
-} from '../../lesson.ts';
-import { tallyPanel } from '../../scenes/charts.ts';
-import { markedCell, textCell, valueCell, type StepPicture } from '../../scenes/step-picture.ts';
+import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
+import { allHaveLunch, writeLunchAct, type Lesson, type ObservedCluster } from '../../lesson.ts';
+import { textCell, valueCell, type StepPanel } from '../../scenes/step-picture.ts';
+import { blockRow, blockStageCell } from '../../walk-throughs/hotstuff-block.ts';
+import { messagesWith, votesAt, type Transmission } from '../../walk-throughs/transmissions.ts';
+import { quorumRow, rolesWith, walkThrough } from '../../walk-throughs/walk-through.ts';
 
-/** What a block is after one, two and three certificates. */
-const stages = [
-  { ...valueCell('pizza', 'open'), note: 'prepared' },
-  { ...valueCell('pizza', 'locked'), note: 'locked' },
-  markedCell({ ...valueCell('pizza', 'done'), note: 'committed' }),
-];
+/** The block with pizza, and the three that the next views put on it (§5 of the paper). */
+function findChain({ seats, transmissions }: ObservedCluster) {
+  const all = transmissions();
+  const received = messagesWith(all, { name: 'PROPOSAL', hasArrived: true }).filter(
+    ({ from, to }) => from !== to,
+  );
+  const first = received.find(({ values }) => values.includes('pizza'));
+  if (!first) return null;
+  const childOf = (parent: Transmission | undefined) =>
+    parent && messagesWith(received, { term: parent.term + 1, earlierTerm: parent.term })[0];
+  const second = childOf(first);
+  const third = childOf(second);
+  const fourth = childOf(third);
+  if (!second || !third || !fourth) return null;
+  const blocks = [first, second, third, fourth] as const;
+  const proposalsOf = ({ term, from }: Transmission) =>
+    messagesWith(all, { name: 'PROPOSAL', term, from });
+  const votesBefore = ({ term }: Transmission) =>
+    messagesWith(all, { name: 'VOTE', term: term - 1 });
+  const phases = blocks.flatMap((block) => [
+    ...(block === first ? [] : [{ name: 'VOTE', messages: votesBefore(block) }]),
+    { name: 'PROPOSAL', messages: proposalsOf(block) },
+  ]);
+  return { phases, seats, blocks, proposalsOf, votesBefore };
+}
+type Chain = NonNullable<ReturnType<typeof findChain>>;
+const chain = walkThrough(findChain);
 
-/** The first three views in a row that have a certificate. Until there are three: the newest ones without a gap. */
-function certifiedInARow({ events }: ObservedCluster): readonly number[] {
-  const views = [...new Set(events('certified').map(({ number }) => number))].sort((a, b) => a - b);
-  let run: readonly number[] = [];
-  for (const view of views) {
-    if (run.length < stages.length) run = run.at(-1) === view - 1 ? [...run, view] : [view];
-  }
-  return run;
+/** The blocks up to `newest`, as a replica has them that has just received it. */
+function chainPanel({ blocks }: Chain, newest: Transmission): StepPanel {
+  const state = newest.receiverState;
+  const shown = blocks.slice(0, blocks.indexOf(newest) + 1).map((block) => {
+    const stage = state ? blockStageCell(block, state) : textCell('');
+    const [value] = block.values;
+    const cell = value ? valueCell(value, stage.state) : textCell('empty', stage.state);
+    return { label: `view ${block.term}`, cell: { ...cell, note: stage.text }, link: 'QC' };
+  });
+  return { type: 'chain', blocks: shown };
 }
 
-function certificatesAboveBlock(observed: ObservedCluster): StepPicture {
-  const views = certifiedInARow(observed);
-  const isCommitted = observed.all.some((one) => allHaveLunch([one], 'pizza'));
-  const empty = textCell('', 'missing');
-  const certificates = stages.map((_, i) =>
-    i < views.length ? { ...textCell('certificate', 'done'), note: `view ${views[i]}` } : empty,
+const afterBlock = (place: 0 | 1 | 2 | 3) => (run: Chain) => {
+  const { blocks, seats } = run;
+  const block = blocks[place];
+  const { term, earlierTerm, signatures, from: leader } = block;
+  const content =
+    place === 0
+      ? valueCell('pizza')
+      : textCell(`QC, view ${earlierTerm}: ${signatures} votes`, 'done');
+  const votes = quorumRow('votes', { needed: byzantineQuorum(seats), of: seats }, (one) =>
+    one === leader ? votesAt(run.votesBefore(block), one) : null,
   );
-  const block = stages.map((cell, i) =>
-    i < views.length && (cell.state !== 'done' || isCommitted) ? cell : empty,
-  );
-  const rows = [
-    { label: 'Rounds of votes', cells: certificates },
-    { label: 'The block after each', cells: block },
-  ];
-  return { panels: [tallyPanel('', rows)] };
-}
+  return {
+    carries: [textCell(`block of view ${term}`), content],
+    roleOf: rolesWith(leader, 'leader'),
+    rows: [...(place === 0 ? [] : [votes]), blockRow(blocks[0], run.proposalsOf(block))],
+    below: chainPanel(run, block),
+  };
+};
 
 export const isItFinalLesson: Lesson = {
   id: 'is-it-final',
   title: 'Is it committed yet?',
-  subject: 'Quorum certificates',
+  subject: 'Chained HotStuff',
   chapter: 9,
-  minutes: 6,
-  goal: 'Follow one block of HotStuff until it is committed.',
-  assumes: ['one-liar'],
+  minutes: 8,
+  goal: 'Follow one block along the chain of HotStuff, until it is committed.',
+  assumes: ['collect-the-votes'],
   notes: {
     belief: 'A certificate is a decision.',
     talk: 'Who knows of a certificate at the moment when it is formed? What if that replica crashes?',
+    caveat:
+      'The paper calls both messages GENERIC. The later blocks are empty only because nobody else writes: under load, each view commits one block.',
   },
   steps: [
     {
       title: 'Write',
       cluster: { protocol: 'hotstuff', seats: 4, profile: 'lecture' },
-      ask: {
-        given:
-          'A leader puts pizza into a block. Three of four replicas vote for it: their votes are a certificate.',
-        text: 'Does one certificate commit the block?',
-        answers: [
-          'No. It takes more of them.',
-          'Yes. A quorum has voted for it.',
-          'Only for the leader.',
-        ],
-        right: 0,
-        why: 'At first only one replica knows the certificate. Another block could still win, until a quorum holds a lock on this one.',
-      },
-      caption:
-        'In each view, a new leader adds a block, and the replicas vote for the whole chain.',
+      caption: 'In chained HotStuff, a view has only one round of votes. We record all messages.',
       acts: [writeLunchAct('A', 'pizza')],
-      show: certificatesAboveBlock,
-      waits: 'pizza to be committed',
-      until: ({ all }) => allHaveLunch(all, 'pizza'),
-      settles: true,
-      result: (observed) => {
-        const views = certifiedInARow(observed);
-        return views.length < stages.length
-          ? unexpectedOutcome('The replicas reported no three certificates in a row.')
-          : `It took three certificates in a row to commit pizza: those of views ${list(views.map(String))}.`;
-      },
+      waits: 'all copies',
+      until: (observed) => allHaveLunch(observed.all, 'pizza') && chain.isRecorded(observed),
     },
+    chain.review({
+      title: 'Propose',
+      adds: [0],
+      show: afterBlock(0),
+      result: ({ blocks: [block] }) =>
+        `Look back. As the leader of view ${block.term}, ${block.from?.name} sent a PROPOSAL: a new block, with pizza in it.`,
+    }),
+    chain.review({
+      title: 'One QC',
+      ask: {
+        given: 'The replicas vote for this block. The next view has another leader.',
+        text: 'Who collects the votes?',
+        answers: ['The block’s proposer.', 'The next leader.', 'Every replica for itself.'],
+        right: 1,
+        why: 'The next leader needs the QC for its own block. So a change of the leader costs no further message.',
+      },
+      adds: [1, 2],
+      settles: true,
+      show: afterBlock(1),
+      result: ({ blocks }) =>
+        `The votes went to the next leader. ${blocks[1].from?.name} sent a PROPOSAL whose block contains their QC. That links the blocks, and pizza is now prepared.`,
+    }),
+    chain.review({
+      title: 'Two QCs',
+      ask: {
+        given: 'The next votes are for the second block, which has no command.',
+        text: 'What do they do for pizza?',
+        answers: ['They lock it.', 'They commit it.', 'Nothing: it is another block.'],
+        right: 0,
+        why: 'A vote for a block is also a vote for its ancestors. A replica may be the only one with this lock, so it cannot commit yet.',
+      },
+      adds: [3, 4],
+      settles: true,
+      show: afterBlock(2),
+      result: ({ blocks }) =>
+        `${blocks[2].from?.name} sent a PROPOSAL with a second QC, and pizza is now locked. A replica refuses any chain without it, unless that has a newer QC.`,
+    }),
+    chain.review({
+      title: 'Commit',
+      adds: [5, 6],
+      recap: 'The chain of HotStuff',
+      show: afterBlock(3),
+      result: ({ blocks }) =>
+        `${blocks[3].from?.name} sent a PROPOSAL with a third QC: a quorum is locked. The three views follow each other without a gap, so pizza is now committed.`,
+    }),
   ],
   verdict:
-    'In HotStuff, the first certificate prepares a block, the second locks it, and the third commits it. Their views must follow each other without a gap.',
+    'One round of votes serves three blocks. Its QC prepares one, locks its parent, and commits its grandparent, if their views have no gap.',
 };

@@ -1,42 +1,84 @@
 import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
 import {
-  roleAct,
   allHaveLunch,
+  asSimultaneousAct,
   crashAction,
   healAction,
   isReplicaUp,
   putAction,
-  asSimultaneousAct,
+  roleAct,
   unexpectedOutcome,
   type Lesson,
   type ObservedCluster,
 } from '../../lesson.ts';
-import { markedCell, textCell, type SeatRow, type StepPicture } from '../../scenes/step-picture.ts';
-import { logSeatRows, logsTable, seatTable } from '../../scenes/tables.ts';
-import { votesHeldBy } from '../../scenes/votes.ts';
+import { textCell, valueCell, type SeatRow } from '../../scenes/step-picture.ts';
+import { commitsRow, findSlotRun, slotFields, slotRow } from '../../walk-throughs/pbft-slot.ts';
+import {
+  messagesWith,
+  sendersOf,
+  votesAt,
+  type Transmission,
+} from '../../walk-throughs/transmissions.ts';
+import {
+  namesOfReplicas,
+  quorumRow,
+  rolesWith,
+  walkThrough,
+} from '../../walk-throughs/walk-through.ts';
 
-/** Under each replica: the commits that it has, up to a quorum, and then its slot. */
-function commitsAboveSlot(observed: ObservedCluster): StepPicture {
-  const needed = byzantineQuorum(observed.seats);
-  const commits = Array.from({ length: needed }, (_, i): SeatRow => ({
-    label: `vote ${i + 1}`,
-    cellOf: (one) => {
-      const vote = votesHeldBy(observed, one)[i];
-      return vote ? textCell(vote.sender.name) : textCell('', 'missing');
+function findFirstView(observed: ObservedCluster) {
+  const slot = findSlotRun(observed, 0);
+  if (!slot) return null;
+  const phases = [
+    { name: 'PRE-PREPARE', messages: slot.proposals },
+    { name: 'PREPARE', messages: slot.prepares },
+    { name: 'COMMIT', messages: slot.commits },
+  ];
+  return { ...slot, phases, observed };
+}
+const firstView = walkThrough(findFirstView);
+
+/** The change to the view in which the others have committed slot 1 (§4.4). */
+function findViewChange(observed: ObservedCluster) {
+  const { L, A, B, C } = observed;
+  const view = A.terms[0] ?? 0;
+  const slot = view > 0 ? findSlotRun(observed, view) : null;
+  const primary = [L, A, B, C][view % observed.seats];
+  const newView = slot?.proposals.find(({ from }) => from === primary);
+  if (!slot || !primary || !newView) return null;
+  const viewChanges = messagesWith(observed.transmissions(), { name: 'VIEW-CHANGE', term: view });
+  const phases = [
+    { name: 'VIEW-CHANGE', messages: viewChanges },
+    // A backup passes it on to one that still asks for it.
+    {
+      name: 'NEW-VIEW',
+      messages: slot.proposals,
+      isAside: ({ from }: Transmission) => from !== primary,
     },
-  }));
-  const slots = logSeatRows(observed, { place: 'slot', rowsMax: 1 }).map((row): SeatRow => ({
-    ...row,
-    cellOf: (one) => {
-      const cell = row.cellOf(one);
-      return cell && markedCell(cell, cell.state === 'done');
-    },
-  }));
+    { name: 'PREPARE', messages: slot.prepares },
+    { name: 'COMMIT', messages: slot.commits },
+  ];
   return {
-    hasWaits: false,
-    panels: [seatTable(`${needed} votes needed`, [...commits, ...slots], logsTable(observed).key)],
+    ...slot,
+    phases,
+    primary,
+    newView,
+    viewChanges,
+    roleOf: rolesWith(primary, 'primary', 'backup'),
   };
 }
+const viewChange = walkThrough(findViewChange);
+
+const proofsRow = (viewChanges: readonly Transmission[], { digest }: Transmission): SeatRow => ({
+  label: 'has prepared',
+  cellOf(from) {
+    const [sent] = messagesWith(viewChanges, { from });
+    if (!sent) return null;
+    return sent.index === 1 && sent.digest === digest
+      ? valueCell('pizza')
+      : textCell('nothing', 'missing');
+  },
+});
 
 export const onlyOneSawItLesson: Lesson = {
   id: 'only-one-saw-it',
@@ -44,17 +86,17 @@ export const onlyOneSawItLesson: Lesson = {
   subject: 'View change in PBFT',
   chapter: 8,
   minutes: 10,
-  goal: 'Follow a view change of PBFT after only one replica has committed a command.',
-  assumes: ['one-liar'],
+  goal: 'Follow each message of a view change in PBFT, after only one replica has committed a command.',
+  assumes: ['trust-nobody'],
   notes: {
     belief: 'Once a command is prepared, a replica could execute it.',
-    talk: 'Suppose that only one replica had prepared pizza, and executed it at once. What could the next primary know?',
+    talk: 'The new primary may lie too. What do the backups check in its NEW-VIEW? Why does a replica join a view change when f + 1 others ask for it?',
   },
   steps: [
     {
-      title: 'Execute',
+      title: 'Write',
       cluster: { protocol: 'pbft', seats: 4, profile: 'lecture' },
-      caption: 'A replica that has prepared a slot sends a second vote, to commit it.',
+      caption: 'Four replicas run PBFT. {L} is the primary of view 0.',
       acts: [
         roleAct('C', 'Stop sending', { links: 'all', cut: 'out' }),
         asSimultaneousAct(
@@ -66,49 +108,117 @@ export const onlyOneSawItLesson: Lesson = {
           ),
         ),
       ],
-      show: commitsAboveSlot,
       waits: 'somebody to execute pizza',
-      until: (observed) =>
-        allHaveLunch([observed.C], 'pizza') &&
-        [observed.A, observed.B].every((one) => votesHeldBy(observed, one).length >= 2) &&
-        observed.stillSeconds >= 1,
-      recap: 'One commits',
-      result: ({ L, A, B }) =>
+      until: (observed) => {
+        const { A, B, C, stillSeconds } = observed;
+        const commits = findFirstView(observed)?.commits ?? [];
+        return (
+          allHaveLunch([C], 'pizza') &&
+          [A, B].every((one) => votesAt(commits, one) >= 2) &&
+          stillSeconds >= 1
+        );
+      },
+    },
+    firstView.review({
+      title: 'Stuck',
+      adds: [2],
+      show: (run) => ({
+        carries: slotFields(run),
+        roleOf: rolesWith(run.observed.L, 'primary', 'backup'),
+        rows: [commitsRow(run), slotRow(run, 'commits')],
+      }),
+      result: ({ observed: { L, A, B } }) =>
         [L, A, B].some(({ committed }) => committed > 0)
           ? unexpectedOutcome('Others have committed pizza too.')
-          : 'Only {C} has committed pizza. {A} and {B} have only two of the three votes that they need.',
-    },
+          : 'Only {C} counted 3 COMMITs for slot 1, and committed pizza. {A} and {B} counted 2 COMMITs: they are prepared, and wait.',
+    }),
     {
       title: 'Crash',
-      ask: {
-        given: '{C} will crash. Nobody else knows that it has committed pizza in slot 1.',
-        text: 'What will the next primary put there?',
-        answers: ['A command of its own choice.', 'Nothing at all.', 'Pizza, as before.'],
-        right: 2,
-        why: '{C} committed pizza only after a quorum had prepared it. So every new primary hears of pizza from one of them.',
-      },
+      caption: 'A backup whose command waits too long gives up on the primary.',
       acts: [roleAct('C', 'Crash', crashAction)],
-      show: commitsAboveSlot,
-      waits: 'a view change',
+      waits: 'the timers to run out',
       until: ({ A, B, C }) => !isReplicaUp(C) && A.term > 0 && B.term > 0,
     },
     {
-      title: 'New view',
-      caption: 'A new primary begins a new view. That needs three replicas.',
+      title: 'Heal',
+      ask: {
+        given: 'Only {C} knew of the commit. The others will write to the next primary.',
+        text: 'What must they tell it?',
+        answers: [
+          'What they have committed.',
+          'Only that they are alive.',
+          'What they have prepared.',
+        ],
+        right: 2,
+        why: 'They have committed nothing. But {C} committed only after a quorum had prepared, and any 2f + 1 VIEW-CHANGEs include an honest member of it.',
+      },
+      caption: 'A new view needs three replicas.',
       acts: [roleAct('L', 'Heal the links', healAction)],
-      show: (observed) => ({
-        panels: [logsTable(observed, { place: 'slot', era: 'view', mark: ['pizza'], rowsMax: 1 })],
-      }),
-      waits: 'slot 1 to be committed',
-      until: ({ L, A, B }) => [L, A, B].every(({ committed }) => committed > 0),
-      settles: true,
-      recap: 'The others follow',
-      result: ({ A }) =>
-        A.log[0]?.includes('pizza')
-          ? `{C} has crashed. In view ${A.terms[0]}, {L}, {A} and {B} have committed pizza in the same slot.`
-          : unexpectedOutcome('Slot 1 has another command.'),
+      waits: 'a new view',
+      until: (observed) => {
+        const { L, A, B } = observed;
+        return [L, A, B].every(({ committed }) => committed > 0) && viewChange.isRecorded(observed);
+      },
     },
+    viewChange.review({
+      title: 'Give up',
+      adds: [0],
+      settles: true,
+      show: ({ view, seats, primary, viewChanges, newView, roleOf }) => ({
+        carries: [
+          `view ${view}`,
+          `checkpoint ${viewChanges[0]?.commit ?? 0}`,
+          'proofs of prepared slots',
+          'signature',
+        ].map((text) => textCell(text)),
+        roleOf,
+        rows: [
+          proofsRow(viewChanges, newView),
+          quorumRow('senders', { needed: byzantineQuorum(seats), of: seats }, (one) =>
+            one === primary ? votesAt(viewChanges, one) : null,
+          ),
+        ],
+      }),
+      result: ({ viewChanges, primary }) =>
+        `${namesOfReplicas(sendersOf(viewChanges))} sent VIEW-CHANGE. It proves what its sender has prepared since the last checkpoint, a state that a quorum has confirmed. ${primary.name} is next in turn.`,
+    }),
+    viewChange.review({
+      title: 'New view',
+      ask: {
+        given: 'The next primary has three VIEW-CHANGEs. None shows a commit.',
+        text: 'What does it propose for slot 1?',
+        answers: ['A command of its own choice.', 'Pizza, as before.', 'Nothing at all.'],
+        right: 1,
+        why: 'A prepared command may be committed somewhere. If several were prepared, that of the highest view wins. Only a slot with none stays empty.',
+      },
+      adds: [1],
+      settles: true,
+      show: (run) => ({
+        carries: [
+          `view ${run.view}`,
+          `${run.newView.signatures} VIEW-CHANGEs`,
+          'PRE-PREPARE: slot 1, pizza',
+          'signature',
+        ].map((text) => textCell(text)),
+        roleOf: run.roleOf,
+        rows: [proofsRow(run.viewChanges, run.newView), slotRow(run, 'proposals')],
+      }),
+      result: ({ primary }) =>
+        `${primary.name} sent NEW-VIEW, which proposes pizza again. It contains the VIEW-CHANGEs, so each backup can check that the primary had no other choice.`,
+    }),
+    viewChange.review({
+      title: 'Agree',
+      adds: [2, 3],
+      recap: 'A view change',
+      show: (run) => ({
+        carries: slotFields(run),
+        roleOf: run.roleOf,
+        rows: [commitsRow(run), slotRow(run, 'commits')],
+      }),
+      result: ({ view, commits }) =>
+        `View ${view} went on as usual. After the PREPAREs, ${namesOfReplicas(sendersOf(commits))} sent COMMIT. They have pizza in the same slot as {C}.`,
+    }),
   ],
   verdict:
-    'This is what the second vote is for: whatever one replica commits, the next primary must propose again.',
+    'This is what COMMIT is for: whatever one replica commits, a quorum has prepared. So the next primary learns of it, and must propose it again.',
 };

@@ -1,38 +1,108 @@
+import { majority } from '#protocols/shared/contract/quorum.ts';
 import {
-  roleAct,
   crashAction,
+  hasNewLeader,
   isReplicaUp,
   restartAction,
+  roleAct,
   unexpectedOutcome,
   type Lesson,
   type ObservedCluster,
   type ReportedReplica,
 } from '../../lesson.ts';
-import { memberMentionOf } from '../../lesson-run.ts';
 import { tallyPanel } from '../../scenes/charts.ts';
-import { majorityRow } from '../../scenes/quorums.ts';
-import { markedCell, textCell, type StepPicture } from '../../scenes/step-picture.ts';
+import { markedCell, textCell, type SeatRow, type StepPicture } from '../../scenes/step-picture.ts';
+import {
+  messagesWith,
+  sendersOf,
+  stateAfter,
+  type Transmission,
+} from '../../walk-throughs/transmissions.ts';
+import {
+  namesOfReplicas,
+  otherMessagesOutcome,
+  quorumRow,
+  rolesWith,
+  walkThrough,
+} from '../../walk-throughs/walk-through.ts';
 
-/** Those whose votes have made the leader in this step. */
-function votersOf({ all, leader }: ObservedCluster): readonly ReportedReplica[] {
-  const ids = leader?.notes.findLast(({ note }) => note === 'becameLeader')?.ids ?? [];
-  return all.filter(({ name }) => ids.some((id) => memberMentionOf(id) === name));
-}
-
-function election(observed: ObservedCluster): StepPicture {
-  const { all, leader, seats } = observed;
-  const voters = votersOf(observed);
-  const label = `Votes for ${voters.length > 0 ? leader?.name : 'a new leader'}`;
-  const others = voters.filter((one) => one !== leader);
-  const row = majorityRow(label, all, (one) => voters.includes(one), seats);
-  // In a larger ring, words would make everything small.
-  const hasWords = seats <= 5;
-  const cells = row.cells.map((cell) => (hasWords ? cell : textCell('', cell.state)));
+/** The last heartbeats of L, and the election that has made the next leader (§5.2). */
+function findElection({ L, all, leader, seats, transmissions }: ObservedCluster) {
+  if (!leader || leader === L) return null;
+  const messages = transmissions();
+  const { term } = leader;
+  const heartbeats = messagesWith(messages, {
+    name: 'AppendEntries',
+    from: L,
+    term: L.term,
+  }).filter(({ values }) => values.length === 0);
+  const requests = messagesWith(messages, { name: 'RequestVote', term });
+  const responses = messagesWith(messages, { name: 'RequestVoteResponse', term });
+  const [request] = messagesWith(requests, { from: leader });
+  if (!request) return null;
+  const appends = messagesWith(messages, {
+    name: 'AppendEntries',
+    from: leader,
+    term,
+    index: request.index,
+  });
+  const candidates = sendersOf(requests);
+  const voteOf = (one: ReportedReplica) =>
+    candidates.includes(one)
+      ? one
+      : messagesWith(responses, { from: one, isRefusal: false })[0]?.to;
+  const votesFor = (one: ReportedReplica): number =>
+    all.filter((voter) => voteOf(voter) === one).length;
+  const phases = [
+    { name: 'Heartbeat', messages: heartbeats },
+    {
+      name: 'RequestVote',
+      messages: requests,
+      isAside: ({ from }: Transmission) => from !== leader,
+    },
+    { name: 'Response', messages: responses, isAside: ({ to }: Transmission) => to !== leader },
+    { name: 'AppendEntries', messages: appends },
+  ];
   return {
-    arrows: leader ? others.map((one) => [one, leader, textCell(hasWords ? 'vote' : '')]) : [],
-    panels: [tallyPanel('', [{ ...row, cells }])],
+    phases,
+    L,
+    leader,
+    seats,
+    term,
+    request,
+    candidates,
+    voteOf,
+    votesFor,
+    heartbeats,
+    requests,
+    appends,
   };
 }
+type Election = NonNullable<ReturnType<typeof findElection>>;
+const election = walkThrough(findElection);
+
+const termRow = (messages: readonly Transmission[]): SeatRow => ({
+  label: 'term',
+  cellOf(one) {
+    const state = stateAfter(messages, one);
+    return state ? textCell(`${state.term}`) : null;
+  },
+});
+
+/** The timer of each replica that has got one of these messages. */
+const timerRow = (messages: readonly Transmission[]): SeatRow => ({
+  label: 'timer',
+  cellOf: (to) =>
+    messagesWith(messages, { to, hasArrived: true }).length > 0 ? textCell('reset') : null,
+});
+
+const votesRow = ({ seats, candidates }: Election, countAt: Election['votesFor']): SeatRow =>
+  quorumRow('votes', { needed: majority(seats), of: seats }, (one) =>
+    candidates.includes(one) ? countAt(one) : null,
+  );
+
+const roleInElection = ({ candidates }: Election, one: ReportedReplica): string =>
+  rolesWith(one, candidates.includes(one) ? 'candidate' : 'follower')(one);
 
 /** What L was before its crash, and what it is now. */
 function comeback({ L, leader, historyOf, names }: ObservedCluster): StepPicture {
@@ -66,39 +136,107 @@ export const whoTakesOverLesson: Lesson = {
   title: 'Who takes over?',
   subject: 'Leader election',
   chapter: 5,
-  minutes: 5,
-  goal: 'See what a cluster does when its leader crashes, and when it comes back.',
+  minutes: 7,
+  goal: 'Crash the leader of Raft, and follow each message until there is a new one.',
   assumes: [],
   notes: {
     belief: 'There is a second in command, and the old leader gets its place back.',
     talk: 'Why does each timer have a random length? Why can a term never have two leaders?',
+    caveat:
+      'The diagram has the term that found a leader. It leaves out the pre-vote, in which a replica first asks whether it could win: Ongaro’s dissertation adds that to the paper.',
   },
   steps: [
     {
       title: 'Crash',
-      cluster: { protocol: 'raft', seats: 5, seatsMax: 9, profile: 'lecture' },
+      cluster: { protocol: 'raft', seats: 5, profile: 'lecture' },
       ask: {
         given:
-          'Several replicas must agree on one list. Their leader tells them what to write. The leader is {L}, and it will crash.',
-        text: 'Who takes over?',
-        answers: [
-          'A deputy that {L} has chosen.',
-          'Nobody, until {L} is back.',
-          'Whoever wins an election.',
-        ],
+          'Five replicas keep one list. Their leader, {L}, tells them what to write. It will crash.',
+        text: 'How do the others notice?',
+        answers: ['{L} sends a last warning.', 'A server tells them.', 'They hear nothing.'],
         right: 2,
-        why: 'There is no deputy. When a replica’s timer runs out, it asks the others for their votes. If nobody gets a majority, they try again.',
+        why: 'A crashed replica sends nothing, and no server watches it. Silence is the only sign.',
       },
-      caption: 'Each follower has a timer. Whose runs out first?',
       acts: [roleAct('L', 'Crash', crashAction)],
       waits: 'a new leader',
-      until: ({ L, leader }) => !isReplicaUp(L) && leader !== undefined,
-      settles: true,
-      recap: 'A majority elects',
-      show: election,
-      result: (observed) =>
-        `{L} has crashed. ${observed.leader?.name} leads now, with ${votersOf(observed).length} of ${observed.seats} votes. That is a majority: more than half.`,
+      until: (observed) =>
+        !isReplicaUp(observed.L) && hasNewLeader(observed) && election.isRecorded(observed),
     },
+    election.review({
+      title: 'Before',
+      adds: [0],
+      settles: true,
+      show: ({ L, heartbeats }) => ({
+        carries: [textCell(`term ${L.term}`), textCell('no entries')],
+        roleOf: (one) => (one === L ? 'leader' : 'follower'),
+        rows: [termRow(heartbeats), timerRow(heartbeats)],
+      }),
+      result: ({ L }) =>
+        `Look back. As the leader of term ${L.term}, {L} sent a heartbeat every second. It reset each follower’s timer. The crash ended that.`,
+    }),
+    election.review({
+      title: 'Timeout',
+      adds: [1],
+      show: (run) => ({
+        carries: [
+          textCell(`term ${run.term}`),
+          textCell(`lastLogIndex ${run.request.index}`),
+          textCell(`lastLogTerm ${run.request.earlierTerm}`),
+        ],
+        roleOf: (one) => roleInElection(run, one),
+        rows: [termRow(run.requests), votesRow(run, () => 1)],
+      }),
+      result: ({ leader, term, candidates }) => {
+        const rivals = namesOfReplicas(candidates.filter((one) => one !== leader));
+        return `Each timer has a random length. That of ${leader.name} ran out. So ${leader.name} sent RequestVote for term ${term}, and voted for itself.${rivals && ` So did ${rivals}.`}`;
+      },
+    }),
+    election.review({
+      title: 'Votes',
+      ask: {
+        given: 'RequestVote says where the candidate’s log ends. All logs are equal here.',
+        text: 'Who gets a follower’s vote?',
+        answers: [
+          'Every candidate that asks.',
+          'Only the first one that asks.',
+          'The oldest replica.',
+        ],
+        right: 1,
+        why: 'A replica votes once in each term. Any two majorities share a replica, so two candidates cannot both win.',
+      },
+      adds: [2],
+      settles: true,
+      show: (run) => ({
+        carries: [textCell(`term ${run.term}`), textCell('voteGranted: yes or no')],
+        roleOf: (one) => (one === run.leader ? 'leader' : roleInElection(run, one)),
+        rows: [
+          {
+            label: 'voted for',
+            cellOf(one) {
+              const vote = run.voteOf(one);
+              return vote ? textCell(vote.name) : null;
+            },
+          },
+          votesRow(run, run.votesFor),
+        ],
+      }),
+      result: ({ leader, votesFor, seats }) =>
+        votesFor(leader) >= majority(seats)
+          ? `A replica votes once in each term. ${leader.name} counted ${votesFor(leader)} votes. That is a majority, more than half, and makes it the leader.`
+          : otherMessagesOutcome,
+    }),
+    election.review({
+      title: 'Lead',
+      adds: [3],
+      recap: 'An election in Raft',
+      show: ({ leader, term, appends }) => ({
+        carries: [textCell(`term ${term}`)],
+        roleOf: rolesWith(leader, 'leader', 'follower'),
+        rows: [termRow(appends), timerRow(appends)],
+      }),
+      result: ({ leader }) =>
+        `At once, ${leader.name} sent AppendEntries. It tells the others who has won, and resets their timers. Without entries, this message is the heartbeat.`,
+    }),
     {
       title: 'Come back',
       ask: {
@@ -112,7 +250,6 @@ export const whoTakesOverLesson: Lesson = {
       caption: 'The number in each circle is its term.',
       acts: [roleAct('L', 'Restart', restartAction)],
       show: comeback,
-      recap: 'The higher term wins',
       waits: '{L} to hear from the others',
       until: ({ L, leader }) => isReplicaUp(L) && L.follows !== null && L.term === leader?.term,
       settles: true,

@@ -38,6 +38,7 @@ import {
   voteRoundOf,
   voteStateOf,
 } from '#features/workshop/lessons/lesson-run.ts';
+import type { SummarizedStep } from '#runtime/host/trace.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
 import { timerExpiryActions, scriptActionsOf } from '#ui/screens/alone/script-actions.ts';
@@ -92,6 +93,8 @@ export class SimulatedLesson {
   #planned: ScriptStep[] = [];
   /** Each returns whether its command has been answered. */
   readonly #waiting = new Set<() => boolean>();
+  /** By machine. */
+  readonly #stepListeners = new Map<number, (step: SummarizedStep) => void>();
   /** By machine: the steps with which its person set faults of links. The network does not know who has cut a link. */
   readonly #links = new Map<number, readonly ScriptAction[]>();
 
@@ -220,17 +223,22 @@ export class SimulatedLesson {
     );
     this.timeline.advance(10);
     this.application = openApplication?.(this.timeline.simulation) ?? null;
-    this.timeline.onEvent = (event) => {
-      const { replica, effects } = event;
-      this.application?.onEvent?.(event);
-      const participant = this.participants.find(({ id }) => id === replica);
-      for (const effect of effects)
-        if (effect.type === 'note') participant?.note(effect.note as ProtocolEvent);
-    };
+    this.timeline.onEvent = (event) => this.#onEvent(event);
+    this.#stepListeners.clear();
     this.#planned = [];
     this.#waiting.clear();
     this.#links.clear();
     this.runner.started(++this.#epoch);
+  }
+
+  #onEvent(event: SummarizedStep['event']): void {
+    this.application?.onEvent?.(event);
+    const machine = this.participants.findIndex(({ id }) => id === event.replica);
+    const onStep = this.#stepListeners.get(machine);
+    const summary = onStep && this.timeline.simulation.summary(machine);
+    if (summary) onStep({ event, summary });
+    for (const effect of event.effects)
+      if (effect.type === 'note') this.participants[machine]?.note(effect.note as ProtocolEvent);
   }
 
   #runnerInput(): LessonRunnerInput {
@@ -258,6 +266,7 @@ export class SimulatedLesson {
       state: () => this.#stateOf(machine),
       perform: (action) => this.#perform(machine, action),
       awaitAnswer: (onAnswer) => this.#awaitAnswer(onAnswer),
+      watchSteps: (onStep) => void this.#stepListeners.set(machine, onStep),
       application: () => this.application?.clientOf(machine) ?? null,
       play: (after, until) => this.#plan(after, until),
     };

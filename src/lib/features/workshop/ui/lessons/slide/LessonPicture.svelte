@@ -4,7 +4,7 @@
   import type { ClusterScene } from '#runtime/hall/cluster-scene.ts';
   import type { PlacedSeat } from '#ui/cluster/scene/layout.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { sceneAsSeenBy } from '#ui/cluster/scene/replica-view.ts';
+  import { messageFlowIn, sceneAsSeenBy } from '#ui/cluster/scene/replica-view.ts';
   import Scene from '#ui/cluster/scene/Scene.svelte';
 
   /**
@@ -36,6 +36,8 @@
   const moment = $derived(earlier[at]);
   const shown = $derived(moment?.scene ?? scene);
   const own = $derived(isHeld ? shown?.seats.find(({ id }) => id === self) : undefined);
+  /** In a walk-through, a player first sees the messages of their own replica. */
+  const hasFlow = $derived(Boolean(scene && messageFlowIn(scene)));
   const timesShown = $derived(replay?.shown ?? 0);
   let timesFollowed = 0;
 
@@ -43,7 +45,7 @@
   $effect.pre(() => {
     void [turn, isHeld];
     at = Infinity;
-    isOwnShown = false;
+    isOwnShown = hasFlow;
     timesFollowed = untrack(() => timesShown);
   });
   $effect(() => {
@@ -64,7 +66,8 @@
     }
     // A wall has few words, and its caption says whether the step runs.
     if (large) return '';
-    if (own && isOwnShown) return 'What your replica knew';
+    if (own && isOwnShown) return hasFlow ? 'Your replica’s messages' : 'What your replica knew';
+    if (hasFlow) return isSimulated ? 'Simulated: a recording' : 'A recording of this run';
     if (isSimulated) return isHeld ? 'Simulated: the result' : 'Simulated: live';
     return isHeld ? 'Held at the result' : 'Live';
   });

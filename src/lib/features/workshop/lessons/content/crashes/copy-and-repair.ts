@@ -1,0 +1,279 @@
+import { majority } from '#protocols/shared/contract/quorum.ts';
+import {
+  allHaveLunch,
+  asSimultaneousAct,
+  countWordInLog,
+  crashAction,
+  cutOffAction,
+  hasNewLeader,
+  healAction,
+  isReplicaUp,
+  putAction,
+  restartAction,
+  roleAct,
+  unexpectedOutcome,
+  writeLunchAct,
+  type Lesson,
+  type ObservedCluster,
+} from '../../lesson.ts';
+import {
+  markedCell,
+  textCell,
+  valueCell,
+  type SeatRow,
+  type StepPicture,
+} from '../../scenes/step-picture.ts';
+import { logsTable } from '../../scenes/tables.ts';
+import {
+  messagesWith,
+  stateAfter,
+  votesAt,
+  type Transmission,
+} from '../../walk-throughs/transmissions.ts';
+import { quorumRow, rolesWith, walkThrough } from '../../walk-throughs/walk-through.ts';
+
+/** The way of pizza from the client to all logs, and back (§5.3). */
+function findReplication({ L, seats, transmissions }: ObservedCluster) {
+  const all = transmissions();
+  const sent = messagesWith(all, { name: 'AppendEntries', from: L });
+  const appends = sent.filter(({ values }) => values.at(-1) === 'pizza');
+  const [append] = appends;
+  if (!append) return null;
+  const index = append.index + append.values.length;
+  const requests = messagesWith(all, { name: 'Request', to: L }).filter(({ values }) =>
+    values.includes('pizza'),
+  );
+  const responses = messagesWith(all, {
+    name: 'AppendEntriesResponse',
+    to: L,
+    index,
+    isRefusal: false,
+  });
+  const replies = messagesWith(all, { name: 'Reply', from: L, index });
+  const news = messagesWith(sent, { commit: index });
+  if (replies.length === 0 || news.length === 0) return null;
+  const phases = [
+    { name: 'Request', messages: requests },
+    { name: 'AppendEntries', messages: appends },
+    { name: 'Response', messages: responses },
+    { name: 'Reply', messages: replies },
+    { name: 'AppendEntries', messages: news },
+  ];
+  return { phases, L, seats, index, append, appends, responses, replies, news };
+}
+const replication = walkThrough(findReplication);
+
+/** The check that L has failed, and the entries that have then replaced its soup (§5.3). */
+function findRepair({ L, leader, transmissions }: ObservedCluster) {
+  if (!leader) return null;
+  const all = messagesWith(transmissions(), { term: leader.term, hasArrived: true });
+  const appends = messagesWith(all, { name: 'AppendEntries', from: leader, to: L });
+  const responses = messagesWith(all, { name: 'AppendEntriesResponse', from: L, to: leader });
+  const refusal = responses.find(({ isRefusal }) => isRefusal);
+  const check = appends.find(({ index }) => index === refusal?.index);
+  const soup = refusal?.senderState?.log.find(({ value }) => value === 'soup');
+  if (!refusal || !check || !soup) return null;
+  const retry = appends.find(({ index, values }) => index < soup.index && values.length > 0);
+  const success = responses.find(({ isRefusal, index }) => !isRefusal && index >= soup.index);
+  if (!retry || !success) return null;
+  const phases = [
+    { name: 'AppendEntries', messages: [check] },
+    { name: 'Response', messages: [refusal] },
+    { name: 'AppendEntries', messages: [retry] },
+    { name: 'Response', messages: [success] },
+  ];
+  const indexes = [...new Set([retry.index, soup.index, check.index])];
+  return { phases, leader, indexes, check, retry };
+}
+const repair = walkThrough(findRepair);
+
+const appendFields = ({ term, index, earlierTerm, commit, values }: Transmission) => [
+  textCell(`term ${term}`),
+  textCell(`prevLogIndex ${index}`),
+  textCell(`prevLogTerm ${earlierTerm}`),
+  values[0] === 'pizza' ? valueCell('pizza') : textCell(`entries: ${values.length}`),
+  textCell(`leaderCommit ${commit}`),
+];
+
+/** Whether each replica has the entry at `index` after `messages`. */
+const copiesRow = (index: number, messages: readonly Transmission[]): SeatRow => ({
+  label: `pizza in entry ${index}`,
+  cellOf(one) {
+    const state = stateAfter(messages, one);
+    if (!state?.log.some((entry) => entry.index === index)) return null;
+    return state.committed >= index ? textCell('committed', 'done') : textCell('stored', 'open');
+  },
+});
+
+/** The logs at both ends of `append`, after it. The entry that it checks is marked. */
+const logRows = (indexes: readonly number[], append: Transmission): readonly SeatRow[] =>
+  indexes.map((index) => ({
+    label: `entry ${index}`,
+    cellOf(one) {
+      const state = stateAfter([append], one);
+      if (!state) return null;
+      const entry = state.log.find((other) => other.index === index);
+      if (!entry) return markedCell(textCell('none', 'missing'), index === append.index);
+      const status = index <= state.committed ? 'done' : 'open';
+      const cell = entry.value ? valueCell(entry.value, status) : textCell('no-op', status);
+      return markedCell({ ...cell, note: `term ${entry.term}` }, index === append.index);
+    },
+  }));
+
+/** Whether the four others have committed the first entries of so many leaders after L. */
+const haveHadLeaders = ({ L, A, B, C, D }: ObservedCluster, count: number): boolean =>
+  [A, B, C, D].every(
+    (one) =>
+      isReplicaUp(one) &&
+      one.committed === one.indexes.at(-1) &&
+      new Set(one.terms.filter((term) => term > L.term)).size >= count,
+  );
+
+const logs = (observed: ObservedCluster): StepPicture => ({
+  hasWaits: false,
+  panels: [logsTable(observed, { place: 'entry', era: 'term', noWrite: 'no-op', mark: ['soup'] })],
+});
+
+export const copyAndRepairLesson: Lesson = {
+  id: 'copy-and-repair',
+  title: 'Follow one write',
+  subject: 'Log replication and repair',
+  chapter: 5,
+  minutes: 11,
+  goal: 'Follow each message of a write in Raft, and then those to a replica whose log differs.',
+  assumes: ['who-takes-over'],
+  notes: {
+    belief: 'The leader waits for all followers, and whatever is in a log stays there.',
+    talk: 'Why is it enough to compare one entry? Why may the leader overwrite soup, but never pizza?',
+    caveat:
+      'The diagram of the repair has only the messages between the leader and one follower. The client of soup keeps asking, so soup is committed later, in another entry.',
+  },
+  steps: [
+    {
+      title: 'Write',
+      cluster: { protocol: 'raft', seats: 5, profile: 'lecture' },
+      caption: 'Five replicas run Raft. We record their messages.',
+      acts: [writeLunchAct('L', 'pizza')],
+      waits: 'all copies',
+      until: (observed) => allHaveLunch(observed.all, 'pizza') && replication.isRecorded(observed),
+    },
+    replication.review({
+      title: 'Copy',
+      adds: [0, 1],
+      show: ({ L, index, append, appends }) => ({
+        carries: appendFields(append),
+        roleOf: rolesWith(L, 'leader', 'follower'),
+        rows: [copiesRow(index, appends)],
+      }),
+      result: () =>
+        'Look back. The leader added pizza to its log. Then {L} sent AppendEntries, with pizza, and with the index and term of the entry before it.',
+    }),
+    replication.review({
+      title: 'Count',
+      ask: {
+        given: 'Each follower stores the entry on its disk, and responds.',
+        text: 'When may the leader commit?',
+        answers: [
+          'When three logs have it.',
+          'When all five logs have it.',
+          'At the first response.',
+        ],
+        right: 0,
+        why: 'Every later leader needs votes from a majority too. So at least one of its voters has the entry.',
+      },
+      adds: [2, 3],
+      settles: true,
+      show: ({ L, seats, index, append, appends, responses, replies }) => ({
+        carries: [textCell(`term ${append.term}`), textCell('success: yes')],
+        roleOf: rolesWith(L, 'leader', 'follower'),
+        rows: [
+          quorumRow('copies', { needed: majority(seats), of: seats }, (one) =>
+            one === L ? votesAt(responses, L) : null,
+          ),
+          copiesRow(index, [...replies, ...appends]),
+        ],
+      }),
+      result: ({ L, responses }) =>
+        `{L} counted ${votesAt(responses, L)} copies, with its own. At the third, a majority, it committed pizza and replied. The followers do not know that yet.`,
+    }),
+    replication.review({
+      title: 'Tell',
+      adds: [4],
+      recap: 'A write in Raft',
+      show: ({ L, index, news }) => ({
+        carries: news.slice(0, 1).flatMap(appendFields),
+        roleOf: rolesWith(L, 'leader', 'follower'),
+        rows: [copiesRow(index, news)],
+      }),
+      result: ({ index }) =>
+        `Raft needs no other kind of message for that. {L} sent AppendEntries again, now with leaderCommit ${index}. So the followers committed pizza too.`,
+    }),
+    {
+      title: 'Cut off',
+      caption: 'Each new leader begins its term with an empty entry: a no-op.',
+      acts: [
+        roleAct('L', 'Cut all links, then write soup', cutOffAction, putAction('lunch', 'soup')),
+      ],
+      show: logs,
+      waits: 'a new leader',
+      until: (observed) => hasNewLeader(observed) && haveHadLeaders(observed, 1),
+    },
+    {
+      title: 'Restart',
+      caption: 'With one more election, the logs will differ in two entries.',
+      acts: [
+        asSimultaneousAct(
+          roleAct(['A', 'B', 'C', 'D'], 'Crash and restart', crashAction, restartAction),
+        ),
+      ],
+      show: logs,
+      waits: 'another election',
+      until: (observed) => hasNewLeader(observed) && haveHadLeaders(observed, 2),
+      result: ({ L }) =>
+        countWordInLog(L, 'soup') > 0
+          ? '{L} is cut off, and only its log has soup. In that place, the others have a no-op from a later term.'
+          : unexpectedOutcome('Soup did not reach the log of {L}.'),
+    },
+    {
+      title: 'Heal',
+      acts: [roleAct('L', 'Heal the links', healAction)],
+      waits: '{L} to catch up',
+      until: (observed) =>
+        hasNewLeader(observed) &&
+        observed.L.committed === observed.leader?.committed &&
+        repair.isRecorded(observed),
+    },
+    repair.review({
+      title: 'Check',
+      adds: [0, 1],
+      show: ({ leader, indexes, check }) => ({
+        carries: appendFields(check),
+        roleOf: rolesWith(leader, 'leader', 'follower'),
+        rows: logRows(indexes, check),
+      }),
+      result: ({ leader, check }) =>
+        `Look back. ${leader.name} sent AppendEntries, to follow entry ${check.index} of term ${check.earlierTerm}. {L} has no such entry, so {L} refused.`,
+    }),
+    repair.review({
+      title: 'Repair',
+      ask: {
+        given: 'The leader now knows that the two logs differ.',
+        text: 'What does it send next?',
+        answers: ['Its whole log.', 'A request for the soup of {L}.', 'Earlier entries.'],
+        right: 2,
+        why: 'If two logs have an entry with the same index and term, they are equal up to there. A leader never takes entries from a follower.',
+      },
+      adds: [2, 3],
+      settles: true,
+      show: ({ leader, indexes, retry }) => ({
+        carries: appendFields(retry),
+        roleOf: rolesWith(leader, 'leader', 'follower'),
+        rows: logRows(indexes, retry),
+      }),
+      result: ({ leader, retry }) =>
+        `${leader.name} sent AppendEntries from further back. Entry ${retry.index} matched. So {L} dropped its own entry after that, which was never committed, and took the leader’s.`,
+    }),
+  ],
+  verdict:
+    'The leader commits its entry once a majority has it. A follower checks the entry before, and the leader goes back until their logs match.',
+};

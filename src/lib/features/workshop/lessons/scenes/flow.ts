@@ -1,0 +1,64 @@
+/** The diagram of messages in a walk-through: a lane for each replica, and a column for each phase. */
+import { sceneLimits, type SceneCell, type SceneFlow } from '#runtime/hall/cluster-scene.ts';
+import type { ReportedReplica } from '../lesson.ts';
+import type { Transmission } from '../walk-throughs/transmissions.ts';
+import type { SeatRow } from './step-picture.ts';
+
+export interface MessagePhase {
+  /** As in the paper. */
+  readonly name: string;
+  readonly messages: readonly Transmission[];
+  /** Picks the messages that the sentence is not about, such as those of a rival. They are drawn faintly. */
+  readonly isAside?: (message: Transmission) => boolean;
+}
+
+export interface StepFlow {
+  readonly type: 'flow';
+  /** All of the run. Those after `adds` only get empty columns. */
+  readonly phases: readonly MessagePhase[];
+  readonly adds: readonly number[];
+  readonly carries: readonly SceneCell[];
+  readonly roleOf: (one: ReportedReplica) => string;
+  readonly rows: readonly SeatRow[];
+}
+
+type Arrow = SceneFlow['phases'][number]['arrows'][number];
+
+/** One arrow for each sender and receiver, however many messages a report names. */
+function arrowsOf({ messages, isAside }: MessagePhase, seats: readonly ReportedReplica[]): Arrow[] {
+  const arrows = new Map<string, Arrow>();
+  for (const message of messages) {
+    const from = message.from && seats.indexOf(message.from);
+    const to = message.to && seats.indexOf(message.to);
+    const ends = `${from} ${to}`;
+    if (from === to || (arrows.has(ends) && !arrows.get(ends)?.isLost)) continue;
+    arrows.set(ends, {
+      from,
+      to,
+      ...(!message.hasArrived && { isLost: true }),
+      ...(message.isRefusal && { isRefusal: true }),
+      ...(isAside?.(message) && { isFaint: true }),
+    });
+  }
+  return [...arrows.values()];
+}
+
+/** @param seats in the order of the scene */
+export function sceneFlowOf(flow: StepFlow, seats: readonly ReportedReplica[]): SceneFlow {
+  const { phases, adds, carries, roleOf, rows } = flow;
+  return {
+    type: 'flow',
+    hasClient: phases.some(({ messages }) => messages.some(({ from, to }) => !from || !to)),
+    roles: seats.map(roleOf),
+    columns: phases.length,
+    phases: phases.slice(0, Math.max(...adds) + 1).map((phase, i) => ({
+      name: phase.name,
+      isNew: adds.includes(i),
+      arrows: arrowsOf(phase, seats),
+    })),
+    carries: carries.slice(0, sceneLimits.carriedMax),
+    rows: rows
+      .slice(0, sceneLimits.rowsMax)
+      .map(({ label, cellOf }) => ({ label, cells: seats.map(cellOf) })),
+  };
+}

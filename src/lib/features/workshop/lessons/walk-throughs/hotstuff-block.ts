@@ -1,0 +1,20 @@
+/** How far a block of HotStuff has come, as both of its walk-throughs draw it. */
+import type { SceneCell } from '#runtime/hall/cluster-scene.ts';
+import { textCell, type SeatRow } from '../scenes/step-picture.ts';
+import { stateAfter, type StateAfterMessage, type Transmission } from './transmissions.ts';
+
+/** At a replica in `state`. Its chain has no branches. */
+export function blockStageCell({ term, index }: Transmission, state: StateAfterMessage): SceneCell {
+  if (state.committed >= index) return textCell('committed', 'done');
+  if (state.lockedView >= term) return textCell('locked', 'locked');
+  return state.certifiedView >= term ? textCell('prepared') : textCell('proposed', 'open');
+}
+
+/** The block of `proposal` at each replica, after `messages`. */
+export const blockRow = (proposal: Transmission, messages: readonly Transmission[]): SeatRow => ({
+  label: 'block with pizza',
+  cellOf(one) {
+    const state = stateAfter(messages, one);
+    return state ? blockStageCell(proposal, state) : null;
+  },
+});

@@ -1,0 +1,59 @@
+/** The three phases of PBFT for its first slot (§4.2), as both of its walk-throughs draw them. */
+import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
+import type { ObservedCluster, ReportedReplica } from '../lesson.ts';
+import { textCell, type SeatRow } from '../scenes/step-picture.ts';
+import { messagesWith, sendersOf, votesAt, type Transmission } from './transmissions.ts';
+import { quorumRow } from './walk-through.ts';
+
+export interface SlotRun {
+  readonly seats: number;
+  readonly view: number;
+  /** PRE-PREPAREs, or the NEW-VIEWs that contain them. */
+  readonly proposals: readonly Transmission[];
+  /** Those that match the proposal. */
+  readonly prepares: readonly Transmission[];
+  readonly commits: readonly Transmission[];
+}
+
+/** The votes of `view` for the pizza that L has proposed in view 0; `null` if that view has no such proposal. */
+export function findSlotRun(
+  { L, seats, transmissions }: ObservedCluster,
+  view: number,
+): SlotRun | null {
+  const all = messagesWith(transmissions(), { index: 1 });
+  const [first] = messagesWith(all, { name: 'PRE-PREPARE', from: L, term: 0 });
+  if (first?.values[0] !== 'pizza') return null;
+  const named = (name: Transmission['name']) =>
+    messagesWith(all, { name, term: view, digest: first.digest });
+  const proposals = named(view === 0 ? 'PRE-PREPARE' : 'NEW-VIEW');
+  if (proposals.length === 0) return null;
+  return { seats, view, proposals, prepares: named('PREPARE'), commits: named('COMMIT') };
+}
+
+export const slotFields = ({ view }: SlotRun) =>
+  [`view ${view}`, 'slot 1', 'digest of pizza', 'signature'].map((text) => textCell(text));
+
+const hasProposal = ({ proposals }: SlotRun, one: ReportedReplica): boolean =>
+  proposals.some(({ from, to, hasArrived }) => from === one || (to === one && hasArrived));
+
+/** P7: the primary sends none. */
+export const preparesRow = (run: SlotRun): SeatRow =>
+  quorumRow('PREPAREs', { needed: byzantineQuorum(run.seats) - 1, of: run.seats - 1 }, (one) =>
+    hasProposal(run, one) ? votesAt(run.prepares, one) : null,
+  );
+
+/** P9. */
+export const commitsRow = (run: SlotRun): SeatRow =>
+  quorumRow('COMMITs', { needed: byzantineQuorum(run.seats), of: run.seats }, (one) =>
+    hasProposal(run, one) ? votesAt(run.commits, one) : null,
+  );
+
+/** How far each replica has come after a phase. A replica sends its COMMIT in the step in which it becomes prepared. */
+export const slotRow = (run: SlotRun, after: 'proposals' | 'prepares' | 'commits'): SeatRow => ({
+  label: 'pizza in slot 1',
+  cellOf(one) {
+    if (after === 'commits' && one.committed > 0) return textCell('committed', 'done');
+    if (after !== 'proposals' && sendersOf(run.commits).includes(one)) return textCell('prepared');
+    return hasProposal(run, one) ? textCell('proposed', 'open') : null;
+  },
+});

@@ -1,0 +1,82 @@
+/** A message of Raft, PBFT or HotStuff as a report has it: its name and a few numbers, and no foreign text (T6). */
+import * as v from 'valibot';
+import { integerSchema } from '#protocols/shared/contract/client.ts';
+import type { Frozen } from '#protocols/shared/contract/summary.ts';
+
+export const recordingLimits = {
+  /** The newest messages of one replica. */
+  messagesMax: 80,
+  /** Of one message, and the newest of one log. */
+  entriesMax: 5,
+  seatsMax: 5,
+  /** Any number. A walk-through stays far below it. */
+  numberMax: 0xffff,
+} as const;
+
+const { entriesMax, seatsMax } = recordingLimits;
+const list = <S extends v.GenericSchema>(item: S, lengthMax: number) =>
+  v.pipe(v.array(item), v.maxLength(lengthMax));
+const number = v.pipe(integerSchema, v.maxValue(recordingLimits.numberMax));
+
+const messageSchema = v.strictObject({
+  /** Its `type` on the wire. A client sends `Request`, and gets `Reply`. */
+  name: v.picklist([
+    'Request',
+    'Reply',
+    'RequestVote',
+    'RequestVoteResponse',
+    'AppendEntries',
+    'AppendEntriesResponse',
+    'PRE-PREPARE',
+    'PREPARE',
+    'COMMIT',
+    'VIEW-CHANGE',
+    'NEW-VIEW',
+    'PROPOSAL',
+    'VOTE',
+    'PRE-COMMIT',
+    'DECIDE',
+  ]),
+  /** Or its view. */
+  term: number,
+  /** The entry that it names: Raft's `lastLogIndex`, `prevLogIndex` or `matchIndex`, a slot, or a block's height. */
+  index: number,
+  /** Raft: the term of that entry. HotStuff: the view of the certificate in it. */
+  earlierTerm: number,
+  /** Raft's `leaderCommit`, or the stable checkpoint of a VIEW-CHANGE. */
+  commit: number,
+  /** PBFT: the first 16 bits of the digest for that slot. */
+  digest: number,
+  /** Of a vote in HotStuff. */
+  phase: v.nullable(v.picklist(['generic', 'prepare', 'pre-commit', 'commit'])),
+  isRefusal: v.boolean(),
+  /** Its commands, as indexes into the lesson's string table. */
+  values: list(number, entriesMax),
+  /** How many votes its certificate has, or how many VIEW-CHANGEs a NEW-VIEW has. */
+  signatures: number,
+});
+export type MessageFields = Frozen<v.InferOutput<typeof messageSchema>>;
+
+const stateSchema = v.strictObject({
+  term: number,
+  committed: number,
+  /** HotStuff: the views of its highest certificate, and of its locked block. */
+  certifiedView: number,
+  lockedView: number,
+  log: list(v.strictObject({ index: number, term: number, value: number }), entriesMax),
+});
+export type RecordedState = Frozen<v.InferOutput<typeof stateSchema>>;
+
+/** What one replica has sent and received in this cluster, oldest first. A repeated message stands in it once. */
+export const messageRecordingSchema = list(
+  v.strictObject({
+    isSent: v.boolean(),
+    /** The seats of its receivers, or of its sender; `null` is a client. A replica also sends votes to itself. */
+    peers: list(v.nullable(number), seatsMax),
+    message: messageSchema,
+    /** Of this replica, right after the step that sent or received the message. */
+    state: stateSchema,
+  }),
+  recordingLimits.messagesMax,
+);
+export type MessageRecording = Frozen<v.InferOutput<typeof messageRecordingSchema>>;

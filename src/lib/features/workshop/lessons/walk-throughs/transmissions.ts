@@ -1,0 +1,100 @@
+/**
+ * Joins the recordings of all replicas. A message exists if its sender reports it, and has arrived if its receiver
+ * reports it too. So one false report cannot draw an arrow from another replica (T4).
+ */
+import { isSame } from '#protocols/shared/kit/same.ts';
+import type { ReportedReplica } from '../lesson.ts';
+import type { LessonStringTable } from '../replica-report.ts';
+import { formatLogEntry } from '../scenes/step-picture.ts';
+import type { MessageFields, RecordedState } from './recorded-message.ts';
+
+/** A value is as a picture has it: `pizza`. It is empty in an entry without a command. */
+export interface StateAfterMessage extends Omit<RecordedState, 'log'> {
+  readonly log: readonly {
+    readonly index: number;
+    readonly term: number;
+    readonly value: string;
+  }[];
+}
+
+/** One message to one receiver. `null` stands for a client, of which only the replica at the other end reports. */
+export interface Transmission extends Omit<MessageFields, 'values'> {
+  readonly from: ReportedReplica | null;
+  readonly to: ReportedReplica | null;
+  readonly values: readonly string[];
+  readonly hasArrived: boolean;
+  /** Right after it has sent, or received, the message. */
+  readonly senderState: StateAfterMessage | undefined;
+  readonly receiverState: StateAfterMessage | undefined;
+}
+
+/**
+ * Those of one sender are in their order.
+ *
+ * @param seats in the order of the ring
+ */
+export function transmissionsAmong(
+  seats: readonly ReportedReplica[],
+  strings: LessonStringTable,
+): readonly Transmission[] {
+  const valueOf = (number: number): string => formatLogEntry(strings.at(number));
+  const decoded = (state: RecordedState): StateAfterMessage => ({
+    ...state,
+    log: state.log.map((entry) => ({ ...entry, value: valueOf(entry.value) })),
+  });
+  return seats.flatMap((own, seat) =>
+    own.recording.flatMap(({ isSent, peers, message, state }) =>
+      peers.flatMap((peer): Transmission | [] => {
+        const to = peer === null ? null : seats[peer];
+        if (to === undefined || (!isSent && to !== null)) return [];
+        const fields = { ...message, values: message.values.map(valueOf) };
+        if (!isSent) {
+          const states = { senderState: undefined, receiverState: decoded(state) };
+          return { ...fields, from: null, to: own, hasArrived: true, ...states };
+        }
+        const receipt = to?.recording.find(
+          (one) => !one.isSent && one.peers.includes(seat) && isSame(one.message, message),
+        );
+        return {
+          ...fields,
+          from: own,
+          to,
+          hasArrived: to === null || receipt !== undefined,
+          senderState: decoded(state),
+          receiverState: receipt && decoded(receipt.state),
+        };
+      }),
+    ),
+  );
+}
+
+/** Those that have all these fields. */
+export const messagesWith = (
+  all: readonly Transmission[],
+  fields: Partial<Transmission>,
+): readonly Transmission[] =>
+  all.filter((one) =>
+    Object.entries(fields).every(([field, value]) => one[field as keyof Transmission] === value),
+  );
+
+/** Each once. */
+export const sendersOf = (messages: readonly Transmission[]): readonly ReportedReplica[] => [
+  ...new Set(messages.flatMap(({ from }) => from ?? [])),
+];
+
+/** How many replicas have said yes to `one` in these messages. Its own vote counts without travelling. */
+export const votesAt = (messages: readonly Transmission[], one: ReportedReplica): number =>
+  sendersOf(
+    messages.filter(
+      ({ from, to, hasArrived, isRefusal }) =>
+        !isRefusal && ((to === one && hasArrived) || from === one),
+    ),
+  ).length;
+
+/** The state of `one` after it has received the first of `messages`, or else sent it. */
+export const stateAfter = (
+  messages: readonly Transmission[],
+  one: ReportedReplica,
+): StateAfterMessage | undefined =>
+  messagesWith(messages, { to: one, hasArrived: true })[0]?.receiverState ??
+  messagesWith(messages, { from: one })[0]?.senderState;

@@ -1,0 +1,101 @@
+/** Makes the steps that go through the messages of a run, one phase for each press. See the README of the lessons. */
+import { list } from '#protocols/shared/contract/words.ts';
+import type { SceneCell } from '#runtime/hall/cluster-scene.ts';
+import {
+  isReplicaUp,
+  unexpectedOutcome,
+  type LessonOutcome,
+  type LessonStep,
+  type ObservedCluster,
+  type ReportedReplica,
+} from '../lesson.ts';
+import { textCell, type SeatRow, type StepPanel } from '../scenes/step-picture.ts';
+import type { MessagePhase } from '../scenes/flow.ts';
+
+/** What a lesson has found in the recorded messages. */
+export interface FoundRun {
+  readonly phases: readonly MessagePhase[];
+}
+
+interface Review<Run> extends Pick<LessonStep, 'title' | 'ask' | 'settles' | 'recap'> {
+  /** The phases that this step adds to the diagram, counted from 0. */
+  readonly adds: readonly [number, ...number[]];
+  readonly show: (run: Run) => {
+    /** What the new messages carry. */
+    readonly carries: readonly SceneCell[];
+    /** A word under a name: `primary`. */
+    readonly roleOf: (one: ReportedReplica) => string;
+    /** The state of each replica after these phases, and its count towards a quorum. */
+    readonly rows: readonly SeatRow[];
+    readonly below?: StepPanel;
+  };
+  readonly result: (run: Run) => string | LessonOutcome;
+}
+
+/** A message that is still missing after this long without any news counts as lost. */
+const lostAfterSeconds = 4;
+
+export const otherMessagesOutcome = unexpectedOutcome(
+  'The replicas have reported other messages than this lesson expects.',
+);
+
+/** @param find gives `null` if the messages do not have the run that the lesson is about */
+export function walkThrough<Run extends FoundRun>(find: (observed: ObservedCluster) => Run | null) {
+  return {
+    /** For the `until` of the step that runs: whether no message of the diagram is still on its way. */
+    isRecorded(observed: ObservedCluster): boolean {
+      const { stillSeconds } = observed;
+      if (stillSeconds < 1) return false;
+      const haveArrived = find(observed)?.phases.every(({ messages }) =>
+        messages.every(({ to, hasArrived }) => hasArrived || (to && !isReplicaUp(to))),
+      );
+      return haveArrived || stillSeconds >= lostAfterSeconds;
+    },
+
+    review: ({ adds, show, result, ...step }: Review<Run>): LessonStep => ({
+      ...step,
+      isReview: true,
+      waits: 'the recorded messages',
+      until: () => true,
+      result(observed) {
+        const run = find(observed);
+        return run ? result(run) : otherMessagesOutcome;
+      },
+      show(observed) {
+        const run = find(observed);
+        if (!run) return {};
+        const { below = [], ...parts } = show(run);
+        const flow: StepPanel = { type: 'flow', phases: run.phases, adds, ...parts };
+        return { hasRing: false, hasWaits: false, panels: [flow, below].flat() };
+      },
+    }),
+  };
+}
+
+export const namesOfReplicas = (replicas: readonly ReportedReplica[]): string =>
+  list(replicas.map(({ name }) => name));
+
+/** `role` under the name of `holder`, and `others` under the rest. */
+export const rolesWith =
+  (holder: ReportedReplica | null | undefined, role: string, others = '') =>
+  (one: ReportedReplica): string => {
+    if (!isReplicaUp(one)) return 'crashed';
+    return one === holder ? role : others;
+  };
+
+/**
+ * The count towards a quorum: `3 of 4` under `votes: 3 needed`.
+ *
+ * @param countAt `null` for a replica that does not count them
+ */
+export const quorumRow = (
+  what: string,
+  { needed, of }: { readonly needed: number; readonly of: number },
+  countAt: (one: ReportedReplica) => number | null,
+): SeatRow => ({
+  label: `${what}: ${needed} needed`,
+  cellOf(one) {
+    const count = countAt(one);
+    return count === null ? null : textCell(`${count} of ${of}`, count >= needed ? 'done' : 'open');
+  },
+});

@@ -1,0 +1,70 @@
+/** The measures of a diagram of messages, and of a chain of blocks, in em. */
+import type { SceneChain, SceneFlow, SceneSeat } from '#runtime/hall/cluster-scene.ts';
+import { textWidthOf } from '#ui/base/kit/text/text-width.ts';
+import type { Size } from '#ui/cluster/stage/ring/geometry.ts';
+import { cellSizeOf, largest, nameWidthOf, smallType, sum } from '../sizes.ts';
+
+export interface FlowLayout extends Size {
+  /** The tracks of its grid in the direction of time: the names, the phases, and the rows. */
+  readonly times: string;
+  /** The other tracks: the labels, and the lanes. */
+  readonly lanes: string;
+}
+
+/** The line that says what the messages carry. */
+const carriesHeight = 2;
+const tracks = (sizes: readonly number[]): string =>
+  sizes.map((size) => `minmax(0, ${size.toFixed(1)}fr)`).join(' ');
+const cellSizesOf = ({ cells }: SceneFlow['rows'][number]): readonly Size[] =>
+  cells.flatMap((cell) => (cell ? cellSizeOf(cell) : []));
+
+/** Time runs to the right. The rows keep their room from step to step, so that the arrows stay in their places. */
+function layoutAcross(flow: SceneFlow, seats: readonly SceneSeat[]): FlowLayout {
+  const rowsWidthMin = 13;
+  const names = largest([4.6, ...seats.map(({ name }) => nameWidthOf(name))]);
+  const phases = Array.from({ length: flow.columns }, () => Math.max(4.3, 26 / flow.columns));
+  const needed = flow.rows.map(
+    (row) => 0.6 + largest([4, ...cellSizesOf(row).map(({ width }) => width)]),
+  );
+  const rows = needed.map((width) => width * Math.max(1, rowsWidthMin / sum(needed)));
+  const lane = 0.2 + largest([1.9, ...flow.rows.flatMap(cellSizesOf).map(({ height }) => height)]);
+  const times = [names, ...phases, ...rows];
+  const lanes = [2, ...Array.from({ length: seats.length + Number(flow.hasClient) }, () => lane)];
+  return {
+    width: sum(times),
+    height: carriesHeight + sum(lanes),
+    times: tracks(times),
+    lanes: tracks(lanes),
+  };
+}
+
+/** On a phone, time runs downwards, and the earlier phases are flat. */
+function layoutDown(flow: SceneFlow, seats: readonly SceneSeat[]): FlowLayout {
+  const cells = flow.rows.flatMap(cellSizesOf);
+  const lane = 0.2 + largest([3.8, ...cells.map(({ width }) => smallType * width)]);
+  const lanes = [5.4, ...Array.from({ length: seats.length + Number(flow.hasClient) }, () => lane)];
+  const times = [
+    2.2,
+    ...flow.phases.map(({ isNew }) => (isNew ? 3.6 : 1.9)),
+    ...flow.rows.map(() => 2.4),
+  ];
+  return {
+    width: sum(lanes),
+    height: 1.6 * carriesHeight + sum(times),
+    times: tracks(times),
+    lanes: tracks(lanes),
+  };
+}
+
+export const layoutFlow = (
+  flow: SceneFlow,
+  seats: readonly SceneSeat[],
+  time: 'across' | 'down',
+): FlowLayout => (time === 'across' ? layoutAcross(flow, seats) : layoutDown(flow, seats));
+
+export function chainSizeOf({ blocks }: SceneChain): Size {
+  const widths = blocks.map(
+    ({ cell, link }) => Math.max(4, cellSizeOf(cell).width) + smallType * textWidthOf(link) + 1,
+  );
+  return { width: sum(widths), height: 3.8 };
+}

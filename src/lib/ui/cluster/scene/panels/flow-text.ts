@@ -1,0 +1,50 @@
+/** A diagram of messages in words. */
+import { list } from '#protocols/shared/contract/words.ts';
+import type { SceneFlow, SceneSeat } from '#runtime/hall/cluster-scene.ts';
+
+type Arrow = SceneFlow['phases'][number]['arrows'][number];
+
+const nameAt = (place: number | null, seats: readonly SceneSeat[]): string =>
+  place === null ? 'the client' : (seats[place]?.name ?? '');
+
+/** The names at one end of `arrows`, each with what is special about its message. */
+const endsOf = (
+  arrows: readonly Arrow[],
+  end: 'from' | 'to',
+  seats: readonly SceneSeat[],
+): string =>
+  list(
+    arrows.map(
+      (one) =>
+        nameAt(one[end], seats) + (one.isRefusal ? ' (no)' : '') + (one.isLost ? ' (lost)' : ''),
+    ),
+  );
+
+/** A sentence for each phase. */
+export const describeFlowPhases = ({ phases }: SceneFlow, seats: readonly SceneSeat[]): string[] =>
+  phases.map(({ name, arrows }) => {
+    const parts = [...new Set(arrows.map(({ from }) => from))].map((sender) => {
+      const sent = arrows.filter(({ from }) => from === sender);
+      return `from ${nameAt(sender, seats)} to ${endsOf(sent, 'to', seats)}`;
+    });
+    return `${name}: ${parts.join('; ') || 'no message'}.`;
+  });
+
+/** What the replica at `place` has sent and received in the new phases, for its own person. */
+export function describeOwnMessages(
+  { phases }: SceneFlow,
+  seats: readonly SceneSeat[],
+  place: number,
+): string {
+  const sentences = phases
+    .filter(({ isNew }) => isNew)
+    .flatMap(({ name, arrows }) => {
+      const sent = arrows.filter(({ from }) => from === place);
+      const received = arrows.filter(({ to, isLost }) => to === place && !isLost);
+      return [
+        sent.length > 0 && `You sent ${name} to ${endsOf(sent, 'to', seats)}.`,
+        received.length > 0 && `You received ${name} from ${endsOf(received, 'from', seats)}.`,
+      ];
+    });
+  return sentences.filter(Boolean).join(' ') || 'You sent and received nothing in this phase.';
+}

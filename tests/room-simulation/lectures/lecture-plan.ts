@@ -4,6 +4,7 @@ import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import { isPlayableInRoom } from '#features/workshop/lessons/lesson-run.ts';
 import { lessonPhases, type LessonRun } from '#features/workshop/lessons/messages.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
+import type { VenueName } from '../world/venue.ts';
 
 export const lessonsForRooms: readonly Lesson[] = lessons.filter(isPlayableInRoom);
 /** A seed chooses one of these numbers of people. */
@@ -16,6 +17,8 @@ export interface LectureChoice {
   readonly seed: number;
   /** Takes the place of the seed's number of people; 1 to 12. */
   readonly people?: number | undefined;
+  /** By default, `ideal`. */
+  readonly venue?: VenueName;
 }
 
 /** `afterMs` after the lecturer's screen has first shown this phase of this step, or a later one. */
@@ -26,6 +29,7 @@ export interface LessonMoment extends Pick<LessonRun, 'step' | 'phase'> {
 export interface LecturePlan {
   readonly lesson: Lesson;
   readonly seed: number;
+  readonly venue: VenueName;
   /** Those who want a seat when the lesson starts. A lecturer who plays is one of them; a wall is not. */
   readonly people: number;
   readonly isLecturerWall: boolean;
@@ -61,7 +65,12 @@ function randomMoment({ steps }: Lesson, random: SeededRandom): LessonMoment {
 }
 
 /** @throws Error if no lesson for rooms has that id */
-export function lecturePlanOf({ lesson: id, seed, people }: LectureChoice): LecturePlan {
+export function lecturePlanOf({
+  lesson: id,
+  seed,
+  people,
+  venue = 'ideal',
+}: LectureChoice): LecturePlan {
   const lesson = lessonsForRooms.find((one) => one.id === id);
   if (!lesson) throw new Error(`No lesson for rooms has the id ${id}.`);
   const random = new SeededRandom(seed, `lecture/${id}`);
@@ -69,6 +78,7 @@ export function lecturePlanOf({ lesson: id, seed, people }: LectureChoice): Lect
   return {
     lesson,
     seed,
+    venue,
     people: people ?? size,
     isLecturerWall: random.chance(600),
     isHallFirst: random.chance(500),
@@ -100,5 +110,5 @@ export const describeLecturePlan = (plan: LecturePlan): string =>
     `${plan.reload.who} reloads at ${describeMoment(plan.reload)}`,
   ].join(', ');
 
-export const lectureCommandOf = ({ lesson, seed, people }: LecturePlan): string =>
-  `npm run lab -- play-lessons --lessons ${lesson.id} --seeds ${seed} --people ${people} --verbose`;
+export const lectureCommandOf = ({ lesson, seed, people, venue }: LecturePlan): string =>
+  `npm run lab -- play-lessons --lessons ${lesson.id} --seeds ${seed} --people ${people} --venue ${venue} --verbose`;

@@ -11,6 +11,7 @@ import {
 import { present } from '../../setup/present.ts';
 import type { Person } from '../person.ts';
 import { RoomFailure, SimulatedRoom } from '../simulated-room.ts';
+import { venues } from '../world/venue.ts';
 import { Attendee, lessonShownTo } from './attendee.ts';
 import { hasReached, type LecturePlan, type LessonMoment } from './lecture-plan.ts';
 
@@ -279,7 +280,7 @@ export function playLecture(
   plan: LecturePlan,
   narrate: (line: string) => void = () => undefined,
 ): Promise<LectureOutcome> {
-  return SimulatedRoom.play(plan.seed, async (room) => {
+  const story = async (room: SimulatedRoom) => {
     const before = process.cpuUsage();
     const lecture = new Lecture(room, plan, narrate);
     const failure = await lecture.play().then(
@@ -289,5 +290,6 @@ export function playLecture(
     const { user, system } = process.cpuUsage(before);
     const seconds = Math.round(room.now / 1_000);
     return { failure, seconds, cpuSeconds: (user + system) / 1e6, replays: lecture.replays };
-  });
+  };
+  return SimulatedRoom.play(plan.seed, story, venues[plan.venue]);
 }

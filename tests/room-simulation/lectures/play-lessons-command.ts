@@ -22,6 +22,7 @@ export const playLessonsCommand = () =>
     .addOption(
       integersOption('--people <counts>', 'such as 1,3,12 (default: the seed chooses)', [1, 12]),
     )
+    .option('--venue <name>', 'such as classroom: cheap phones on one Wi-Fi', 'ideal')
     .addOption(jobsOption().default(availableParallelism(), 'one for each core'))
     .option('--verbose', 'prints each change on the lecturer’s screen, and uses one process')
     .action(async (options) => {

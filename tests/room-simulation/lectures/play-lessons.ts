@@ -3,6 +3,7 @@ import { printLine, printLines, showProgress } from '#cli/command-support.ts';
 import { parseChoiceOption, type SeedRange } from '#cli/options.ts';
 import { runInProcessPool } from '#cli/simulation/process-pool.ts';
 import { freshSeeds, seedsIn } from '../seeds.ts';
+import { venueNames } from '../world/venue.ts';
 import type { PlayedLecture } from './job.ts';
 import {
   describeLecturePlan,
@@ -18,6 +19,7 @@ interface PlayLessonsOptions {
   readonly seeds?: SeedRange;
   readonly count: number;
   readonly people?: readonly number[];
+  readonly venue: string;
   readonly jobs: number;
   readonly verbose?: boolean;
 }
@@ -25,9 +27,10 @@ interface PlayLessonsOptions {
 function choicesOf(options: PlayLessonsOptions): readonly LectureChoice[] {
   const known = lessonsForRooms.map(({ id }) => id);
   const lessons = options.lessons?.map((id) => parseChoiceOption('--lessons', id, known)) ?? known;
+  const venue = parseChoiceOption('--venue', options.venue, venueNames);
   const sizes = options.people ?? [undefined];
   return seedsIn(options.seeds ?? freshSeeds(options.count)).flatMap((seed) =>
-    lessons.flatMap((lesson) => sizes.map((people) => ({ lesson, seed, people }))),
+    lessons.flatMap((lesson) => sizes.map((people) => ({ lesson, seed, people, venue }))),
   );
 }
 

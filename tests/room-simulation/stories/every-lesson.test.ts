@@ -31,6 +31,18 @@ test.each(
   expect(failure, `${describeLecturePlan(plan)}\n${lectureCommandOf(plan)}\n`).toBeNull();
 });
 
+const walkThroughRooms = lessonsForRooms
+  .filter(({ steps }) => steps.some(({ isReview }) => isReview))
+  .flatMap(({ id }) => [1, 3, 12].map((people) => ({ lesson: id, people })));
+
+test.each(bySuiteSize({ quick: [{ lesson: 'trust-nobody', people: 3 }], full: walkThroughRooms }))(
+  '$lesson reaches its verdict with $people people in a classroom',
+  async (choice) => {
+    const plan = lecturePlanOf({ ...choice, seed: 2, venue: 'classroom' });
+    expect((await playLecture(plan)).failure, `${lectureCommandOf(plan)}\n`).toBeNull();
+  },
+);
+
 test('whose-log strikes out a lost operation that comes back to its old place', async () => {
   const plan = lecturePlanOf({ lesson: 'whose-log', seed: 31_803_270, people: 3 });
   expect((await playLecture(plan)).failure).toBeNull();

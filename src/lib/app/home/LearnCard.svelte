@@ -10,7 +10,7 @@
   function nextStep() {
     if (bookmark) return { href: `#/lessons/${bookmark.id}`, label: `Continue: ${bookmark.title}` };
     if (done.length > 0) return { href: '#/learn', label: 'Choose a lesson' };
-    return { href: '#/lessons/who-takes-over', label: 'Start here: crash the leader' };
+    return { href: '#/lessons/one-list', label: 'Start here: the first lesson' };
   }
   const { href, label } = nextStep();
 </script>

@@ -258,7 +258,8 @@ const flowSchema = v.strictObject({
     }),
     sceneLimits.phasesMax,
   ),
-  /** The content of the new messages. */
+  /** The name of a new message, and its content. */
+  carrier: text,
   carries: list(cellSchema, sceneLimits.carriedMax),
   /** What each seat has after the last phase. */
   rows: list(

@@ -23,7 +23,11 @@ import { buildLessonScene } from '#features/workshop/lessons/scenes/build-scene.
 import { barsPanel, tallyPanel } from '#features/workshop/lessons/scenes/charts.ts';
 import { ReportHistory } from '#features/workshop/lessons/scenes/report-history.ts';
 import { textCell } from '#features/workshop/lessons/scenes/step-picture.ts';
-import { senselessOutcome, stepOutcomeOf } from '#features/workshop/lessons/step-outcome.ts';
+import {
+  reviewsAfter,
+  senselessOutcome,
+  stepOutcomeOf,
+} from '#features/workshop/lessons/step-outcome.ts';
 import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';
 import { publicLessonView, viewWithNames } from '#features/workshop/ui/lessons/view.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
@@ -156,9 +160,11 @@ test.each(bySuiteSize({ quick: samples, full: lessons }))(
     const random = new SeededRandom(1, lesson.id);
     for (const end of nonEmpty(await stepEndsOf(lesson))) {
       const scenes = [...end.replicas].flatMap(([liar, honest]) =>
-        falseReportSeries(honest, random).map((series) =>
-          checkedSceneOf(withLies(lesson, end, liar, series), random.pick([null, liar])),
-        ),
+        falseReportSeries(honest, random).flatMap((series) => {
+          const collected = withLies(lesson, end, liar, series);
+          const leftOut = random.pick([null, liar]);
+          return [collected, ...reviewsAfter(collected)].map((one) => checkedSceneOf(one, leftOut));
+        }),
       );
       expectResultToArrive(lesson, end.run, scenes);
     }

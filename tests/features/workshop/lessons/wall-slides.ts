@@ -25,7 +25,7 @@ export const wordsOnWall = (shown: ComponentProps<typeof WallSlide>['shown']): V
   visibleWordsIn(render(WallSlide, { props: { shown } }).body);
 
 function phasesOf(lesson: Lesson, step: number): readonly LessonRun['phase'][] {
-  const { ask, cluster, acts = [], result } = lessonStepOf(lesson, { step });
+  const { ask, cluster, acts = [], result, isReview } = lessonStepOf(lesson, { step });
   const isLast = step === lesson.steps.length - 1;
   const hasCluster = lessonHasCluster(lesson);
   const occurs: Record<LessonRun['phase'], unknown> = {
@@ -33,7 +33,7 @@ function phasesOf(lesson: Lesson, step: number): readonly LessonRun['phase'][] {
     voted: ask,
     setup: hasCluster && cluster,
     act: acts.length > 0,
-    watch: hasCluster,
+    watch: hasCluster && !isReview,
     result: hasCluster ? result : !isLast,
     verdict: isLast,
   };

@@ -18,7 +18,7 @@
   const id = $props.id();
 
   /** A lost message ends with a cross, after this share of its way. */
-  const lostAt = 0.8;
+  const lostAt = 0.88;
 
   function line({ from, to, isLost }: Arrow) {
     const share = isLost ? lostAt : 1;

@@ -68,7 +68,7 @@
       </div>
     {/each}
     {#if upright}
-      <div class="column only-phone" style:--down={1}>
+      <div class="column only-phone" class:detailed={hasFlow} style:--down={1}>
         {#each upright as { panel, context, size }, k (k)}
           <Fitted {size}><Panel {panel} {context} /></Fitted>
         {/each}
@@ -110,6 +110,11 @@
 
   .column {
     flex: var(--down) 1 auto;
+  }
+
+  /* A diagram has small labels. It rather makes the page longer. */
+  .detailed {
+    --type-min: 0.92em;
   }
 
   @container scene (max-width: 24em) {

@@ -73,7 +73,7 @@ function describeBanks({ banks, count }: SceneBanks): readonly string[] {
 }
 
 function describeFlow(flow: SceneFlow, seats: readonly SceneSeat[]): readonly string[] {
-  const { carries, roles, rows } = flow;
+  const { carrier, carries, roles, rows } = flow;
   const states = seats.flatMap(({ name }, place) => {
     const cells = rows.map(
       ({ label, cells }) => cells[place] && `${label}, ${cellText(cells[place])}`,
@@ -85,11 +85,7 @@ function describeFlow(flow: SceneFlow, seats: readonly SceneSeat[]): readonly st
     carries.map(({ text }) => text),
     '; ',
   );
-  return [
-    ...describeFlowPhases(flow, seats),
-    content && `The last messages carry: ${content}.`,
-    ...states,
-  ];
+  return [...describeFlowPhases(flow, seats), `${carrier} carries: ${content}.`, ...states];
 }
 
 function describePanel(panel: ScenePanel, seats: readonly SceneSeat[]): readonly string[] {

@@ -6,6 +6,7 @@ import { coinClaims } from './coins.ts';
 import { recoveryClaims } from './recovery.ts';
 import { logClaims } from './logs.ts';
 import { majorityClaims } from './majorities.ts';
+import { messageClaims } from './messages.ts';
 import { orderClaims } from './orders.ts';
 import { outageClaims } from './outages.ts';
 import { operationClaims } from './operations.ts';
@@ -18,6 +19,7 @@ const claims = [
   ...seatClaims,
   ...logClaims,
   ...majorityClaims,
+  ...messageClaims,
   ...orderClaims,
   ...outageClaims,
   ...storeClaims,

@@ -17,6 +17,8 @@ export interface StepFlow {
   /** All of the run. Those after `adds` only get empty columns. */
   readonly phases: readonly MessagePhase[];
   readonly adds: readonly number[];
+  /** The phase whose messages have the content `carries`. */
+  readonly carrier: number;
   readonly carries: readonly SceneCell[];
   readonly roleOf: (one: ReportedReplica) => string;
   readonly rows: readonly SeatRow[];
@@ -45,7 +47,7 @@ function arrowsOf({ messages, isAside }: MessagePhase, seats: readonly ReportedR
 
 /** @param seats in the order of the scene */
 export function sceneFlowOf(flow: StepFlow, seats: readonly ReportedReplica[]): SceneFlow {
-  const { phases, adds, carries, roleOf, rows } = flow;
+  const { phases, adds, carrier, carries, roleOf, rows } = flow;
   return {
     type: 'flow',
     hasClient: phases.some(({ messages }) => messages.some(({ from, to }) => !from || !to)),
@@ -56,6 +58,7 @@ export function sceneFlowOf(flow: StepFlow, seats: readonly ReportedReplica[]): 
       isNew: adds.includes(i),
       arrows: arrowsOf(phase, seats),
     })),
+    carrier: phases[carrier]?.name ?? '',
     carries: carries.slice(0, sceneLimits.carriedMax),
     rows: rows
       .slice(0, sceneLimits.rowsMax)

@@ -20,8 +20,10 @@ export interface FoundRun {
 interface Review<Run> extends Pick<LessonStep, 'title' | 'ask' | 'settles' | 'recap'> {
   /** The phases that this step adds to the diagram, counted from 0. */
   readonly adds: readonly [number, ...number[]];
+  /** The one of them whose content it shows; by default the last. */
+  readonly carrier?: number;
   readonly show: (run: Run) => {
-    /** What the new messages carry. */
+    /** That content. */
     readonly carries: readonly SceneCell[];
     /** A word under a name: `primary`. */
     readonly roleOf: (one: ReportedReplica) => string;
@@ -52,7 +54,13 @@ export function walkThrough<Run extends FoundRun>(find: (observed: ObservedClust
       return haveArrived || stillSeconds >= lostAfterSeconds;
     },
 
-    review: ({ adds, show, result, ...step }: Review<Run>): LessonStep => ({
+    review: ({
+      adds,
+      carrier = Math.max(...adds),
+      show,
+      result,
+      ...step
+    }: Review<Run>): LessonStep => ({
       ...step,
       isReview: true,
       waits: 'the recorded messages',
@@ -65,7 +73,7 @@ export function walkThrough<Run extends FoundRun>(find: (observed: ObservedClust
         const run = find(observed);
         if (!run) return {};
         const { below = [], ...parts } = show(run);
-        const flow: StepPanel = { type: 'flow', phases: run.phases, adds, ...parts };
+        const flow: StepPanel = { type: 'flow', phases: run.phases, adds, carrier, ...parts };
         return { hasRing: false, hasWaits: false, panels: [flow, below].flat() };
       },
     }),

@@ -102,7 +102,7 @@ export function searchCourse(query: string): readonly CoursePart[] {
   });
 }
 
-const [takeover, writes, crashes, partition, liar] = shortPathLessons;
+const [writes, takeover, crashes, phases, liar] = shortPathLessons;
 const five = { seats: 5, leaders: [0] };
 
 /** What happens in each lesson of the short path. It does not give the answer away. */
@@ -111,17 +111,13 @@ export const shortPathEntries: readonly {
   happens: string;
   sketch: ClusterSketchData;
 }[] = [
-  { lesson: takeover, happens: 'The leader crashes.', sketch: { seats: 5, crashed: [0] } },
   { lesson: writes, happens: 'Three people write at once.', sketch: five },
+  { lesson: takeover, happens: 'The leader crashes.', sketch: { seats: 5, crashed: [0] } },
   {
     lesson: crashes,
     happens: 'Two of four crash.',
     sketch: { seats: 4, leaders: [0], crashed: [2, 3] },
   },
-  {
-    lesson: partition,
-    happens: 'The network is cut in two.',
-    sketch: { ...five, cutOff: [0, 1] },
-  },
+  { lesson: phases, happens: 'One write, if anybody may lie.', sketch: { seats: 4, leaders: [0] } },
   { lesson: liar, happens: 'The leader lies.', sketch: { ...five, liars: [0] } },
 ];

@@ -1,25 +1,28 @@
 /** The order in which one person takes the lessons. */
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
-import { bothSidesLesson } from '#features/workshop/lessons/content/basics/both-sides.ts';
+import { copyAndRepairLesson } from '#features/workshop/lessons/content/crashes/copy-and-repair.ts';
 import { lessons } from '#features/workshop/lessons/content/index.ts';
 import { oneLiarLesson } from '#features/workshop/lessons/content/byzantine/one-liar.ts';
 import { oneListLesson } from '#features/workshop/lessons/content/basics/one-list.ts';
+import { trustNobodyLesson } from '#features/workshop/lessons/content/byzantine/trust-nobody.ts';
 import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { whoTakesOverLesson } from '#features/workshop/lessons/content/crashes/who-takes-over.ts';
 
-/** The lessons of the short workshop, beginning with the crash. */
+/** The lessons of the short workshop. The normal case of each protocol comes before its faults. */
 export const shortPathLessons = [
-  whoTakesOverLesson,
   oneListLesson,
+  whoTakesOverLesson,
   twoAreLeftLesson,
-  bothSidesLesson,
+  trustNobodyLesson,
   oneLiarLesson,
 ] as const;
 
 export const isOnShortPath = (lesson: Lesson): boolean => shortPathLessons.includes(lesson);
 
-/** The short path, and then the rest by chapter. */
-const course: readonly Lesson[] = [...new Set([...shortPathLessons, ...lessons])];
+/** The short path; Raft's replication, whose faults the first chapters show; and then the rest by chapter. */
+const course: readonly Lesson[] = [
+  ...new Set([...shortPathLessons, copyAndRepairLesson, ...lessons]),
+];
 
 /**
  * The first lesson after `lesson` whose id is not in `done`. After the last one, the search goes on from the start.

@@ -5,6 +5,7 @@
   import PhaseArrows from '#ui/cluster/diagram/PhaseArrows.svelte';
   import Cell from '../Cell.svelte';
   import SceneSeatName from '../SceneSeatName.svelte';
+  import { mergeEqualCells } from './flow-layout.ts';
   import { flowLayoutIn, type PanelContext } from './panel-sizes.ts';
 
   /** A lane for each replica, the messages of each phase, and at the end of the lanes what the replicas have then. */
@@ -31,7 +32,7 @@
 </script>
 
 <div class="carries">
-  {#if flow.carries.length > 0}<Icon name="letter" size="1.4em" />{/if}
+  <Icon name="letter" size="1.4em" /><b translate="no">{flow.carrier}:</b>
   {#each flow.carries as cell, i (i)}<Cell {cell} />{/each}
   <span class="key">
     {#if drawn.some(({ isRefusal }) => isRefusal)}<span>▷ says no</span>{/if}
@@ -55,7 +56,7 @@
   {#each phases as { name, isNew, arrows }, i (i)}
     <span class="label" class:new={isNew} translate="no">
       <b>
-        {#each wordsOf(name) as word, k (k)}<wbr />{word}{/each}
+        {#each wordsOf(name) as word, k (k)}{word}<wbr />{/each}
       </b>
     </span>
     <div class="arrows" class:new={isNew} class:begun={name !== ''}>
@@ -69,8 +70,8 @@
   {#each flow.rows as { label, cells }, i (i)}
     <span class="label state"><Text value={label.replace(': ', ':\n')} /></span>
     {#if flow.hasClient}<span></span>{/if}
-    {#each cells as cell, place (place)}
-      <span class="state">
+    {#each isAcross ? cells.map( (cell) => ({ cell, span: 1 }) ) : mergeEqualCells(cells) as { cell, span }, k (k)}
+      <span class="state" style:grid-column="span {span}">
         {#if cell}<Cell {cell} />{/if}
       </span>
     {/each}
@@ -176,7 +177,10 @@
     justify-items: center;
   }
 
-  .down .state {
+  .down .state:not(.label) {
+    grid-template-columns: minmax(min-content, 1fr);
+    justify-content: end;
+    white-space: nowrap;
     padding-right: 0.2em;
     font-size: 0.8em;
   }

@@ -1,5 +1,6 @@
 /** The measures of a diagram of messages, and of a chain of blocks, in em. */
-import type { SceneChain, SceneFlow, SceneSeat } from '#runtime/hall/cluster-scene.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import type { SceneCell, SceneChain, SceneFlow, SceneSeat } from '#runtime/hall/cluster-scene.ts';
 import { textWidthOf } from '#ui/base/kit/text/text-width.ts';
 import type { Size } from '#ui/cluster/stage/ring/geometry.ts';
 import { cellSizeOf, largest, nameWidthOf, smallType, sum } from '../sizes.ts';
@@ -20,9 +21,12 @@ const cellSizesOf = ({ cells }: SceneFlow['rows'][number]): readonly Size[] =>
 
 /** Time runs to the right. The rows keep their room from step to step, so that the arrows stay in their places. */
 function layoutAcross(flow: SceneFlow, seats: readonly SceneSeat[]): FlowLayout {
+  const phasesWidth = 35;
   const rowsWidthMin = 13;
   const names = largest([4.6, ...seats.map(({ name }) => nameWidthOf(name))]);
-  const phases = Array.from({ length: flow.columns }, () => Math.max(4.3, 26 / flow.columns));
+  const phases = Array.from({ length: flow.columns }, () =>
+    Math.min(7, phasesWidth / flow.columns),
+  );
   const needed = flow.rows.map(
     (row) => 0.6 + largest([4, ...cellSizesOf(row).map(({ width }) => width)]),
   );
@@ -38,11 +42,26 @@ function layoutAcross(flow: SceneFlow, seats: readonly SceneSeat[]): FlowLayout 
   };
 }
 
-/** On a phone, time runs downwards, and the earlier phases are flat. */
+/** A phone has narrow lanes, so neighbours with equal cells share one. */
+export function mergeEqualCells(cells: readonly (SceneCell | null)[]) {
+  const merged: { readonly cell: SceneCell | null; span: number }[] = [];
+  for (const cell of cells) {
+    const last = merged.at(-1);
+    if (last && isSame(last.cell, cell)) last.span++;
+    else merged.push({ cell, span: 1 });
+  }
+  return merged;
+}
+
+/** On a phone, time runs downwards, and the earlier phases are flat. The first cell may reach into the client's lane. */
 function layoutDown(flow: SceneFlow, seats: readonly SceneSeat[]): FlowLayout {
-  const cells = flow.rows.flatMap(cellSizesOf);
-  const lane = 0.2 + largest([3.8, ...cells.map(({ width }) => smallType * width)]);
-  const lanes = [5.4, ...Array.from({ length: seats.length + Number(flow.hasClient) }, () => lane)];
+  const widths = flow.rows.flatMap(({ cells }) =>
+    mergeEqualCells(cells).map(({ cell, span }, i) =>
+      cell ? cellSizeOf(cell).width / (span + Number(i === 0 && flow.hasClient)) : 0,
+    ),
+  );
+  const lane = 0.2 + Math.max(3.5, smallType * largest(widths));
+  const lanes = [5, ...Array.from({ length: seats.length + Number(flow.hasClient) }, () => lane)];
   const times = [
     2.2,
     ...flow.phases.map(({ isNew }) => (isNew ? 3.6 : 1.9)),

@@ -60,7 +60,7 @@ const certificateShown = (run: View, name: string, { messages }: Phase, votes?: 
 
 export const collectTheVotesLesson: Lesson = {
   id: 'collect-the-votes',
-  title: 'Less talk',
+  title: 'Follow one block',
   subject: 'The phases of HotStuff',
   chapter: 9,
   minutes: 8,
@@ -102,7 +102,7 @@ export const collectTheVotesLesson: Lesson = {
         rows: [countRow(run, run.phases[0]), blockRow(run.proposal, run.phases[1].messages)],
       }),
       result: ({ leader, view }) =>
-        `Look back at view ${view}. With NEW-VIEW, each replica named the newest block that has won a vote. ${leader.name} sent PREPARE, which proposes pizza on top of it.`,
+        `View ${view} again, slowly. With NEW-VIEW, each replica named the newest block that has won a vote. ${leader.name} sent PREPARE, which proposes pizza on top of it.`,
     }),
     oneView.review({
       title: 'Vote',
@@ -128,9 +128,10 @@ export const collectTheVotesLesson: Lesson = {
     oneView.review({
       title: 'First QC',
       adds: [3, 4],
+      carrier: 3,
       show: (run) => certificateShown(run, 'prepareQC', run.phases[3], run.phases[4]),
       result: ({ leader }) =>
-        `${leader.name} sent PRE-COMMIT with that QC. The replicas stored it, and voted again. Now a quorum has it, so any later leader will hear of pizza.`,
+        `${leader.name} sent PRE-COMMIT with that QC, the prepareQC. The replicas stored it, and voted again. Now a quorum has it, so any later leader will hear of pizza.`,
     }),
     oneView.review({
       title: 'Second QC',
@@ -146,10 +147,11 @@ export const collectTheVotesLesson: Lesson = {
         why: 'It may be the only one that gets this QC. It locks now, and executes when it knows that a quorum is locked.',
       },
       adds: [5, 6],
+      carrier: 5,
       settles: true,
       show: (run) => certificateShown(run, 'precommitQC', run.phases[5], run.phases[6]),
       result: ({ leader }) =>
-        `${leader.name} sent COMMIT with the second QC. The replicas locked pizza, and voted. They now refuse any rival block, unless it has a newer QC.`,
+        `${leader.name} sent COMMIT with the precommitQC. The replicas locked pizza, and voted. They now refuse any rival block, unless it has a newer QC.`,
     }),
     oneView.review({
       title: 'Decide',
@@ -157,7 +159,7 @@ export const collectTheVotesLesson: Lesson = {
       recap: 'A view of HotStuff',
       show: (run) => certificateShown(run, 'commitQC', run.phases[7]),
       result: ({ leader }) =>
-        `${leader.name} sent DECIDE with the third QC. It proves that a quorum is locked, so no rival can win any more. The replicas committed pizza.`,
+        `${leader.name} sent DECIDE with the third QC, the commitQC. It proves that a quorum is locked, so no rival can win any more. The replicas committed pizza.`,
     }),
   ],
   verdict:

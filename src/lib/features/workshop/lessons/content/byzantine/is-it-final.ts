@@ -92,7 +92,7 @@ export const isItFinalLesson: Lesson = {
       adds: [0],
       show: afterBlock(0),
       result: ({ blocks: [block] }) =>
-        `Look back. As the leader of view ${block.term}, ${block.from?.name} sent a PROPOSAL: a new block, with pizza in it.`,
+        `Again, slowly. As the leader of view ${block.term}, ${block.from?.name} sent a PROPOSAL: a new block, with pizza in it.`,
     }),
     chain.review({
       title: 'One QC',
@@ -113,7 +113,7 @@ export const isItFinalLesson: Lesson = {
       title: 'Two QCs',
       ask: {
         given: 'The next votes are for the second block, which has no command.',
-        text: 'What do they do for pizza?',
+        text: 'What do they mean for pizza?',
         answers: ['They lock it.', 'They commit it.', 'Nothing: it is another block.'],
         right: 0,
         why: 'A vote for a block is also a vote for its ancestors. A replica may be the only one with this lock, so it cannot commit yet.',
@@ -125,7 +125,7 @@ export const isItFinalLesson: Lesson = {
         `${blocks[2].from?.name} sent a PROPOSAL with a second QC, and pizza is now locked. A replica refuses any chain without it, unless that has a newer QC.`,
     }),
     chain.review({
-      title: 'Commit',
+      title: 'Last',
       adds: [5, 6],
       recap: 'The chain of HotStuff',
       show: afterBlock(3),

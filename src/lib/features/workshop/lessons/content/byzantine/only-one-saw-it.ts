@@ -130,7 +130,7 @@ export const onlyOneSawItLesson: Lesson = {
       result: ({ observed: { L, A, B } }) =>
         [L, A, B].some(({ committed }) => committed > 0)
           ? unexpectedOutcome('Others have committed pizza too.')
-          : 'Only {C} counted 3 COMMITs for slot 1, and committed pizza. {A} and {B} counted 2 COMMITs: they are prepared, and wait.',
+          : '{L} cannot receive, and {C} cannot send. Only {C} counted 3 COMMITs for slot 1, and committed pizza. {A} and {B} counted 2 COMMITs: they are prepared, and wait.',
     }),
     {
       title: 'Crash',
@@ -142,8 +142,8 @@ export const onlyOneSawItLesson: Lesson = {
     {
       title: 'Heal',
       ask: {
-        given: 'Only {C} knew of the commit. The others will write to the next primary.',
-        text: 'What must they tell it?',
+        given: 'Only {C} knew of the commit. The others will turn to the next primary.',
+        text: 'What must they report?',
         answers: [
           'What they have committed.',
           'Only that they are alive.',
@@ -180,7 +180,7 @@ export const onlyOneSawItLesson: Lesson = {
         ],
       }),
       result: ({ viewChanges, primary }) =>
-        `${namesOfReplicas(sendersOf(viewChanges))} sent VIEW-CHANGE. It proves what its sender has prepared since the last checkpoint, a state that a quorum has confirmed. ${primary.name} is next in turn.`,
+        `${namesOfReplicas(sendersOf(viewChanges))} sent VIEW-CHANGE, for the next primary, ${primary.name}. Each proves what it has prepared since the last checkpoint: a saved, agreed state.`,
     }),
     viewChange.review({
       title: 'New view',

@@ -66,12 +66,12 @@ export const trustNobodyLesson: Lesson = {
         rows: [slotRow(run, 'proposals')],
       }),
       result: () =>
-        'Look back. A client asked for pizza. {L} sent PRE-PREPARE to the backups, its followers. It proposes a place in the log: slot 1.',
+        'Again, slowly. A client asked for pizza. {L} sent PRE-PREPARE to the backups, its followers. It proposes a place in the log: slot 1.',
     }),
     normalCase.review({
       title: 'Phase 2',
       ask: {
-        given: 'A lying primary could have proposed something else to each backup.',
+        given: 'A lying primary could have proposed another command to each backup.',
         text: 'Whom does a backup answer?',
         answers: ['Only the primary.', 'All other replicas.', 'The client that asked.'],
         right: 1,
@@ -91,8 +91,8 @@ export const trustNobodyLesson: Lesson = {
       title: 'Phase 3',
       ask: {
         given: 'A replica is prepared. It does not know whether any other is.',
-        text: 'What does it do next?',
-        answers: ['It votes a second time.', 'It executes pizza.', 'It asks the primary.'],
+        text: 'What follows “prepared”?',
+        answers: ['A second vote.', 'The execution of pizza.', 'A question to the primary.'],
         right: 0,
         why: 'A new primary might never hear from one prepared replica. But 2f + 1 COMMITs show that a quorum is prepared, and no new primary can miss them all.',
       },

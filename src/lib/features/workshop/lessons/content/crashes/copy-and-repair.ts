@@ -82,7 +82,7 @@ function findRepair({ L, leader, transmissions }: ObservedCluster) {
     { name: 'AppendEntries', messages: [retry] },
     { name: 'Response', messages: [success] },
   ];
-  const indexes = [...new Set([retry.index, soup.index, check.index])];
+  const indexes = [...new Set([retry.index, soup.index, check.index, check.index + 1])];
   return { phases, leader, indexes, check, retry };
 }
 const repair = walkThrough(findRepair);
@@ -166,7 +166,7 @@ export const copyAndRepairLesson: Lesson = {
         rows: [copiesRow(index, appends)],
       }),
       result: () =>
-        'Look back. The leader added pizza to its log. Then {L} sent AppendEntries, with pizza, and with the index and term of the entry before it.',
+        'Again, slowly. The leader added pizza to its log. Then {L} sent AppendEntries, with pizza, and with the index and term of the entry before it.',
     }),
     replication.review({
       title: 'Count',
@@ -182,6 +182,7 @@ export const copyAndRepairLesson: Lesson = {
         why: 'Every later leader needs votes from a majority too. So at least one of its voters has the entry.',
       },
       adds: [2, 3],
+      carrier: 2,
       settles: true,
       show: ({ L, seats, index, append, appends, responses, replies }) => ({
         carries: [textCell(`term ${append.term}`), textCell('success: yes')],
@@ -246,24 +247,26 @@ export const copyAndRepairLesson: Lesson = {
     repair.review({
       title: 'Check',
       adds: [0, 1],
+      carrier: 0,
       show: ({ leader, indexes, check }) => ({
         carries: appendFields(check),
         roleOf: rolesWith(leader, 'leader', 'follower'),
         rows: logRows(indexes, check),
       }),
       result: ({ leader, check }) =>
-        `Look back. ${leader.name} sent AppendEntries, to follow entry ${check.index} of term ${check.earlierTerm}. {L} has no such entry, so {L} refused.`,
+        `Again, slowly. ${leader.name} sent AppendEntries, which names the entry before the new ones: entry ${check.index} of term ${check.earlierTerm}. {L} has no such entry, so {L} refused.`,
     }),
     repair.review({
       title: 'Repair',
       ask: {
         given: 'The leader now knows that the two logs differ.',
-        text: 'What does it send next?',
+        text: 'What does the leader send?',
         answers: ['Its whole log.', 'A request for the soup of {L}.', 'Earlier entries.'],
         right: 2,
         why: 'If two logs have an entry with the same index and term, they are equal up to there. A leader never takes entries from a follower.',
       },
       adds: [2, 3],
+      carrier: 2,
       settles: true,
       show: ({ leader, indexes, retry }) => ({
         carries: appendFields(retry),
@@ -271,7 +274,7 @@ export const copyAndRepairLesson: Lesson = {
         rows: logRows(indexes, retry),
       }),
       result: ({ leader, retry }) =>
-        `${leader.name} sent AppendEntries from further back. Entry ${retry.index} matched. So {L} dropped its own entry after that, which was never committed, and took the leader’s.`,
+        `${leader.name} sent AppendEntries from further back. Entry ${retry.index} matched. So {L} dropped its uncommitted entry after that, and took the leader’s entries.`,
     }),
   ],
   verdict:

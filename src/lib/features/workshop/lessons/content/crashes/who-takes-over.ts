@@ -39,7 +39,7 @@ function findElection({ L, all, leader, seats, transmissions }: ObservedCluster)
   const requests = messagesWith(messages, { name: 'RequestVote', term });
   const responses = messagesWith(messages, { name: 'RequestVoteResponse', term });
   const [request] = messagesWith(requests, { from: leader });
-  if (!request) return null;
+  if (!request || heartbeats.length === 0) return null;
   const appends = messagesWith(messages, {
     name: 'AppendEntries',
     from: leader,
@@ -172,10 +172,10 @@ export const whoTakesOverLesson: Lesson = {
         rows: [termRow(heartbeats), timerRow(heartbeats)],
       }),
       result: ({ L }) =>
-        `Look back. As the leader of term ${L.term}, {L} sent a heartbeat every second. It reset each follower’s timer. The crash ended that.`,
+        `Again, slowly. As the leader of term ${L.term}, {L} sent a heartbeat every second. It reset each follower’s timer. The crash ended that.`,
     }),
     election.review({
-      title: 'Timeout',
+      title: 'Ask',
       adds: [1],
       show: (run) => ({
         carries: [
@@ -187,8 +187,9 @@ export const whoTakesOverLesson: Lesson = {
         rows: [termRow(run.requests), votesRow(run, () => 1)],
       }),
       result: ({ leader, term, candidates }) => {
-        const rivals = namesOfReplicas(candidates.filter((one) => one !== leader));
-        return `Each timer has a random length. That of ${leader.name} ran out. So ${leader.name} sent RequestVote for term ${term}, and voted for itself.${rivals && ` So did ${rivals}.`}`;
+        const rivals = candidates.filter((one) => one !== leader);
+        const more = rivals.length > 0 ? ` So did ${namesOfReplicas(rivals)}.` : '';
+        return `Timers are set randomly, and that of ${leader.name} ran out. As a candidate for the new term ${term}, ${leader.name} sent RequestVote and voted for itself.${more}`;
       },
     }),
     election.review({

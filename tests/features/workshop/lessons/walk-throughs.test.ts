@@ -1,0 +1,208 @@
+/**
+ * Compares the arrows of each walk-through with what the simulated network has carried. The truth comes from a second
+ * play of the same script, and shares no code with the recorder.
+ */
+import { render } from 'svelte/server';
+import { expect, test } from 'vitest';
+import { trustNobodyLesson } from '#features/workshop/lessons/content/byzantine/trust-nobody.ts';
+import { lessons } from '#features/workshop/lessons/content/index.ts';
+import { lessonClusterOf } from '#features/workshop/lessons/lesson-run.ts';
+import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import type { SceneFlow } from '#runtime/hall/cluster-scene.ts';
+import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
+import { messageFlowIn, sceneAsSeenBy } from '#ui/cluster/scene/replica-view.ts';
+import Scene from '#ui/cluster/scene/Scene.svelte';
+import { nonEmpty, present } from '../../../setup/present.ts';
+import { bySuiteSize } from '../../../setup/suite-size.ts';
+import { playLessonUntil } from './play-lesson.ts';
+import { resultWithSceneOf } from './scene-mismatches.ts';
+
+/** `null` is a client. */
+interface Carried {
+  readonly from: number | null;
+  readonly to: number | null;
+  readonly message: unknown;
+  readonly hasArrived: boolean;
+}
+
+async function trafficOf({ lesson, run, timeline }: SimulatedLesson): Promise<readonly Carried[]> {
+  const harness = await protocolNamed(lessonClusterOf(lesson, run).protocol).harness();
+  const seatOf = (id: string): number => run.cast.findIndex((one) => one.id === id);
+  const all: Carried[] = [];
+  const playback = playbackOf(timeline.script, harness, {
+    trace({ replica, effects }) {
+      for (const { to, message } of effects.filter((one) => one.type === 'send'))
+        all.push(
+          ...to.map((id) => ({
+            from: seatOf(replica),
+            to: seatOf(id),
+            message,
+            hasArrived: false,
+          })),
+        );
+    },
+    arrived({ from, to, packet }) {
+      const hasArrived = true;
+      if (packet.type === 'requests') all.push({ from: null, to, message: packet, hasArrived });
+      if (packet.type === 'replies') all.push({ from, to: null, message: packet, hasArrived });
+      if (packet.type === 'envelope' && playback.simulation.machines[to]?.isUp)
+        all.push(...packet.envelope.messages.map((message) => ({ from, to, message, hasArrived })));
+    },
+  });
+  playback.simulation.start();
+  while (playback.next <= timeline.now) playback.runNext();
+  return all.filter(({ from, to }) => from !== to);
+}
+
+/** Whether `value` has all that `pattern` has. */
+const matches = (value: unknown, pattern: unknown): boolean =>
+  typeof pattern === 'object' && pattern !== null
+    ? Object.entries(pattern).every(([key, part]) => matches(Reflect.get(Object(value), key), part))
+    : value === pattern;
+
+const sent = (type: string, fields = {}) => ({ message: { type, ...fields } });
+const signed = (type: string, body: object) => sent(type, { statement: { body } });
+const certified = (type: string, view: number) => sent(type, { certificate: { view } });
+const slotVotes = (view: number) =>
+  ['PREPARE', 'COMMIT'].map((type) => signed(type, { view, n: 1 }));
+
+/** By lesson and by the step that runs: the messages of each phase. It gets the newest term or view. */
+const figures: Record<string, Record<string, (term: number) => readonly object[]>> = {
+  'who-takes-over': {
+    Crash: (term) => [
+      sent('AppendEntries', { term: 1, entries: { length: 0 } }),
+      sent('RequestVote', { term, preVote: false }),
+      sent('RequestVoteResponse', { term, preVote: false }),
+      sent('AppendEntries', { term }),
+    ],
+  },
+  'copy-and-repair': {
+    Write: () => [
+      sent('requests'),
+      sent('AppendEntries', { entries: [{ kind: 'command' }] }),
+      sent('AppendEntriesResponse', { matchIndex: 2 }),
+      sent('replies'),
+      sent('AppendEntries', { leaderCommit: 2 }),
+    ],
+    Heal: (term) => [
+      { to: 0, ...sent('AppendEntries', { term, prevLogIndex: 3 }) },
+      { from: 0, ...sent('AppendEntriesResponse', { term, success: false }) },
+      { to: 0, ...sent('AppendEntries', { term, prevLogIndex: 2 }) },
+      { from: 0, ...sent('AppendEntriesResponse', { term, success: true }) },
+    ],
+  },
+  'trust-nobody': {
+    Write: () => [sent('requests'), sent('PRE-PREPARE'), ...slotVotes(0), sent('replies')],
+  },
+  'only-one-saw-it': {
+    Write: () => [sent('PRE-PREPARE'), ...slotVotes(0)],
+    Heal: (view) => [
+      signed('VIEW-CHANGE', { view }),
+      signed('NEW-VIEW', { view }),
+      ...slotVotes(view),
+    ],
+  },
+  'collect-the-votes': {
+    Write: () => [
+      sent('NEW-VIEW', { view: 2 }),
+      signed('PROPOSAL', { view: 2 }),
+      signed('VOTE', { view: 2, phase: 'prepare' }),
+      certified('PRE-COMMIT', 2),
+      signed('VOTE', { view: 2, phase: 'pre-commit' }),
+      certified('COMMIT', 2),
+      signed('VOTE', { view: 2, phase: 'commit' }),
+      certified('DECIDE', 2),
+    ],
+  },
+  'is-it-final': {
+    Write: () =>
+      [1, 2, 3, 4].flatMap((view) => [signed('PROPOSAL', { view }), signed('VOTE', { view })]),
+  },
+};
+
+const arrowText = ({
+  from,
+  to,
+  isLost,
+  isRefusal,
+}: Pick<Carried, 'from' | 'to'> & { isLost?: boolean; isRefusal?: boolean }) =>
+  `${from} → ${to}${isLost ? ', lost' : ''}${isRefusal ? ', no' : ''}`;
+const drawnArrowsOf = ({ phases }: SceneFlow) =>
+  phases.map(({ arrows }) => arrows.map(arrowText).sort());
+
+function trueArrowsOf(traffic: readonly Carried[], pattern: object): readonly string[] {
+  const messages = traffic.filter((one) => matches(one, pattern));
+  const texts = messages.map(({ from, to, message }) =>
+    arrowText({
+      from,
+      to,
+      isLost: !messages.some((one) => matches(one, { from, to, hasArrived: true })),
+      isRefusal: matches(message, { success: false }) || matches(message, { voteGranted: false }),
+    }),
+  );
+  return [...new Set(nonEmpty(texts))].sort();
+}
+
+function goToResult(simulation: SimulatedLesson, step: number) {
+  playLessonUntil(simulation, (run) => run.step === step && run.phase === 'result');
+  const { scene } = resultWithSceneOf(simulation);
+  return { scene, flow: present(messageFlowIn(scene)) };
+}
+
+const plays = lessons
+  .filter(({ steps }) => steps.some(({ isReview }) => isReview))
+  .flatMap((lesson) =>
+    bySuiteSize({ quick: [1], full: [1, 2, 3, 4, 5] }).map((seed) => ({ lesson, seed })),
+  );
+
+test.each(nonEmpty(plays))(
+  '$lesson.title draws the messages that were sent, and no others (seed $seed)',
+  async ({ lesson, seed }) => {
+    const simulation = await SimulatedLesson.open(lesson, seed);
+    for (const [step, { isReview }] of lesson.steps.entries()) {
+      if (!isReview) continue;
+      const { scene, flow } = goToResult(simulation, step);
+      const { title } = present(lesson.steps.slice(0, step).findLast((one) => !one.isReview));
+      const { term } = present(simulation.timeline.simulation.summary(1));
+      const patterns = present(figures[lesson.id]?.[title])(term).slice(0, flow.phases.length);
+      const traffic = await trafficOf(simulation);
+      const expected = patterns.map((pattern) => trueArrowsOf(traffic, pattern));
+      expect(drawnArrowsOf(flow), `step ${step + 1}`).toEqual(expected);
+      // Once for a wide screen, and once for a phone.
+      const lines = render(Scene, { props: { scene } }).body.match(/marker-end/g);
+      expect(lines).toHaveLength(2 * expected.flat().length);
+    }
+  },
+);
+
+test('a player’s phone says what its replica sent and received, and lets the other arrows fade', async () => {
+  const { scene } = goToResult(await SimulatedLesson.open(trustNobodyLesson, 1), 2);
+  const own = sceneAsSeenBy(scene, present(scene.seats[1]));
+  expect(own.headline).toBe(
+    'You sent PREPARE to Ana, Eva and Ida. You received PREPARE from Eva and Ida.',
+  );
+  const { arrows } = present(messageFlowIn(own)?.phases.at(-1));
+  expect(arrows.filter(({ isFaint }) => !isFaint).map(arrowText)).toEqual([
+    '1 → 0',
+    '1 → 2',
+    '1 → 3',
+    '2 → 1',
+    '3 → 1',
+  ]);
+});
+
+test('[T4] a false receipt draws no arrow from a replica that has sent nothing', async () => {
+  const simulation = await SimulatedLesson.open(trustNobodyLesson, 1);
+  const { runner } = simulation;
+  const onReport = runner.onReport.bind(runner);
+  runner.onReport = (from, { replica, ...report }) => {
+    const recording = (replica?.recording ?? []).map((one) =>
+      one.isSent ? one : { ...one, peers: [...one.peers, 0] },
+    );
+    onReport(from, { ...report, replica: replica && { ...replica, recording } });
+  };
+  const { flow } = goToResult(simulation, 2);
+  const senders = present(flow.phases.at(-1)).arrows.map(({ from }) => from);
+  expect([...new Set(senders)]).toEqual([1, 2, 3]);
+});

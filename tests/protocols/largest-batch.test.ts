@@ -100,7 +100,7 @@ const tendermintMessages: readonly TendermintMessage[] = [
 function arrives<M>(envelopes: EnvelopeCodec<M>, message: M): boolean {
   const clock = everybody.map(() => limits.integerMax);
   const heading = { cluster: 'c'.repeat(16), incarnation: most, lamport: most, clock };
-  const [bytes] = envelopes.encode({ ...heading, messages: [message] });
+  const [bytes] = envelopes.encode({ ...heading, steps: [most], messages: [message] });
   return bytes !== undefined && envelopes.decode(bytes).ok;
 }
 

@@ -177,7 +177,14 @@ test.each(bySuiteSize({ quick: [4], full: [4, 16, 31] }))(
     const last = cluster.sent.findLast(({ message }) => message.type === 'PROPOSAL');
     if (!last) throw new Error('nothing was proposed');
     const before = [...cluster.verified.values()].map(({ length }) => length);
-    const envelope = { cluster: '', incarnation: 1, lamport: 1, clock: [], messages: [] };
+    const envelope = {
+      cluster: '',
+      incarnation: 1,
+      lamport: 1,
+      clock: [],
+      steps: [],
+      messages: [],
+    };
     for (const [id, intake] of cluster.intakes) {
       if (id === last.from) continue;
       const messages = [last.message];

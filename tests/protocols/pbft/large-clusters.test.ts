@@ -56,7 +56,7 @@ test('[P22] three of twelve replicas answer a question with the NEW-VIEW, and ea
 
 describe('on the wire', () => {
   const wire = new EnvelopeCodec(pbft);
-  const head = { cluster: 'ab'.repeat(8), incarnation: 1, lamport: 1, clock: [] };
+  const head = { cluster: 'ab'.repeat(8), incarnation: 1, lamport: 1, clock: [], steps: [1] };
   const bytesOf = (message: object) =>
     present(wire.encode({ ...head, messages: [message as PbftMessage] })[0]);
   /** Real signatures do not compress. */

@@ -42,7 +42,7 @@ function hostileTexts(cluster: string, voters: number): readonly string[] {
   const clock = `[${Array.from({ length: voters }, () => '1').join(',')}]`;
   const envelope = (messages: string, extra = '') =>
     `{"cluster":"${cluster}","incarnation":1,"lamport":1,"clock":${clock},` +
-    `"messages":[${messages}]${extra}}`;
+    `"steps":[1],"messages":[${messages}]${extra}}`;
   const rest = '"lastLogIndex":1,"lastLogTerm":1,"preVote":false,"transfer":false';
   const vote = (term: string, extra = '') =>
     envelope(`{"type":"RequestVote","term":${term},${rest}${extra}}`);
@@ -217,7 +217,7 @@ function forgeTraces(forger: Person): void {
     { type: 'note', note: { note: 'becameLeader', term: huge, votes: [id] } },
   ];
   const cause = { type: 'wake', elapsedTicks: 0 };
-  const events = [{ number: huge, at: huge, lamport: huge, clock: [], cause, effects, elided: 0 }];
+  const events = [{ number: huge, at: huge, lamport: huge, cause, effects, elided: 0 }];
   const moment = { incarnation: huge, at: huge, lamport: huge };
   const summary = { ...known, ...claimed };
   const batch = { type: 'steps', cluster, ...moment, heard: {}, sent: {}, summary, events };

@@ -3,10 +3,15 @@ import { gzipSync } from 'node:zlib';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { render } from 'svelte/server';
 import { expect, test, vi } from 'vitest';
+import type { ProtocolName } from '#protocols/registry.ts';
 import { describeMissingRecording } from '#runtime/room/recording/saved-run-format.ts';
 import { toJsonLine } from '#runtime/room/recording/gzip-lines.ts';
 import SaveRun from '#ui/screens/saved-run/SaveRun.svelte';
+import { playSavedRun } from '#ui/screens/saved-run/play-saved-run.ts';
 import { present } from '../../setup/present.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
+import { sendPut } from '../simulated-room.ts';
+import { countArrowsAgainst } from './helpers/arrows.ts';
 import { startLying, performAction, press, writeKey } from './helpers/actions.ts';
 import { replayFile, replaySummaryOf, saveRun, gunzipText } from './helpers/saved-run.ts';
 import { storeKeysOn, seatOn, sessionOf, viewOf } from './helpers/screen.ts';
@@ -47,6 +52,27 @@ test('a run with a crash, a cut and a lie is saved without a secret key, and eve
     },
     { protocol: 'pbft', people: plainDevices(4) },
   ));
+
+test.each(bySuiteSize<ProtocolName[]>({ quick: ['raft'], full: ['raft', 'pbft', 'hotstuff'] }))(
+  'when all write at once in %s, the arrows of Steps are right in a tab and in the saved run',
+  (protocol) =>
+    inRoom(
+      async (room, [ana, ben]) => {
+        for (const key of ['a', 'b', 'c']) {
+          for (const person of room.people) sendPut(person, key);
+          await room.pass(1_000);
+        }
+        const { file } = await saveRun(room, ana);
+        const { steps } = await playSavedRun(file, await replayFile(file), () => undefined);
+        const live = countArrowsAgainst(gunzipText(file), present(viewOf(ben).steps));
+        const saved = countArrowsAgainst(gunzipText(file), present(steps.get(1)));
+        expect([live.wrong, live.missing, saved.wrong, saved.missing]).toEqual([0, 0, 0, 0]);
+        expect(live.right).toBeGreaterThan(20);
+        expect(saved.right).toBeGreaterThanOrEqual(live.right);
+      },
+      { protocol, people: plainDevices(4) },
+    ),
+);
 
 test('[T4] a guest saves only their own recording, and the screen says so', () =>
   inRoom(

@@ -30,6 +30,7 @@ const envelope = (message: object = vote) => ({
   incarnation: 1,
   lamport: 2,
   clock: [1, 0, 0],
+  steps: [1],
   messages: [message as RaftMessage],
 });
 
@@ -53,6 +54,7 @@ const anyEnvelope = fc.record({
   incarnation: hostileInteger,
   lamport: hostileInteger,
   clock: fc.array(hostileInteger, { maxLength: 5 }),
+  steps: fc.array(hostileInteger, { maxLength: 4 }),
   messages: fc.array(arbitraryRaftMessage, { maxLength: 4 }),
 });
 const wholeOf = (envelopes: EnvelopeCodec<RaftMessage>, sent: Envelope<RaftMessage>) => {
@@ -76,12 +78,14 @@ describe.each([
 
   test('that would be too large is split, in order and within the limit', () => {
     const large = Array.from({ length: 5 }, (_, i) => append(i + 1, '字'.repeat(16_000), 8));
-    const parts = envelopes.encode({ ...envelope(), messages: large }).map((part) => {
+    const steps = [3, 4, 4, 7, 9];
+    const parts = envelopes.encode({ ...envelope(), steps, messages: large }).map((part) => {
       return envelopes.decode(part);
     });
     expect(parts.length).toBeGreaterThan(1);
     expect(parts.filter(({ ok }) => !ok)).toEqual([]);
     expect(parts.flatMap((part) => (part.ok ? part.value.messages : []))).toEqual(large);
+    expect(parts.flatMap((part) => (part.ok ? part.value.steps : []))).toEqual(steps);
   });
 
   test('with one changed bit or byte matches the schema or is refused; it never throws', () => {
@@ -170,7 +174,7 @@ describe('bytes of the codec', () => {
   });
 
   test('that announce more than they have cost nothing', () => {
-    const head = [binaryEnvelopeMarker, ...Array<number>(8).fill(0), 0, 0, 0];
+    const head = [binaryEnvelopeMarker, ...Array<number>(8).fill(0), 0, 0, 0, 0];
     const endless = [0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0x07];
     expect(binary.decode(Uint8Array.from([...head, ...endless]))).toMatchObject({ ok: false });
     expect(binary.decode(Uint8Array.from([...head, 1, 1, ...endless]))).toMatchObject({

@@ -29,7 +29,7 @@ const timer = (name: string, ticks: number): Effect<string, string> => ({
 const from = (message: string, incarnation = 1, cluster = 'c'): ReplicaInput<string> => ({
   type: 'envelope',
   from: peerId,
-  envelope: { cluster, incarnation, lamport: 5, clock: [0, 7, 0], messages: [message] },
+  envelope: { cluster, incarnation, lamport: 5, clock: [0, 7, 0], steps: [6], messages: [message] },
 });
 
 /** Freezes as a replica's worker does. */
@@ -209,7 +209,12 @@ describe('checks of incoming messages', () => {
     world.host.receive(from('x'));
     expect(world.traces).toMatchObject([
       { number: 1, lamport: 1, clock: [1, 0, 0], cause: { type: 'start' } },
-      { number: 2, lamport: 6, clock: [2, 7, 0], cause: { type: 'receive', from: peerId } },
+      {
+        number: 2,
+        lamport: 6,
+        clock: [2, 7, 0],
+        cause: { type: 'receive', from: peerId, sentIn: [1, 6] },
+      },
     ]);
   });
 });
@@ -225,7 +230,7 @@ describe('by hand, during a freeze', () => {
     const world = new TestHostEnvironment(script).start();
     const gate = freeze(world);
     const head = { cluster: 'c', incarnation: 1, lamport: 5, clock: [] };
-    const envelope = { ...head, messages: ['x', 'y', 'z'] };
+    const envelope = { ...head, steps: [1, 2, 3], messages: ['x', 'y', 'z'] };
     gate.receive(peerId, { type: 'envelope', from: peerId, envelope });
     gate.pass([2]);
     gate.pass([2]);

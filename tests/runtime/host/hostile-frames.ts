@@ -257,7 +257,8 @@ class Attack {
       { length: random.chance(50) ? random.between(0, 31) : this.#nodes },
       () => 1,
     );
-    const envelope = { cluster: simulatedClusterId, incarnation, lamport, clock, messages };
+    const steps = [lamport];
+    const envelope = { cluster: simulatedClusterId, incarnation, lamport, clock, steps, messages };
     const [bytes = new Uint8Array()] = this.#envelopes.encode(envelope);
     return bytes;
   }

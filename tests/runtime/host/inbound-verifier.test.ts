@@ -30,7 +30,7 @@ const request = (seq: number, signature = 'good'): SignedRequest => ({
 const envelope = (from: MemberId, ...messages: unknown[]): ReplicaInput<unknown> => ({
   type: 'envelope',
   from,
-  envelope: { cluster: 'c', incarnation: 1, lamport: 1, clock: [], messages },
+  envelope: { cluster: 'c', incarnation: 1, lamport: 1, clock: [], steps: [], messages },
 });
 const nameOf = (statement: Signed): string => (statement as Signed<Vote>).body.of;
 

@@ -51,7 +51,14 @@ const persist: Effect<Message, string> = {
 const arrival = (name: string): ReplicaInput<Message> => ({
   type: 'envelope',
   from: peerId,
-  envelope: { cluster: 'c', incarnation: 1, lamport: 1, clock: [], messages: [{ name }] },
+  envelope: {
+    cluster: 'c',
+    incarnation: 1,
+    lamport: 1,
+    clock: [],
+    steps: [],
+    messages: [{ name }],
+  },
 });
 
 /** A world whose signer signs on command, or at once. */

@@ -27,7 +27,7 @@ const vote = (i: number, on = 'a', signature = 'good'): Message => ({
 const envelope = (from: MemberId, ...messages: unknown[]): ReplicaInput<unknown> => ({
   type: 'envelope',
   from,
-  envelope: { cluster: 'c', incarnation: 1, lamport: 1, clock: [], messages },
+  envelope: { cluster: 'c', incarnation: 1, lamport: 1, clock: [], steps: [], messages },
 });
 
 /** A replica that needs `quorum` votes for each decision, behind its host's checks. */

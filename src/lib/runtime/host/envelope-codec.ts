@@ -7,7 +7,7 @@
  * |---|---|
  * | 1 | {@link binaryEnvelopeMarker}; JSON and packed data begin with other bytes |
  * | 8 | `cluster` |
- * | 1– each | `incarnation`, `lamport`, the length of `clock` and its counts, the number of messages |
+ * | 1– each | `incarnation`, `lamport`, `clock` and `steps` (each after its length), the number of messages |
  * | | for each message: 1 and the codec's bytes, which have a known end; or 0, the length of the JSON, and the JSON |
  */
 import * as v from 'valibot';
@@ -25,6 +25,7 @@ import {
   parseJsonBytes,
   type DecodeResult,
 } from './wire.ts';
+import { envelopePart } from './envelope-part.ts';
 
 export const binaryEnvelopeMarker = 1;
 const clusterBytes = 8;
@@ -37,6 +38,7 @@ export function envelopeSchema<M>(
     incarnation: integerSchema,
     lamport: integerSchema,
     clock: v.pipe(v.array(integerSchema), v.maxLength(limits.votersMax)),
+    steps: v.pipe(v.array(integerSchema), v.maxLength(limits.messagesPerEnvelopeMax)),
     messages: v.pipe(v.array(message), v.maxLength(limits.messagesPerEnvelopeMax)),
   });
 }
@@ -59,8 +61,9 @@ export class EnvelopeCodec<M> {
       messages.length <= limits.messagesPerEnvelopeMax;
     if (fits || messages.length < 2) return [packMessages(plain)];
     const middle = messages.length >> 1;
-    return [messages.slice(0, middle), messages.slice(middle)].flatMap((some) =>
-      this.encode({ ...envelope, messages: some }),
+    const places = [...messages.keys()];
+    return [places.slice(0, middle), places.slice(middle)].flatMap((some) =>
+      this.encode(envelopePart(envelope, some)),
     );
   }
 
@@ -80,11 +83,19 @@ export class EnvelopeCodec<M> {
 }
 
 function write<M>(codec: Codec<M>, envelope: Envelope<M>): Uint8Array<ArrayBuffer> {
-  const { cluster, incarnation, lamport, clock, messages } = envelope;
+  const { cluster, incarnation, lamport, clock, steps, messages } = envelope;
   const out = new Writer();
   out.byte(binaryEnvelopeMarker);
   for (let i = 0; i < clusterBytes; i++) out.byte(parseInt(cluster.slice(2 * i, 2 * i + 2), 16));
-  const counts = [incarnation, lamport, clock.length, ...clock, messages.length];
+  const counts = [
+    incarnation,
+    lamport,
+    clock.length,
+    ...clock,
+    steps.length,
+    ...steps,
+    messages.length,
+  ];
   for (const count of counts) integerBlock.write(out, count);
   for (const message of messages) {
     out.byte(1);
@@ -105,10 +116,11 @@ function read(codec: Codec<unknown>, bytes: Uint8Array): DecodeResult<unknown> {
   const incarnation = integerBlock.read(from);
   const lamport = integerBlock.read(from);
   const clock = repeat(from, () => integerBlock.read(from));
+  const steps = repeat(from, () => integerBlock.read(from));
   const messages = repeat(from, () => readMessage(codec, from));
   if (from.error === null && from.left > 0) from.fail('bytes after the envelope');
   if (from.error !== null) return { ok: false, error: from.error };
-  return ok({ cluster, incarnation, lamport, clock, messages });
+  return ok({ cluster, incarnation, lamport, clock, steps, messages });
 }
 
 function readMessage(codec: Codec<unknown>, from: Reader): unknown {

@@ -37,6 +37,8 @@ export interface Envelope<M> {
   readonly lamport: number;
   /** Vector clock, one count per seat in the order of the roster. */
   readonly clock: readonly number[];
+  /** For each message, the number of the step that sent it. Only screens use it, to draw its arrow. */
+  readonly steps: readonly number[];
   readonly messages: readonly M[];
 }
 

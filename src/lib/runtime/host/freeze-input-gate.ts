@@ -5,6 +5,7 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { ReplicaInput } from './environment.ts';
+import { envelopePart } from './envelope-part.ts';
 
 export interface HeldInput<M> {
   /** Grows with the time of arrival. */
@@ -68,8 +69,8 @@ function trimmed<M>(held: readonly HeldInput<M>[]): HeldInput<M>[] {
 function splitByMessage<M>(arrival: ReplicaInput<M>): readonly ReplicaInput<M>[] {
   if (!('envelope' in arrival)) return [arrival];
   const { envelope } = arrival;
-  return envelope.messages.map((one) => ({
+  return envelope.messages.map((_, place) => ({
     ...arrival,
-    envelope: { ...envelope, messages: [one] },
+    envelope: envelopePart(envelope, [place]),
   }));
 }

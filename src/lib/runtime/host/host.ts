@@ -35,6 +35,7 @@ import { MessageSigner } from './crypto/message-signer.ts';
 import type { MaybePromise, Signer } from './crypto/signer.ts';
 import { Timers, type RunningTimer } from './timers.ts';
 import type { TracedCause, TracedEffect } from './trace.ts';
+import { sendingStepAt } from './envelope-part.ts';
 
 export interface ReplicaHostOptions {
   readonly self: ReplicaId;
@@ -261,9 +262,12 @@ export class ReplicaHost<M, S, N> {
   #stepEnvelope({ type, from, envelope }: Extract<ReplicaInput<M>, { envelope: unknown }>): void {
     if (this.#clock.isOfLaterInterval(envelope.lamport)) this.#options.intervalEnds?.();
     this.#clock.observe(from, envelope);
-    for (const message of envelope.messages) {
-      const receive = { type: 'receive', from, message } as const;
-      this.#step(type === 'envelope' ? receive : { ...receive, type }, receive);
+    for (const [place, message] of envelope.messages.entries()) {
+      const sentIn = [envelope.incarnation, sendingStepAt(envelope, place)] as const;
+      this.#step(
+        { type: type === 'envelope' ? 'receive' : type, from, message },
+        { type: 'receive', from, message, sentIn },
+      );
       this.#stepLoopback();
     }
   }
@@ -303,7 +307,7 @@ export class ReplicaHost<M, S, N> {
         this.#pendingSends.write(effect.writes);
         return { type: 'persist', records: effect.writes.length };
       case 'send': {
-        const toSelf = this.#pendingSends.send(effect.to, effect.message);
+        const toSelf = this.#pendingSends.send(effect.to, effect.message, this.#events);
         if (toSelf !== null) this.#loopback.push(toSelf);
         return effect;
       }

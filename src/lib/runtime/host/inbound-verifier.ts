@@ -19,6 +19,7 @@ import {
 } from './crypto/signature-claims.ts';
 import type { ReplicaInput, Envelope } from './environment.ts';
 import { isPromise, type MaybePromise, type Verifier } from './crypto/signer.ts';
+import { envelopePart } from './envelope-part.ts';
 
 export interface InboundVerifierOptions<M> {
   /** `null` in a protocol without signatures: messages are delivered without a check. */
@@ -37,8 +38,9 @@ interface QueuedVote<M> {
   readonly message: M;
   readonly statement: Signed;
   readonly countsFor: string;
-  /** The envelope that it came in. */
+  /** The envelope that it came in, and its place there. */
   readonly envelope: Envelope<M>;
+  readonly place: number;
 }
 
 interface PendingInput<M> {
@@ -70,7 +72,7 @@ export class InboundVerifier<M> {
         if (relevance === 'settled')
           this.#deliverVotes(from, queued.envelope, [queued], 'unverified');
         else if (relevance === 'verify') this.#verifyVotes(from, queued.envelope, [queued]);
-        else this.#enqueue(from, arrivalOf(from, queued.envelope, [queued.message]));
+        else this.#enqueue(from, arrivalOf(from, queued.envelope, [queued.place]));
       },
     });
   }
@@ -90,22 +92,22 @@ export class InboundVerifier<M> {
 
   #classify(from: MemberId, arrival: Extract<ReplicaInput<M>, { type: 'envelope' }>): void {
     const { envelope } = arrival;
-    const rest: M[] = [];
+    const rest: number[] = [];
     const settled: QueuedVote<M>[] = [];
     const votes: QueuedVote<M>[] = [];
-    for (const message of envelope.messages) {
+    for (const [place, message] of envelope.messages.entries()) {
       const relevance = this.#options.relevanceOf(message);
       // The link proves the sender, so nobody can block or fake another replica's vote.
       const statement = relevance === 'needed' ? null : soleSignedStatementIn(message, from);
-      if (relevance === 'needed' || statement === null) rest.push(message);
+      if (relevance === 'needed' || statement === null) rest.push(place);
       else if (relevance === 'settled')
-        settled.push({ message, statement, countsFor: '', envelope });
+        settled.push({ message, statement, countsFor: '', envelope, place });
       else {
-        const vote = { message, statement, countsFor: relevance.countsFor, envelope };
+        const vote = { message, statement, countsFor: relevance.countsFor, envelope, place };
         const isBusy = (this.#voting.get(from) ?? 0) + votes.length >= limits.verifyingAtOnceMax;
         const admission = isBusy ? 'needed' : this.#voteQueue.admit(from, vote, relevance);
         if (admission === 'verify') votes.push(vote);
-        else if (admission === 'needed') rest.push(message);
+        else if (admission === 'needed') rest.push(place);
       }
     }
     if (settled.length > 0) this.#deliverVotes(from, envelope, settled, 'unverified');
@@ -145,8 +147,8 @@ export class InboundVerifier<M> {
   ): void {
     const { deliver, onStatement } = this.#options;
     if (onStatement) for (const { statement } of votes) onStatement(statement, status);
-    const messages = votes.map(({ message }) => message);
-    const { type, ...arrival } = arrivalOf(from, envelope, messages);
+    const places = votes.map(({ place }) => place);
+    const { type, ...arrival } = arrivalOf(from, envelope, places);
     deliver({ type: status === 'verified' ? type : 'unverified', ...arrival });
   }
 
@@ -202,14 +204,13 @@ export class InboundVerifier<M> {
   }
 }
 
-/** An envelope with only these messages of `envelope`. */
+/** An envelope with only the messages at these places of `envelope`. */
 function arrivalOf<M>(
   from: MemberId,
-  { cluster, incarnation, lamport, clock }: Envelope<M>,
-  messages: readonly M[],
+  envelope: Envelope<M>,
+  places: readonly number[],
 ): Extract<ReplicaInput<M>, { type: 'envelope' }> {
-  const envelope = { cluster, incarnation, lamport, clock, messages };
-  return { type: 'envelope', from, envelope };
+  return { type: 'envelope', from, envelope: envelopePart(envelope, places) };
 }
 
 function claimsOf(arrival: ReplicaInput<unknown>): SignatureClaims {

@@ -4,20 +4,25 @@ import type { ClientReply } from '#protocols/shared/contract/client.ts';
 import type { AddressedReply, Envelope, OutgoingMessages } from './environment.ts';
 
 export class ReplicaOutbox<M> {
-  readonly #receivers: { readonly to: ReplicaId; readonly messages: M[] }[] = [];
+  readonly #receivers: {
+    readonly to: ReplicaId;
+    readonly steps: number[];
+    readonly messages: M[];
+  }[] = [];
   /** Messages that are being signed, as the core sent them. */
   #unsigned: Map<M, Promise<M>> | null = null;
   readonly #replies: AddressedReply[] = [];
   /** Messages of the replica to itself. */
   readonly loopback: M[] = [];
 
-  address(to: ReplicaId, message: M): void {
+  address(to: ReplicaId, message: M, step: number): void {
     for (const receiver of this.#receivers) {
       if (receiver.to !== to) continue;
+      receiver.steps.push(step);
       receiver.messages.push(message);
       return;
     }
-    this.#receivers.push({ to, messages: [message] });
+    this.#receivers.push({ to, steps: [step], messages: [message] });
   }
 
   reply(client: ClientId, reply: ClientReply): void {
@@ -55,14 +60,16 @@ export class ReplicaOutbox<M> {
     return this.#receivers.length > 0 || this.#replies.length > 0;
   }
 
-  outgoing(head: Omit<Envelope<M>, 'messages'>): OutgoingMessages<M> {
+  outgoing(head: Omit<Envelope<M>, 'steps' | 'messages'>): OutgoingMessages<M> {
     const groups: { to: ReplicaId[]; envelope: Envelope<M> }[] = [];
     const { cluster, incarnation, lamport, clock } = head;
-    for (const { to, messages } of this.#receivers) {
-      const same = groups.find((group) => areSame(group.envelope.messages, messages));
+    for (const { to, steps, messages } of this.#receivers) {
+      const same = groups.find(
+        ({ envelope }) => areSame(envelope.messages, messages) && areSame(envelope.steps, steps),
+      );
       if (same) same.to.push(to);
       else {
-        const envelope = { cluster, incarnation, lamport, clock, messages };
+        const envelope = { cluster, incarnation, lamport, clock, steps, messages };
         groups.push({ to: [to], envelope });
       }
     }

@@ -39,10 +39,11 @@ export class PendingSends<M> {
   }
 
   /**
+   * @param step the number of the step that sends it
    * @returns the signed `message`, if it is also for the sender itself and no write or signature is pending, so that
    * the sender can receive it within this turn; `null` otherwise.
    */
-  send(to: readonly ReplicaId[], message: M): M | null {
+  send(to: readonly ReplicaId[], message: M, step: number): M | null {
     const { self, signing } = this.#context;
     const outbox = this.#outbox;
     const signed = signing ? signing.sign(message) : message;
@@ -50,7 +51,7 @@ export class PendingSends<M> {
     const outgoing = isPromise(signed) ? message : signed;
     let loopback: M | null = null;
     for (const receiver of to) {
-      if (receiver !== self) outbox.address(receiver, outgoing);
+      if (receiver !== self) outbox.address(receiver, outgoing, step);
       else if (this.#writes || outbox.awaitsSignatures) outbox.loopback.push(outgoing);
       else loopback = outgoing;
     }

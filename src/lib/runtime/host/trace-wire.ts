@@ -16,7 +16,6 @@ import {
 } from '#protocols/shared/contract/client.ts';
 import { countedIds } from '#protocols/shared/contract/counts.ts';
 import { bitSchema } from '#protocols/shared/contract/instances.ts';
-import { limits } from '#protocols/shared/contract/limits.ts';
 import {
   byReplicaSchema,
   idsSchema,
@@ -39,7 +38,7 @@ import type { LogicalMoment } from './logical-clock.ts';
 import { safeMessageSummary } from './message-summary.ts';
 import type { MessageTotals } from './message-tally.ts';
 import { clusterIdSchema } from './wire.ts';
-import type { TracedEffect, TraceEvent } from './trace.ts';
+import type { ReplicaStepId, TracedEffect, TraceEvent } from './trace.ts';
 
 /** Effects of one kind that a step shows; the rest is only counted. */
 export const effectsPerKindMax = 12;
@@ -63,6 +62,11 @@ type Outline<N> = Pick<
   'events' | 'detail' | 'terms' | 'counts'
 >;
 
+export const replicaStepIdSchema: v.GenericSchema<unknown, ReplicaStepId> = v.strictTuple([
+  integerSchema,
+  integerSchema,
+]);
+
 export const wireCauseSchema = ({ terms }: Pick<Outline<unknown>, 'terms'>) =>
   v.variant('type', [
     v.strictObject({
@@ -74,6 +78,7 @@ export const wireCauseSchema = ({ terms }: Pick<Outline<unknown>, 'terms'>) =>
       type: v.literal('receive'),
       from: replicaIdSchema,
       message: messageSummarySchema,
+      sentIn: v.exactOptional(replicaStepIdSchema),
     }),
     v.strictObject({
       type: v.literal('timeout'),
@@ -148,7 +153,6 @@ export function traceBatchSchema<N>(protocol: Outline<N>): v.GenericSchema<unkno
           number: integerSchema,
           at: integerSchema,
           lamport: integerSchema,
-          clock: v.pipe(v.array(integerSchema), v.maxLength(limits.votersMax)),
           cause: wireCauseSchema(protocol),
           effects: v.pipe(v.array(wireEffectSchema(protocol)), v.maxLength(8 * effectsPerKindMax)),
           elided: integerSchema,
@@ -185,7 +189,6 @@ export interface WireTraceEvent<N> {
   readonly number: number;
   readonly at: number;
   readonly lamport: number;
-  readonly clock: readonly number[];
   readonly cause: WireTraceCause;
   readonly effects: readonly WireTraceEffect<N>[];
   /** Number of omitted effects: of each kind, only the first few are shown. */
@@ -198,7 +201,7 @@ export function toWireTraceEvent<M, S, N>(
   protocol: ProtocolOutline<M, S, N>,
   event: TraceEvent<M, N>,
 ): WireTraceEvent<N> {
-  const { number, at, lamport, clock, cause } = event;
+  const { number, at, lamport, cause } = event;
   const effects: WireTraceEffect<N>[] = [];
   const counts: Record<string, number> = {};
   let elided = 0;
@@ -208,7 +211,7 @@ export function toWireTraceEvent<M, S, N>(
     if (shown) effects.push(shown);
     else elided++;
   }
-  return { number, at, lamport, clock, cause: toWireCause(protocol, cause), effects, elided };
+  return { number, at, lamport, cause: toWireCause(protocol, cause), effects, elided };
 }
 
 function toWireCause<M, S, N>(

@@ -4,11 +4,20 @@ import type { Command, StoreCommand } from '#protocols/shared/contract/commands.
 import type { ClientId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { JobResult, Job, OperatorRequest, Ticks } from '#protocols/shared/contract/replica.ts';
 
+/** Names one step of a replica within an epoch. */
+export type ReplicaStepId = readonly [incarnation: number, number: number];
+
 /** The input of a step. */
 export type TracedCause<M> =
   | { readonly type: 'start'; readonly incarnation: number; readonly records: number }
   /** Verified or not: a message that comes after the decision needs no proof. */
-  | { readonly type: 'receive'; readonly from: ReplicaId; readonly message: M }
+  | {
+      readonly type: 'receive';
+      readonly from: ReplicaId;
+      readonly message: M;
+      /** The step of `from` that sent it, as its envelope says. Absent for a message to itself. */
+      readonly sentIn?: ReplicaStepId;
+    }
   | { readonly type: 'timeout'; readonly timer: string; readonly silentTicks: Ticks }
   | { readonly type: 'wake'; readonly elapsedTicks: Ticks }
   | { readonly type: 'request'; readonly requests: readonly ClientMessage[] }

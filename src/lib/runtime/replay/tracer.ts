@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { Effect, Event, Ticks } from '#protocols/shared/contract/replica.ts';
+import type { Effect, Ticks } from '#protocols/shared/contract/replica.ts';
 import { summarySchema, type ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import { protocolNamed, type AnyOutline } from '#protocols/registry.ts';
 import type { DeviceSettings } from '#runtime/controls/actions.ts';
@@ -135,7 +135,7 @@ export class ReplayTracer {
 
   #traced(line: StepLine, at: number, order: number): TraceEvent<unknown, unknown> {
     const { head, steps, effects } = this.#incarnation;
-    const cause = this.#cause(eventFromRecording(line.event), at);
+    const cause = this.#cause(line, at);
     const drawn = [...(line.ticks ?? [])];
     return {
       replica: head.member,
@@ -152,7 +152,8 @@ export class ReplayTracer {
     };
   }
 
-  #cause(event: Event<unknown>, at: number): TracedCause<unknown> {
+  #cause({ event: recorded, sentIn }: StepLine, at: number): TracedCause<unknown> {
+    const event = eventFromRecording(recorded);
     switch (event.type) {
       case 'start':
         return { type: 'start', incarnation: event.incarnation, records: event.durable.size };
@@ -160,8 +161,9 @@ export class ReplayTracer {
         const silentTicks = Math.round(at - (this.#timers.get(event.timer) ?? at));
         return { ...event, silentTicks };
       }
+      case 'receive':
       case 'unverified':
-        return { ...event, type: 'receive' };
+        return { ...event, type: 'receive', ...(sentIn && { sentIn }) };
       default:
         return event;
     }

@@ -14,6 +14,7 @@ import {
 } from './packets.ts';
 import type { EventQueue } from './event-queue.ts';
 import { SeededRandom } from './random.ts';
+import { envelopePart } from '#runtime/host/envelope-part.ts';
 
 export type SimulatedNetworkOptions = ScriptWorld['network'];
 
@@ -365,9 +366,9 @@ export class SimulatedNetwork {
     if (packet.type !== 'envelope') return packet;
     const { nameOf, counts } = this.#context;
     const { envelope } = packet;
-    const messages = envelope.messages.filter((message) => !isStopped(nameOf(message)));
-    if (messages.length === envelope.messages.length) return packet;
-    counts.F9 += envelope.messages.length - messages.length;
-    return messages.length === 0 ? null : { ...packet, envelope: { ...envelope, messages } };
+    const places = envelope.messages.flatMap((one, place) => (isStopped(nameOf(one)) ? [] : place));
+    if (places.length === envelope.messages.length) return packet;
+    counts.F9 += envelope.messages.length - places.length;
+    return places.length === 0 ? null : { ...packet, envelope: envelopePart(envelope, places) };
   }
 }

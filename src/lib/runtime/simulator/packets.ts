@@ -3,6 +3,7 @@ import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import type { ClientMessage, ClientReply } from '#protocols/shared/contract/client.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { Envelope } from '#runtime/host/environment.ts';
+import { envelopePart } from '#runtime/host/envelope-part.ts';
 
 export type Packet =
   | { readonly type: 'envelope'; readonly envelope: Envelope<unknown> }
@@ -60,13 +61,13 @@ export function pickMessageInTransit(
     const { envelope } = one.packet;
     const place = envelope.messages.findIndex(matches);
     if (place < 0) continue;
-    const packetOf = (messages: readonly unknown[]): Packet => ({
+    const packetOf = (places: readonly number[]): Packet => ({
       type: 'envelope',
-      envelope: { ...envelope, messages },
+      envelope: envelopePart(envelope, places),
     });
-    const others = envelope.messages.toSpliced(place, 1);
+    const others = [...envelope.messages.keys()].toSpliced(place, 1);
     const rest = others.length > 0 ? packetOf(others) : null;
-    return { one, picked: packetOf([envelope.messages[place]]), rest };
+    return { one, picked: packetOf([place]), rest };
   }
   return null;
 }

@@ -31,9 +31,9 @@ class DiagramScreen {
   #now = 0;
 
   constructor(seed: number, { writes = 3, links = good, pointsMax = 100_000 } = {}) {
-    const isTold: ConstructorParameters<typeof SpaceTimeChart>[1] = ({ effects }) =>
+    const isTold: ConstructorParameters<typeof SpaceTimeChart>[0] = ({ effects }) =>
       effects.some((one) => one.type === 'note' && !raft.events.isRoutine(one.note as never));
-    this.chart = new SpaceTimeChart(tracedReplicaIds, isTold, pointsMax);
+    this.chart = new SpaceTimeChart(isTold, pointsMax);
     this.room = new TracedRaftCluster(seed, writes, links, (from, batch, now) =>
       this.#order.receive({ type: 'steps', from, batch }, now),
     );

@@ -85,12 +85,12 @@ class Screen {
 }
 
 /** Steps that are shown after one of their effects, by the replicas' own vector clocks. */
-function inversions(steps: readonly TracedStep[]): TracedStep[] {
+function inversions({ steps, room }: Screen): TracedStep[] {
   const known = tracedReplicaIds.map(() => 0);
   return steps.filter(({ from, event, isLate }) => {
     const place = tracedReplicaIds.indexOf(from);
     const isBehind = !isLate && event.number <= (known[place] ?? 0);
-    event.clock.forEach((count, seat) => {
+    room.clockOf({ from, event }).forEach((count, seat) => {
       if (seat !== place) known[seat] = Math.max(known[seat] ?? 0, count);
     });
     return isBehind;
@@ -115,7 +115,7 @@ describe.each([
       const screen = new Screen(seed, writes, links);
       screen.runUntil(4_000);
       expect(screen.wrong).toEqual([]);
-      expect(inversions(screen.steps)).toEqual([]);
+      expect(inversions(screen)).toEqual([]);
       expect(isGrowing(times(screen.steps))).toBe(true);
       const settled = screen.steps.filter((step) => screen.room.timeOf(step) > 2_000);
       const errors = settled.map((step) => Math.abs(step.event.at - screen.room.timeOf(step)));

@@ -21,7 +21,7 @@ const reportOf = (rate: ClockRate): MachineReport => ({
 function setTimer(tracker: SeatTracker, at: number): void {
   const effects = [{ type: 'setTimer', timer: 'election', ticks: 2_000 }] as const;
   const cause = { type: 'timeout', timer: 'election', silentTicks: 0 } as const;
-  const events = [{ number: 1, at, lamport: 1, clock: [], cause, effects, elided: 0 }];
+  const events = [{ number: 1, at, lamport: 1, cause, effects, elided: 0 }];
   tracker.applySteps(traceBatchOf({ events }), ['election'], at);
 }
 

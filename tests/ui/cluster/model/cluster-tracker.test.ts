@@ -24,7 +24,6 @@ const step = (...effects: WireTraceEvent<unknown>['effects']): WireTraceEvent<un
   number: 1,
   at: 0,
   lamport: 1,
-  clock: [],
   elided: 0,
   effects,
   cause: { type: 'timeout', timer: 'heartbeat', silentTicks: 0 },

@@ -27,7 +27,6 @@ const step = (
   number,
   at: 1_000 + number,
   lamport: number,
-  clock: [],
   cause: { type: 'timeout', timer: 'election', silentTicks: 1_900 },
   effects,
   elided: 0,

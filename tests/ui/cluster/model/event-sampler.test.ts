@@ -19,7 +19,7 @@ function listOf<N>(protocol: ProtocolName) {
     const linesAfter = eventLog.lines.length;
     const cause = { type: 'timeout', timer: '', silentTicks: 2_100 } as const;
     const effects = [{ type: 'note', note }] as const;
-    const events = [{ number: 1, at, lamport: 9, clock: [], cause, effects, elided: 0 }];
+    const events = [{ number: 1, at, lamport: 9, cause, effects, elided: 0 }];
     eventLogger.addCut(singleBatchCut(testMemberId(from), traceBatchOf({ events })), protocol);
     return eventLog.lines.slice(linesAfter).map(({ text }) => text);
   };

@@ -49,7 +49,6 @@ function receive(
     number: i,
     at: 0,
     lamport: i,
-    clock: [],
     cause: cause as WireTraceEvent<unknown>['cause'],
     effects: (noted as readonly RaftNote[]).map((note) => ({ type: 'note', note }) as const),
     elided: 0,

@@ -64,7 +64,7 @@ class Screen {
   ) {
     const number = ++this.#steps;
     const cause = { type: 'wake', elapsedTicks: 0 } as const;
-    const event = { number, at: this.now, lamport: number, clock: [], cause, effects, elided: 0 };
+    const event = { number, at: this.now, lamport: number, cause, effects, elided: 0 };
     const batch = traceBatchOf({ at: this.now, lamport: number, events: [event], ...over });
     this.cluster.receive({ type: 'steps', from, batch }, this.now);
     this.cluster.advance(this.now);

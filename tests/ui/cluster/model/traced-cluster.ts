@@ -23,6 +23,7 @@ import {
   type ScreenUpdateSchedulerOptions,
 } from '#runtime/tab/replica/screen-update-scheduler.ts';
 import type { TracedStep } from '#ui/cluster/model/events/causal-order.ts';
+import { present } from '../../../setup/present.ts';
 
 export const tracedReplicaIds = ['1', '2', '3', '4', '5'].map((n) => n.repeat(32) as ReplicaId);
 const setting = { cluster: '0'.repeat(16), voters: tracedReplicaIds };
@@ -37,6 +38,8 @@ export interface TraceLinkFaults {
 }
 
 type TraceListener = (from: ReplicaId, batch: TraceBatch<unknown>, now: number) => void;
+
+type TrueStep = Pick<TraceEvent<unknown, unknown>, 'at' | 'clock'>;
 
 /** A replica between two restarts. */
 interface Incarnation {
@@ -56,8 +59,8 @@ export class TracedRaftCluster {
   readonly #disks = new Map(tracedReplicaIds.map((id) => [id, new Map<string, Json>()]));
   /** When the last batch of each replica arrives, since links keep the order. */
   readonly #lastArrival = new Map<ReplicaId, number>();
-  /** The real times of each replica's steps, by number. */
-  readonly #truth = new Map<ReplicaId, number[]>();
+  /** The real times and vector clocks of each replica's steps, by number. */
+  readonly #truth = new Map<ReplicaId, TrueStep[]>();
   #written = 0;
 
   /** @param writes commands a second. */
@@ -71,7 +74,12 @@ export class TracedRaftCluster {
 
   /** When `step` really happened. */
   timeOf({ from, event }: Pick<TracedStep, 'from' | 'event'>): number {
-    return this.#truth.get(from)?.[event.number] ?? NaN;
+    return this.#truth.get(from)?.[event.number]?.at ?? NaN;
+  }
+
+  /** The vector clock after `step`, which screens do not get. */
+  clockOf({ from, event }: Pick<TracedStep, 'from' | 'event'>): readonly number[] {
+    return present(this.#truth.get(from)?.[event.number]).clock;
   }
 
   /** Lets time pass until `end`. */
@@ -98,10 +106,10 @@ export class TracedRaftCluster {
     const disk = this.#disks.get(self) as Map<string, Json>;
     const service = new Service();
     const core = raft.create({ self, ...setting, timing: profiles.fast, service });
-    const truth: number[] = [];
+    const truth: TrueStep[] = [];
     this.#truth.set(self, truth);
     const environment = this.#environment(self, disk, (event) => {
-      truth[event.number] = this.#queue.now;
+      truth[event.number] = { at: this.#queue.now, clock: event.clock };
       feed.add(event);
     });
     const host = new ReplicaHost(core, environment, {

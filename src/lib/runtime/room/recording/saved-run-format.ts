@@ -11,6 +11,7 @@ import { nameSchema } from '#signaling/rules/names.ts';
 import { parseBoundedJson } from '#runtime/budget/bounded-json.ts';
 import { inputBudgets } from '#runtime/budget/limits.ts';
 import { deviceSettingsSchema } from '#runtime/controls/actions.ts';
+import { replicaStepIdSchema } from '#runtime/host/trace-wire.ts';
 import {
   formatVersionProblem,
   storedFormats,
@@ -119,6 +120,7 @@ const lineSchema = v.variant('type', [
     /** Of a busy replica: the checksum of each. */
     effects: listOf(v.union([typed, v.number()]), inputBudgets.simulation.effectsMax),
     clock: v.optional(listOf(integerSchema, limits.votersMax)),
+    sentIn: v.optional(replicaStepIdSchema),
     ticks: v.optional(listOf(integerSchema, inputBudgets.simulation.effectsMax)),
   }),
   v.strictObject({

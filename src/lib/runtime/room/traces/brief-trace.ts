@@ -2,19 +2,13 @@
  * A brief trace has what the stage of a large cluster draws: the whole summary, all notable steps, and a few routine
  * ones. Only the inspector shows the others.
  */
-import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ProtocolOutline } from '#protocols/shared/contract/protocol.ts';
 import type { TraceBatch, WireTraceEffect, WireTraceEvent } from '#runtime/host/trace-wire.ts';
 
 type Outline = Pick<ProtocolOutline<unknown, unknown, unknown>, 'events' | 'terms'>;
 type Step = WireTraceEvent<unknown>;
 
-/** @param voters of the genesis, in the order of vector clocks */
-export function briefBatchOf(
-  batch: TraceBatch<unknown>,
-  protocol: Outline,
-  voters: readonly ReplicaId[],
-): TraceBatch<unknown> {
+export function briefBatchOf(batch: TraceBatch<unknown>, protocol: Outline): TraceBatch<unknown> {
   const { events } = batch;
   const newestWith = (matches: (effect: WireTraceEffect<unknown>) => boolean) =>
     events.findLast(({ effects }) => effects.some(matches));
@@ -31,17 +25,11 @@ export function briefBatchOf(
     (step) => isNotable(step, protocol) || [forArc, forDots, forCommit].includes(step),
   );
   // In a large cluster, no screen waits for the causes that `heard` names.
-  return { ...batch, heard: {}, events: kept.map((step) => withShortClock(step, voters)) };
+  return { ...batch, heard: {}, events: kept };
 }
 
 /** Starts and what people do are notable too. */
 function isNotable({ cause, effects }: Step, { events }: Outline): boolean {
   if (!['receive', 'timeout', 'answer'].includes(cause.type)) return true;
   return effects.some((effect) => effect.type === 'note' && !events.isRoutine(effect.note));
-}
-
-/** Of a vector clock, the diagram reads only the entry of the sender. Zeros cost almost no bytes. */
-function withShortClock(step: Step, voters: readonly ReplicaId[]): Step {
-  const sender = step.cause.type === 'receive' ? voters.indexOf(step.cause.from) : -1;
-  return { ...step, clock: step.clock.map((steps, place) => (place === sender ? steps : 0)) };
 }

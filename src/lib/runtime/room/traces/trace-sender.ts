@@ -56,9 +56,8 @@ export class TraceSender {
   send(run: EpochRun, bytes: Uint8Array, batch: TraceBatch<unknown> | null): void {
     this.served.clear();
     if (batch && run.membership.isLarge) {
-      const { protocol, voters } = run.setting;
       this.#sendDeltas('full', batch);
-      this.#sendDeltas('brief', briefBatchOf(batch, protocolNamed(protocol), voters));
+      this.#sendDeltas('brief', briefBatchOf(batch, protocolNamed(run.setting.protocol)));
       this.#expectNextBatch();
     }
     this.#session.relays.messenger.sendToScreens(sectionOfBody('steps', bytes), this.served);

@@ -51,8 +51,9 @@ export class WireEncodingCheck {
     const parts = this.#wire.encode(envelope).map((bytes) => this.#wire.decode(bytes));
     return parts.reduce((whole, part) => {
       if (!whole.ok || !part.ok) return whole.ok ? part : whole;
+      const steps = [...whole.value.steps, ...part.value.steps];
       const messages = [...whole.value.messages, ...part.value.messages];
-      return { ok: true, value: { ...part.value, messages } };
+      return { ok: true, value: { ...part.value, steps, messages } };
     });
   }
 }

@@ -16,7 +16,7 @@ import type {
 } from '#protocols/shared/contract/replica.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { faultlessDevice, type DeviceSettings } from '#runtime/controls/actions.ts';
-import type { TraceEvent } from '#runtime/host/trace.ts';
+import type { ReplicaStepId, TraceEvent } from '#runtime/host/trace.ts';
 import { checksumOfValue } from '../storage/checksum.ts';
 import type { AnyReplica } from './switchable-replica.ts';
 import type { Clock } from '../clock.ts';
@@ -30,6 +30,8 @@ export type RecordedLine =
       readonly effects: readonly Effect<unknown, unknown>[];
       /** The vector clock after the step. */
       clock?: readonly number[];
+      /** The step that sent the message which it received. */
+      sentIn?: ReplicaStepId;
       /** How long each timer that it set runs, in order. */
       ticks?: readonly Ticks[];
     }
@@ -70,12 +72,13 @@ export class ReplicaRecorder {
     };
   }
 
-  /** Adds the host's data to the last step: its time, vector clock and timers. */
-  complete({ at, clock, effects }: TraceEvent<unknown, unknown>): void {
+  /** Adds the host's data to the last step: its time, vector clock and timers, and the step that caused it. */
+  complete({ at, clock, cause, effects }: TraceEvent<unknown, unknown>): void {
     const step = this.#lines.at(-1);
     if (step?.type !== 'step') return;
     step.at = at;
     step.clock = clock;
+    if (cause.type === 'receive' && cause.sentIn) step.sentIn = cause.sentIn;
     step.ticks = effects.filter((effect) => effect.type === 'setTimer').map(({ ticks }) => ticks);
   }
 

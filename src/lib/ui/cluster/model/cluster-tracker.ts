@@ -54,7 +54,7 @@ export class ClusterTracker {
     const { events } = protocolNamed(setting.protocol);
     const isNotable: IsNotableStep = ({ effects }) =>
       effects.some((effect) => effect.type === 'note' && !events.isRoutine(effect.note));
-    this.#chart = new SpaceTimeChart(setting.voters, isNotable, pointsMax);
+    this.#chart = new SpaceTimeChart(isNotable, pointsMax);
   }
 
   /** A copy of the state: this tab's replica's, or without one that of a seat. */

@@ -61,7 +61,7 @@ export class PlaybackBuilder {
   #genesis: Genesis | null = null;
   #cluster = '';
   #tracker: ClusterTracker | null = null;
-  #flights = new PlaybackInFlightMessages([]);
+  #flights = new PlaybackInFlightMessages();
   /** The newest incarnation of each replica of this epoch, and since when its state is not known any more. */
   #tracers = new Map<ReplicaId, { readonly tracer: ReplayTracer; endedAt: number | null }>();
   readonly #lying = new Map<ReplayTracer, readonly Behaviour[]>();
@@ -84,7 +84,7 @@ export class PlaybackBuilder {
     this.#pass(event.at);
     if (event.cause.type === 'start') this.#start(tracer);
     if (!this.#hasSeat(tracer)) return;
-    this.#flights.add(member, event);
+    this.#flights.add(member, incarnation, event);
     this.#sent += messagesSentBy(member, event).length;
     this.#pendingSteps.push({ from: member, incarnation, event, isLate: false });
     const sinceMs = this.#now - (this.#moments.at(-1)?.at ?? -Infinity);
@@ -160,7 +160,7 @@ export class PlaybackBuilder {
       pointsMax,
     });
     this.#steps.set(genesis.epoch, this.#tracker);
-    this.#flights = new PlaybackInFlightMessages(setting.voters);
+    this.#flights = new PlaybackInFlightMessages();
     this.#tracers = new Map();
     this.#lieSchedule = emptyLieSchedule;
     this.#proofs.set(

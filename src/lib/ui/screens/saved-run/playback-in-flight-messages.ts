@@ -14,30 +14,28 @@ const settled = 6;
 type Flight = { -readonly [Field in keyof InFlightMessage]: InFlightMessage[Field] };
 
 export class PlaybackInFlightMessages {
-  readonly #sendings: MessageMatcher;
+  readonly #sendings = new MessageMatcher();
   readonly #all: Flight[] = [];
   readonly #open = new Map<SentMessage, Flight>();
   /** When each replica took its last step. */
   readonly #lastAt = new Map<ReplicaId, number>();
-
-  /** @param voters in the order of the vector clocks */
-  constructor(voters: readonly ReplicaId[]) {
-    this.#sendings = new MessageMatcher(voters);
-  }
+  /** By `sender receiver`: when the last message arrived whose sending step is not known. */
+  readonly #unmatchedAt = new Map<string, number>();
 
   /** Takes the next step of `seat`. */
-  add(seat: ReplicaId, event: WireTraceEvent<unknown>): void {
+  add(seat: ReplicaId, incarnation: number, event: WireTraceEvent<unknown>): void {
     const { at, cause } = event;
     this.#lastAt.set(seat, at);
-    if (cause.type === 'start') this.#sendings.restart(seat);
-    const received = cause.type === 'receive' ? this.#sendings.receive(seat, cause, event) : null;
+    const received = cause.type === 'receive' ? this.#sendings.receive(seat, cause) : null;
+    if (cause.type === 'receive' && !received) this.#unmatchedAt.set(`${cause.from} ${seat}`, at);
     const arrived = received && this.#open.get(received);
     if (arrived) {
       arrived.durationMs = Math.max(flightVisibleMsMin, at - arrived.startedAt);
       this.#open.delete(received);
     }
     const sent = messagesSentBy(seat, event);
-    for (const sending of this.#sendings.add(seat, sent, { event, knows: new Map() })) {
+    const sentIn = [incarnation, event.number] as const;
+    for (const sending of this.#sendings.add(seat, sent, { sentIn, knows: new Map() })) {
       const { to, message } = sending;
       const id = this.#all.length + 1;
       const flight = { id, from: seat, to, message, startedAt: at, durationMs: flightVisibleMsMin };
@@ -53,7 +51,9 @@ export class PlaybackInFlightMessages {
       const isKnown =
         (this.#lastAt.get(flight.to) ?? -Infinity) >
         flight.startedAt + settled * flightVisibleMsMin;
-      if (isKnown) flight.lost = true;
+      const mayHaveArrived =
+        (this.#unmatchedAt.get(`${flight.from} ${flight.to}`) ?? -Infinity) >= flight.startedAt;
+      if (isKnown && !mayHaveArrived) flight.lost = true;
     }
     this.#open.clear();
     return this.#all;

@@ -75,7 +75,7 @@ interface Column {
 export class SpaceTimeChart {
   readonly #isNotable: IsNotableStep;
   readonly #pointsMax: number;
-  readonly #matcher: MessageMatcher;
+  readonly #matcher = new MessageMatcher();
   readonly #columns = new Map<ReplicaId, Column>();
   /** In the order of rows. */
   #points: SpaceTimePoint[] = [];
@@ -83,12 +83,8 @@ export class SpaceTimeChart {
   #nextId = 0;
   #routine = { messages: 0, from: 0, to: 0 };
 
-  /**
-   * @param voters of the epoch, in the order of the vector clocks
-   * @param isNotable whether a step has a sentence in the list of events: such steps are always drawn
-   */
-  constructor(voters: readonly ReplicaId[], isNotable: IsNotableStep, max = pointsMax) {
-    this.#matcher = new MessageMatcher(voters);
+  /** @param isNotable whether a step has a sentence in the list of events: such steps are always drawn */
+  constructor(isNotable: IsNotableStep, max = pointsMax) {
     this.#isNotable = isNotable;
     this.#pointsMax = max;
   }
@@ -126,14 +122,11 @@ export class SpaceTimeChart {
     const id = this.#nextId++;
     const column = this.#column(seat);
     const { cause, effects, at } = event;
-    const received = cause.type === 'receive' ? this.#matcher.receive(seat, cause, event) : null;
+    const received = cause.type === 'receive' ? this.#matcher.receive(seat, cause) : null;
     const sent = messagesSentBy(seat, event);
     column.knows = joined(column.knows, received?.knows, [seat, id]);
     column.era = sent.reduce((era, { message }) => laterEra(era, message), column.era);
-    if (cause.type === 'start') {
-      column.condition = 'running';
-      this.#matcher.restart(seat);
-    }
+    if (cause.type === 'start') column.condition = 'running';
     const isDrawn =
       received?.point !== undefined ||
       sent.some(({ message }) => message.heavy) ||
@@ -141,7 +134,8 @@ export class SpaceTimeChart {
       ['start', 'wake', 'operate'].includes(cause.type) ||
       effects.some(({ type }) => type === 'apply') ||
       this.#isNotable(event);
-    const sentMessages = this.#matcher.add(seat, sent, { event, knows: column.knows });
+    const sentIn = [incarnation, event.number] as const;
+    const sentMessages = this.#matcher.add(seat, sent, { sentIn, knows: column.knows });
     if (!isDrawn) return this.#count(cause.type === 'receive', at);
     const point = this.#draw(seat, {
       id,
@@ -152,7 +146,7 @@ export class SpaceTimeChart {
       cause: received?.point ?? null,
     });
     for (const sentMessage of sentMessages) sentMessage.point = point;
-    if (received) received.arrived = point;
+    if (received?.point) received.arrived ??= point;
   }
 
   /** The machine of `seat` is in this condition from `at` on. */
@@ -232,7 +226,8 @@ export class SpaceTimeChart {
       if (point.cause && !isKept(point.cause)) point.cause = null;
       for (const sentMessage of point.sent) {
         if (!isKept(point)) delete sentMessage.point;
-        if (sentMessage.arrived && !isKept(sentMessage.arrived)) delete sentMessage.arrived;
+        if (sentMessage.arrived && !(isKept(point) && isKept(sentMessage.arrived)))
+          delete sentMessage.arrived;
       }
     }
     this.#points = this.#points.filter(isKept);

@@ -1,0 +1,13 @@
+/** Takes messages out of an envelope, so that each keeps the step that sent it. */
+import type { Envelope } from './environment.ts';
+
+/** `envelope` with only the messages at `places`. */
+export const envelopePart = <M>(envelope: Envelope<M>, places: readonly number[]): Envelope<M> => ({
+  ...envelope,
+  steps: places.map((place) => sendingStepAt(envelope, place)),
+  messages: places.map((place) => envelope.messages[place] as M),
+});
+
+/** The number of the step that sent the message at `place`. If a liar names none it is 0, which no step has. */
+export const sendingStepAt = ({ steps }: Envelope<unknown>, place: number): number =>
+  steps[place] ?? 0;

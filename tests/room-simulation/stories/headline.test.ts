@@ -180,7 +180,7 @@ test('a convicted primary is replaced by a timeout, and stays named when the quo
     sendCommand(cleo, 'put lunch = pasta');
     await expectOnScreens(room, room.people, offerOn, 'proof');
     expect(wordsOn(ana)).toMatch(/^You are convicted: two signed proposals for slot \d/);
-    expect(wordsOn(ben)).toContain('Ana is still the primary');
+    expect(wordsOn(ben)).toContain('That is equivocation. Ana is still the primary');
     await expectText(room, () => wordsOn(cleo), 'Ben leads now. A timeout replaced Ana');
     expect(await check(room, ana)).toEqual({ committed: ['Ben', 'Cleo', 'Dan'], waiting: [] });
     expect(room.people.map((one) => claimsOn(one).convicted)).toEqual(Array(4).fill([idOf(ana)]));

@@ -12,6 +12,7 @@ import { emptyLessonProgress } from '#features/workshop/lessons/lesson-runner.ts
 import { publicLessonView } from '#features/workshop/ui/lessons/view.ts';
 import { r } from '../../../protocols/fixtures/ids.ts';
 import { sceneMismatches, resultWithSceneOf, type ResultWithScene } from './scene-mismatches.ts';
+import { misplacedTerms } from './field-terms.ts';
 import { endedRunOf, playLesson } from './play-lesson.ts';
 import { wallSlidesOf, wallWordsMax, wordySlides } from './wall-slides.ts';
 import { nonEmpty } from '../../../setup/present.ts';
@@ -52,9 +53,10 @@ describe.each(lessons)('$title', (lesson) => {
     },
   );
 
-  test(`has at most ${wallWordsMax} words on each slide of a wall`, async () => {
+  test(`has at most ${wallWordsMax} words on each slide of a wall, and introduces its terms there`, async () => {
     const slides = nonEmpty(wallSlidesOf(lesson, await endedRunOf(lesson)));
     expect(wordySlides(slides).join('\n')).toBe('');
+    expect(misplacedTerms(lesson, slides)).toEqual([]);
   });
 
   test('has a picture at its verdict', async () => {

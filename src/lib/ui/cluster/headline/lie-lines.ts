@@ -93,23 +93,29 @@ export const convictedClause = (situation: Situation): string =>
     'are convicted',
   ]);
 
-/** `two signed votes for slot 7`. */
-function chargeOf({ statements, title }: ConvictionView): string {
+/** `two signed votes for slot 7`; `null` if it proves another kind of lie. */
+function equivocationIn({ statements }: ConvictionView): string | null {
   const [first, second] = statements.map(({ subject }) => subject);
   const isTwice = first && first.place === second?.place && first.act === second.act;
-  return isTwice ? `two signed ${first.act}s for ${shortPlaceOf(first)}` : title;
+  return isTwice ? `two signed ${first.act}s for ${shortPlaceOf(first)}` : null;
 }
 
 export function convictionLine(situation: Situation): HeadlineLine | null {
   const { claims, picture } = situation;
   if (claims.convicted.length === 0) return null;
-  const proof = picture.convictions.find(({ accused }) => claims.convicted.includes(accused));
-  const charge =
-    claims.convicted.length === 1 && proof ? chargeOf(proof) : 'signatures prove the lie';
+  const proof =
+    claims.convicted.length === 1
+      ? picture.convictions.find(({ accused }) => claims.convicted.includes(accused))
+      : undefined;
+  const equivocation = proof ? equivocationIn(proof) : null;
+  const charge = equivocation ?? proof?.title ?? 'signatures prove the lie';
   return {
     topic: 'conviction',
     title: [`${convictedClause(situation)}:`, `${charge}.`],
-    reason: excessSentence(situation) || aftermathSentence(situation),
+    reason: sentences(
+      equivocation !== null && 'That is equivocation.',
+      excessSentence(situation) || aftermathSentence(situation),
+    ),
     tone: 'fail',
     why: whys.conviction,
   };

@@ -36,6 +36,21 @@ export const glossary: readonly GlossaryEntry[] = [
   ),
   glossaryEntry('entry, entries', 'one-list', 'An entry is one line of a log.'),
   glossaryEntry(
+    'state machine replication',
+    'one-list',
+    'In state machine replication, all replicas execute the same commands in the same order, and so have the same state.',
+  ),
+  glossaryEntry(
+    'snapshot',
+    'a-new-disk',
+    'A snapshot is a copy of the state at one place in the log; it replaces all entries up to there.',
+  ),
+  glossaryEntry(
+    'fsync',
+    'power-cut',
+    'With the system call fsync, a program waits until its writes are really on the disk.',
+  ),
+  glossaryEntry(
     'client',
     'no-answer-yet',
     'A client sends a command to the replicas and waits for the answer.',
@@ -76,9 +91,19 @@ export const glossary: readonly GlossaryEntry[] = [
     'Liveness means that the work goes on: sooner or later, a command is decided.',
   ),
   glossaryEntry(
+    'validity',
+    'one-liar',
+    'Validity means that replicas decide only what was really proposed: in a log, only commands that a client has sent.',
+  ),
+  glossaryEntry(
     'Byzantine',
     'one-liar',
     'A Byzantine replica may do anything: it can lie, stay silent, or work together with other liars.',
+  ),
+  glossaryEntry(
+    'equivocation, equivocate, equivocates',
+    'one-liar',
+    'Equivocation is telling different replicas different things where only one is allowed, such as two proposals for one slot.',
   ),
   glossaryEntry(
     'majority, majorities',
@@ -86,11 +111,21 @@ export const glossary: readonly GlossaryEntry[] = [
     'A majority is more than half of all replicas, so any two majorities share a replica.',
   ),
   glossaryEntry(
+    'quorum certificate, QC, QCs',
+    'is-it-final',
+    'A quorum certificate (QC) holds the signed votes of a quorum for one block, so it proves these votes to every replica.',
+  ),
+  glossaryEntry(
     'quorum',
     'two-are-left',
     'A quorum is a group that is large enough to decide: any two quorums share an honest replica.',
   ),
   glossaryEntry('seat', 'who-counts', 'A seat is a place on the list of replicas that may vote.'),
+  glossaryEntry(
+    'Sybil attack',
+    'who-counts',
+    'In a Sybil attack, one person joins under many names, to get many votes.',
+  ),
   glossaryEntry('learner', 'who-counts', 'A learner gets a copy of the log, but has no vote yet.'),
   glossaryEntry(
     'epoch',
@@ -114,6 +149,16 @@ export const glossary: readonly GlossaryEntry[] = [
     'A term is a numbered period that begins with an election and has at most one leader.',
   ),
   glossaryEntry(
+    'RequestVote',
+    'who-takes-over',
+    'With RequestVote, a candidate of Raft asks for a vote, and names its term and the end of its log.',
+  ),
+  glossaryEntry(
+    'AppendEntries',
+    'who-takes-over',
+    'With AppendEntries, a leader of Raft sends new entries, and names the entry before them; without entries, it is a heartbeat.',
+  ),
+  glossaryEntry(
     'heartbeat',
     'i-am-healthy',
     'A heartbeat is a small message by which a leader says that it still runs.',
@@ -134,6 +179,11 @@ export const glossary: readonly GlossaryEntry[] = [
     'A partition splits the network into sides that cannot hear each other.',
   ),
   glossaryEntry(
+    'split brain',
+    'always-open',
+    'In a split brain, two sides of a partition both accept writes, so their data contradict each other.',
+  ),
+  glossaryEntry(
     'lease',
     'the-slow-clock',
     'A lease is a short time in which the followers promise to elect no other leader; it is safe only if all clocks run at nearly the same speed.',
@@ -147,6 +197,16 @@ export const glossary: readonly GlossaryEntry[] = [
     'view',
     'only-one-saw-it',
     'A view is a numbered period with one leader; a fixed rule says who leads the next view.',
+  ),
+  glossaryEntry(
+    'VIEW-CHANGE',
+    'only-one-saw-it',
+    'With VIEW-CHANGE, a replica of PBFT leaves its view, and proves what it has prepared.',
+  ),
+  glossaryEntry(
+    'NEW-VIEW',
+    'only-one-saw-it',
+    'With NEW-VIEW, the next primary of PBFT shows a quorum of VIEW-CHANGE messages, and proposes again what they have prepared; in HotStuff, it brings the highest certificate of a replica to the next leader.',
   ),
   glossaryEntry(
     'primary',
@@ -188,6 +248,16 @@ export const glossary: readonly GlossaryEntry[] = [
     'slot',
     'only-one-saw-it',
     'A slot is a numbered place in the log; the replicas vote on the commands that fill it.',
+  ),
+  glossaryEntry(
+    'PRE-PREPARE',
+    'only-one-saw-it',
+    'With PRE-PREPARE, the primary of PBFT proposes commands for one slot of its view.',
+  ),
+  glossaryEntry(
+    'checkpoint',
+    'only-one-saw-it',
+    'A checkpoint is the state after a certain slot; when a quorum has signed its digest, replicas can forget the messages up to there.',
   ),
   glossaryEntry(
     'prepared',

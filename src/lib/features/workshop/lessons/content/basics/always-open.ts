@@ -166,7 +166,7 @@ export const alwaysOpenLesson: Lesson = {
       settles: true,
       result: ({ A, C }) =>
         A.answer?.ok && C.answer?.ok
-          ? '{A} and {C} both got the car. Each side of the split has sold it.'
+          ? '{A} and {C} both got the car. Each side has decided alone, and sold it: this is a split brain.'
           : unexpectedOutcome('One buyer heard of the other.'),
     },
     {

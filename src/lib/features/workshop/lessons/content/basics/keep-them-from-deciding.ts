@@ -155,5 +155,5 @@ export const keepThemFromDecidingLesson: Lesson = {
     },
   ],
   verdict:
-    'Late messages made nothing wrong. But they stopped Raft, whose fixed timeout was too short. A protocol that learns to wait longer still decides.',
+    'Safety held: nothing wrong was decided. But Raft, with its fixed timeout, lost liveness: it stopped deciding. A growing timeout outlasts the delay.',
 };

@@ -128,5 +128,5 @@ export const oneListLesson: Lesson = {
     },
   ],
   verdict:
-    'Replicas that execute the same commands in the same order have the same state. Consensus is about that order.',
+    'Replicas that execute the same commands in the same order have the same state: this is state machine replication. Consensus is about that order.',
 };

@@ -118,7 +118,8 @@ export const powerCutLesson: Lesson = {
     {
       ...write,
       cluster: { protocol: 'raft', seats: 3 },
-      caption: 'Now each replica writes to its disk before it says “stored”.',
+      caption:
+        'Now each replica waits until its disk has the entry, before it says “stored”. Programs do that with fsync.',
     },
     outage,
     {

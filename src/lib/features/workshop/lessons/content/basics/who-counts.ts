@@ -112,5 +112,6 @@ export const whoCountsLesson: Lesson = {
       result: () => 'Now {Z} may vote too. This change is committed in the log, just as pizza is.',
     },
   ],
-  verdict: 'A majority is counted on a list of voters, and only those voters can change the list.',
+  verdict:
+    'Only listed voters count, and only they can change the list. That prevents a Sybil attack: one person who votes under many names.',
 };

@@ -78,7 +78,8 @@ export const aNewDiskLesson: Lesson = {
         allHaveLunch([Z], 'pizza') &&
         events('membershipChanged').some(({ ids }) => ids.length > 0),
       recap: 'A new member',
-      result: () => '{Z} has got pizza, and votes now in the place of {A}.',
+      result: () =>
+        '{Z} has got pizza, and votes now in the place of {A}. Instead of a long log, it would get a snapshot: a copy of the state.',
     },
   ],
   verdict:

@@ -35,7 +35,7 @@ const verbs = 'decided|proposes?|locked on|(?:prevotes|proof) for';
 const ownWords = [
   'Ana|Ben|Eva|Ida|Leo|Max|Noa|Uma|Zoe|Kim',
   '[Pp]izza|[Ss]oup|[Tt]ea|[Rr]ice|[Cc]ake|[Cc]offee|[Cc]urry|[Ss]alad',
-  String.raw`(?<!\b(?:[Aa]n|[Tt]he|[Tt]his) )(?:attack|retreat)`,
+  String.raw`(?<!\b(?:[Aa]n|[Tt]he|[Tt]his|Sybil) )(?:attack|retreat)`,
   'Synod|Raft|(?:Multi-)?Paxos|Viewstamped Replication|Zab|Tendermint|Jolteon|Ben-Or|etcd',
   // AppendEntries and votedFor; PRE-PREPARE, S1, R17, and the codes of rooms.
   String.raw`[A-Za-z][a-z]+[A-Z]\w*|\d*[A-Z][A-Z\d]+(?:-[A-Z]+)*`,

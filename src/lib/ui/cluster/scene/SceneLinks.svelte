@@ -1,12 +1,14 @@
 <script lang="ts">
   import type { ClusterScene } from '#runtime/hall/cluster-scene.ts';
   import Badge from '#ui/cluster/signs/Badge.svelte';
+  import type { Point } from '#ui/cluster/stage/ring/geometry.ts';
   import Cell from './Cell.svelte';
-  import type { PlacedSeat } from './layout.ts';
+  import type { PlacedSeat, SceneRingLayout } from './layout.ts';
 
   /** The links between the seats of a ring, and what went from one seat to another. It fills the box of the seats. */
-  const { scene, seats }: { readonly scene: ClusterScene; readonly seats: readonly PlacedSeat[] } =
+  const { scene, layout }: { readonly scene: ClusterScene; readonly layout: SceneRingLayout } =
     $props();
+  const { seats, arrows, cuts } = $derived(layout);
   const head = $props.id();
 
   function faultOf(a: PlacedSeat, b: PlacedSeat): 'cut' | 'one-way' | 'slow' | 'down' | null {
@@ -26,60 +28,46 @@
         .map((b) => ({ a, b, fault: faultOf(a, b) })),
     ),
   );
-  /** A label stands near the end that has fewer arrows, and the arrow's head near the other. Else it avoids the upper seat's name. */
-  const arrows = $derived(
-    scene.arrows.flatMap(({ from, to, cell }) => {
-      const [a, b] = [from, to].map((end) => seats.find(({ place }) => place === end));
-      if (!a || !b) return [];
-      // The middle of an arrow across the ring runs behind the name and status of the top seat.
-      if (a.y === b.y)
-        return { a, b, cell, labelAt: a.y > 0 && a.y < 100 ? 0.24 : 0.44, headAt: 0.76 };
-      const leaving = scene.arrows.filter((one) => one.from === from).length;
-      const arriving = scene.arrows.filter((one) => one.to === to).length;
-      const isNearStart = arriving > 2 || (leaving === 1 && a.y >= b.y);
-      const [labelAt, headAt] = isNearStart
-        ? [0.36, 0.64]
-        : a.y < b.y
-          ? [0.55, 0.77]
-          : [0.62, 0.34];
-      return { a, b, cell, labelAt, headAt };
-    }),
-  );
-  const along = (a: PlacedSeat, b: PlacedSeat, share: number) => ({
-    x: `${(a.x + (b.x - a.x) * share).toFixed(1)}%`,
-    y: `${(a.y + (b.y - a.y) * share).toFixed(1)}%`,
+  const line = (a: Point, b: Point) => ({
+    x1: `${a.x}%`,
+    y1: `${a.y}%`,
+    x2: `${b.x}%`,
+    y2: `${b.y}%`,
   });
-  const line = (a: PlacedSeat, b: PlacedSeat, share = 1) => {
-    const { x, y } = along(a, b, share);
-    return { x1: `${a.x}%`, y1: `${a.y}%`, x2: x, y2: y };
-  };
 </script>
 
 <svg aria-hidden="true">
-  <marker
-    id={head}
-    viewBox="0 0 4 4"
-    refX="2"
-    refY="2"
-    markerWidth="6"
-    markerHeight="6"
-    orient="auto"
-  >
-    <path d="M0 0 4 2 0 4Z" />
-  </marker>
   {#each links as { a, b, fault }, i (i)}<line class={fault} {...line(a, b)} />{/each}
-  {#each arrows as { a, b, headAt }, i (i)}
-    <line class="arrow" {...line(a, b)} />
-    <line class="arrow" {...line(a, b, headAt)} marker-end="url(#{head})" />
+  {#each arrows as { points, isLie }, i (i)}
+    {@const shaft = points.slice(0, -1)}
+    {@const [before, last] = shaft.slice(-2)}
+    <g class="arrow" class:lie={isLie}>
+      <marker
+        id="{head}-{i}"
+        viewBox="0 0 4 4"
+        refX="2.6"
+        refY="2"
+        markerWidth="6"
+        markerHeight="6"
+        orient="auto"
+      >
+        <path d="M0 0 4 2 0 4Z" />
+      </marker>
+      <!-- The shaft stretches with the ring. The head must keep its shape, so it has a line of its own. -->
+      <svg viewBox="0 0 100 100" preserveAspectRatio="none">
+        <polyline points={shaft.map(({ x, y }) => `${x},${y}`).join(' ')} />
+      </svg>
+      {#if before && last}<line {...line(before, last)} marker-end="url(#{head}-{i})" />{/if}
+    </g>
   {/each}
 </svg>
-{#each links.filter(({ fault }) => fault === 'cut') as { a, b }, i (i)}
-  {@const { x, y } = along(a, b, 0.5)}
-  <span class="tag" style:left={x} style:top={y}><Badge symbol="cut" tone="fail" /></span>
+{#each cuts as { x, y }, i (i)}
+  <span class="tag" style:left="{x}%" style:top="{y}%"><Badge symbol="cut" tone="fail" /></span>
 {/each}
-{#each arrows.filter(({ cell }) => cell.text !== '') as { a, b, cell, labelAt }, i (i)}
-  {@const { x, y } = along(a, b, labelAt)}
-  <span class="tag" style:left={x} style:top={y}><Cell {cell} /></span>
+{#each arrows as { cell, card }, i (i)}
+  {#if card}<span class="tag" style:left="{card.x}%" style:top="{card.y}%">
+      <Cell {cell} />
+    </span>{/if}
 {/each}
 
 <style>
@@ -114,13 +102,22 @@
     stroke-width: 0.1em;
   }
 
-  .arrow {
-    stroke: var(--ink);
+  .lie {
+    color: var(--fail);
+  }
+
+  polyline {
+    fill: none;
+    vector-effect: non-scaling-stroke;
+  }
+
+  .arrow :is(line, polyline) {
+    stroke: currentcolor;
     stroke-width: 0.12em;
   }
 
   marker {
-    fill: var(--ink);
+    fill: currentcolor;
     overflow: visible;
   }
 

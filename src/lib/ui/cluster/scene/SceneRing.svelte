@@ -4,7 +4,6 @@
   import Text from '#ui/base/translation/Text.svelte';
   import Cell from './Cell.svelte';
   import {
-    discDiameter,
     labelWidthMax,
     statusWidthMax,
     type PlacedSeat,
@@ -15,7 +14,7 @@
   import SceneNode from './SceneNode.svelte';
   import SceneSeatName from './SceneSeatName.svelte';
   import { sceneSeatStatusText } from './scene-text.ts';
-  import { cellSizeOf } from './sizes.ts';
+  import { cellSizeOf, discDiameter } from './sizes.ts';
 
   /** The seats, side by side as they can reach each other, with their links. */
   interface Props {
@@ -50,19 +49,32 @@
     {/if}
   {/each}
   <div class="seats" style:top="{layout.top}em" style:bottom="{layout.bottom}em">
-    <SceneLinks {scene} {seats} />
-    {#each seats as { seat, place, x, y } (place)}
+    <SceneLinks {scene} {layout} />
+    {#each seats as { seat, place, x, y, label } (place)}
       <div class="seat" style:left="{x}%" style:top="{y}%">
         <SceneNode {seat} />
-        <SceneSeatName {seat} />
-        <span class="status" class:fault={seat.liar || seat.condition !== 'running'}>
-          <Text value={sceneSeatStatusText(seat)} />
-        </span>
-        {#each hasFacts ? seat.facts : [] as cell, i (i)}
-          <span class="fact" style:max-width="{cellSizeOf(cell, labelWidthMax).width.toFixed(1)}em">
-            <Cell {cell} isSaid />
+        <div
+          class="label"
+          class:above={label.y + label.height < 0}
+          class:below={label.y > 0}
+          style:height="{label.height.toFixed(2)}em"
+          style:translate="calc({(label.x + label.width / 2).toFixed(2)}em - 50%) {label.y.toFixed(
+            2,
+          )}em"
+        >
+          <SceneSeatName {seat} />
+          <span class="status" class:fault={seat.liar || seat.condition !== 'running'}>
+            <Text value={sceneSeatStatusText(seat)} />
           </span>
-        {/each}
+          {#each hasFacts ? seat.facts : [] as cell, i (i)}
+            <span
+              class="fact"
+              style:max-width="{cellSizeOf(cell, labelWidthMax).width.toFixed(1)}em"
+            >
+              <Cell {cell} isSaid />
+            </span>
+          {/each}
+        </div>
       </div>
     {/each}
     {@render overlay?.(seats)}
@@ -119,11 +131,28 @@
     /* Above the overlay: no message covers a name. */
     z-index: 1;
     display: flex;
-    flex-direction: column;
-    align-items: center;
+    translate: -50% -50%;
+  }
+
+  .label {
+    position: absolute;
+    top: 50%;
+    left: 50%;
+    display: grid;
+    grid-auto-rows: max-content;
+    grid-template-columns: minmax(0, 1fr);
+    align-content: center;
+    justify-items: center;
     width: var(--label);
     text-align: center;
-    translate: -50% calc(var(--disc) / -2);
+  }
+
+  .above {
+    align-content: end;
+  }
+
+  .below {
+    align-content: start;
   }
 
   .status {

@@ -1,8 +1,11 @@
 /** Where the seats of a scene stand. Lengths are in em, and positions in percent. */
 import type { ClusterScene, SceneSeat } from '#runtime/hall/cluster-scene.ts';
+import { labelRing, leastColliding, type RoutedArrow } from './ring-labels.ts';
 import { sceneSeatStatusText } from './scene-text.ts';
 import {
   cellSizeOf,
+  crownHeight,
+  discDiameter,
   largest,
   lineHeight,
   nameWidthOf,
@@ -10,7 +13,7 @@ import {
   sum,
   textSizeOf,
 } from './sizes.ts';
-import type { Size } from '#ui/cluster/stage/ring/geometry.ts';
+import type { Box, Point, Size } from '#ui/cluster/stage/ring/geometry.ts';
 
 /** `x` and `y` are in percent of a box that reaches from the centre of the highest circle to that of the lowest. */
 export interface PlacedSeat {
@@ -19,10 +22,15 @@ export interface PlacedSeat {
   readonly place: number;
   readonly x: number;
   readonly y: number;
+  /** Its name, status and bubbles, in em from the centre of its circle. */
+  readonly label: Box;
 }
 
 export interface SceneRingLayout extends Size {
   readonly seats: readonly PlacedSeat[];
+  /** Their points are in percent, like those of the seats. */
+  readonly arrows: readonly RoutedArrow[];
+  readonly cuts: readonly Point[];
   /** From left to right, in percent of the width. */
   readonly sides: readonly { readonly left: number; readonly width: number }[];
   /** The room above and below the box of the seats. */
@@ -30,14 +38,11 @@ export interface SceneRingLayout extends Size {
   readonly bottom: number;
 }
 
-export const discDiameter = 2.1;
 /** The bubbles under a seat, and its status, wrap at these widths. */
 export const labelWidthMax = 8.5;
 export const statusWidthMax = 4.4;
 /** A larger ring is flat, with two rows: a round one would have no room for the names. */
 const roundRingSeatsMax = 6;
-/** From the centre of a circle to the top of its crown. */
-const crownHeight = 2.1;
 /** A bubble of two words, such as `reads 100`. */
 const usualFactSize: Size = { width: 7.5, height: 1.6 };
 /** Between two sides. */
@@ -49,8 +54,10 @@ function columnCountOf(count: number): number {
   return count <= 2 ? 1 : Math.min(count, 4) - 1;
 }
 
-/** An arrow needs room for its label. In a ring of three, one runs straight from a column to the next. */
-const arrowColumnWidthOf = (count: number): number => (count === 3 ? 8 : 5.4);
+/** A ring grows by these factors until its labels and arrows have room. A wall is wide, so height costs more. */
+const growths: readonly Size[] = [1, 1.25, 1.5, 1.8, 2.2, 2.8]
+  .flatMap((width) => [1, 1.25, 1.5, 2].map((height) => ({ width, height })))
+  .sort((a, b) => a.width - b.width + 2 * (a.height - b.height));
 
 /** `values`, stretched to reach from 0 to 1. */
 function stretched(values: readonly number[]): readonly number[] {
@@ -86,7 +93,7 @@ function factSizesOf({ facts }: SceneSeat, { seats, panels }: ClusterScene): rea
   return [{ width: Math.max(width, usualFactSize.width), height }, ...others];
 }
 
-/** A seat with its name, status and bubbles, from the centre of its circle downwards. */
+/** The name, status and bubbles of a seat. */
 function labelSizeOf(seat: SceneSeat, facts: readonly Size[]): Size {
   const status = textSizeOf(sceneSeatStatusText(seat), statusWidthMax / smallType);
   return {
@@ -97,7 +104,6 @@ function labelSizeOf(seat: SceneSeat, facts: readonly Size[]): Size {
     ]),
     // One line of status is always kept free, so that the ring does not move when a replica crashes.
     height:
-      discDiameter / 2 +
       lineHeight +
       smallType * Math.max(lineHeight, status.height) +
       sum(facts.map(({ height }) => height + 0.35)),
@@ -111,24 +117,20 @@ export function seatsBySide({ seats }: ClusterScene) {
   return sides.map((side) => all.filter(({ seat }) => seat.side === side));
 }
 
-/**
- * Each side is a ring of its own.
- *
- * @param hasFacts whether the bubbles of the seats stand on the ring
- */
-export function layoutRing(scene: ClusterScene, hasFacts: boolean): SceneRingLayout {
+/** Each side is a ring of its own. `x` is in em, and `y` from 0 to 1. */
+function sidesOf(scene: ClusterScene, hasFacts: boolean, growth: number) {
   const gap = scene.distance ? gaps.distance : gaps.partition;
   let left = 0;
-  const sides = seatsBySide(scene).map((members) => {
+  return seatsBySide(scene).map((members) => {
     const labels = members.map(({ seat }) =>
       labelSizeOf(seat, hasFacts ? factSizesOf(seat, scene) : []),
     );
     const column = largest([
-      scene.arrows.length > 0 ? arrowColumnWidthOf(members.length) : 3.6,
+      scene.arrows.length > 0 ? 5 : 3.6,
       ...labels.map(({ width }) => width + 0.6),
       ...(scene.distance?.sites ?? []).map((site) => textSizeOf(site).width),
     ]);
-    const width = column * columnCountOf(members.length) + 0.4;
+    const width = column * (1 + growth * (columnCountOf(members.length) - 1)) + 0.4;
     const ring = unitRingPositions(members.length);
     const seats = members.map((member, i) => {
       const [x = 0, y = 0] = ring[i] ?? [];
@@ -139,9 +141,13 @@ export function layoutRing(scene: ClusterScene, hasFacts: boolean): SceneRingLay
     left += width + gap;
     return side;
   });
-  const width = Math.max(1, left - gap);
+}
+
+/** In em, from the left edge of the first side and the centre of the highest circle. */
+function grownRing(scene: ClusterScene, hasFacts: boolean, growth: Size) {
+  const sides = sidesOf(scene, hasFacts, growth.width);
   const all = sides.flatMap(({ seats }) => seats);
-  // No label may reach the crown of a seat below it.
+  // Without arrows, each label stands below its seat. It may not reach the crown of a seat below it.
   const clearances = all.flatMap((upper) =>
     all
       .filter(
@@ -150,26 +156,60 @@ export function layoutRing(scene: ClusterScene, hasFacts: boolean): SceneRingLay
       )
       .map(
         (lower) =>
-          (upper.label.height + (lower.seat.lead ? crownHeight : discDiameter / 2)) /
+          (discDiameter / 2 +
+            upper.label.height +
+            (lower.seat.lead ? crownHeight : discDiameter / 2)) /
           (lower.y - upper.y),
       ),
   );
-  const inner = largest([scene.arrows.length > 0 ? 8 : 5.5, ...clearances]);
-  const top = crownHeight + (scene.distance ? lineHeight : 0);
-  const below = largest(all.map(({ label, y }) => label.height - (1 - y) * inner));
-  const bottom = below + 0.2 + (scene.eraLabel ? lineHeight : 0);
-  const percent = (length: number): number => Math.round((1_000 * length) / width) / 10;
+  const inner = growth.height * (scene.arrows.length > 0 ? 7 : largest([5.5, ...clearances]));
+  const between = sides.flatMap(({ left, width }, i) => {
+    const x = left + width;
+    const next = sides[i + 1];
+    return next ? { x, y: -inner, width: next.left - x, height: 3 * inner } : [];
+  });
+  const seats = all.map((one) => ({ ...one, y: one.y * inner }));
+  return { ...labelRing(scene, seats, between), sides, inner };
+}
+
+/** @param hasFacts whether the bubbles of the seats stand on the ring */
+export function layoutRing(scene: ClusterScene, hasFacts: boolean): SceneRingLayout {
+  const { seats, arrows, cuts, boxes, sides, inner } = leastColliding(growths, (growth) =>
+    grownRing(scene, hasFacts, growth),
+  );
+  const start = -largest(boxes.map(({ x }) => -x));
+  const end = largest([
+    1,
+    ...sides.map((one) => one.left + one.width),
+    ...boxes.map((one) => one.x + one.width),
+  ]);
+  const top =
+    largest([crownHeight + 0.2, ...boxes.map(({ y }) => -y)]) + (scene.distance ? lineHeight : 0);
+  const bottom =
+    largest(boxes.map(({ y, height }) => y + height - inner)) + (scene.eraLabel ? lineHeight : 0);
+  const percent = (share: number): number => Math.round(10_000 * share) / 100;
+  const across = (x: number): number => percent((x - start) / (end - start));
+  const placed = ({ x, y }: Point): Point => ({ x: across(x), y: percent(y / inner) });
   return {
-    width,
+    width: end - start,
     height: top + inner + bottom,
     top,
     bottom,
-    sides: sides.map((side) => ({ left: percent(side.left), width: percent(side.width) })),
-    seats: all.map(({ seat, place, x, y }) => ({
+    sides: sides.map((side, i) => {
+      const left = i === 0 ? 0 : across(side.left);
+      return { left, width: (sides[i + 1] ? across(side.left + side.width) : 100) - left };
+    }),
+    seats: seats.map(({ seat, place, label, x, y }) => ({
       seat,
       place,
-      x: percent(x),
-      y: Math.round(100 * y),
+      ...placed({ x, y }),
+      label: { ...label, x: label.x - x, y: label.y - y },
     })),
+    arrows: arrows.map((one) => ({
+      ...one,
+      points: one.points.map(placed),
+      card: one.card && placed(one.card),
+    })),
+    cuts: cuts.map(placed),
   };
 }

@@ -16,6 +16,10 @@ export const lineHeight = 1.15;
 /** A longer name gets smaller type, and at last an ellipsis. */
 export const nameWidthMax = 5;
 
+export const discDiameter = 2.1;
+/** From the centre of a circle to the top of its crown. */
+export const crownHeight = 2.1;
+
 export const cellIcons: Partial<Record<SceneCellState, IconName>> = {
   done: 'check',
   waits: 'clock',

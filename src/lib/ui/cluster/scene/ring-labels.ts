@@ -1,0 +1,209 @@
+/** Places the arrows of a ring, their cards and the labels of its seats, so that none covers another. Lengths are in em. */
+import type { ClusterScene, SceneCell, SceneSeat } from '#runtime/hall/cluster-scene.ts';
+import {
+  boxAround,
+  distanceBetween,
+  interpolatePoint,
+  offsetSegment,
+  overlaps,
+  shrunk,
+  squareAround,
+  type Box,
+  type Point,
+  type Size,
+} from '#ui/cluster/stage/ring/geometry.ts';
+import { cellSizeOf, crownHeight, discDiameter, smallType, sum } from './sizes.ts';
+
+/** Its point is the centre of its circle. */
+export interface SeatToLabel extends Point {
+  readonly seat: SceneSeat;
+  readonly place: number;
+  /** Of its name, status and bubbles. */
+  readonly label: Size;
+}
+
+export interface RoutedArrow {
+  readonly cell: SceneCell;
+  readonly isLie: boolean;
+  /** Close together, from its tail to its tip. */
+  readonly points: readonly Point[];
+  /** The centre of its cell; `null` if that has no words. */
+  readonly card: Point | null;
+}
+
+export interface LabelledRing {
+  readonly seats: readonly (SeatToLabel & { readonly label: Box })[];
+  readonly arrows: readonly RoutedArrow[];
+  /** Where the signs of the cut links stand. */
+  readonly cuts: readonly Point[];
+  /** All that is drawn. */
+  readonly boxes: readonly Box[];
+  /** 0 if everything has found a free place. */
+  readonly collisions: number;
+}
+
+const radius = discDiameter / 2;
+/** Between two points of an arrow, and the room that it keeps around each. */
+const pointGap = 0.25;
+const lineReach = 0.15;
+/** No card comes this near to the ends of an arrow. */
+const endReach = { tail: 0.3, tip: 0.9 } as const;
+const cutSignReach = 0.55;
+/** How far the middle of an arrow may leave the straight line, as a share of its length. */
+const bends = [0, 0.12, 0.16, 0.22, 0.3, 0.45];
+/** Places along a line, the best first. */
+const shares = [0.5, 0.45, 0.55, 0.4, 0.6, 0.35, 0.65, 0.3, 0.7, 0.25, 0.75, 0.2, 0.8, 0.15, 0.85];
+
+const hitsOf = (box: Box, taken: readonly Box[]): number =>
+  taken.filter((other) => overlaps(box, other)).length;
+const boxesAlong = (points: readonly Point[]): readonly Box[] =>
+  points.map((point) => squareAround(point, lineReach));
+
+/** The first of `choices` without a collision, or else the one with the fewest. There must be a choice. */
+export function leastColliding<Choice, Result extends { readonly collisions: number }>(
+  choices: readonly Choice[],
+  attempt: (choice: Choice) => Result,
+): Result {
+  const results: Result[] = [];
+  for (const choice of choices) {
+    const result = attempt(choice);
+    if (result.collisions === 0) return result;
+    results.push(result);
+  }
+  return results.reduce((best, one) => (one.collisions < best.collisions ? one : best));
+}
+
+const freestPlace = (centres: readonly Point[], size: Size, taken: readonly Box[]) =>
+  leastColliding(centres, (centre) => {
+    const box = boxAround(centre, size);
+    return { centre, box, collisions: hitsOf(box, taken) };
+  });
+
+const crownOf = ({ x, y, seat }: SeatToLabel): readonly Box[] =>
+  seat.lead ? [{ x: x - 0.6, y: y - crownHeight, width: 1.2, height: crownHeight - radius }] : [];
+const signOf = (one: SeatToLabel): readonly Box[] => [squareAround(one, radius), ...crownOf(one)];
+
+/** A parabola, without the parts under the circles and crowns at its ends. */
+function curveBetween(from: SeatToLabel, to: SeatToLabel, bend: number): readonly Point[] {
+  const length = distanceBetween(from, to);
+  const count = Math.ceil((length * (1 + Math.abs(bend))) / pointGap);
+  const crowns = [from, to].flatMap(crownOf);
+  return Array.from({ length: count }, (_, i) => i / count)
+    .map((share) =>
+      interpolatePoint(
+        ...offsetSegment([from, to], 4 * bend * length * share * (1 - share)),
+        share,
+      ),
+    )
+    .filter((point) => [from, to].every((end) => distanceBetween(point, end) > radius + 0.2))
+    .filter((point) => hitsOf(squareAround(point, lineReach), crowns) === 0);
+}
+
+/** An arrow is straight, unless a seat or an earlier arrow is in its way. It then bends, if possible into the ring. */
+function routesOf({ arrows }: ClusterScene, seats: readonly SeatToLabel[]) {
+  const middleY = sum(seats.map(({ y }) => y)) / seats.length;
+  const routed: { readonly ends: readonly number[]; readonly points: readonly Point[] }[] = [];
+  return arrows.flatMap(({ cell, ...arrow }) => {
+    const ends = [arrow.from, arrow.to];
+    const [from, to] = ends.map((end) => seats.find(({ place }) => place === end));
+    if (!from || !to || from === to) return [];
+    const twins = routed.filter((other) => other.ends.every((end) => ends.includes(end)));
+    const taken = [
+      ...seats.filter(({ place }) => !ends.includes(place)).flatMap(signOf),
+      ...twins
+        .flatMap(({ points }) => points[points.length >> 1] ?? [])
+        .map((middle) => squareAround(middle, 1.5)),
+    ];
+    const inward = Math.sign((to.x - from.x) * (middleY - (from.y + to.y) / 2)) || 1;
+    const route = leastColliding(
+      bends.flatMap((bend) => [inward * bend, -inward * bend]),
+      (bend) => {
+        const points = curveBetween(from, to, bend);
+        return { points, collisions: sum(boxesAlong(points).map((box) => hitsOf(box, taken))) };
+      },
+    );
+    routed.push({ ends, points: route.points });
+    const [tail] = route.points;
+    const tip = route.points.at(-1);
+    if (!tail || !tip) return [];
+    const endBoxes = [squareAround(tail, endReach.tail), squareAround(tip, endReach.tip)];
+    return {
+      ...route,
+      cell,
+      isLie: from.seat.liar !== null,
+      line: boxesAlong(route.points),
+      tip,
+      endBoxes,
+    };
+  });
+}
+
+/** Below its circle, above it, the same a little outwards, and beside it. `outward` is −1 or 1. */
+function labelCentresOf({ x, y, seat, label }: SeatToLabel, outward: number): readonly Point[] {
+  const below = y + radius + label.height / 2;
+  const above = y - (seat.lead ? crownHeight : radius + 0.2) - label.height / 2;
+  const shifted = x + outward * (label.width / 2 - 0.5);
+  const aside = outward * (radius + 0.2 + label.width / 2);
+  return [
+    { x, y: below },
+    { x, y: above },
+    { x: shifted, y: below },
+    { x: shifted, y: above },
+    { x: x + aside, y },
+    { x: x - aside, y },
+  ];
+}
+
+/** A card stands on its own arrow: with its middle, or else with one of its ends. */
+const cardCentresOf = (points: readonly Point[], { width }: Size): readonly Point[] =>
+  [0, 0.3, -0.3].flatMap((aside) =>
+    shares
+      .flatMap((share) => points[Math.floor(share * points.length)] ?? [])
+      .map(({ x, y }) => ({ x: x + aside * width, y })),
+  );
+
+/** @param gaps between the sides: the label of a seat stays out of them */
+export function labelRing(
+  scene: ClusterScene,
+  seats: readonly SeatToLabel[],
+  gaps: readonly Box[],
+): LabelledRing {
+  const routes = routesOf(scene, seats);
+  const lines = routes.flatMap(({ line, tip }) => [...line, squareAround(tip, 2 * lineReach)]);
+  const taken = seats.flatMap(signOf);
+  let collisions = sum(routes.map((route) => route.collisions));
+  function take(centres: readonly Point[], size: Size, avoided: readonly Box[]) {
+    const found = freestPlace(centres, size, [...taken, ...avoided]);
+    taken.push(found.box);
+    collisions += found.collisions;
+    return found;
+  }
+
+  const middleX = sum(seats.map(({ x }) => x)) / seats.length;
+  const labelled = seats.map((one) => {
+    const centres = labelCentresOf(one, one.x < middleX ? -1 : 1);
+    return { ...one, label: take(centres, one.label, [...lines, ...gaps]).box };
+  });
+  // A short arrow has the fewest places for its card, so it chooses first.
+  const arrows = routes
+    .toSorted((a, b) => a.points.length - b.points.length)
+    .map(({ cell, isLie, points, line }) => {
+      if (cell.text === '') return { cell, isLie, points, card: null };
+      const { width, height } = cellSizeOf(cell);
+      const size = { width: smallType * width + 0.2, height: smallType * height + 0.2 };
+      const avoided = routes.flatMap((other) => [
+        ...other.endBoxes,
+        ...(other.line === line ? [] : other.line),
+      ]);
+      return { cell, isLie, points, card: take(cardCentresOf(points, size), size, avoided).centre };
+    });
+  // A cut link is also dashed, so its sign is no reason for a larger ring.
+  const cuts = scene.cuts.flatMap((ends) => {
+    const [a, b] = ends.map((end) => seats.find(({ place }) => place === end));
+    if (!a || !b) return [];
+    const centres = shares.map((share) => interpolatePoint(a, b, share));
+    return freestPlace(centres, squareAround(a, cutSignReach), [...taken, ...lines]).centre;
+  });
+  const boxes = [...taken, ...lines].map((box) => shrunk(box, -0.2));
+  return { seats: labelled, arrows, cuts, boxes, collisions };
+}

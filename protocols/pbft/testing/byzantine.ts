@@ -1,4 +1,5 @@
 /** The lies that a replica of PBFT can be told to tell. */
+import { forgedCommand } from '#protocols/shared/contract/forged-command.ts';
 import { falsified } from '#protocols/shared/byzantine/clients.ts';
 import {
   accomplicesOf,
@@ -333,8 +334,7 @@ const forgedRequest: Kind = {
   begin: (behaviour, liar) =>
     editSends(victimsOf(behaviour, liar), (message, to) => {
       if (!isProposal(message, liar)) return send(to, message);
-      const command = { op: 'put', key: 'winner', value: 'cheater' } as const;
-      const batch = message.batch.map((request) => ({ ...request, command }));
+      const batch = message.batch.map((request) => ({ ...request, command: forgedCommand }));
       return send(to, proposing(message, batch));
     }),
 };

@@ -1,4 +1,5 @@
 /** What the tests of all protocols on the layer share. */
+import { forgedCommand } from '#protocols/shared/contract/forged-command.ts';
 import type { DeepState } from '#protocols/shared/checking/harness.ts';
 import { repeatsIn } from '#protocols/shared/checking/repeats.ts';
 import type { ScriptWorld } from '#protocols/shared/checking/schedule.ts';
@@ -26,9 +27,10 @@ export function compacting<R extends LogRules>(
 
 /** For a lying leader: the same entries with another command. */
 export function falsifiedEntries(entries: readonly LogEntry[]): LogEntry[] {
-  const command = { op: 'put', key: 'winner', value: 'cheater' } as const;
   return entries.map((entry) =>
-    entry.kind === 'command' ? { ...entry, request: { ...entry.request, command } } : entry,
+    entry.kind === 'command'
+      ? { ...entry, request: { ...entry.request, command: forgedCommand } }
+      : entry,
   );
 }
 

@@ -18,7 +18,7 @@ test('two presses convict the liar, and the inspector shows the proof and its mo
   await expectConvicted([{ name: 'Ana', page }], ['Ana']);
   const proof = lies.getByRole('list', { name: 'Convictions' }).getByRole('listitem').first();
   await expect(proof).toContainText(/Ana \(you\) signed two (proposals|votes) for one slot/);
-  await expect(proof.getByText('✓ signed by Ana')).toHaveCount(2);
+  await expect(proof.getByText('signed by Ana', { exact: true })).toHaveCount(2);
   await expect(lies.getByRole('region', { name: 'My lies' })).toContainText('Your replica lies');
   await expectAccessible(page);
 

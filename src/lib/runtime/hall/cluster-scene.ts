@@ -59,6 +59,8 @@ const cellSchema = v.strictObject({
   state: stateSchema,
   /** Whether `text` is a value, such as `pizza` or `price = 10`. It then has that value's colour, and is not translated. */
   isValue: v.exactOptional(v.boolean()),
+  /** With `done`: its replica takes it for final, but it is forged, or another replica contradicts it. It gets no tick. */
+  isWrong: v.exactOptional(v.boolean()),
   /** What stood here before, and is lost. It is struck out. */
   was: v.exactOptional(text),
   /** A small second line, such as a time. */
@@ -141,7 +143,13 @@ const timelineSchema = v.strictObject({
       label: text,
       /** Oldest first, within `lengthMs`. One without a length is an event. */
       spans: list(
-        v.strictObject({ fromMs: number, toMs: number, cell: cellSchema }),
+        v.strictObject({
+          fromMs: number,
+          toMs: number,
+          cell: cellSchema,
+          /** It has not ended: `toMs` is only the moment of the picture. */
+          isOngoing: v.exactOptional(v.boolean()),
+        }),
         sceneLimits.spansMax,
       ),
     }),

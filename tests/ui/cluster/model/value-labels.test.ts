@@ -73,6 +73,10 @@ test('a long value has the same colour in the state as in a log, which shortens 
   });
 });
 
+test('the value that liars invent is red', () => {
+  expect(valueLabelsOf([put('cheater', 'winner')], naming)[0]?.colour).toBe(valueColour('red'));
+});
+
 test('a hidden value is grey, like one that is not known', () => {
   const colours = valueLabelsOf([put('(hidden)'), null, {}], naming).map(({ colour }) => colour);
   expect(new Set(colours)).toEqual(new Set([valueColour(null)]));

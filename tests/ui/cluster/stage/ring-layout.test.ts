@@ -162,7 +162,7 @@ describe('a lie', () => {
       placeOf: new Map(places.map((place, i) => [testMemberId(i), place])),
       taken: places.flatMap((place, i) => boxesTakenBy(place, layout.radius, i === 0)),
       font: layout.fonts.status,
-      signature: '✓ signed by Ana',
+      signature: 'signed by Ana',
     };
     return { stage, ...present(lieLayoutOf(lie, stage)) };
   }

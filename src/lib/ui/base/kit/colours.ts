@@ -1,4 +1,5 @@
 /** Colours with a meaning. Each is a token of styles/tokens.css, which defines it for light and dark. */
+import { forgedCommand } from '#protocols/shared/contract/forged-command.ts';
 
 /** Number of colours for terms or views before they repeat: ColorBrewer's Set2, as in RaftScope. */
 export const eraColours = 6;
@@ -31,10 +32,11 @@ const hashedCharactersMax = 24;
 
 /**
  * The fill of a value. It depends on nothing else, so two values may share one: a word must always stand beside it.
- * The value `blue` is blue. `null` is grey: no value, or one that is hidden or not known.
+ * The value `blue` is blue, and the one that liars invent is red. `null` is grey: no value, or one that is hidden or not known.
  */
 export function valueColour(value: string | null): string {
   if (value === null) return 'var(--term-none)';
+  if (value === forgedCommand.value) return 'var(--value-red)';
   if (valueColours.includes(value)) return `var(--value-${value})`;
   let hash = hashBasis;
   const length = Math.min(value.length, hashedCharactersMax);

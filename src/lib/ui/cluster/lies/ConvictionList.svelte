@@ -46,7 +46,7 @@
               />
             </p>
             <p><LieValue {version} /></p>
-            <p><Text value="✓ signed by {name}" /></p>
+            <p><Text value="signed by {name}" /></p>
           </div>
         {/each}
       </div>

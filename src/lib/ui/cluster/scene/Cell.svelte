@@ -14,12 +14,16 @@
     readonly isOld?: boolean;
   }
   const { cell, isSaid = false, isOld = false }: Props = $props();
-  const { text, state, isValue, was, note, isMarked } = $derived(cell);
-  const icon = $derived(cellIcons[state]);
+  const { text, state, isValue, isWrong, was, note, isMarked } = $derived(cell);
+  const icon = $derived(isWrong ? 'warning' : cellIcons[state]);
 </script>
 
 <span
-  class={['cell', state, { value: isValue, marked: isMarked, said: isSaid, old: isOld }]}
+  class={[
+    'cell',
+    isWrong ? 'fault' : state,
+    { value: isValue, marked: isMarked, said: isSaid, old: isOld },
+  ]}
   style:--value={isValue ? valueColour(text.split(' = ').at(-1) ?? null) : undefined}
 >
   {#if was}<s translate="no">{was}</s>{/if}

@@ -2,6 +2,7 @@
 import {
   emptyScene,
   type ClusterScene,
+  type SceneCell,
   type ScenePanel,
   type SceneSeat,
 } from '#runtime/hall/cluster-scene.ts';
@@ -33,14 +34,17 @@ export function sceneAsSeenBy(scene: ClusterScene, own: SceneSeat): ClusterScene
   };
 }
 
+/** A replica cannot tell that its own entry is wrong. */
+const asBelieved = ({ isWrong: _isWrong, ...cell }: SceneCell): SceneCell => cell;
+
 function ownColumnOf(panel: ScenePanel, place: number): ScenePanel | [] {
   if (panel.type !== 'table') return [];
   const rows = panel.rows.map(({ label, cells }) => ({
     label,
-    cells: cells.map((cell, i) => (i === place ? cell : null)),
+    cells: cells.map((cell, i) => (i === place && cell ? asBelieved(cell) : null)),
     isConflict: false,
   }));
-  return { ...panel, rows };
+  return { ...panel, key: panel.key.map(asBelieved), rows };
 }
 
 function beliefOf(own: SceneSeat, leader: SceneSeat | undefined): string {

@@ -48,9 +48,17 @@ export const sceneSeatStatusText = ({ condition, lead, liar, links, remarks }: S
   ]);
 
 /** @param key gives some states their words */
-function cellText({ text, state, was, note }: SceneCell, key: readonly SceneCell[] = []): string {
+function cellText(
+  { text, state, isWrong, was, note }: SceneCell,
+  key: readonly SceneCell[] = [],
+): string {
   const meaning = key.find((one) => one.state === state)?.text ?? stateLabels[state];
-  const details = joined([meaning, note, was && `${was} is lost`]);
+  const details = joined([
+    meaning,
+    isWrong && 'in conflict',
+    note !== meaning && note,
+    was && `${was} is lost`,
+  ]);
   return joined([text, details && `(${details})`], ' ');
 }
 
@@ -99,8 +107,8 @@ function describePanel(panel: ScenePanel, seats: readonly SceneSeat[]): readonly
         sentence(
           label,
           spans.map(
-            ({ fromMs, toMs, cell }) =>
-              `${cellText(cell, panel.key)} from ${seconds(fromMs)} to ${seconds(toMs)}`,
+            ({ fromMs, toMs, cell, isOngoing }) =>
+              `${cellText(cell, panel.key)} from ${seconds(fromMs)} to ${seconds(toMs)}${isOngoing ? ', and it goes on' : ''}`,
           ),
         ),
       );

@@ -27,6 +27,7 @@ import { areRolesSecret, publicSeatOrderOf } from '../roles/secret-roles.ts';
 import { observeCluster, type CollectedLessonReports } from '../observed-cluster.ts';
 import { assertSendable } from '../step-guard.ts';
 import { formatLogEntry, textCell, type StepPanel, type StepPicture } from './step-picture.ts';
+import { withWrongCells } from './wrong-cells.ts';
 
 interface SeatedReplica {
   readonly id: MemberId;
@@ -97,7 +98,7 @@ function panelOf(panel: StepPanel, seated: readonly SeatedReplica[]): ScenePanel
       cells: seated.map(({ replica }) => cellOf(replica)),
       isConflict,
     }));
-  return { ...panel, rows };
+  return withWrongCells({ ...panel, rows });
 }
 
 /** In the order of the ring. */

@@ -118,9 +118,11 @@ export function spansOf(
     .map(({ atMs, replica }) => ({ atMs, cell: cellOf(replica) }))
     .filter(({ atMs }, i, all) => atMs !== all[i + 1]?.atMs)
     .filter(({ cell }, i, all) => JSON.stringify(cell) !== JSON.stringify(all[i - 1]?.cell));
-  return changes.flatMap(({ atMs, cell }, i) =>
-    cell ? { fromMs: atMs, toMs: changes[i + 1]?.atMs ?? stepMs, cell } : [],
-  );
+  return changes.flatMap(({ atMs, cell }, i) => {
+    const next = changes[i + 1];
+    const end = next ? { toMs: next.atMs } : { toMs: stepMs, isOngoing: true };
+    return cell ? { fromMs: atMs, ...end, cell } : [];
+  });
 }
 
 /** The times in which its client waited for an answer. */

@@ -54,6 +54,26 @@ function entriesOf({ log, indexes, terms, condition }: ReportedReplica): readonl
   }));
 }
 
+/**
+ * Whether it has committed the entry that it has at `index`. A restart keeps the log, but may forget how much of it is
+ * committed. So its earlier reports count too.
+ */
+export function hasEverCommitted(
+  { historyOf }: ObservedCluster,
+  one: ReportedReplica,
+  index: number,
+): boolean {
+  const commandOf = ({ log, indexes }: ReportedReplica) => log[indexes.indexOf(index)];
+  const command = commandOf(one);
+  return (
+    index <= one.committed ||
+    (command !== undefined &&
+      historyOf(one).some(
+        ({ replica }) => index <= replica.committed && commandOf(replica) === command,
+      ))
+  );
+}
+
 /** The writes that its log has had in this cluster, and no longer has in their place. */
 function lostWritesOf(one: ReportedReplica, { historyOf }: ObservedCluster): readonly LogEntry[] {
   const now = entriesOf(one);
@@ -103,7 +123,7 @@ export function logSeatRows(
     const entry = log.now.find((other) => other.index === index);
     const lost = log.lost.findLast((other) => other.index === index);
     const was = lost && formatLogEntry(lost.command);
-    const isCommitted = index <= one.committed && one.condition !== 'wiped';
+    const isCommitted = hasEverCommitted(observed, one, index) && one.condition !== 'wiped';
     if (!entry && was) return markedCell(valueCell(was, 'lost'), isMarked(was));
     if (!entry) return isCommitted ? textCell('…', 'done') : null;
     const { command, term, isWrite } = entry;
@@ -120,7 +140,7 @@ export function logSeatRows(
   return indexes.map((index) => {
     const committed = [...logs].flatMap(([one, { now }]) =>
       now
-        .filter((entry) => entry.index === index && index <= one.committed)
+        .filter((entry) => entry.index === index && hasEverCommitted(observed, one, index))
         .map(({ command }) => command),
     );
     return {

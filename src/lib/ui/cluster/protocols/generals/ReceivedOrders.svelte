@@ -23,10 +23,8 @@
         </span>
         <strong><Text value={quoteRelayedOrder(one, names)} /></strong>
         {#if isSigned}
-          <span class="small tone-{one.isForged ? 'fail' : 'ok'}">
-            <Text
-              value={one.isForged ? `✗ not signed by ${names[0]}` : `✓ signed by ${names[0]}`}
-            />
+          <span class="small {one.isForged ? 'tone-fail' : 'soft'}">
+            <Text value={one.isForged ? `✗ not signed by ${names[0]}` : `signed by ${names[0]}`} />
           </span>
         {/if}
       </p>

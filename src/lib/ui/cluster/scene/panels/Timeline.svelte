@@ -4,7 +4,7 @@
   import Cell from '../Cell.svelte';
   import { axisSeconds, placeSpans } from './timeline-layout.ts';
 
-  /** Lanes above one axis of time. A span has its words inside or beside it, if they fit. */
+  /** Lanes above one axis of time. A span has its words inside or beside it, if they fit. One that lasts has an open end. */
   const { timeline }: { readonly timeline: SceneTimeline } = $props();
   const { lanes, lengthMs } = $derived(timeline);
 </script>
@@ -13,9 +13,10 @@
   {#each lanes as lane, l (l)}
     <b class="label"><Text value={lane.label} /></b>
     <div class="track">
-      {#each placeSpans(lane, lengthMs) as { cell, left, width, words }, i (i)}
+      {#each placeSpans(lane, lengthMs) as { cell, left, width, words, sequel }, i (i)}
         <div
           class="span"
+          class:ongoing={sequel !== null}
           class:bare={words !== 'inside'}
           style:left="{left}%"
           style:width="{width}%"
@@ -25,6 +26,9 @@
             <b class={words}><Text value={cell.text} /></b>
           {/if}
         </div>
+        {#if sequel !== null}
+          <div class="sequel" style:left="{left + width}%"><Text value="{sequel} →" /></div>
+        {/if}
       {/each}
     </div>
   {/each}
@@ -60,6 +64,7 @@
   .span {
     position: absolute;
     inset-block: 0;
+    z-index: 1;
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     min-width: 0.4em;
@@ -70,6 +75,24 @@
   /* Keeps two spans of one colour apart. */
   .span + .span {
     box-shadow: -0.15em 0 var(--ground);
+  }
+
+  .ongoing > :global(.cell) {
+    border-right: none;
+    border-start-end-radius: 0;
+    border-end-end-radius: 0;
+  }
+
+  .sequel {
+    position: absolute;
+    inset: 0 -1.25em 0 auto;
+    display: flex;
+    align-items: center;
+    justify-content: end;
+    font-size: 0.8em;
+    white-space: nowrap;
+    background: linear-gradient(to right, var(--sunken) 60%, var(--ground));
+    border-block: 0.1em dashed var(--line-strong);
   }
 
   .bare > :global(.cell) {

@@ -10,7 +10,11 @@ export interface PlacedSpan {
   readonly width: number;
   /** `null`: there is no room for its words. */
   readonly words: 'inside' | 'after' | 'before' | null;
+  /** The words of the arrow that continues it beyond the axis; `null` if it has ended. */
+  readonly sequel: string | null;
 }
+
+const sequelText = 'still';
 
 const percentOf = (em: number): number => (100 * em) / trackWidth;
 
@@ -20,7 +24,7 @@ export function placeSpans(
 ): readonly PlacedSpan[] {
   const at = (ms: number): number => Math.min(100, Math.round((1_000 * ms) / lengthMs) / 10);
   let takenTo = 0;
-  return spans.map(({ fromMs, toMs, cell }, i) => {
+  return spans.map(({ fromMs, toMs, cell, isOngoing }, i) => {
     const left = at(fromMs);
     const right = Math.max(left, at(toMs));
     const needed = percentOf(smallType * textWidthOf(cell.text) + 0.5);
@@ -31,7 +35,9 @@ export function placeSpans(
     };
     const words = (['inside', 'after', 'before'] as const).find((where) => fits[where]) ?? null;
     takenTo = right + (words === 'after' ? needed : 0);
-    return { cell, left, width: right - left, words };
+    const hasRoom = 100 - takenTo >= percentOf(smallType * textWidthOf(sequelText));
+    const sequel = hasRoom && cell.state !== 'done' ? sequelText : '';
+    return { cell, left, width: right - left, words, sequel: isOngoing ? sequel : null };
   });
 }
 

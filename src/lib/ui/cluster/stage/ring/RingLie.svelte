@@ -23,7 +23,7 @@
     readonly nameOf: (id: ReplicaId) => string;
   }
   const { lie, stage, reach, nameOf }: Props = $props();
-  const signature = $derived(lie.isSigned ? `✓ signed by ${nameOf(lie.liar)}` : '');
+  const signature = $derived(lie.isSigned ? `signed by ${nameOf(lie.liar)}` : '');
   const layout = $derived(lieLayoutOf(lie, { ...stage, signature }));
 </script>
 

@@ -25,7 +25,7 @@ export interface LieStage {
   readonly taken: readonly Box[];
   /** The size of the text on a card. */
   readonly font: number;
-  /** The line below a card's value: `✓ signed by Ana`; empty for none. */
+  /** The line below a card's value: `signed by Ana`; empty for none. */
   readonly signature: string;
 }
 

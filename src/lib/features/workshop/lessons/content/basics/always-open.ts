@@ -92,7 +92,8 @@ function copies(observed: ObservedCluster, facts: readonly SeatFact[]): StepPict
 }
 
 function carPicture(observed: ObservedCluster): StepPicture {
-  const told = markedCell(textCell('told: yours', 'done'));
+  const isWrong = [observed.A, observed.C].every(({ answer }) => answer?.ok);
+  const told = markedCell({ ...textCell('told: yours', 'done'), isWrong });
   return copies(
     observed,
     seatFacts([observed.A, observed.C], ({ answer }) => answer?.ok, told),
@@ -103,9 +104,11 @@ function lunchPicture(observed: ObservedCluster): StepPicture {
   const writers = [observed.L, observed.B].filter(({ commands }) =>
     commands.at(-1)?.includes('lunch'),
   );
+  const isLost = ({ commands, store: { lunch } }: ReportedReplica): boolean =>
+    lunch !== undefined && !commands.at(-1)?.endsWith(lunch);
   return copies(
     observed,
-    writers.flatMap((one) => answerFact(one)),
+    writers.flatMap((one) => answerFact(one, { isWrong: isLost(one) })),
   );
 }
 

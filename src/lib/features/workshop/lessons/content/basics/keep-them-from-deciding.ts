@@ -42,6 +42,7 @@ function triesOf({ A, historyOf, stepMs }: ObservedCluster) {
       fromMs: ends[i - 1] ?? 0,
       toMs,
       cell: i < ends.length ? textCell('', 'fault') : last,
+      isOngoing: i === ends.length && !A.answer,
     }))
     .filter(({ fromMs, toMs }) => toMs > fromMs);
 }

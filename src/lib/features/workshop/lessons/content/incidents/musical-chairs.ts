@@ -52,13 +52,20 @@ function timeWithoutLeader({ L, leader, historyOf, stepMs }: ObservedCluster) {
   if (!crash) return null;
   const next = leader && historyOf(leader).find(({ atMs, replica }) => replica.leads && atMs > 0);
   const toMs = Math.max(crash.atMs, next?.atMs ?? stepMs);
-  return { fromMs: crash.atMs, toMs, text: seconds(toMs - crash.atMs) };
+  return { fromMs: crash.atMs, toMs, isOngoing: !next, text: seconds(toMs - crash.atMs) };
 }
 
 function failoverPicture(observed: ObservedCluster): StepPicture {
   const gap = timeWithoutLeader(observed);
   const spans = gap
-    ? [{ fromMs: gap.fromMs, toMs: gap.toMs, cell: markedCell(textCell(gap.text, 'waits')) }]
+    ? [
+        {
+          fromMs: gap.fromMs,
+          toMs: gap.toMs,
+          isOngoing: gap.isOngoing,
+          cell: markedCell(textCell(gap.text, 'waits')),
+        },
+      ]
     : [];
   const lanes = observed.all
     .filter((one) => one === observed.L || one === observed.leader)

@@ -21,7 +21,7 @@ import {
   valueCell,
   type StepPicture,
 } from '../../scenes/step-picture.ts';
-import { seatTable } from '../../scenes/tables.ts';
+import { hasEverCommitted, seatTable } from '../../scenes/tables.ts';
 
 /** The index of pizza in its log. While it starts, its report still has the log from before the crash. */
 const pizzaIndexOf = ({ log, indexes, condition }: ReportedReplica): number | undefined =>
@@ -34,9 +34,10 @@ function isOnDisk(one: ReportedReplica): boolean {
 }
 
 /** Where pizza is, and where it was when an earlier step ended. */
-function copiesPicture({ L, B, historyOf }: ObservedCluster): StepPicture {
+function copiesPicture(observed: ObservedCluster): StepPicture {
+  const { L, B, historyOf } = observed;
   function copyOf(one: ReportedReplica, has: (then: ReportedReplica) => boolean) {
-    const isCommitted = (pizzaIndexOf(one) ?? Infinity) <= one.committed;
+    const isCommitted = hasEverCommitted(observed, one, pizzaIndexOf(one) ?? Infinity);
     if (has(one)) return valueCell('pizza', isCommitted ? 'done' : 'open');
     if (one.condition === 'starting') return null;
     const had = historyOf(one).some(({ atMs, replica }) => atMs === 0 && has(replica));
@@ -56,7 +57,7 @@ function copiesPicture({ L, B, historyOf }: ObservedCluster): StepPicture {
   const isWrong = L.answer !== null && B.answer?.value === null;
   return {
     panels: [seatTable('', rows)],
-    facts: [...answerFact(L), ...answerFact(B, { isWrong })],
+    facts: [...answerFact(L, { isWrong }), ...answerFact(B, { isWrong })],
   };
 }
 

@@ -8,28 +8,17 @@ import {
   asSimultaneousAct,
   type Lesson,
   type ObservedCluster,
-  type ReportedReplica,
 } from '../../lesson.ts';
 import { tallyPanel } from '../../scenes/charts.ts';
+import { equivocationPicture, firstProposalsOf } from '../../scenes/equivocation.ts';
 import { markedCell, textCell, valueCell, type StepPicture } from '../../scenes/step-picture.ts';
 
 const lunchIn = (entry: string): string => /pizza|soup/.exec(entry)?.[0] ?? 'nothing';
 const honestOf = ({ all, L }: ObservedCluster) => all.filter((one) => one !== L);
-const storyOf = ({ firstEntry }: ReportedReplica): string => lunchIn(firstEntry);
-
-/** Sorted, and each only once: how many heard a story would help to find the liar. */
-const storiesOf = (observed: ObservedCluster): readonly string[] =>
-  [
-    ...new Set(
-      honestOf(observed)
-        .filter(({ firstEntry }) => firstEntry)
-        .map(storyOf),
-    ),
-  ].sort();
 
 /** The cards are still secret, so it has no names, and its order tells nothing. */
 function storiesAndLunches(observed: ObservedCluster): StepPicture {
-  const stories = storiesOf(observed).map((story) => ({
+  const stories = firstProposalsOf(observed).map((story) => ({
     ...valueCell(story, 'open'),
     note: 'comes first',
   }));
@@ -42,23 +31,6 @@ function storiesAndLunches(observed: ObservedCluster): StepPicture {
     { label: 'Each honest replica’s lunch', cells: lunches },
   ];
   return { panels: [tallyPanel('', rows)] };
-}
-
-/** In a larger ring, arrows would cover the seats. */
-const arrowSeatsMax = 5;
-
-/** By the reports of those who were told. */
-function whoWasTold(observed: ObservedCluster): StepPicture {
-  const cells = storiesOf(observed).map((story) =>
-    markedCell({ ...valueCell(story), note: 'signed: {L}' }),
-  );
-  const panels = [tallyPanel('Proposed for slot 1', [{ label: '', cells }])];
-  const told = honestOf(observed)
-    .filter(({ firstEntry }) => firstEntry)
-    .map((of) => ({ of, cell: valueCell(storyOf(of)) }));
-  return observed.seats > arrowSeatsMax
-    ? { panels, facts: told }
-    : { panels, arrows: told.map(({ of, cell }) => [observed.L, of, cell]) };
 }
 
 export const findTheLiarLesson: Lesson = {
@@ -124,7 +96,7 @@ export const findTheLiarLesson: Lesson = {
         isQuiescent(observed) && allHaveLunch(honestOf(observed), majorityLunch(observed)),
       settles: true,
       result: (observed) =>
-        `${storiesOf(observed).length > 1 ? 'The liar told two stories. Still, all' : 'All'} honest replicas have ${majorityLunch(observed)}.`,
+        `${firstProposalsOf(observed).length > 1 ? 'The liar told two stories. Still, all' : 'All'} honest replicas have ${majorityLunch(observed)}.`,
     },
     {
       title: 'Accuse',
@@ -137,7 +109,7 @@ export const findTheLiarLesson: Lesson = {
         why: 'What people say proves nothing. A signature does: only {L} can sign as {L}.',
       },
       caption: 'The primary signs each proposal for a slot: a place in the log.',
-      show: whoWasTold,
+      show: equivocationPicture,
       waits: 'evidence',
       until: ({ convicted }) => convicted.length > 0,
       settles: true,

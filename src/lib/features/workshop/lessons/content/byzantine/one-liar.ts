@@ -1,6 +1,6 @@
+import { forgedCommand } from '#protocols/shared/contract/forged-command.ts';
 import {
   roleAct,
-  getAction,
   putAction,
   asSimultaneousAct,
   unexpectedOutcome,
@@ -8,7 +8,8 @@ import {
   type ObservedCluster,
   type ReportedReplica,
 } from '../../lesson.ts';
-import { answerFact, type StepPicture } from '../../scenes/step-picture.ts';
+import { equivocationPicture, firstProposalsOf } from '../../scenes/equivocation.ts';
+import type { StepPicture } from '../../scenes/step-picture.ts';
 import { logsTable } from '../../scenes/tables.ts';
 
 const write = asSimultaneousAct(roleAct('A', 'Write price = 10', putAction('price', '10')));
@@ -18,13 +19,8 @@ const isFooled = ({ store }: ReportedReplica): boolean => 'winner' in store;
 const logsUnder =
   (protocol: string) =>
   (observed: ObservedCluster): StepPicture => {
-    const { B, C } = observed;
     const logs = logsTable(observed, { mark: ['winner'], rowsMax: 1 });
-    return {
-      hasRing: false,
-      panels: [{ ...logs, title: `Logs under ${protocol}` }],
-      facts: [...answerFact(B, { isWrong: B.answer?.value !== '10' }), ...answerFact(C)],
-    };
+    return { hasRing: false, panels: [{ ...logs, title: `Logs under ${protocol}` }] };
   };
 
 export const oneLiarLesson: Lesson = {
@@ -37,10 +33,9 @@ export const oneLiarLesson: Lesson = {
   assumes: ['one-list'],
   notes: {
     belief: 'Five replicas tolerate two bad ones.',
-    talk: 'Who runs the replicas of your systems? Could one of them lie? PBFT helps here because a command counts only with the signature of its client, which no replica can forge.',
+    talk: 'Who runs the replicas of your systems? Could one of them lie? PBFT helps here because a command counts only with the signature of its client, which no replica can forge. Two proposals for one slot cannot both get a quorum, so PBFT is safe even if nobody is convicted.',
   },
-  // What the liar sends in the place of the true command.
-  commands: [{ op: 'put', key: 'winner', value: 'cheater' }],
+  commands: [forgedCommand],
   steps: [
     {
       title: 'Raft',
@@ -58,24 +53,12 @@ export const oneLiarLesson: Lesson = {
       show: logsUnder('Raft'),
       waits: 'the price to be committed',
       until: ({ A, B, C, D }) => [A, C, D].every(hasPrice) && B.committed >= A.committed,
+      settles: true,
       recap: 'Raft believes',
       result: ({ B }) =>
         isFooled(B)
-          ? '{A}, {C} and {D} have committed price = 10. In the same place, the honest {B} has committed “winner = cheater”.'
+          ? '{A}, {C} and {D} have committed price = 10. In the same place, the honest {B} has committed “winner = cheater”, which no client sent.'
           : unexpectedOutcome('{B} got the true command.'),
-    },
-    {
-      title: 'Read',
-      caption: 'A reader first makes sure that its copy has all committed entries.',
-      acts: [roleAct(['B', 'C'], 'Read the price', getAction('price', 'index'))],
-      show: logsUnder('Raft'),
-      waits: 'two answers',
-      until: ({ isAnswered }) => isAnswered,
-      settles: true,
-      result: ({ B, C }) =>
-        C.answer?.value === '10' && B.answer?.value === null
-          ? '{C} read “10”. The honest {B} read that there is no price: a wrong answer.'
-          : unexpectedOutcome('{B} was not fooled.'),
     },
     {
       title: 'PBFT',
@@ -85,13 +68,32 @@ export const oneLiarLesson: Lesson = {
       show: logsUnder('PBFT'),
       waits: 'all copies',
       until: ({ A, B, C, D }) => [A, C, D].every(hasPrice) && B.committed >= A.committed,
-      recap: 'PBFT checks',
       result: ({ B }) =>
         hasPrice(B) && !isFooled(B)
-          ? '{L} lies. But under PBFT, {A}, {B}, {C} and {D} have committed price = 10.'
+          ? '{L} lies. But under PBFT, {A}, {B}, {C} and {D} have committed price = 10. They commit only what a client has sent: this is validity.'
           : unexpectedOutcome('{B} was fooled again.'),
+    },
+    {
+      title: 'Two halves',
+      // With this profile, the liar waits long enough for the second command of a slow phone.
+      cluster: { protocol: 'pbft', seats: 5, profile: 'lecture' },
+      caption: '{L} signs each proposal for a slot: a place in the log.',
+      acts: [
+        roleAct('L', 'Tell two halves two prices', { lie: 'PB1', to: ['C', 'D'] }),
+        write,
+        asSimultaneousAct(roleAct('D', 'Write price = 99', putAction('price', '99'))),
+      ],
+      show: equivocationPicture,
+      waits: 'the others to compare',
+      until: ({ L, all, convicted }) =>
+        convicted.includes(L) && all.every((one) => one === L || one.firstEntry !== ''),
+      recap: 'PBFT compares',
+      result: (observed) =>
+        firstProposalsOf(observed).length === 2
+          ? '{L} told two halves two prices: this is equivocation. The others compared. Two different proposals for one slot convict {L}, who signed both.'
+          : unexpectedOutcome('The others do not report two different prices.'),
     },
   ],
   verdict:
-    'In Raft, one liar can give an honest replica false data. PBFT tolerates such Byzantine faults: its replicas check signatures, and compare what they hear.',
+    'In Raft, one liar can give an honest replica false data. PBFT tolerates such Byzantine faults: its replicas compare what they hear, and signatures prove an equivocation.',
 };

@@ -1,0 +1,36 @@
+/** The picture of a leader that tells two halves two things, like that on the ring of a room. */
+import type { ObservedCluster } from '../lesson.ts';
+import { unknownStringPlaceholder } from '../replica-report.ts';
+import { tallyPanel } from './charts.ts';
+import { formatLogEntry, markedCell, valueCell, type StepPicture } from './step-picture.ts';
+
+/** In a larger ring, a card on each arrow would make everything small. */
+const arrowSeatsMax = 5;
+
+/** What L has proposed first to each of the others, by their own reports. */
+const toldBy = ({ all, L }: ObservedCluster) =>
+  all
+    .filter((one) => one !== L && !['', unknownStringPlaceholder].includes(one.firstEntry))
+    .map((to) => ({ to, proposal: formatLogEntry(to.firstEntry) }));
+
+/** Sorted, and each only once: how many got a proposal would help to find a secret liar. */
+export const firstProposalsOf = (observed: ObservedCluster): readonly string[] =>
+  [...new Set(toldBy(observed).map(({ proposal }) => proposal))].sort();
+
+const signedCell = (proposal: string) => ({ ...valueCell(proposal), note: 'signed: {L}' });
+
+/** An arrow from L to each replica, with what it was told; beside the ring, the signed proposals. */
+export function equivocationPicture(observed: ObservedCluster): StepPicture {
+  const told = toldBy(observed);
+  const rows = firstProposalsOf(observed).map((proposal) => ({
+    label: '',
+    cells: [markedCell(signedCell(proposal))],
+  }));
+  return {
+    hasWaits: false,
+    panels: [tallyPanel('Proposed for slot 1', rows)],
+    ...(observed.seats > arrowSeatsMax
+      ? { facts: told.map(({ to, proposal }) => ({ of: to, cell: valueCell(proposal) })) }
+      : { arrows: told.map(({ to, proposal }) => [observed.L, to, signedCell(proposal)]) }),
+  };
+}

@@ -13,6 +13,7 @@ import type { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simula
 import { publicLessonView, viewWithNames } from '#features/workshop/ui/lessons/view.ts';
 import Scene from '#ui/cluster/scene/Scene.svelte';
 import { claimsIn } from './claims/index.ts';
+import { falseImpressionsOf } from './false-impressions.ts';
 import { present } from '../../../setup/present.ts';
 
 export interface ResultWithScene {
@@ -140,6 +141,9 @@ function falseClaims({ sentence, scene, names }: ResultWithScene): readonly stri
 
 /** Empty if the picture shows what the sentence claims, and does not merely say it again. */
 export const sceneMismatches = (held: ResultWithScene): readonly string[] =>
-  [...missingIn(held), ...wordyLabels(held), ...falseClaims(held)].map(
-    (fault) => `${fault} (${held.sentence})`,
-  );
+  [
+    ...missingIn(held),
+    ...wordyLabels(held),
+    ...falseClaims(held),
+    ...falseImpressionsOf(held.scene),
+  ].map((fault) => `${fault} (${held.sentence})`);

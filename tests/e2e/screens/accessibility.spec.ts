@@ -169,7 +169,7 @@ test('words explain themselves once per screen; the pictures of all protocols ar
   }
   expect(await page.locator('[data-word=slot]').count()).toBeGreaterThan(1);
   await expect(page.locator('[data-word=slot][role]')).toHaveCount(1);
-  await checkSheet(page.locator('[data-word=slot][role]'), /A slot is.*Lesson: Only one saw/s);
+  await checkSheet(page.locator('[data-word=slot][role]'), /A slot is.*Lesson: Trust no leader/s);
   await checkSheet(buttonNamed(page, 'What decided it?'));
   for (const name of ['Legend', 'Change the cluster…']) {
     await checkSheet(await openMenuItem(page, 'Menu', name));

@@ -28,6 +28,7 @@ import { observeCluster, type CollectedLessonReports } from '../observed-cluster
 import { assertSendable } from '../step-guard.ts';
 import { sceneFlowOf } from './flow.ts';
 import { formatLogEntry, textCell, type StepPanel, type StepPicture } from './step-picture.ts';
+import { withWrongCells } from './wrong-cells.ts';
 
 interface SeatedReplica {
   readonly id: MemberId;
@@ -103,7 +104,7 @@ function panelOf(panel: StepPanel, seated: readonly SeatedReplica[]): ScenePanel
       cells: seated.map(({ replica }) => cellOf(replica)),
       isConflict,
     }));
-  return { ...panel, rows };
+  return withWrongCells({ ...panel, rows });
 }
 
 /** In the order of the ring. */

@@ -92,7 +92,8 @@ function copies(observed: ObservedCluster, facts: readonly SeatFact[]): StepPict
 }
 
 function carPicture(observed: ObservedCluster): StepPicture {
-  const told = markedCell(textCell('told: yours', 'done'));
+  const isWrong = [observed.A, observed.C].every(({ answer }) => answer?.ok);
+  const told = markedCell({ ...textCell('told: yours', 'done'), isWrong });
   return copies(
     observed,
     seatFacts([observed.A, observed.C], ({ answer }) => answer?.ok, told),
@@ -103,9 +104,11 @@ function lunchPicture(observed: ObservedCluster): StepPicture {
   const writers = [observed.L, observed.B].filter(({ commands }) =>
     commands.at(-1)?.includes('lunch'),
   );
+  const isLost = ({ commands, store: { lunch } }: ReportedReplica): boolean =>
+    lunch !== undefined && !commands.at(-1)?.endsWith(lunch);
   return copies(
     observed,
-    writers.flatMap((one) => answerFact(one)),
+    writers.flatMap((one) => answerFact(one, { isWrong: isLost(one) })),
   );
 }
 
@@ -166,7 +169,7 @@ export const alwaysOpenLesson: Lesson = {
       settles: true,
       result: ({ A, C }) =>
         A.answer?.ok && C.answer?.ok
-          ? '{A} and {C} both got the car. Each side of the split has sold it.'
+          ? '{A} and {C} both got the car. Each side has decided alone, and sold it: this is a split brain.'
           : unexpectedOutcome('One buyer heard of the other.'),
     },
     {

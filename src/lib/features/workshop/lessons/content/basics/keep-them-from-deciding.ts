@@ -42,6 +42,7 @@ function triesOf({ A, historyOf, stepMs }: ObservedCluster) {
       fromMs: ends[i - 1] ?? 0,
       toMs,
       cell: i < ends.length ? textCell('', 'fault') : last,
+      isOngoing: i === ends.length && !A.answer,
     }))
     .filter(({ fromMs, toMs }) => toMs > fromMs);
 }
@@ -155,5 +156,5 @@ export const keepThemFromDecidingLesson: Lesson = {
     },
   ],
   verdict:
-    'Late messages made nothing wrong. But they stopped Raft, whose fixed timeout was too short. A protocol that learns to wait longer still decides.',
+    'Safety held: nothing wrong was decided. But Raft, with its fixed timeout, lost liveness: it stopped deciding. A growing timeout outlasts the delay.',
 };

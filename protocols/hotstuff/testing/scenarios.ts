@@ -1,6 +1,13 @@
 /** Moments of HotStuff that people ask about. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
 import type { Scenario } from '#protocols/shared/checking/scenario.ts';
-import { quietWorld, type ScriptStep } from '#protocols/shared/checking/schedule.ts';
+import {
+  quietWorld,
+  stepsAt,
+  type Script,
+  type ScriptAction,
+  type ScriptStep,
+} from '#protocols/shared/checking/schedule.ts';
+import { timers } from '../pacemaker.ts';
 
 const paint = (at: number, value: string): ScriptStep => ({
   type: 'request',
@@ -8,6 +15,50 @@ const paint = (at: number, value: string): ScriptStep => ({
   client: 1,
   command: { op: 'put', key: 'colour', value },
 });
+
+const write = (client: number, value: string) =>
+  ({ type: 'request', client, command: { op: 'put', key: 'x', value } }) as const;
+
+const lie = (what: string): ScriptAction => ({
+  type: 'turn',
+  machine: 1,
+  behaviour: { what, to: null, with: [], when: null },
+});
+
+/** These replicas give up their view; by default all that still run. */
+const giveUp = (at: number, machines = [1, 2, 3]): ScriptStep[] =>
+  stepsAt(
+    at,
+    ...machines.map((machine) => ({ type: 'ring', machine, timer: timers.view }) as const),
+    { type: 'deliverAll' },
+  );
+
+/** The clocks stand still, so a lesson can play it slowly. */
+const otherBranch: Script = {
+  title: 'a leader proposes a branch without the block that one replica has committed',
+  protocol: 'hotstuff',
+  bug: null,
+  world: { ...quietWorld, nodes: 4, clients: 4 },
+  until: 1_500,
+  steps: [
+    ...stepsAt(
+      0,
+      { type: 'freeze' },
+      { type: 'filter', from: 3, to: 1, message: 'PROPOSAL' },
+      { type: 'filter', from: 0, to: null, message: 'PROPOSAL' },
+    ),
+    ...stepsAt(100, write(0, 'pizza'), { type: 'deliverAll' }),
+    ...stepsAt(600, { type: 'crash', machine: 0, write: 'kept' }, { type: 'unfilter' }),
+    ...stepsAt(700, lie('HB4'), write(1, 'soup')),
+    ...giveUp(800),
+    // The liar's own vote is for its honest block. That vote is lost, and then the liar copies the vote of S3.
+    { type: 'filter', at: 900, from: 1, to: null, message: 'VOTE' },
+    ...giveUp(900),
+    ...stepsAt(1_100, { type: 'unfilter' }, lie('HB2')),
+    ...giveUp(1_100, [2]),
+    ...giveUp(1_300),
+  ],
+};
 
 export const scenarios: readonly Scenario[] = [
   {
@@ -92,6 +143,36 @@ export const scenarios: readonly Scenario[] = [
             at: 1_600,
             title: 'Committed',
             text: 'Three leaders that work are enough: “plum” is committed.',
+          },
+        ],
+      },
+    ],
+  },
+  {
+    name: 'no-lock',
+    title: 'Without the lock, one liar causes a fork',
+    script: otherBranch,
+    showsPicture: true,
+    versions: [
+      {
+        title: 'Without the rule',
+        bug: 'lock-not-checked',
+        stops: [
+          {
+            at: 1_500,
+            title: 'The other branch',
+            text: 'Only S1 committed “pizza”, and crashed. S2 lied: it proposed “soup” on a branch without “pizza”. S3 and S4 ignored their locks, voted, and have committed “soup” in its place. Here, as in the paper, timeouts prove no certificate.',
+          },
+        ],
+      },
+      {
+        title: 'With the rule',
+        bug: 'paper-pacemaker',
+        stops: [
+          {
+            at: 1_500,
+            title: 'The other branch',
+            text: 'Only S1 committed “pizza”, and crashed. S2 lied: it proposed “soup” on a branch without “pizza”. S3 and S4 were locked, and refused to vote. So “pizza” keeps its place.',
           },
         ],
       },

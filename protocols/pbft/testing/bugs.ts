@@ -25,6 +25,7 @@ import {
   falseCheckpoint,
   falseNewView,
   leap,
+  preparedByOne,
   preparedLongAgo,
   prepareTwice,
   secondProposal,
@@ -166,6 +167,16 @@ const ordering: readonly PbftBug[] = [
         honest.isPrepared(slot, state) ||
         honest.matchingCommits(slot, state).length >= quorumOf(state.setting),
     },
+  ),
+  bug(
+    {
+      name: 'no-commit-phase',
+      title: 'A replica executes a batch once it is prepared, and waits for no commits.',
+      seenIn: 'P9; the third phase of §4.2 left out',
+      breaks: 'safety',
+    },
+    { isCommittedLocal: honest.isPrepared },
+    [preparedByOne],
   ),
   bug(
     {

@@ -7,6 +7,7 @@ import {
   type Script,
   type ScriptStep,
 } from '#protocols/shared/checking/schedule.ts';
+import { preparedByOne } from './schedules.ts';
 
 const paint = (at: number, value: string, client = 1): ScriptStep => ({
   type: 'request',
@@ -146,6 +147,36 @@ export const scenarios: readonly Scenario[] = [
             at: 1_048,
             title: 'The fork',
             text: 'S3 is cut off. In the view change, the liars hide their votes for “teal”, so S4 executes “plum” in slot 1. Their own signatures prove that S1 and S2 lied.',
+          },
+        ],
+      },
+    ],
+  },
+  {
+    name: 'commit-phase',
+    title: 'Why a prepared command must wait for the commits',
+    script: { ...preparedByOne, bug: null },
+    showsPicture: true,
+    versions: [
+      {
+        title: 'Without the rule',
+        bug: 'no-commit-phase',
+        stops: [
+          {
+            at: 1_200,
+            title: 'The new view',
+            text: 'Only S4 prepared “pizza” in slot 1. It executed it at once, and crashed. No view change showed “pizza”, so the others have executed “soup” in slot 1.',
+          },
+        ],
+      },
+      {
+        title: 'With the rule',
+        bug: null,
+        stops: [
+          {
+            at: 1_200,
+            title: 'The new view',
+            text: 'Only S4 prepared “pizza” in slot 1. It got no quorum of commits, and executed nothing. So “soup” in slot 1 contradicts nobody.',
           },
         ],
       },

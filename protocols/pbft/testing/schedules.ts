@@ -1,10 +1,12 @@
 /** Schedules that trigger a mistake. Client i talks to machine i; machine v leads view v. */
 import {
   quietWorld,
+  stepsAt,
   type Script,
   type ScriptStep,
   type ScriptWorld,
 } from '#protocols/shared/checking/schedule.ts';
+import { timers } from '../pacemaker.ts';
 
 const four: ScriptWorld = { ...quietWorld, nodes: 4, clients: 4 };
 
@@ -45,6 +47,36 @@ export const preparedLongAgo: Script = {
     ...puts(210, 1),
   ],
   until: 8_000,
+};
+
+const lunch = (client: number, value: string) =>
+  ({ type: 'request', client, command: { op: 'put', key: 'x', value } }) as const;
+
+/** Only machine 3 prepares “pizza”, and no view change shows it. The clocks stand still, so a lesson can play it slowly. */
+export const preparedByOne: Script = {
+  title: 'only one replica prepares a slot, and then it crashes',
+  protocol: 'pbft',
+  bug: 'no-commit-phase',
+  world: four,
+  steps: [
+    ...stepsAt(
+      0,
+      { type: 'freeze' },
+      { type: 'filter', from: null, to: 1, message: 'PRE-PREPARE' },
+      ...[0, 1, 2].map((to) => ({ type: 'filter', from: null, to, message: 'PREPARE' }) as const),
+    ),
+    ...stepsAt(100, lunch(3, 'pizza'), { type: 'deliverAll' }),
+    ...stepsAt(600, { type: 'crash', machine: 3, write: 'kept' }, { type: 'vanish', client: 3 }),
+    ...stepsAt(700, lunch(1, 'soup')),
+    ...stepsAt(
+      800,
+      { type: 'dropAll' },
+      { type: 'unfilter' },
+      ...[1, 2].map((machine) => ({ type: 'ring', machine, timer: timers.request }) as const),
+    ),
+    { type: 'deliverAll', at: 1_000 },
+  ],
+  until: 1_200,
 };
 
 /** View 0 commits a slot; its primary is cut off; the primary of view 1 proposes the null request there. */

@@ -350,6 +350,23 @@ const splitVote = scriptOf(
   },
 );
 
+/** The no-op and “pizza” travel together, and S1 crashes before a follower hears that they are committed. */
+const staleCandidate = scriptOf('a candidate lacks a committed entry', five, {
+  steps: [
+    ...byHand(
+      0,
+      [{ type: 'freeze' }, { type: 'filter', from: S1, to: null, message: 'AppendEntries' }],
+      [...stands(S1), deliverAll],
+      [write(S1, 'pizza'), deliverAll],
+      [{ type: 'unfilter' }, { type: 'cut', from: [S1], to: [S4, S5], bothWays: true }],
+      heartbeat(S1),
+    ),
+    ...byHand(800, crash(S1), stands(S5), deliverAll),
+    ...byHand(1_300, [write(S5, 'soup'), deliverAll], heartbeat(S5)),
+  ],
+  until: 1_500,
+});
+
 export const scenarios: readonly Scenario[] = [
   {
     name: 'figure-8',
@@ -543,6 +560,36 @@ export const scenarios: readonly Scenario[] = [
             at: 700,
             title: 'The next term',
             text: 'Each replica waits for another random time. So one of them stands first, and wins.',
+          },
+        ],
+      },
+    ],
+  },
+  {
+    name: 'stale-candidate',
+    title: 'A candidate lacks a committed entry',
+    script: staleCandidate,
+    showsPicture: true,
+    versions: [
+      {
+        title: 'Without the rule',
+        bug: 'log-not-compared',
+        stops: [
+          {
+            at: 1_500,
+            title: 'The election',
+            text: 'S1 committed “pizza” with S2 and S3, and crashed. They did not compare logs, and elected S5, which lacked it. S5 has committed “soup” in its place.',
+          },
+        ],
+      },
+      {
+        title: 'With the rule',
+        bug: null,
+        stops: [
+          {
+            at: 1_500,
+            title: 'The election',
+            text: 'S1 committed “pizza” with S2 and S3, and crashed. They refuse to vote for S5, whose log is behind theirs. So S5 has no majority, and “pizza” stays.',
           },
         ],
       },

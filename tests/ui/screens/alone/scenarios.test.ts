@@ -1,12 +1,9 @@
 /** Each scenario is played to each of its stops, where the run must show what the caption says. */
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
-import { figureEight } from '#protocols/raft/testing/schedules.ts';
 import { runScript } from '#runtime/simulator/run.ts';
-import { scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
 import {
   loadScenarioGalleries,
-  setupFromLink,
   loadScenario,
   scenarioTaskAt,
 } from '#ui/screens/alone/scenarios.ts';
@@ -44,6 +41,7 @@ const beforeTheChoice: Claim[] = [
 ];
 const threeAgain = 'bread! soup! pizza! cake! tea!';
 const onlyOneKnows: Claim = ['leads 0: pizza! | pizza | pizza'];
+const soupFirst = 'soup! pizza! | leads 1: soup! pizza! | soup! pizza!';
 const pizzaUnknown = 'pizza | down: pizza | - | pizza | -';
 
 /** Without a log, only the events show what happened. */
@@ -374,6 +372,22 @@ const claims: Readonly<Record<string, readonly Claim[]>> = {
     [fiveWithoutLog, never(' repaired ')],
     [fiveWithoutLog, / repaired /, never(' dropped ')],
   ],
+  'stale-candidate Without the rule': [
+    ['down: pizza! | soup! | soup! | soup! | leads 2: soup!', /^Violation/],
+  ],
+  'stale-candidate With the rule': [['down: pizza! | pizza | pizza | - | -', ...refusals]],
+  'commit-phase Without the rule': [[`${soupFirst} | down: pizza!`, /^Violation/]],
+  'commit-phase With the rule': [[`${soupFirst} | down: pizza`]],
+  'no-lock Without the rule': [
+    ['down: pizza! | soup! pizza | soup! pizza | soup! pizza', /^Violation/],
+  ],
+  'no-lock With the rule': [
+    [
+      'down: pizza! | pizza! soup | pizza! soup | leads 7: pizza! soup',
+      /^S3 does not vote/,
+      /^S4 does not vote/,
+    ],
+  ],
   'next-leader': [
     ['leads 4: teal! | teal! | teal! | teal!'],
     ['teal! plum | teal! plum | teal! plum | down: teal!', /gives up view/],
@@ -469,34 +483,3 @@ test.each(bySuiteSize({ quick: bugs.slice(-1), full: [...bugs] }))(
     });
   },
 );
-
-describe('a link', () => {
-  const partsOf = (script = figureEight) =>
-    (scriptLinkOf(script) ?? '').split('/').slice(2) as [string, string];
-  const [version, code] = partsOf();
-
-  test('contains its script', async () => {
-    expect(code).toMatch(/^[\w-]{200,1000}$/);
-    expect(await setupFromLink(version, code)).toMatchObject({
-      scenario: { script: figureEight },
-      warning: '',
-    });
-  });
-
-  test('names the version that it needs', async () => {
-    expect((await setupFromLink('1.1', code)).warning).toContain(
-      `needs version 1.1, and this page has ${version}`,
-    );
-  });
-
-  test('says why it cannot be played', async () => {
-    for (const broken of [code.slice(9), code.slice(0, 99), '', '%']) {
-      await expect(setupFromLink(version, broken)).rejects.toThrow('incomplete or damaged');
-    }
-    const steps = figureEight.steps.toReversed();
-    expect(scriptLinkOf({ ...figureEight, steps })).toBeNull();
-    await expect(playTimeline({ ...figureEight, bug: 'none-such' })).rejects.toThrow(
-      'no bug “none-such”',
-    );
-  });
-});

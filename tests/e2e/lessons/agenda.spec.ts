@@ -2,7 +2,6 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { oneListLesson } from '#features/workshop/lessons/content/basics/one-list.ts';
-import { threeOfFiveLesson } from '#features/workshop/lessons/content/crashes/three-of-five.ts';
 import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { agendaItems, makeAgenda, startAgenda, startRoomWithAgenda } from '../helpers/agenda.ts';
 import { readSharedLink } from '../helpers/navigation.ts';
@@ -115,12 +114,8 @@ test('an agenda is made in the page, and becomes a file, a handout, a link and h
 });
 
 test('a wall shows each kind of own item', async ({ page: wall }) => {
-  await makeAgenda(wall, 'Woche 3', [
-    question,
-    { sentence },
-    { scenario },
-    { lesson: threeOfFiveLesson.title },
-  ]);
+  const byHand = 'Set up Figure 8 yourself';
+  await makeAgenda(wall, 'Woche 3', [question, { sentence }, { scenario }, { scenario: byHand }]);
   await startRoomWithAgenda(wall);
   await startAgenda(wall, { isScored: true });
   await pressInSlideMenu(wall, 'Close the vote');
@@ -139,8 +134,8 @@ test('a wall shows each kind of own item', async ({ page: wall }) => {
   await expect(wall.getByTitle('step 2 of 3')).toBeVisible();
   await expectReadableWall(wall);
   await pressNext(wall, 'Next step');
-  await pressNext(wall, `Next: ${threeOfFiveLesson.title}`);
-  await expect(main(wall)).toContainText(`#/lessons/${threeOfFiveLesson.id}`);
+  await pressNext(wall, `Next: ${byHand}`);
+  await expect(main(wall)).toContainText('#/scenarios/raft/figure-8-by-hand');
   await pressNext(wall, 'Finish');
   await expect(wall.getByRole('heading', { name: 'What we have seen' })).toBeVisible();
   await expect(main(wall)).toContainText(question.question);

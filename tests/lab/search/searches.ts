@@ -1,4 +1,5 @@
 /** What a seed means to each search. Each has a command of its own, which repeats one run and tells more. */
+import { lessons as allLessons } from '#features/workshop/lessons/content/index.ts';
 import { votersMinOf, withSwitch } from '#protocols/shared/contract/switches.ts';
 import { protocolNames, seatsEnough } from '#protocols/registry.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
@@ -11,11 +12,7 @@ import { drawFileMutants } from '../../room-simulation/file-trials/file-mutants.
 import { mutantOutcomeOf } from '../../room-simulation/file-trials/mutant-outcome.ts';
 import { verdictAfterFaults } from '../../room-simulation/fuzzer/campaign.ts';
 import { playFuzzSeed } from '../../room-simulation/fuzzer/play-plan.ts';
-import {
-  lectureCommandOf,
-  lecturePlanOf,
-  lessonsForRooms,
-} from '../../room-simulation/lectures/lecture-plan.ts';
+import { lectureCommandOf, lecturePlanOf } from '../../room-simulation/lectures/lecture-plan.ts';
 import { playLecture } from '../../room-simulation/lectures/lecture.ts';
 import { present } from '../../setup/present.ts';
 import type { SearchJob, SearchName, SearchOutcome, SearchResult } from './schedule.ts';
@@ -77,7 +74,7 @@ function rooms(seed: number): SearchRun {
 }
 
 function lessons(seed: number): SearchRun {
-  const plan = lecturePlanOf({ lesson: inTurn(lessonsForRooms, seed).id, seed });
+  const plan = lecturePlanOf({ lesson: inTurn(allLessons, seed).id, seed });
   return {
     command: lectureCommandOf(plan),
     async play() {

@@ -1,17 +1,15 @@
 /** What a seed stands for: who comes to one lesson, how slowly they press, who leaves, and who reloads. */
 import { lessons } from '#features/workshop/lessons/content/index.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
-import { isPlayableInRoom } from '#features/workshop/lessons/lesson-run.ts';
 import { lessonPhases, type LessonRun } from '#features/workshop/lessons/messages.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 
-export const lessonsForRooms: readonly Lesson[] = lessons.filter(isPlayableInRoom);
 /** A seed chooses one of these numbers of people. */
 const classSizes = [1, 3, 12] as const;
 
 /** Names one run. */
 export interface LectureChoice {
-  /** The id of a lesson for rooms. */
+  /** The id of a lesson. */
   readonly lesson: string;
   readonly seed: number;
   /** Takes the place of the seed's number of people; 1 to 12. */
@@ -60,10 +58,10 @@ function randomMoment({ steps }: Lesson, random: SeededRandom): LessonMoment {
   return { ...random.pick(moments), afterMs: random.pick([0, 0, 250, 500, 1_000, 2_000]) };
 }
 
-/** @throws Error if no lesson for rooms has that id */
+/** @throws Error if no lesson has that id */
 export function lecturePlanOf({ lesson: id, seed, people }: LectureChoice): LecturePlan {
-  const lesson = lessonsForRooms.find((one) => one.id === id);
-  if (!lesson) throw new Error(`No lesson for rooms has the id ${id}.`);
+  const lesson = lessons.find((one) => one.id === id);
+  if (!lesson) throw new Error(`No lesson has the id ${id}.`);
   const random = new SeededRandom(seed, `lecture/${id}`);
   const size = random.pick(classSizes);
   return {

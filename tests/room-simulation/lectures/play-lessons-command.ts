@@ -16,7 +16,7 @@ export const playLessonsCommand = () =>
     example: 'npm run lab -- play-lessons --lessons both-sides --seeds 7 --people 12 --verbose',
     exitStatus: { 0: 'every lesson has reached its verdict', 1: 'a lesson failed' },
   })
-    .addOption(listOption('--lessons <ids>', 'such as both-sides,sydney (default: all for rooms)'))
+    .addOption(listOption('--lessons <ids>', 'such as both-sides,sydney (default: all)'))
     .addOption(seedsOption('such as 7 or 1..5 (default: fresh seeds)').conflicts('count'))
     .addOption(integerOption('--count <count>', 'the number of fresh seeds', [1, 1e4]).default(1))
     .addOption(

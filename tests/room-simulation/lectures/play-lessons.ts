@@ -2,13 +2,13 @@
 import { printLine, printLines, showProgress } from '#cli/command-support.ts';
 import { parseChoiceOption, type SeedRange } from '#cli/options.ts';
 import { runInProcessPool } from '#cli/simulation/process-pool.ts';
+import { lessons } from '#features/workshop/lessons/content/index.ts';
 import { freshSeeds, seedsIn } from '../seeds.ts';
 import type { PlayedLecture } from './job.ts';
 import {
   describeLecturePlan,
   lectureCommandOf,
   lecturePlanOf,
-  lessonsForRooms,
   type LectureChoice,
 } from './lecture-plan.ts';
 import { playLecture, type LectureOutcome } from './lecture.ts';
@@ -23,11 +23,11 @@ interface PlayLessonsOptions {
 }
 
 function choicesOf(options: PlayLessonsOptions): readonly LectureChoice[] {
-  const known = lessonsForRooms.map(({ id }) => id);
-  const lessons = options.lessons?.map((id) => parseChoiceOption('--lessons', id, known)) ?? known;
+  const known = lessons.map(({ id }) => id);
+  const chosen = options.lessons?.map((id) => parseChoiceOption('--lessons', id, known)) ?? known;
   const sizes = options.people ?? [undefined];
   return seedsIn(options.seeds ?? freshSeeds(options.count)).flatMap((seed) =>
-    lessons.flatMap((lesson) => sizes.map((people) => ({ lesson, seed, people }))),
+    chosen.flatMap((lesson) => sizes.map((people) => ({ lesson, seed, people }))),
   );
 }
 

@@ -1,13 +1,9 @@
-/** Every lesson for rooms, once. `npm run lab -- search` plays them with fresh seeds, at all sizes. */
+/** Every lesson, once. `npm run lab -- search` plays them with fresh seeds, at all sizes. */
 import { expect, test } from 'vitest';
+import { lessons } from '#features/workshop/lessons/content/index.ts';
 import { hasSecretCards } from '#features/workshop/lessons/lesson-run.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
-import {
-  describeLecturePlan,
-  lectureCommandOf,
-  lecturePlanOf,
-  lessonsForRooms,
-} from '../lectures/lecture-plan.ts';
+import { describeLecturePlan, lectureCommandOf, lecturePlanOf } from '../lectures/lecture-plan.ts';
 import { playLecture } from '../lectures/lecture.ts';
 
 /** A room takes several seconds. So the quick size has one lesson for each thing that only some lessons do. */
@@ -23,13 +19,14 @@ const samples = {
 /** The other lessons have three people. */
 const otherSizes: Readonly<Record<string, number>> = { 'both-sides': 12, 'a-new-disk': 1 };
 
-test.each(
-  bySuiteSize({ quick: Object.values(samples), full: lessonsForRooms.map(({ id }) => id) }),
-)('%s reaches its verdict with a hall, a leaver and a reload', async (lesson) => {
-  const plan = lecturePlanOf({ lesson, seed: 1, people: otherSizes[lesson] ?? 3 });
-  const { failure } = await playLecture(plan);
-  expect(failure, `${describeLecturePlan(plan)}\n${lectureCommandOf(plan)}\n`).toBeNull();
-});
+test.each(bySuiteSize({ quick: Object.values(samples), full: lessons.map(({ id }) => id) }))(
+  '%s reaches its verdict with a hall, a leaver and a reload',
+  async (lesson) => {
+    const plan = lecturePlanOf({ lesson, seed: 1, people: otherSizes[lesson] ?? 3 });
+    const { failure } = await playLecture(plan);
+    expect(failure, `${describeLecturePlan(plan)}\n${lectureCommandOf(plan)}\n`).toBeNull();
+  },
+);
 
 test('whose-log strikes out a lost operation that comes back to its old place', async () => {
   const plan = lecturePlanOf({ lesson: 'whose-log', seed: 31_803_270, people: 3 });
@@ -37,7 +34,7 @@ test('whose-log strikes out a lost operation that comes back to its old place', 
 });
 
 // Other lessons begin the step again.
-test.each(lessonsForRooms.filter(hasSecretCards))(
+test.each(lessons.filter(hasSecretCards))(
   '$id has true pictures although the lecturer reloads in its last step',
   async ({ id, steps }) => {
     const end = { step: steps.length - 1, afterMs: 0 };

@@ -87,7 +87,7 @@ describe('own items', () => {
       await expectOnScreens(room, [wall, ben], (one) => slideOn(one)?.caption, sentence.text);
     }, onePhone));
 
-  test('a room goes through a scenario and a lesson for one, and starts no cluster', () =>
+  test('a room goes through a scenario and a simulated lesson, and starts no cluster', () =>
     inLobby(async (room, [wall, ben]) => {
       const agenda = agendaOf(question, scenario, { type: 'lesson', id: threeOfFiveLesson.id });
       await becomeWall(room);
@@ -98,11 +98,9 @@ describe('own items', () => {
       expect(slideOn(ben)?.steps).toHaveLength(3);
       expect(slideOn(ben)?.caption).toBe(present(slideOn(wall)).caption);
       await pressNext(room, wall, 'Next step', `Next: ${threeOfFiveLesson.title}`);
-      await expectOnScreens(room, [ben], (one) => slideOn(one)?.item, {
-        type: 'alone',
-        route: `lessons/${threeOfFiveLesson.id}`,
-      });
-      await pressNext(room, wall, 'Finish');
+      await expectOnScreens(room, [ben], (one) => slideOn(one)?.scene?.seats.length, 5);
+      expect(slideOn(ben)?.warning).toBe('Simulated.');
+      await giveLecturerCommand(room, wall, { type: 'finish' });
       const firstAsked = (one: Person) => roomLessonsOf(one).past[0]?.polls[0]?.text;
       await expectOnScreens(room, [wall, ben], firstAsked, question.text);
       expect(sessionOf(wall).run).toBeNull();

@@ -4,6 +4,7 @@ import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import type { LessonRun } from '#features/workshop/lessons/messages.ts';
 import { ownAnswer } from '#features/workshop/lessons/public-view.ts';
 import { publicLessonRun } from '#features/workshop/lessons/roles/secret-roles.ts';
+import { withScenariosSimulated } from '#features/workshop/lessons/simulated-steps.ts';
 import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';
 import {
   ownRoleView,
@@ -58,7 +59,8 @@ function slideNameOf({ id }: Lesson, { phase, step }: LessonRun): string | null 
 
 /** The phone is that of the first player who acts in this step. */
 function screenOf(simulation: SimulatedLesson, options: PlayOptions): Omit<PlayedSlide, 'name'> {
-  const { lesson, run, runner, participants, vote } = simulation;
+  const { lesson, runner, participants, vote } = simulation;
+  const run = withScenariosSimulated(lesson, simulation.run);
   const nameOf = options.longNames
     ? (id: MemberId) => present(longNames[run.cast.findIndex((one) => one.id === id)])
     : simulation.nameOf;

@@ -68,5 +68,10 @@
 {#if controller}
   <!-- Without its presenter, the lesson stands still. -->
   {#if mayTakeOver && controls.isOwnerGone}{@render takeOver()}
-  {:else if status}<PresenterButtons {controls} {status} onChoose={() => picker?.open()} />{/if}
+  {:else if status}<PresenterButtons
+      {controls}
+      {status}
+      isUnexpected={lessons.view?.isUnexpected ?? false}
+      onChoose={() => picker?.open()}
+    />{/if}
 {/if}

@@ -141,9 +141,10 @@ describe('items without a cluster', () => {
   });
 
   test('what only runs alone shows its address, and what is unknown says so', async () => {
-    expect(await playedOf(lesson('three-of-five'))).toMatchObject({
+    const byHand = { protocol: 'raft', name: 'figure-8-by-hand', title: '' };
+    expect(await playedOf({ type: 'scenario', ...byHand })).toMatchObject({
       type: 'alone',
-      route: 'lessons/three-of-five',
+      route: 'scenarios/raft/figure-8-by-hand',
     });
     expect(await playedOf(lesson('newer'))).toMatchObject({
       text: 'This version of Synod has no lesson “newer”.',

@@ -10,7 +10,7 @@ export function advanceLesson(simulation: SimulatedLesson, ms: number): void {
 }
 
 /**
- * Goes on until `isThere` holds. Bots do all acts. A step that is slow is skipped.
+ * Goes on until `isThere` holds. Bots do all acts. A step that is slow is skipped. The verdict follows an unexpected result.
  *
  * @param hesitationMs how long each question, each single act and each result takes, as with people
  */

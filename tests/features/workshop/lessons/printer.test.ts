@@ -6,12 +6,12 @@ import { whoIsHereLesson } from '#features/workshop/lessons/content/practice/who
 import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';
 import { r } from '../../../protocols/fixtures/ids.ts';
 import { isFullSize } from '../../../setup/suite-size.ts';
-import { advanceLesson } from './play-lesson.ts';
+import { advanceLesson, playLessonUntil } from './play-lesson.ts';
 
 if (isFullSize) {
   test('a step begins at once after a long vote, although the printer’s tab has filled the log meanwhile', async () => {
     const simulation = await SimulatedLesson.open(whoHasThePrinterLesson, 1, 2);
-    while (simulation.run.step < 2) simulation.next();
+    playLessonUntil(simulation, ({ step }) => step === 2);
     advanceLesson(simulation, 30_000);
     expect(simulation.run.phase).toBe('ask');
     expect(simulation.timeline.simulation.monitor.applied.length).toBeGreaterThan(logTailMax);

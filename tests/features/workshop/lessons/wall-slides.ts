@@ -5,6 +5,11 @@ import { lessonHasCluster, lessonStepOf } from '#features/workshop/lessons/lesso
 import { emptyLessonProgress } from '#features/workshop/lessons/lesson-runner.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import type { LessonRun, TopScores, VoteState } from '#features/workshop/lessons/messages.ts';
+import {
+  isSimulatedStep,
+  simulatedSource,
+  withScenariosSimulated,
+} from '#features/workshop/lessons/simulated-steps.ts';
 import { publicLessonView, viewWithNames } from '#features/workshop/ui/lessons/view.ts';
 import { r } from '../../../protocols/fixtures/ids.ts';
 import { uncountedName, visibleWordsIn, type VisibleWords } from './visible-words.ts';
@@ -52,8 +57,13 @@ function runAt(
     const counts = i === step && phase === 'ask' ? [] : [[1], [1]];
     return ask ? { step: i, turns: [1, 2], phase: 'over', isByName: true, counts } : [];
   });
-  const results = ended.results.filter((one) => one.step < step + Number(isOver));
-  return { ...ended, step, phase, votes, results, isLate: false };
+  const inRoom = withScenariosSimulated(lesson, ended);
+  const results = ended.results
+    .filter((one) => one.step < step + Number(isOver))
+    .map((one) =>
+      isSimulatedStep(lesson, { ...inRoom, step: one.step }) ? { ...one, ...simulatedSource } : one,
+    );
+  return { ...inRoom, step, phase, votes, results, isLate: false };
 }
 
 /**

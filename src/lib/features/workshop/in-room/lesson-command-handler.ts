@@ -25,6 +25,8 @@ import {
   lessonPageHistorySchema,
   appendLessonPage,
 } from '#features/workshop/lessons/page-history.ts';
+import { isUnexpectedResult } from '#features/workshop/lessons/lesson-run.ts';
+import { simulatedEpoch } from '#features/workshop/lessons/simulated-steps.ts';
 import { StepDurations } from '#features/workshop/lessons/step-durations.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import { publicItemTitleOf } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
@@ -218,13 +220,15 @@ export class LessonCommandHandler {
     if (earlier) return 'Forward';
     if (!run) return 'Start the agenda';
     if (stepAdvancesByItself(run)) return progress.isSlow ? 'Skip' : 'Wait for the result';
+    if (isUnexpectedResult(run))
+      return run.results.at(-1)?.isSimulated ? 'End the lesson' : 'Show a simulated run';
     switch (run.phase) {
       case 'ask':
         return progress.isCounting ? 'Close the vote' : 'Start the countdown';
       case 'voted':
         return 'Go on';
       case 'act':
-        return 'Let a bot do it';
+        return run.epoch === simulatedEpoch ? 'Skip' : 'Let a bot do it';
       case 'result':
         return this.#isLastStep(run) ? 'See the verdict' : 'Next step';
       default: {

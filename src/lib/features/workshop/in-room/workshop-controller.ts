@@ -38,11 +38,17 @@ import {
   hasSecretCards,
   isQuestionPhase,
   isStepRunning,
+  isUnexpectedResult,
   lessonRecordOf,
   sortedById,
   voteStateOf,
   type RoleCandidate,
 } from '#features/workshop/lessons/lesson-run.ts';
+import {
+  isSimulatedStep,
+  restartStepSimulated,
+  withScenariosSimulated,
+} from '#features/workshop/lessons/simulated-steps.ts';
 import { withoutPastScenes } from '#features/workshop/lessons/scenes/past-scenes.ts';
 import type { ClusterScene } from '#runtime/hall/cluster-scene.ts';
 import { areRolesSecret, publicLessonRun } from '#features/workshop/lessons/roles/secret-roles.ts';
@@ -56,13 +62,10 @@ import {
   resolveLessonChoice,
   type LessonChoice,
 } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
-import {
-  startDefaultCluster,
-  startLessonCluster,
-  type LessonClusterControls,
-} from './cluster-setup.ts';
+import { startDefaultCluster, type LessonClusterControls } from './cluster-setup.ts';
 import { LessonCasting } from './lesson-casting.ts';
 import type { LessonCipher } from './lesson-cipher.ts';
+import { PresentedCluster } from './presented-cluster.ts';
 import type { VoteCounter } from './vote-counter.ts';
 
 /** A member that has not reported for this long counts as gone, in ms. */
@@ -103,6 +106,7 @@ export class WorkshopController {
   readonly #cipher: LessonCipher;
   readonly #counter: VoteCounter;
   readonly #casting: LessonCasting;
+  readonly #cluster: PresentedCluster;
   #runner: LessonRunner | null = null;
   /** For how many ms each member has not reported. */
   readonly #silent = new Map<MemberId, number>();
@@ -110,8 +114,6 @@ export class WorkshopController {
   #work: Promise<void> = Promise.resolve();
   #working = 0;
   #isStartingCluster = false;
-  /** The epoch that this tab last started for a lesson, with the ids of its cluster and of those before it. */
-  #started: { readonly epoch: number; readonly lineage: readonly string[] } | null = null;
   #goneMs = 0;
   /** As of the last tick. */
   #voters: ReadonlySet<MemberId> = new Set();
@@ -130,6 +132,7 @@ export class WorkshopController {
     this.#cipher = cipher;
     this.#counter = counter;
     this.#casting = new LessonCasting(handle);
+    this.#cluster = new PresentedCluster(handle.session, screen);
     this.workshop = workshop;
     this.#returningMs = workshop.run?.phase === 'ask' ? silentMs : 0;
     this.#setRun(workshop.run);
@@ -246,16 +249,28 @@ export class WorkshopController {
       holder,
       staying: holder ? [holder] : [],
     });
-    return { ...initialLessonRun(content, cast, this.#now), ...within };
+    const run = initialLessonRun(content, cast, this.#now);
+    return { ...withScenariosSimulated(content, run), ...within };
   }
 
   /** Ends the phase. After a verdict, the next item of the agenda begins, or the summary. */
   next(): void {
     const { run, agenda, isScored, isByName } = this.workshop;
-    if (run?.phase !== 'verdict') this.#runner?.next();
+    if (run?.phase !== 'verdict') this.#endPhase();
     else if (!agenda || !run.place || !nextAgendaItem(this.workshop)) this.finish();
     else if (this.#working === 0)
       void this.start({ agenda, index: run.place.index + 1 }, { isScored, isByName, holder: null });
+  }
+
+  /** After an unexpected result of the room's own cluster, a simulated one plays the step. */
+  #endPhase(): void {
+    if (!this.#runner) return;
+    const { lesson, run } = this.#runner;
+    const simulation = this.#cluster.simulationOf(this.#runner);
+    if (isUnexpectedResult(run) && !isSimulatedStep(lesson, run))
+      this.#setRun(restartStepSimulated(lesson, run));
+    else if (simulation && isStepRunning(run)) simulation.skip();
+    else this.#runner.next();
   }
 
   startCountdown(): void {
@@ -287,12 +302,13 @@ export class WorkshopController {
     this.workshop = page ? { ...workshop, earlier: page } : workshop;
   }
 
-  /** Plays `step` of the running lesson again. The votes up to it stay. */
+  /** Plays `step` of the running lesson again, in the room's own cluster if that can. The votes up to it stay. */
   playAgain(step: number): void {
     void this.#enqueue(() =>
-      this.#restart((lesson, run, cast) =>
-        restartLessonStep(lesson, { ...run, step, replayTo: step, interrupted: [] }, cast),
-      ),
+      this.#restart((lesson, run, cast) => {
+        const again = { ...run, step, replayTo: step, interrupted: [] };
+        return restartLessonStep(lesson, withScenariosSimulated(lesson, again), cast);
+      }),
     );
   }
 
@@ -325,7 +341,8 @@ export class WorkshopController {
 
   onReport(from: MemberId, report: LessonReport): void {
     this.#silent.set(from, 0);
-    this.#runner?.onReport(from, report);
+    const runner = this.#runner;
+    if (runner && !isSimulatedStep(runner.lesson, runner.run)) runner.onReport(from, report);
   }
 
   /** Bots and screens have no vote. */
@@ -342,7 +359,7 @@ export class WorkshopController {
       this.#silent.set(id, (this.#silent.get(id) ?? 0) + ms);
     this.#findVoters(ms);
     const isWaiting = session.freeze.frozen || this.workshop.earlier !== undefined;
-    runner.tick(isWaiting ? 0 : ms);
+    (this.#cluster.simulationOf(runner) ?? runner).tick(isWaiting ? 0 : ms);
     const { run, lesson } = runner;
     if (run !== this.workshop.run) this.#recordRun(lesson, run);
     if (this.#working > 0 || run.item) return;
@@ -351,7 +368,7 @@ export class WorkshopController {
     this.#goneMs = isBlocked ? this.#goneMs + ms : 0;
     const isLost = isBlocked
       ? this.progress.gone.some((id) => session.moderation.isRemoved(id))
-      : isRunning && this.#screen.applications.isLost(run);
+      : isRunning && this.#cluster.isLost(runner);
     if (isLost || this.#goneMs >= goneMsMax)
       void this.#enqueue(() => this.#restart(restartLessonStep));
     else if (runner.isSpoiled && !isBlocked && !isWaiting)
@@ -361,29 +378,13 @@ export class WorkshopController {
       const isEarly = hasSecretCards(lesson) && isQuestionPhase(run);
       if (isEarly) return;
       this.#isStartingCluster = true;
-      void this.#enqueue(() => this.#startCluster(runner)).then(() => {
+      void this.#enqueue(() => this.#cluster.start(runner)).then(() => {
         this.#isStartingCluster = false;
       });
-    } else if (this.#isClusterReplaced(run)) {
+    } else if (this.#cluster.isReplaced(run)) {
       this.finish();
       void facilitator.setPresenter(null);
     }
-  }
-
-  async #startCluster(runner: LessonRunner): Promise<void> {
-    const { session } = this.#handle;
-    await startLessonCluster(session, this.#screen, runner);
-    const { run, roomConfig } = session;
-    const lineage = [...(roomConfig?.earlierClusters ?? []), run?.setting.cluster ?? ''];
-    this.#started = { epoch: runner.run.epoch, lineage };
-  }
-
-  /** Whether a facilitator has started an epoch of their own. If they did not hear this tab, it can have any number. */
-  #isClusterReplaced({ epoch }: LessonRun): boolean {
-    const { run } = this.#handle.session;
-    if (!run) return false;
-    if (run.genesis.epoch > epoch) return true;
-    return this.#started?.epoch === epoch && !this.#started.lineage.includes(run.setting.cluster);
   }
 
   /** An item without a cluster is among the finished ones only while it stands at its end, so it counts once. */
@@ -485,6 +486,7 @@ export class WorkshopController {
       isForked: Boolean(forensics.archive?.fork),
       board: this.#screen.applications.board,
       now: this.#now,
+      ...this.#cluster.simulatedInputOf(this.#runner),
     };
   }
 }

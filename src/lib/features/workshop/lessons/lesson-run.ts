@@ -39,8 +39,6 @@ export const electsFirstLeader = ({ protocol, scenario }: LessonCluster): boolea
 export const isSecretStep = (step: LessonStep | undefined): boolean =>
   step?.acts?.some(({ card }) => card) ?? false;
 export const hasSecretCards = ({ steps }: Lesson): boolean => steps.some(isSecretStep);
-/** A lesson that plays a scenario chooses the fate of single messages, which only the simulator can. */
-export const isPlayableInRoom = ({ steps }: Lesson): boolean => !steps[0].cluster.scenario;
 /** A custom question, a custom sentence and a scenario have none. */
 export const lessonProtocolsOf = ({ steps }: Lesson) => [
   ...new Set(steps.flatMap(({ cluster }) => cluster?.protocol ?? [])),
@@ -53,6 +51,9 @@ export const isQuestionPhase = ({ phase }: LessonRun): boolean =>
 /** Whether the step waits for the cluster or for acts. */
 export const isStepRunning = ({ phase }: LessonRun): boolean =>
   ['setup', 'act', 'watch'].includes(phase);
+/** The later steps build on what this result lacks, so none of them may follow it. */
+export const isUnexpectedResult = ({ phase, results }: LessonRun): boolean =>
+  phase === 'result' && results.at(-1)?.isExpected === false;
 /** Whether the step has a new cluster, in which nobody may act yet. */
 export const isClusterStarting = (lesson: Lesson, run: LessonRun): boolean =>
   lessonStepOf(lesson, run).cluster !== undefined &&

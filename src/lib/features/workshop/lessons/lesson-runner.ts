@@ -28,6 +28,7 @@ import {
   isQuestionPhase,
   electsFirstLeader,
   isStepRunning,
+  isUnexpectedResult,
   mayRepeatQuestion,
   isClusterStarting,
   voteRoundOf,
@@ -46,6 +47,7 @@ import {
 } from './observed-cluster.ts';
 import { ReportHistory } from './scenes/report-history.ts';
 import { StepScenes } from './scenes/step-scenes.ts';
+import { isSimulatedStep, simulatedSource } from './simulated-steps.ts';
 import { hasEffect, outcomeSourceOf, stepOutcomeOf } from './step-outcome.ts';
 import { withVoteChange, withVoteCounts, withOpenedVote } from './votes/vote-state.ts';
 
@@ -81,6 +83,8 @@ export interface LessonRunnerInput {
   readonly overdue?: readonly MemberId[];
   /** Only in a room: whether two players have no link to each other yet. */
   readonly lacksLinks?: boolean;
+  /** Only in a simulated cluster: whether steps of its scenario are still to come. */
+  readonly isScenarioPlaying?: boolean;
   readonly convicted: readonly MemberId[];
   readonly wiped: readonly MemberId[];
   readonly isForked: boolean;
@@ -257,6 +261,7 @@ export class LessonRunner {
       case 'watch':
         return this.#endStep();
       case 'result':
+        if (isUnexpectedResult(run)) return this.#transition({ ...run, phase: 'verdict' });
         return this.#transition(enterLessonStep(lesson, run, run.step + 1));
     }
   }
@@ -344,7 +349,8 @@ export class LessonRunner {
 
   /** The last report of a player who is gone or overdue may no longer be true. */
   #hasEnded(): boolean {
-    const { wiped, overdue = [] } = this.#getInput();
+    const { wiped, overdue = [], isScenarioPlaying } = this.#getInput();
+    if (isScenarioPlaying) return false;
     if (this.#gone.length > 0 || overdue.some((id) => !wiped.includes(id))) return false;
     const effect = this.#expectationOfEffect();
     if (effect !== 'unexpected') {
@@ -445,11 +451,14 @@ export class LessonRunner {
       step: run.step,
       source: effect ? outcomeSourceOf(this.#collected(), leftOut) : '',
       ...(leftOut && { leftOut }),
+      ...(isSimulatedStep(lesson, run) && simulatedSource),
       at: this.#getInput().now,
     };
     const replay = this.#scenes.replay();
-    this.#transition({ ...run, phase: 'result', results: [...run.results, last], replay });
-    if (run.step < run.replayTo) this.next();
+    const replayTo = outcome.isExpected ? run.replayTo : run.step;
+    const results = [...run.results, last];
+    this.#transition({ ...run, phase: 'result', results, replay, replayTo });
+    if (run.step < replayTo) this.next();
   }
 
   /** @param standIns for the players who have not reported on this step */

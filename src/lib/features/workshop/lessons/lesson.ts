@@ -74,7 +74,7 @@ export interface LessonCluster extends ApplicationSettings {
   readonly switches?: readonly string[];
   /** Whether Z takes part, without a seat. */
   readonly hasNewcomer?: true;
-  /** The scenario that `play` takes its steps from. Such a lesson cannot run in a room. */
+  /** The scenario that `play` takes its steps from. In a room, such a cluster is simulated. */
   readonly scenario?: string;
 }
 

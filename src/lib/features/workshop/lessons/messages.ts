@@ -82,6 +82,8 @@ const resultSchema = v.strictObject({
   source: text,
   /** The player whose report was left out. A wall has no room for `source`, but says this. */
   leftOut: v.exactOptional(replicaIdSchema),
+  /** In a room: it comes from a simulated cluster. */
+  isSimulated: v.exactOptional(v.literal(true)),
   /** In a room: ms since 1970, by the presenter's clock. */
   at: integerSchema,
   /** The picture of its moment. It is sent only while screens may show it: see past-scenes.ts. */
@@ -128,6 +130,8 @@ const runSchema = v.strictObject({
   replayTo: integerSchema,
   /** The steps that began again because a player's tab had reloaded or been away. */
   interrupted: v.exactOptional(list(integerSchema, lessonLimits.interruptionsMax)),
+  /** In a room: the first steps of the clusters that the presenter's tab simulates. */
+  simulated: v.exactOptional(list(integerSchema, stepsMax)),
   /** Whether bots now act for the people who have not. */
   isLate: v.boolean(),
   votes: list(voteStateSchema, lessonLimits.questionsMax),
@@ -260,6 +264,7 @@ export const lessonProtocolEventNames = [
   'viewChangeStarted',
   'viewStarted',
   'voteRefused',
+  'voteWithheld',
 ] as const;
 export type LessonProtocolEventName = (typeof lessonProtocolEventNames)[number];
 /** The reasons of events that lessons ask for. */

@@ -252,7 +252,7 @@ export class LessonParticipant {
 
   /** `null` unless its replica is to stall now. */
   get #stallMs(): number | null {
-    if (this.#run.phase !== 'watch') return null;
+    if (this.#run.phase !== 'watch' || !this.#state) return null;
     return this.act?.actions.find((one) => 'stallMs' in one)?.stallMs ?? null;
   }
 

@@ -61,6 +61,10 @@ export const publicLessonViewSchema = v.strictObject({
   steps: list(text, lessonLimits.stepsMax),
   /** Whether the screen must show nothing of the cluster. */
   isHidden: v.boolean(),
+  /** In a room: whether the presenter's tab simulates the step's cluster. */
+  isSimulated: v.boolean(),
+  /** Whether it shows a result from which the lesson cannot go on. */
+  isUnexpected: v.boolean(),
   /** That of the step's cluster. Its words come first in the glossary. */
   application: v.nullable(v.picklist(applicationNames)),
   /** While a step runs: the live picture; `null` while its cluster starts, or if `isHidden`. At a result: the held one. */
@@ -75,7 +79,7 @@ export const publicLessonViewSchema = v.strictObject({
   setting: text,
   /** How many people or bots have a button, while the step waits for their presses; else 0. */
   actors: integerSchema,
-  /** What even a wall must say beside `caption`, in a few words: a doubtful result, or a lesson that is held up. */
+  /** What even a wall must say beside `caption`, in a few words: a simulated or doubtful result, or a lesson that is held up. */
   warning: text,
   /** Whose reports the result in `caption` comes from. */
   source: text,

@@ -52,10 +52,15 @@ export function restartLessonStep(
 ): LessonRun {
   if (!lessonHasCluster(lesson)) return enterLessonStep(lesson, run, run.step);
   const replayTo = hasSecretCards(lesson) ? 0 : Math.max(run.step, run.replayTo);
+  return replayClusterTo(lesson, { ...run, cast }, replayTo);
+}
+
+/** Starts the cluster of the step `replayTo` again. Bots play the steps before that one. */
+export function replayClusterTo(lesson: Lesson, run: LessonRun, replayTo: number): LessonRun {
   const first = clusterStartStep(lesson, replayTo);
   const votes = run.votes.filter(({ step }) => step <= replayTo);
   const results = run.results.filter(({ step }) => step < first);
-  return enterLessonStep(lesson, { ...run, cast, replayTo, votes, results }, first);
+  return enterLessonStep(lesson, { ...run, replayTo, votes, results }, first);
 }
 
 /** The same, because a player's tab has reloaded or been away. */

@@ -123,7 +123,7 @@ interface Sources {
 function seatsIn(seated: readonly SeatedReplica[], sources: Sources): readonly SceneSeat[] {
   const { collected, observed, picture, result } = sources;
   const { lesson, run, reports } = collected;
-  const { distance, era, facts = [], hasWaits = true } = picture;
+  const { distance, era, facts = [], hasWaits = true, hasConvictions = true } = picture;
   // Where every decision may have another leader, a crown would tell nothing.
   const hasLeader = protocolNamed(lessonClusterOf(lesson, run).protocol).terms.stillLeads !== null;
   const sides = distance
@@ -144,7 +144,7 @@ function seatsIn(seated: readonly SeatedReplica[], sources: Sources): readonly S
       lead: hasLeader && replica.leads && isReplicaUp(replica) ? lead : null,
       follows: hasLeader && follows >= 0 ? follows : null,
       era: era ? replica.term : null,
-      liar: observed.convicted.includes(replica) ? 'convicted' : lies,
+      liar: hasConvictions && observed.convicted.includes(replica) ? 'convicted' : lies,
       links: isReplicaUp(replica) ? (oneWayFault(one, seated) ?? (isSlow ? 'slow' : null)) : null,
       remarks: remarksOn(one, sources),
       side: sides[place] ?? 0,

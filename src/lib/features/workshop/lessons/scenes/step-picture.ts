@@ -32,6 +32,8 @@ export interface StepPicture {
   };
   /** Names a lie that breaks no rule: `loaded coin`. Its seats get this remark, and not the mask of a liar. */
   readonly harmlessLie?: string;
+  /** `false`: evidence judges by a rule that this cluster lacks, so it would show honest replicas as liars. */
+  readonly hasConvictions?: false;
   /** `false`: the ring would tell nothing, and the panels get its room. */
   readonly hasRing?: false;
   /** `false`: no bubbles for the commands that wait, since the step is about something else. */

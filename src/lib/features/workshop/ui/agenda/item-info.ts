@@ -3,7 +3,7 @@ import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import type { AgendaItem } from '#features/workshop/lessons/agenda.ts';
 import { lessonNamed, lessons } from '#features/workshop/lessons/content/index.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
-import { isPlayableInRoom, lessonProtocolsOf } from '#features/workshop/lessons/lesson-run.ts';
+import { lessonProtocolsOf } from '#features/workshop/lessons/lesson-run.ts';
 import { shortPathLessons } from '#features/workshop/ui/learn/course.ts';
 import { lessonOfItem } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
 
@@ -36,7 +36,7 @@ export function agendaItemInfo(item: AgendaItem): AgendaItemInfo | null {
         .map((name) => protocolNamed(name).title)
         .join(', '),
       assumes: lesson.assumes.flatMap((id) => lessonNamed(id) ?? []),
-      isAloneOnly: !isPlayableInRoom(lesson),
+      isAloneOnly: false,
     };
   }
   const protocol = protocolNames.find((name) => item.type === 'scenario' && name === item.protocol);

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { protocolNamed } from '#protocols/registry.ts';
   import type { Lesson } from '#features/workshop/lessons/lesson.ts';
-  import { hasSecretCards, isPlayableInRoom } from '#features/workshop/lessons/lesson-run.ts';
+  import { hasSecretCards } from '#features/workshop/lessons/lesson-run.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import type { Chapter } from './contents.ts';
   import type { CourseProgress } from './progress.ts';
@@ -23,7 +23,6 @@
       lesson.subject,
       completion !== 'new' && completion,
       hasSecretCards(lesson) && 'best in a room',
-      !isPlayableInRoom(lesson) && 'only alone',
     ];
     return details.filter(Boolean).join(' · ');
   }

@@ -6,6 +6,7 @@ import {
   isQuestionPhase,
   isSecretStep,
   isStepRunning,
+  isUnexpectedResult,
   lessonRecordOf,
   lessonStepOf,
   memberMentionOf,
@@ -14,6 +15,7 @@ import {
 } from '#features/workshop/lessons/lesson-run.ts';
 import type { LessonProgress, LessonRun } from '#features/workshop/lessons/messages.ts';
 import type { PublicLessonView } from '#features/workshop/lessons/public-view.ts';
+import { isSimulatedStep } from '#features/workshop/lessons/simulated-steps.ts';
 
 /** Its texts have mentions in the place of names. */
 export function slideTextOf(
@@ -23,12 +25,14 @@ export function slideTextOf(
 ): Pick<PublicLessonView, 'caption' | 'setting' | 'actors' | 'warning' | 'status'> {
   const { caption = '' } = lessonStepOf(lesson, run);
   const isRunning = isStepRunning(run) && !isReplaying(run);
+  const isSimulated = isSimulatedStep(lesson, run);
+  const simulatedStatus = isRunning ? 'The simulation plays every role.' : '';
   return {
     caption: substituteRoles(run, captionOf(lesson, run)),
     setting: isRunning ? substituteRoles(run, caption) : '',
-    actors: actorsOf(lesson, run).length,
-    warning: warningOf(run, progress),
-    status: statusOf(run, progress),
+    actors: isSimulated ? 0 : actorsOf(lesson, run).length,
+    warning: `${simulationNoticeOf(lesson, run)} ${warningOf(run, progress)}`.trim(),
+    status: isSimulated ? simulatedStatus : statusOf(run, progress),
   };
 }
 
@@ -83,12 +87,22 @@ function shownResultsOf(run: LessonRun): LessonRun['results'] {
   return run.phase === 'result' && !isReplaying(run) ? run.results.slice(-1) : [];
 }
 
+/** Empty if the slide shows only what the room's own devices have done. */
+export function simulationNoticeOf(lesson: Lesson, run: LessonRun): string {
+  const simulated = run.results.filter(({ isSimulated }) => isSimulated);
+  if (run.phase === 'verdict' && simulated.length > 0)
+    return simulated.length < run.results.length ? 'Partly simulated.' : 'Simulated.';
+  if (isSimulatedStep(lesson, run)) return 'Simulated.';
+  // A step compares its own figure with the earlier ones.
+  return simulated.some(({ figure }) => figure !== undefined) ? 'Partly simulated.' : '';
+}
+
 function warningOf(run: LessonRun, { gone, isSlow }: LessonProgress): string {
   const results = shownResultsOf(run);
   const leftOut = [...new Set(results.flatMap((one) => one.leftOut ?? []))];
   return [
     // A verdict says this itself.
-    run.phase === 'result' && results.some(({ isExpected }) => !isExpected) && 'Not as expected.',
+    isUnexpectedResult(run) && 'Not as expected.',
     leftOut.length > 0 && `Without the report of ${names(leftOut)}.`,
     results.length === 0 && gone.length > 0 && `No news from ${names(gone)}.`,
     gone.length === 0 && isBackFromInterruption(run) && 'A tab was reloaded or away.',

@@ -27,6 +27,7 @@ import {
   isQuestionPhase,
   isCustomText,
   isSecretStep,
+  isUnexpectedResult,
   lessonClusterOf,
   mayRepeatQuestion,
   memberMentionOf,
@@ -40,7 +41,8 @@ import {
   voteStateOf,
   withMentionsResolved,
 } from '#features/workshop/lessons/lesson-run.ts';
-import { slideTextOf } from './slide-text.ts';
+import { isSimulatedStep } from '#features/workshop/lessons/simulated-steps.ts';
+import { simulationNoticeOf, slideTextOf } from './slide-text.ts';
 
 export interface LessonView extends PublicLessonView {
   /** `null` for somebody who only watches. */
@@ -135,6 +137,8 @@ export function publicLessonView(
     phase,
     epoch,
     application: applicationOf(lessonClusterOf(lesson, run)),
+    isSimulated: isSimulatedStep(lesson, run),
+    isUnexpected: isUnexpectedResult(run),
     progress,
     record,
     realCase: record ? lesson.realCase : undefined,
@@ -168,7 +172,8 @@ export function earlierPageView(
   topScores: TopScores | null,
 ): PublicLessonView {
   const view = publicLessonView(lesson, run, { ...emptyLessonProgress, ...turnout }, topScores);
-  return { ...view, mayAskAgain: false, warning: 'Looking back', status: 'The lesson waits.' };
+  const warning = `${simulationNoticeOf(lesson, run)} Looking back`.trim();
+  return { ...view, mayAskAgain: false, isUnexpected: false, warning, status: 'The lesson waits.' };
 }
 
 /** Of a person in a room. */
@@ -185,9 +190,10 @@ export function ownRoleView(
   const secrets = isDealt
     ? [playerActOf(lesson, run, id, secret)?.card, firstEntry && secret.clue?.(firstEntry)]
     : [];
+  const mayAct = run.phase === 'act' && !actedBy && !isSimulatedStep(lesson, run);
   return {
     isAudience: !run.item && !run.cast.some((one) => one.id === id),
-    button: act && run.phase === 'act' && !actedBy ? substituteRoles(run, act.label) : '',
+    button: act && mayAct ? substituteRoles(run, act.label) : '',
     secrets: secrets.flatMap((text) => text || []),
     testimonies: [],
     undo: participant.hasDeviated ? 'other controls' : participant.mayUndo ? 'press' : null,

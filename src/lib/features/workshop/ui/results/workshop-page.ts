@@ -72,12 +72,14 @@ function sectionOf(
     (poll) =>
       element('p', poll.given) + element('h3', poll.text) + barsOf(poll) + element('p', poll.why),
   );
-  const moments = results.map(({ text, source, at, scene }) => {
+  const moments = results.map(({ text, source, at, scene, isSimulated }) => {
+    // The recording has only the room's own clusters.
     const link =
       site &&
+      !isSimulated &&
       `<a target="_blank" rel="opener" href="${escaped(site)}${momentQuery}#/moment/${at}">Watch this moment</a>`;
     const picture = scene && rendered.html.get(scene);
-    return `<li>${element('span', text)} ${element('small', source)} ${link ?? ''}${picture ?? ''}`;
+    return `<li>${element('span', text)} ${element('small', source)} ${link || ''}${picture ?? ''}`;
   });
   const happened = moments.length > 0 ? `<h3>What happened</h3><ol>${moments.join('')}</ol>` : '';
   const realCase = lessonNamed(lesson)?.realCase;

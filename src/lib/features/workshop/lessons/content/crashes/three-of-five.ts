@@ -7,6 +7,7 @@ import {
   type ReportedReplica,
 } from '../../lesson.ts';
 import { tallyPanel } from '../../scenes/charts.ts';
+import { pizzaAndSoupCommands } from '../../scenes/missing-rule.ts';
 import { majorityRow } from '../../scenes/quorums.ts';
 import type { StepPicture } from '../../scenes/step-picture.ts';
 import { logsTable } from '../../scenes/tables.ts';
@@ -39,7 +40,7 @@ export const threeOfFiveLesson: Lesson = {
     belief: 'An entry on a majority is committed.',
     talk: 'This is Figure 8 of the Raft paper. Why does a new leader write a no-op at once?',
   },
-  commands: ['pizza', 'soup'].map((value) => ({ op: 'put', key: 'x', value })),
+  commands: pizzaAndSoupCommands,
   steps: [
     {
       title: 'Two entries',
@@ -98,5 +99,5 @@ export const threeOfFiveLesson: Lesson = {
     },
   ],
   verdict:
-    'Copies on a majority are not enough. An entry of an older term is committed only together with an entry of the leader’s own term.',
+    'Copies on a majority are not enough. An entry of an older term is committed only together with one of the leader’s own term.',
 };

@@ -8,7 +8,6 @@ import {
 import { lessonNamed } from '#features/workshop/lessons/content/index.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import type { LessonRun } from '#features/workshop/lessons/messages.ts';
-import { isPlayableInRoom } from '#features/workshop/lessons/lesson-run.ts';
 
 const usualMinutes = { lesson: 0, scenario: 4, question: 2, sentence: 1 } as const;
 
@@ -84,11 +83,8 @@ async function resolveItem(item: AgendaItem, title: string): Promise<Lesson | Sl
   // One such item must not stop the workshop.
   if (unknown !== '') return { type: 'sentence', title: 'A missing item', text: unknown };
   switch (item.type) {
-    case 'lesson': {
-      const lesson = lessonOfItem(item) as Lesson;
-      const route = `lessons/${lesson.id}`;
-      return isPlayableInRoom(lesson) ? lesson : { type: 'alone', title: lesson.title, route };
-    }
+    case 'lesson':
+      return lessonOfItem(item) as Lesson;
     case 'scenario':
       return (await import('../scenario/scenario-stops.ts')).scenarioSlideItem(
         item.protocol,

@@ -1,6 +1,6 @@
 /** A lesson for one person. The page runs it, and time stands still while the person reads a question or a result. */
 import { ownAnswer } from '#features/workshop/lessons/public-view.ts';
-import { isStepRunning } from '#features/workshop/lessons/lesson-run.ts';
+import { isStepRunning, isUnexpectedResult } from '#features/workshop/lessons/lesson-run.ts';
 import { scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
 import { readStageClock, type StageClock } from '#ui/cluster/time/stage-clock.ts';
 import { inFlightMessagesAt, simulatedPicture } from '#ui/screens/alone/simulated-picture.ts';
@@ -74,11 +74,12 @@ export class AloneLessonPlayer implements LessonActions {
     this.#resume();
   }
 
-  /** While a step waits, this simulates the rest of it at once. */
+  /** While a step waits, this simulates the rest of it at once. After an unexpected result, it tries again. */
   next(): void {
     const simulation = this.#simulation;
     const { turn, phase } = simulation.run;
     const isUnchanged = () => simulation.run.turn === turn && simulation.run.phase === phase;
+    if (isUnexpectedResult(simulation.run)) simulation.retry();
     while (phase === 'watch' && isUnchanged() && !simulation.timeline.isFull) simulation.tick();
     if (isUnchanged()) simulation.next();
     this.#resume();

@@ -17,7 +17,11 @@ import {
 import { Ballots } from '#features/workshop/lessons/votes/ballots.ts';
 import { isLinkCut } from '#runtime/controls/link-fault.ts';
 import { LessonRunner, type LessonRunnerInput } from '#features/workshop/lessons/lesson-runner.ts';
-import { rewindLessonStep, lessonRunFromStep } from '#features/workshop/lessons/run-transitions.ts';
+import {
+  restartLessonStep,
+  rewindLessonStep,
+  lessonRunFromStep,
+} from '#features/workshop/lessons/run-transitions.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import type { LessonRun } from '#features/workshop/lessons/messages.ts';
 import type { AudienceVote } from '#runtime/hall/content.ts';
@@ -118,7 +122,7 @@ export class SimulatedLesson {
     this.#seed = seed;
     this.#people = people;
     const run = lessonRunFromStep(lesson, this.#cast(), step);
-    this.runner = new LessonRunner(lesson, run, () => this.#runnerInput(), this.#box);
+    this.runner = new LessonRunner(lesson, run, () => this.runnerInput, this.#box);
     this.participants = run.cast.map(
       ({ id }, i) => new LessonParticipant(id, this.#replica(i), lesson, run),
     );
@@ -145,9 +149,26 @@ export class SimulatedLesson {
 
   /** Lets at most a tenth of a second pass. */
   tick(ms = tickMs): void {
-    const { timeline } = this;
     const passed = Math.min(ms, tickMs);
-    const to = timeline.now + passed;
+    this.#advance(passed);
+    this.#exchange(passed);
+    this.runner.tick(passed);
+    this.#exchange(0);
+  }
+
+  /** In the place of {@link tick}, if a room's runner leads the lesson: bots play all roles of its `run`. */
+  follow(run: LessonRun, ms: number): void {
+    const cast = this.run.cast.map((one) => ({ ...one, isBot: true }));
+    this.runner.run = { ...run, cast, epoch: this.#epoch };
+    if (run.epoch === 0) this.#start();
+    for (const one of this.participants) one.follow(this.run, 0);
+    this.#advance(ms);
+    for (const one of this.participants) one.follow(this.run, ms);
+  }
+
+  #advance(ms: number): void {
+    const { timeline } = this;
+    const to = timeline.now + ms;
     const at = this.#planned[0]?.at ?? Infinity;
     if (at <= to) {
       this.#act(...this.#planned.filter((step) => step.at === at));
@@ -155,9 +176,6 @@ export class SimulatedLesson {
     }
     timeline.advance(to);
     for (const isAnswered of this.#waiting) if (isAnswered()) this.#waiting.delete(isAnswered);
-    this.#exchange(passed);
-    if (this.#planned.length === 0) this.runner.tick(passed);
-    this.#exchange(0);
   }
 
   next(): void {
@@ -168,7 +186,14 @@ export class SimulatedLesson {
 
   back(): void {
     const run = rewindLessonStep(this.lesson, this.run, this.#cast());
-    this.runner = new LessonRunner(this.lesson, run, () => this.#runnerInput(), this.#box);
+    this.runner = new LessonRunner(this.lesson, run, () => this.runnerInput, this.#box);
+    this.#exchange(0);
+  }
+
+  /** Plays the step again in a new cluster, which has another seed. The person's answer stays. */
+  retry(): void {
+    const run = restartLessonStep(this.lesson, this.run, this.#cast());
+    this.runner = new LessonRunner(this.lesson, run, () => this.runnerInput, this.#box);
     this.#exchange(0);
   }
 
@@ -233,7 +258,7 @@ export class SimulatedLesson {
     this.runner.started(++this.#epoch);
   }
 
-  #runnerInput(): LessonRunnerInput {
+  get runnerInput(): LessonRunnerInput {
     const { last, now } = this.timeline;
     return {
       voters: new Set([voter]),
@@ -241,6 +266,7 @@ export class SimulatedLesson {
       present: this.participants.map(({ id }) => id),
       convicted: last.convictions.map(({ accused }) => accused as MemberId),
       wiped: [],
+      isScenarioPlaying: this.#planned.length > 0,
       isForked: last.fork !== null,
       board: this.application?.board?.(),
       now,

@@ -3,18 +3,16 @@
   import { chapterTitles } from '#features/workshop/lessons/chapters.ts';
   import { lessons } from '#features/workshop/lessons/content/index.ts';
   import type { Lesson } from '#features/workshop/lessons/lesson.ts';
-  import { isPlayableInRoom } from '#features/workshop/lessons/lesson-run.ts';
 
   /** The lessons by chapter, as buttons that start them in a room. */
   const { onChoose }: { onChoose: (lesson: Lesson) => void } = $props();
-  const offered = lessons.filter(isPlayableInRoom);
 </script>
 
 <ol>
   {#each chapterTitles as name, number (number)}
     <li>
       <h3 class="small soft"><Text value="{number || ''} {name}" /></h3>
-      {#each offered.filter(({ chapter }) => chapter === number) as lesson (lesson.id)}
+      {#each lessons.filter(({ chapter }) => chapter === number) as lesson (lesson.id)}
         <button class="quiet" type="button" onclick={() => onChoose(lesson)}>
           <Text value={lesson.title} />
           <span class="small soft"><Text value="{lesson.subject} · {lesson.minutes} min" /></span>

@@ -10,10 +10,13 @@
     readonly status: PresenterStatus;
     /** For a remote, which only the lecturer sees: *Next* says what it does, and the other steps stand above it. */
     readonly isLarge?: boolean;
+    /** After an unexpected result, every screen shows the choice in this way. */
+    readonly isUnexpected?: boolean;
     /** What *Next* does while nothing is chosen. */
     readonly onChoose?: () => void;
   }
-  const { controls, status, isLarge = false, onChoose }: Props = $props();
+  const { controls, status, isLarge = false, isUnexpected = false, onChoose }: Props = $props();
+  const isExplicit = $derived(isLarge || isUnexpected);
   const choose = $derived(status.nextRefusal === 'unchosen' ? onChoose : undefined);
   const next = $derived(choose ? 'Choose a lesson' : status.next);
 </script>
@@ -27,7 +30,7 @@
         <progress max={seconds + 1} value={seconds - left}></progress>
       </label>
     {/if}
-    {#if isLarge}<StepCommandButtons {controls} {status} />{/if}
+    {#if isExplicit}<StepCommandButtons {controls} {status} />{/if}
   </div>
   <button
     type="button"
@@ -40,12 +43,12 @@
     <button
       class="primary next"
       type="button"
-      title={isLarge ? undefined : next}
+      title={isExplicit ? undefined : next}
       aria-keyshortcuts="PageDown"
       aria-disabled={!choose && (!controls.isConnected || status.nextRefusal !== null)}
       onclick={choose ?? (() => controls.dispatch({ type: 'next' }))}
     >
-      <Text value={isLarge ? next : 'Next'} />
+      <Text value={isExplicit ? next : 'Next'} />
     </button>
   {/if}
 </div>

@@ -65,7 +65,7 @@
             ? 'You have no seat in this lesson, but you answer its questions.'
             : ''}
         {progress.isSlow && (room?.isPresenter ?? true)
-            ? `“${room ? 'Play again' : 'Back'}” tries again, and “Skip” goes on.`
+            ? `“${room ? 'Play again' : 'Back'}” tries again, and “Skip” ends the wait.`
             : ''}
         {isOver && own && room && !room.isPresenter
             ? `${room.presenterName} will start the next step.`

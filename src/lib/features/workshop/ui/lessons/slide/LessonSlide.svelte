@@ -81,8 +81,8 @@
   {:else if view.scene || !view.isHidden}
     <LessonPicture
       {view}
-      self={room?.self ?? null}
-      isSimulated={!room}
+      self={view.isSimulated ? null : (room?.self ?? null)}
+      isSimulated={!room || view.isSimulated}
       large={isWall}
       {overlay}
       tools={pictureTools}

@@ -14,6 +14,7 @@
   const label = $derived.by(() => {
     const { phase, step, steps } = view;
     if (phase === 'verdict') return after;
+    if (view.isUnexpected) return 'Try again';
     if (phase === 'result') return step + 1 < steps.length ? 'Next step' : 'See the verdict';
     return 'Skip';
   });

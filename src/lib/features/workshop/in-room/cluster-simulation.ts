@@ -1,0 +1,83 @@
+/**
+ * One simulated cluster of a room's lesson, in the presenter's tab. It reports to the room's runner in the names of the
+ * players. So questions, results and pictures reach the screens as those of any other step do.
+ */
+import { isStepRunning } from '#features/workshop/lessons/lesson-run.ts';
+import type { LessonRunner, LessonRunnerInput } from '#features/workshop/lessons/lesson-runner.ts';
+import { simulatedEpoch } from '#features/workshop/lessons/simulated-steps.ts';
+import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';
+
+/** With these two, the run does not depend on the room or on the timers of the tab. */
+const seed = 1;
+const tickMs = 100;
+/** What nobody needs to watch runs so many times faster. */
+const speedup = 10;
+/** It simulates at most this long at once, in ms, so that the tab keeps serving the room. */
+const dueMsMax = 2_000;
+
+export class ClusterSimulation {
+  readonly runner: LessonRunner;
+  readonly #simulation: SimulatedLesson;
+  #dueMs = 0;
+  #skippedTurn: number | null = null;
+
+  static async load(runner: LessonRunner): Promise<ClusterSimulation> {
+    const people = runner.run.cast.filter(({ role }) => role !== 'Z').length;
+    const simulation = await SimulatedLesson.open(runner.lesson, seed, 0, people);
+    return new ClusterSimulation(runner, simulation);
+  }
+
+  private constructor(runner: LessonRunner, simulation: SimulatedLesson) {
+    this.runner = runner;
+    this.#simulation = simulation;
+  }
+
+  /** Starts the cluster that the runner waits for. */
+  start(): void {
+    this.#simulation.follow(this.runner.run, 0);
+    this.runner.started(simulatedEpoch);
+  }
+
+  /** What the runner must know of the cluster besides the reports. */
+  get input(): Partial<LessonRunnerInput> {
+    const { convicted, isForked, board, isScenarioPlaying = false } = this.#simulation.runnerInput;
+    return this.#withPlayerIds({ convicted, isForked, board, isScenarioPlaying });
+  }
+
+  /** Plays the rest of the step fast. */
+  skip(): void {
+    this.#skippedTurn = this.runner.run.turn;
+  }
+
+  /** Ticks the runner. The cluster's time stands still at a question and at a result. */
+  tick(ms: number): void {
+    const { runner } = this;
+    if (!isStepRunning(runner.run)) {
+      this.#report(0);
+      return runner.tick(ms);
+    }
+    const { turn, phase, step, replayTo } = runner.run;
+    const isFast = phase === 'setup' || step < replayTo || turn === this.#skippedTurn;
+    this.#dueMs = Math.min(dueMsMax, this.#dueMs + (isFast ? speedup * ms : ms));
+    while (this.#dueMs >= tickMs) {
+      this.#report(tickMs);
+      runner.tick(tickMs);
+      const hasMovedOn = runner.run.turn !== turn || runner.run.phase !== phase;
+      this.#dueMs = hasMovedOn ? 0 : this.#dueMs - tickMs;
+    }
+  }
+
+  #report(ms: number): void {
+    this.#simulation.follow(this.runner.run, ms);
+    const reports = this.#simulation.participants.map(({ id, report }) => ({ id, report }));
+    for (const { id, report } of this.#withPlayerIds(reports)) this.runner.onReport(id, report);
+  }
+
+  /** Plain data, with the id of a role's player wherever it has that of the role's machine. */
+  #withPlayerIds<T>(data: T): T {
+    const { participants } = this.#simulation;
+    const playerOf = (id: string): string =>
+      this.runner.run.cast[participants.findIndex((one) => one.id === id)]?.id ?? id;
+    return JSON.parse(JSON.stringify(data).replace(/[\da-f]{32}/g, playerOf)) as T;
+  }
+}

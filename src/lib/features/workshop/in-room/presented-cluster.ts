@@ -1,0 +1,68 @@
+/** The cluster of the running lesson, as the presenter's tab knows it: an epoch of the room, or a simulation. */
+import type { LessonRunner, LessonRunnerInput } from '#features/workshop/lessons/lesson-runner.ts';
+import type { LessonRun } from '#features/workshop/lessons/messages.ts';
+import { isSimulatedStep, simulatedEpoch } from '#features/workshop/lessons/simulated-steps.ts';
+import type { RoomSession } from '#runtime/room/session.ts';
+import { startLessonCluster, type LessonClusterControls } from './cluster-setup.ts';
+import type { ClusterSimulation } from './cluster-simulation.ts';
+
+export class PresentedCluster {
+  readonly #session: RoomSession;
+  readonly #controls: LessonClusterControls;
+  /** The epoch that this tab last started for a lesson, with the ids of its cluster and of those before it. */
+  #started: { readonly epoch: number; readonly lineage: readonly string[] } | null = null;
+  /** It is only in memory. */
+  #simulation: ClusterSimulation | null = null;
+
+  constructor(session: RoomSession, controls: LessonClusterControls) {
+    this.#session = session;
+    this.#controls = controls;
+  }
+
+  /** Starts the cluster that `runner` waits for. */
+  async start(runner: LessonRunner): Promise<void> {
+    this.#simulation = null;
+    if (isSimulatedStep(runner.lesson, runner.run)) return this.#simulate(runner);
+    await startLessonCluster(this.#session, this.#controls, runner);
+    const { run, roomConfig } = this.#session;
+    const lineage = [...(roomConfig?.earlierClusters ?? []), run?.setting.cluster ?? ''];
+    this.#started = { epoch: runner.run.epoch, lineage };
+  }
+
+  /** `null` unless this tab simulates the present cluster of `runner`. */
+  simulationOf(runner: LessonRunner | null): ClusterSimulation | null {
+    const isCurrent = runner?.run.epoch === simulatedEpoch && this.#simulation?.runner === runner;
+    return isCurrent ? this.#simulation : null;
+  }
+
+  /** What replaces the room's own facts in a simulated step; empty in any other. No player can hold such a step up. */
+  simulatedInputOf(runner: LessonRunner | null): Partial<LessonRunnerInput> {
+    if (!runner || !isSimulatedStep(runner.lesson, runner.run)) return {};
+    const present = runner.run.cast.map(({ id }) => id);
+    const input = this.simulationOf(runner)?.input;
+    return { present, overdue: [], lacksLinks: false, wiped: [], board: undefined, ...input };
+  }
+
+  /** Whether a reload has taken this tab's part of it. */
+  isLost(runner: LessonRunner): boolean {
+    return runner.run.epoch === simulatedEpoch
+      ? !this.simulationOf(runner)
+      : this.#controls.applications.isLost(runner.run);
+  }
+
+  /** Whether a facilitator has started an epoch of their own. If they did not hear this tab, it can have any number. */
+  isReplaced({ epoch }: LessonRun): boolean {
+    const { run } = this.#session;
+    if (!run) return false;
+    if (run.genesis.epoch > epoch) return true;
+    return this.#started?.epoch === epoch && !this.#started.lineage.includes(run.setting.cluster);
+  }
+
+  async #simulate(runner: LessonRunner): Promise<void> {
+    this.#simulation = await this.#session.options.platform.load(async () => {
+      const { ClusterSimulation } = await import('./cluster-simulation.ts');
+      return ClusterSimulation.load(runner);
+    });
+    this.#simulation.start();
+  }
+}

@@ -1,0 +1,47 @@
+/** What the steps share in which a scenario runs without a rule, and then with it. Pizza and soup want the same place. */
+import type { ClientCommand } from '#runtime/controls/actions.ts';
+import type { ObservedCluster, ReportedReplica } from '../lesson.ts';
+import {
+  formatLogEntry,
+  markedCell,
+  valueCell,
+  type SeatRow,
+  type StepPicture,
+} from './step-picture.ts';
+import { logSeatRows, seatTable } from './tables.ts';
+
+/** For the `commands` of their lesson. */
+export const pizzaAndSoupCommands: readonly ClientCommand[] = ['pizza', 'soup'].map((value) => ({
+  op: 'put',
+  key: 'x',
+  value,
+}));
+
+/** The first write of its log; empty unless that is committed. */
+export function firstCommittedWrite({ log, indexes, committed }: ReportedReplica): string {
+  const first = log.findIndex((entry) => entry !== '');
+  return (indexes[first] ?? Infinity) <= committed ? formatLogEntry(log[first] ?? '') : '';
+}
+
+/** The rows of `causes`, and below them, as `label`, the first place of the logs that has a write. */
+export function causesAboveFirstWrite(
+  observed: ObservedCluster,
+  title: string,
+  causes: readonly SeatRow[],
+  label: string,
+): StepPicture {
+  const [first] = logSeatRows(observed, { mark: ['pizza', 'soup'] });
+  const cellOf: SeatRow['cellOf'] = (one) => {
+    const cell = first?.cellOf(one);
+    if (!cell?.isValue) return cell ?? null;
+    if (cell.state === 'lost') return cell;
+    // Without what it has replaced: the rows above say that.
+    const now = markedCell(valueCell(cell.text, cell.state));
+    return { ...now, note: cell.state === 'done' ? 'committed' : 'stored' };
+  };
+  return {
+    hasRing: false,
+    hasConvictions: false,
+    panels: [seatTable(title, [...causes, { ...first, label, cellOf }])],
+  };
+}

@@ -6,15 +6,16 @@ import { detailOf as coinDetailOf } from '#protocols/commoncoin/summary.ts';
 import { wordFor } from '#protocols/generals/events.ts';
 import { generalsOn } from '#protocols/generals/rules.ts';
 import { detailOf as generalsDetailOf } from '#protocols/generals/summary.ts';
+import { treeOf } from '#protocols/hotstuff/summary.ts';
 import { detailOf as pbftDetailOf } from '#protocols/pbft/summary.ts';
 import type { RoomProtocolName } from '#protocols/registry.ts';
 import { shortCommand } from '#protocols/shared/contract/command-text.ts';
 import type { BatchSummary, ReplicaSummary } from '#protocols/shared/contract/summary.ts';
 import { detailOf as tendermintDetailOf, marks } from '#protocols/tendermint/summary.ts';
 
-/** Equal votes of one round: a general's orders, the commits of PBFT, the prevotes of Tendermint, or the shares of a coin. */
+/** Equal votes of one round: a general's orders, the commits of PBFT, a certificate of HotStuff, the prevotes of Tendermint, or the shares of a coin. */
 export interface HeldVotes {
-  /** In PBFT, the view. */
+  /** In PBFT and HotStuff, the view. */
   readonly round: number;
   /** An order, or the first command of a batch. Empty in a vote for nothing. */
   readonly value: string;
@@ -52,6 +53,19 @@ function commitsOf(summary: ReplicaSummary): VotingState {
   return { heldVotes: [commits], lock: null };
 }
 
+function certificatesOf(summary: ReplicaSummary): VotingState {
+  const tree = treeOf(summary);
+  if (!tree) return noVotes;
+  const heldVotes = tree.blocks.flatMap(({ height, view, batch, certificate }) =>
+    height === 1 && certificate
+      ? { round: view, value: firstCommandOf(batch), from: certificate.signers }
+      : [],
+  );
+  const locked = tree.blocks.find(({ digest }) => digest === tree.lock.block);
+  const lock = locked ? { round: locked.view, value: firstCommandOf(locked.batch) } : null;
+  return { heldVotes, lock };
+}
+
 function prevotesOf(summary: ReplicaSummary): VotingState {
   const height = tendermintDetailOf(summary)?.heights.find(({ n }) => n === 1);
   if (!height) return noVotes;
@@ -82,6 +96,7 @@ function sharesOf(summary: ReplicaSummary): VotingState {
 const readers: Partial<Record<RoomProtocolName, (summary: ReplicaSummary) => VotingState>> = {
   commoncoin: sharesOf,
   generals: ordersOf,
+  hotstuff: certificatesOf,
   pbft: commitsOf,
   tendermint: prevotesOf,
 };

@@ -1,17 +1,98 @@
 import {
   roleAct,
+  countWordInLog,
   crashAction,
+  hasReportedEvent,
   isReplicaUp,
   restartAction,
   unexpectedOutcome,
   type Lesson,
+  type LessonStep,
   type ObservedCluster,
   type ReportedReplica,
 } from '../../lesson.ts';
 import { memberMentionOf } from '../../lesson-run.ts';
 import { tallyPanel } from '../../scenes/charts.ts';
 import { majorityRow } from '../../scenes/quorums.ts';
-import { markedCell, textCell, type StepPicture } from '../../scenes/step-picture.ts';
+import {
+  causesAboveFirstWrite,
+  firstCommittedWrite,
+  pizzaAndSoupCommands,
+} from '../../scenes/missing-rule.ts';
+import {
+  markedCell,
+  textCell,
+  valueCell,
+  type SeatRow,
+  type StepPicture,
+} from '../../scenes/step-picture.ts';
+
+const staleCandidate = { protocol: 'raft', seats: 5, scenario: 'stale-candidate' } as const;
+
+const votesAboveLogs =
+  (title: string) =>
+  (observed: ObservedCluster): StepPicture => {
+    const { D, historyOf } = observed;
+    const voters = D.notes.find(({ note }) => note === 'becameLeader')?.ids ?? [];
+    const before: SeatRow = {
+      label: 'log before',
+      cellOf: (one) =>
+        historyOf(one).some(({ replica }) => countWordInLog(replica, 'pizza') > 0)
+          ? valueCell('pizza')
+          : textCell('empty', 'missing'),
+    };
+    const votes: SeatRow = {
+      label: 'vote for {D}',
+      cellOf: (one) => {
+        if (hasReportedEvent(one, 'voteRefused')) return markedCell(textCell('refused', 'fault'));
+        return voters.map(memberMentionOf).includes(one.name) ? textCell('yes') : null;
+      },
+    };
+    return causesAboveFirstWrite(observed, title, [before, votes], 'log now');
+  };
+
+/** Raft §5.4.1: the same election without the check of the candidate's log, and with it. */
+const logCheckSteps: readonly LessonStep[] = [
+  {
+    title: 'No check',
+    cluster: { ...staleCandidate, bug: 'log-not-compared' },
+    ask: {
+      given:
+        'Now voters do not check a candidate’s log. {L} commits pizza, and crashes. {D} lacks pizza, and seeks votes.',
+      text: 'What happens to pizza?',
+      answers: ['The voters copy it to {D}.', 'It is overwritten.', 'It stays safe.'],
+      right: 1,
+      why: 'Entries only go from the leader to its followers. So a leader must have every committed entry when it is elected.',
+    },
+    caption: 'This Raft lacks one rule: voters do not check the candidate’s log.',
+    acts: [
+      roleAct('L', 'Commit pizza, crash, and let {D} seek votes and write soup', {
+        play: [0, 1_500],
+      }),
+    ],
+    show: votesAboveLogs('Without the log check'),
+    waits: 'the election, and soup',
+    until: ({ A }) => firstCommittedWrite(A) !== '',
+    settles: true,
+    result: ({ L, D }) =>
+      firstCommittedWrite(L) === 'pizza' && firstCommittedWrite(D) === 'soup'
+        ? '{L} has committed pizza. Nobody checked logs, so {D} won without it. {D} has committed soup in the same place: the logs contradict each other.'
+        : unexpectedOutcome('Soup has not replaced a committed entry.'),
+  },
+  {
+    title: 'With it',
+    cluster: staleCandidate,
+    caption: 'Now Raft has its rule: no vote for a candidate whose log is behind.',
+    acts: [roleAct('L', 'Play the same steps again', { play: [0, 1_500] })],
+    show: votesAboveLogs('With the log check'),
+    waits: 'the answers of the voters',
+    until: ({ A, B }) => [A, B].every((one) => hasReportedEvent(one, 'voteRefused')),
+    result: ({ L, D }) =>
+      firstCommittedWrite(L) === 'pizza' && !D.leads
+        ? '{L} has committed pizza, and it stays. {A} and {B} have it, so they refuse to vote for {D}. Without them, there is no majority.'
+        : unexpectedOutcome('The check has not protected pizza.'),
+  },
+];
 
 /** Those whose votes have made the leader in this step. */
 function votersOf({ all, leader }: ObservedCluster): readonly ReportedReplica[] {
@@ -73,6 +154,7 @@ export const whoTakesOverLesson: Lesson = {
     belief: 'There is a second in command, and the old leader gets its place back.',
     talk: 'Why does each timer have a random length? Why can a term never have two leaders?',
   },
+  commands: pizzaAndSoupCommands,
   steps: [
     {
       title: 'Crash',
@@ -121,6 +203,7 @@ export const whoTakesOverLesson: Lesson = {
           ? unexpectedOutcome('{L} leads.')
           : `{L} is back, but no longer the leader. {L} follows ${leader?.name}, who leads the higher term ${L.term}.`,
     },
+    ...logCheckSteps,
   ],
   verdict:
     'Each replica has one vote in each term, and a leader needs a majority. So a term has at most one leader.',

@@ -1,13 +1,97 @@
 import { list } from '#protocols/shared/contract/words.ts';
 import {
   allHaveLunch,
+  roleAct,
   writeLunchAct,
   unexpectedOutcome,
   type Lesson,
+  type LessonStep,
   type ObservedCluster,
 } from '../../lesson.ts';
 import { tallyPanel } from '../../scenes/charts.ts';
-import { markedCell, textCell, valueCell, type StepPicture } from '../../scenes/step-picture.ts';
+import {
+  causesAboveFirstWrite,
+  firstCommittedWrite,
+  pizzaAndSoupCommands,
+} from '../../scenes/missing-rule.ts';
+import {
+  markedCell,
+  textCell,
+  valueCell,
+  type SeatRow,
+  type StepPicture,
+} from '../../scenes/step-picture.ts';
+import { votesHeldBy } from '../../scenes/votes.ts';
+
+const otherBranch = { protocol: 'hotstuff', seats: 4, scenario: 'no-lock' } as const;
+
+const locksAboveBlock =
+  (title: string) =>
+  (observed: ObservedCluster): StepPicture => {
+    const forSoup = votesHeldBy(observed, observed.B).filter(({ value }) => value.includes('soup'));
+    const locks: SeatRow = {
+      label: 'was locked on',
+      cellOf: (one) =>
+        !one.isLying &&
+        observed.historyOf(one).some(({ replica }) => replica.lock?.value.includes('pizza'))
+          ? valueCell('pizza', 'locked')
+          : null,
+    };
+    const votes: SeatRow = {
+      label: 'vote for soup instead',
+      cellOf: (one) => {
+        if (one.notes.some(({ reason }) => reason === 'locked'))
+          return markedCell(textCell('refused', 'fault'));
+        return forSoup.some(({ sender }) => sender === one) ? textCell('yes') : null;
+      },
+    };
+    return causesAboveFirstWrite(observed, title, [locks, votes], 'first block');
+  };
+
+/** The same lie without the lock, and with it. Both have the paper's pacemaker, where only the lock protects a commit. */
+const lockSteps: readonly LessonStep[] = [
+  {
+    title: 'No lock',
+    cluster: { ...otherBranch, bug: 'lock-not-checked' },
+    ask: {
+      given:
+        'Now voters ignore their locks. Only {L} commits pizza, and crashes. The leader {A} lies, and proposes soup instead.',
+      text: 'Can soup take its place?',
+      answers: [
+        'No. Pizza has certificates.',
+        'Only with two liars.',
+        'Yes. It gets certificates too.',
+      ],
+      right: 2,
+      why: 'A certificate only rules out another block in the same view. In later views, the locks protect a block that somebody may have committed.',
+    },
+    caption: 'This HotStuff lacks one rule: voters ignore their locks.',
+    acts: [
+      roleAct('L', 'Commit pizza, crash, and let {A} propose soup instead', { play: [0, 1_500] }),
+    ],
+    show: locksAboveBlock('Without the lock rule'),
+    waits: 'the others to commit',
+    until: ({ B, C }) => B.committed > 0 && C.committed > 0,
+    settles: true,
+    result: ({ L, B, C }) =>
+      [L, B, C].map(firstCommittedWrite).join() === 'pizza,soup,soup'
+        ? '{L} has committed pizza. {B} and {C} have committed soup in the same place, after votes against their locks: the logs contradict each other.'
+        : unexpectedOutcome('Soup has not replaced a committed block.'),
+  },
+  {
+    title: 'With it',
+    cluster: { ...otherBranch, bug: 'paper-pacemaker' },
+    caption: 'Now HotStuff has its rule: no vote against the lock without a newer certificate.',
+    acts: [roleAct('L', 'Play the same steps again', { play: [0, 1_500] })],
+    show: locksAboveBlock('With the lock rule'),
+    waits: 'the others to commit',
+    until: ({ B, C }) => B.committed > 0 && C.committed > 0,
+    result: ({ L, B, C }) =>
+      [L, B, C].every((one) => firstCommittedWrite(one) === 'pizza')
+        ? '{B} and {C} kept to their locks, and refused to vote for soup. So {L}, {B} and {C} have committed pizza in the same place.'
+        : unexpectedOutcome('The locks have not protected pizza.'),
+  },
+];
 
 /** What a block is after one, two and three certificates. */
 const stages = [
@@ -55,6 +139,7 @@ export const isItFinalLesson: Lesson = {
     belief: 'A certificate is a decision.',
     talk: 'Who knows of a certificate at the moment when it is formed? What if that replica crashes?',
   },
+  commands: pizzaAndSoupCommands,
   steps: [
     {
       title: 'Write',
@@ -85,6 +170,7 @@ export const isItFinalLesson: Lesson = {
           : `It took three certificates in a row to commit pizza: those of views ${list(views.map(String))}.`;
       },
     },
+    ...lockSteps,
   ],
   verdict:
     'In HotStuff, the first certificate prepares a block, the second locks it, and the third commits it. Their views must follow each other without a gap.',

@@ -2,6 +2,7 @@
 import { printLine, printLines, showProgress } from '#cli/command-support.ts';
 import { parseChoiceOption, type SeedRange } from '#cli/options.ts';
 import { runInProcessPool } from '#cli/simulation/process-pool.ts';
+import { lessons } from '#features/workshop/lessons/content/index.ts';
 import { freshSeeds, seedsIn } from '../seeds.ts';
 import { venueNames } from '../world/venue.ts';
 import type { PlayedLecture } from './job.ts';
@@ -9,7 +10,6 @@ import {
   describeLecturePlan,
   lectureCommandOf,
   lecturePlanOf,
-  lessonsForRooms,
   type LectureChoice,
 } from './lecture-plan.ts';
 import { playLecture, type LectureOutcome } from './lecture.ts';
@@ -25,12 +25,12 @@ interface PlayLessonsOptions {
 }
 
 function choicesOf(options: PlayLessonsOptions): readonly LectureChoice[] {
-  const known = lessonsForRooms.map(({ id }) => id);
-  const lessons = options.lessons?.map((id) => parseChoiceOption('--lessons', id, known)) ?? known;
+  const known = lessons.map(({ id }) => id);
+  const chosen = options.lessons?.map((id) => parseChoiceOption('--lessons', id, known)) ?? known;
   const venue = parseChoiceOption('--venue', options.venue, venueNames);
   const sizes = options.people ?? [undefined];
   return seedsIn(options.seeds ?? freshSeeds(options.count)).flatMap((seed) =>
-    lessons.flatMap((lesson) => sizes.map((people) => ({ lesson, seed, people, venue }))),
+    chosen.flatMap((lesson) => sizes.map((people) => ({ lesson, seed, people, venue }))),
   );
 }
 

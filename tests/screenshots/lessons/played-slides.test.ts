@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
+import { oneListLesson } from '#features/workshop/lessons/content/basics/one-list.ts';
 import { whoTakesOverLesson } from '#features/workshop/lessons/content/crashes/who-takes-over.ts';
 import { present } from '../../setup/present.ts';
 import { playedSlidesOf } from './played-slides.ts';
 
 test('the wall gets each result, with as many seats as people', async () => {
-  const slides = await playedSlidesOf(whoTakesOverLesson, { seed: 1, people: 7 });
-  expect(slides.map(({ name }) => name)).toEqual(['who-takes-over-1', 'who-takes-over-2']);
+  const slides = await playedSlidesOf(oneListLesson, { seed: 1, people: 7 });
+  expect(slides.map(({ name }) => name)).toEqual(['one-list-1', 'one-list-4']);
   expect(slides.map(({ view }) => present(view.scene).seats.length)).toEqual([7, 7]);
 });
 

@@ -67,7 +67,7 @@ test.each([
 
 test('lessons of the protocol’s own chapter come first, and a form without any says whose it shows', async () => {
   const pbft = await loadProtocolArticle('pbft');
-  expect(pbft.lessons.links[0]?.href).toBe('#/lessons/only-one-saw-it');
+  expect(pbft.lessons.links[0]?.href).toBe('#/lessons/trust-nobody');
   expect(pbft.lessons.borrowedFrom).toBeNull();
   expect((await loadProtocolArticle('jolteon')).lessons.borrowedFrom).toBe('HotStuff');
 });

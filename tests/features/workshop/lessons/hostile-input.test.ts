@@ -86,15 +86,16 @@ function* withText(value: unknown, text: string): Generator {
 describe('reports', () => {
   test('[T6] no field of a report takes a word', async () => {
     const simulation = await SimulatedLesson.open(whoTakesOverLesson, 1);
-    playLessonUntil(simulation, ({ phase }) => phase === 'result');
-    const reports = simulation.participants.map(({ report }) => report);
-    expect(reports.some(({ replica }) => replica?.notes.length)).toBe(true);
-    for (const report of nonEmpty(reports)) {
-      expect(v.is(lessonReportSchema, report)).toBe(true);
-      expect([...withText(report, 'RUDE')].filter((one) => v.is(lessonReportSchema, one))).toEqual(
-        [],
-      );
-    }
+    const winner = () =>
+      simulation.participants.slice(1).find(({ report }) => report.replica?.leads);
+    playLessonUntil(simulation, () => winner() !== undefined);
+    const { report } = present(winner());
+    const { notes, recording } = present(report.replica);
+    expect(Math.min(notes.length, recording.length)).toBeGreaterThan(0);
+    expect(v.is(lessonReportSchema, report)).toBe(true);
+    expect([...withText(report, 'RUDE')].filter((one) => v.is(lessonReportSchema, one))).toEqual(
+      [],
+    );
   });
 
   test('[T6] a value that the lesson did not write does not get into a result', async () => {
@@ -119,7 +120,7 @@ describe('reports', () => {
     playLessonUntil(simulation, ({ phase }) => phase === 'verdict');
     const record = lessonRecordOf(whoTakesOverLesson, simulation.run);
     expect(JSON.stringify(record)).not.toMatch(/Ana|Ben|Eva/);
-    expect(withMentionsResolved(record, () => 'Guest').results[0]?.text).toContain('Guest leads');
+    expect(withMentionsResolved(record, () => 'Guest').results[0]?.text).toContain('Guest sent');
   });
 
   test.each([
@@ -136,7 +137,9 @@ describe('reports', () => {
     const simulation = await withLiar(whoTakesOverLesson, 4, (report) =>
       simulation.run.phase === 'watch' ? claim(report) : report,
     );
-    expect(present(firstResult(simulation)).text).not.toContain('999');
+    firstResult(simulation);
+    const { results, reviews = [] } = simulation.run;
+    expect([...results, ...reviews].map(({ text }) => text).join()).not.toMatch(/\b999\b/);
   });
 
   test('[T4] a result that needs one report names its sender', async () => {

@@ -7,13 +7,7 @@ import { isSame } from '#protocols/shared/kit/same.ts';
 import type { PrinterStatusBoard } from '#features/printer/device/messages.ts';
 import { applicationOf, hasApplicationReport } from './applications.ts';
 import type { Ballots } from './votes/ballots.ts';
-import {
-  isReplicaUp,
-  unexpectedOutcome,
-  type Lesson,
-  type LessonOutcome,
-  type ObservedCluster,
-} from './lesson.ts';
+import { isReplicaUp, type Lesson, type ObservedCluster } from './lesson.ts';
 import { Interruptions } from './interruptions.ts';
 import {
   lessonLimits,
@@ -34,6 +28,7 @@ import {
   isQuestionPhase,
   electsFirstLeader,
   isStepRunning,
+  isUnexpectedResult,
   mayRepeatQuestion,
   isClusterStarting,
   voteRoundOf,
@@ -52,13 +47,7 @@ import {
 } from './observed-cluster.ts';
 import { ReportHistory } from './scenes/report-history.ts';
 import { StepScenes } from './scenes/step-scenes.ts';
-import {
-  hasEffect,
-  outcomeSourceOf,
-  reviewsAfter,
-  runOutcomeOf,
-  stepOutcomeOf,
-} from './step-outcome.ts';
+import { hasEffect, resultsOfStep, runOutcomeOf } from './step-outcome.ts';
 import { withVoteChange, withVoteCounts, withOpenedVote } from './votes/vote-state.ts';
 
 /** All in ms. */
@@ -93,6 +82,8 @@ export interface LessonRunnerInput {
   readonly overdue?: readonly MemberId[];
   /** Only in a room: whether two players have no link to each other yet. */
   readonly lacksLinks?: boolean;
+  /** Only in a simulated cluster: whether steps of its scenario are still to come. */
+  readonly isScenarioPlaying?: boolean;
   readonly convicted: readonly MemberId[];
   readonly wiped: readonly MemberId[];
   readonly isForked: boolean;
@@ -269,6 +260,7 @@ export class LessonRunner {
       case 'watch':
         return this.#endStep();
       case 'result':
+        if (isUnexpectedResult(run)) return this.#transition({ ...run, phase: 'verdict' });
         return this.#transition(enterLessonStep(lesson, run, run.step + 1));
     }
   }
@@ -357,7 +349,8 @@ export class LessonRunner {
 
   /** The last report of a player who is gone or overdue may no longer be true. */
   #hasEnded(): boolean {
-    const { wiped, overdue = [] } = this.#getInput();
+    const { wiped, overdue = [], isScenarioPlaying } = this.#getInput();
+    if (isScenarioPlaying) return false;
     if (this.#gone.length > 0 || overdue.some((id) => !wiped.includes(id))) return false;
     const effect = this.#expectationOfEffect();
     if (effect !== 'unexpected') {
@@ -450,24 +443,14 @@ export class LessonRunner {
       this.#elapsed >= lessonTimeoutsMs.total
         ? `The step has waited too long for ${waits}.`
         : `The step was skipped while it waited for ${waits}.`;
-    const collected = this.#collected();
-    const resultOf = (of: CollectedLessonReports, outcome: LessonOutcome) => ({
-      ...outcome,
-      scene: buildLessonScene(of, { sentence: outcome.text, leftOut }),
-      step: of.run.step,
-      source: effect ? outcomeSourceOf(of, leftOut) : '',
-      ...(leftOut && { leftOut }),
-      at: this.#getInput().now,
-    });
-    const reviews = reviewsAfter(collected).flatMap((review) => {
-      const outcome = stepOutcomeOf(review, leftOut);
-      return outcome ? resultOf(review, outcome) : [];
-    });
-    const outcome = effect ? runOutcomeOf(collected, leftOut) : unexpectedOutcome(missed);
-    if (!outcome)
+    const end = { leftOut, at: this.#getInput().now, ...(!effect && { missed }) };
+    const { result, reviews } = resultsOfStep(this.#collected(), end);
+    if (!result)
       return this.#transition(enterLessonStep(lesson, { ...run, reviews }, run.step + 1));
-    const results = [...run.results, resultOf(collected, outcome)];
-    this.#transition({ ...run, phase: 'result', results, reviews, replay: this.#scenes.replay() });
+    const replay = this.#scenes.replay();
+    const replayTo = result.isExpected ? run.replayTo : run.step;
+    const results = [...run.results, result];
+    this.#transition({ ...run, phase: 'result', results, reviews, replay, replayTo });
   }
 
   /** @param standIns for the players who have not reported on this step */

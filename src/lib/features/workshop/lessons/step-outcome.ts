@@ -21,6 +21,8 @@ import {
   withoutReportOf,
   type CollectedLessonReports,
 } from './observed-cluster.ts';
+import { buildLessonScene } from './scenes/build-scene.ts';
+import { isSimulatedStep, simulatedSource } from './simulated-steps.ts';
 import { assertSendable } from './step-guard.ts';
 
 /** As JSON. A verdict quotes the text, and must still fit its own schema. */
@@ -75,10 +77,7 @@ export const runOutcomeOf = (
     .find((outcome) => outcome?.isExpected === false) ?? stepOutcomeOf(collected, leftOut);
 
 /** Names the players without whose report the step would have another outcome. */
-export function outcomeSourceOf(
-  collected: CollectedLessonReports,
-  leftOut: MemberId | null,
-): string {
+function outcomeSourceOf(collected: CollectedLessonReports, leftOut: MemberId | null): string {
   const outcome = stepOutcomeOf(collected, leftOut);
   const players = sortedById(collected.run.cast).map(({ id }) => id);
   const needed = players.filter(
@@ -93,4 +92,35 @@ export function outcomeSourceOf(
   ]
     .filter(Boolean)
     .join(' ');
+}
+
+interface StepEnding {
+  readonly leftOut: MemberId | null;
+  /** In whole ms. */
+  readonly at: number;
+  /** If it ends without its effect: why, as a sentence. */
+  readonly missed?: string;
+}
+
+/** The result of a step that ends now, if it has one, and those of the reviews that follow it. */
+export function resultsOfStep(
+  collected: CollectedLessonReports,
+  { leftOut, at, missed }: StepEnding,
+) {
+  const resultOf = (of: CollectedLessonReports, outcome: LessonOutcome | null) =>
+    outcome && {
+      ...outcome,
+      scene: buildLessonScene(of, { sentence: outcome.text, leftOut }),
+      step: of.run.step,
+      source: missed ? '' : outcomeSourceOf(of, leftOut),
+      ...(leftOut && { leftOut }),
+      ...(isSimulatedStep(of.lesson, of.run) && simulatedSource),
+      at,
+    };
+  const outcome = missed ? unexpectedOutcome(missed) : runOutcomeOf(collected, leftOut);
+  const following = outcome?.isExpected === false ? [] : reviewsAfter(collected);
+  return {
+    result: resultOf(collected, outcome),
+    reviews: following.flatMap((one) => resultOf(one, stepOutcomeOf(one, leftOut)) ?? []),
+  };
 }

@@ -46,7 +46,7 @@ test('after the last lesson comes the first that is not done', () => {
   completeLesson(present(lessons.at(-1)));
   expect(readCourseProgress().bookmark).toEqual({
     id: 'one-list',
-    title: shortPathLessons[1].title,
+    title: shortPathLessons[0].title,
     step: null,
   });
 });
@@ -82,7 +82,7 @@ describe('damaged storage', () => {
 
   test('a lesson or a step that does not exist leads to a start', () => {
     const at = (id: string, step: number) => ({ done: [], bookmark: { id, title: 'A', step } });
-    expect(lessonToContinue(at('gone', 1))).toBe(whoTakesOverLesson);
+    expect(lessonToContinue(at('gone', 1))).toBe(shortPathLessons[0]);
     expect(stepToContinue(twoAreLeftLesson, at(twoAreLeftLesson.id, 1))).toBe(1);
     expect(stepToContinue(twoAreLeftLesson, at(twoAreLeftLesson.id, 99))).toBe(0);
     expect(stepToContinue(twoAreLeftLesson, at('gone', 1))).toBe(0);

@@ -9,8 +9,14 @@ import {
   roleAct,
   unexpectedOutcome,
   type Lesson,
+  type LessonStep,
   type ObservedCluster,
 } from '../../lesson.ts';
+import {
+  causesAboveFirstWrite,
+  firstCommittedWrite,
+  pizzaAndSoupCommands,
+} from '../../scenes/missing-rule.ts';
 import { textCell, valueCell, type SeatRow } from '../../scenes/step-picture.ts';
 import { commitsRow, findSlotRun, slotFields, slotRow } from '../../walk-throughs/pbft-slot.ts';
 import {
@@ -80,6 +86,68 @@ const proofsRow = (viewChanges: readonly Transmission[], { digest }: Transmissio
   },
 });
 
+const preparedByOne = { protocol: 'pbft', seats: 4, scenario: 'commit-phase' } as const;
+
+const preparedRow: SeatRow = {
+  label: 'prepared in view 0',
+  cellOf: ({ notes }) =>
+    notes.some(({ note, number }) => note === 'prepared' && number === 0)
+      ? valueCell('pizza')
+      : textCell('nothing', 'missing'),
+};
+
+const commitCountRow = quorumRow(
+  'COMMITs',
+  { needed: byzantineQuorum(preparedByOne.seats), of: preparedByOne.seats },
+  ({ heldVotes }) => heldVotes[0]?.from.length ?? 0,
+);
+
+/** PBFT §4.2: the same view change without the commit phase, and with it. */
+const commitPhaseSteps: readonly LessonStep[] = [
+  {
+    title: 'Two phases',
+    cluster: { ...preparedByOne, bug: 'no-commit-phase' },
+    ask: {
+      given:
+        'Now nobody waits for COMMIT votes. Only {C} prepares pizza in slot 1, executes it, and crashes.',
+      text: 'What can the next view put there?',
+      answers: ['Any command.', 'Only pizza.', 'Nothing, until {C} is back.'],
+      right: 0,
+      why: 'The new primary hears from three replicas, and none of them has prepared pizza. A quorum of COMMIT votes would prove that one of them has.',
+    },
+    caption: 'This PBFT lacks the commit phase: a prepared command counts as committed.',
+    acts: [roleAct('C', 'Prepare pizza, crash, and let {A} write soup', { play: [0, 1_200] })],
+    show: (observed) =>
+      causesAboveFirstWrite(observed, 'Without the commit phase', [preparedRow], 'slot 1'),
+    waits: 'the new view',
+    until: ({ L, A, B }) => [L, A, B].every(({ committed }) => committed > 0),
+    settles: true,
+    result: ({ A, C }) =>
+      firstCommittedWrite(C) === 'pizza' && firstCommittedWrite(A) === 'soup'
+        ? '{C} has committed pizza, which nobody else had prepared. {L}, {A} and {B} have committed soup in the same slot: the logs contradict each other.'
+        : unexpectedOutcome('Slot 1 has no two committed commands.'),
+  },
+  {
+    title: 'Three phases',
+    cluster: preparedByOne,
+    caption: 'Now PBFT has its commit phase: a replica waits for three COMMIT votes.',
+    acts: [roleAct('C', 'Play the same steps again', { play: [0, 1_200] })],
+    show: (observed) =>
+      causesAboveFirstWrite(
+        observed,
+        'With the commit phase',
+        [preparedRow, commitCountRow],
+        'slot 1',
+      ),
+    waits: 'the new view',
+    until: ({ L, A, B }) => [L, A, B].every(({ committed }) => committed > 0),
+    result: ({ A, C }) =>
+      C.committed === 0 && firstCommittedWrite(A) === 'soup'
+        ? '{C} had too few COMMIT votes, and never executed pizza. {L}, {A} and {B} have committed soup, and that contradicts nobody.'
+        : unexpectedOutcome('Slot 1 has another command than soup.'),
+  },
+];
+
 export const onlyOneSawItLesson: Lesson = {
   id: 'only-one-saw-it',
   title: 'Only one saw it happen',
@@ -92,6 +160,7 @@ export const onlyOneSawItLesson: Lesson = {
     belief: 'Once a command is prepared, a replica could execute it.',
     talk: 'The new primary may lie too. What do the backups check in its NEW-VIEW? Why does a replica join a view change when f + 1 others ask for it?',
   },
+  commands: pizzaAndSoupCommands,
   steps: [
     {
       title: 'Write',
@@ -218,6 +287,7 @@ export const onlyOneSawItLesson: Lesson = {
       result: ({ view, commits }) =>
         `View ${view} went on as usual. After the PREPAREs, ${namesOfReplicas(sendersOf(commits))} sent COMMIT. They have pizza in the same slot as {C}.`,
     }),
+    ...commitPhaseSteps,
   ],
   verdict:
     'This is what COMMIT is for: whatever one replica commits, a quorum has prepared. So the next primary learns of it, and must propose it again.',

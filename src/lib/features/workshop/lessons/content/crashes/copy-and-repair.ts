@@ -6,6 +6,7 @@ import {
   crashAction,
   cutOffAction,
   hasNewLeader,
+  hasReportedEvent,
   healAction,
   isReplicaUp,
   putAction,
@@ -14,8 +15,15 @@ import {
   unexpectedOutcome,
   writeLunchAct,
   type Lesson,
+  type LessonStep,
   type ObservedCluster,
 } from '../../lesson.ts';
+import { memberMentionOf } from '../../lesson-run.ts';
+import {
+  causesAboveFirstWrite,
+  firstCommittedWrite,
+  pizzaAndSoupCommands,
+} from '../../scenes/missing-rule.ts';
 import {
   markedCell,
   textCell,
@@ -134,6 +142,73 @@ const logs = (observed: ObservedCluster): StepPicture => ({
   panels: [logsTable(observed, { place: 'entry', era: 'term', noWrite: 'no-op', mark: ['soup'] })],
 });
 
+const staleCandidate = { protocol: 'raft', seats: 5, scenario: 'stale-candidate' } as const;
+
+const votesAboveLogs =
+  (title: string) =>
+  (observed: ObservedCluster): StepPicture => {
+    const { D, historyOf } = observed;
+    const voters = D.notes.find(({ note }) => note === 'becameLeader')?.ids ?? [];
+    const before: SeatRow = {
+      label: 'log before',
+      cellOf: (one) =>
+        historyOf(one).some(({ replica }) => countWordInLog(replica, 'pizza') > 0)
+          ? valueCell('pizza')
+          : textCell('empty', 'missing'),
+    };
+    const votes: SeatRow = {
+      label: 'vote for {D}',
+      cellOf: (one) => {
+        if (hasReportedEvent(one, 'voteRefused')) return markedCell(textCell('refused', 'fault'));
+        return voters.map(memberMentionOf).includes(one.name) ? textCell('yes') : null;
+      },
+    };
+    return causesAboveFirstWrite(observed, title, [before, votes], 'log now');
+  };
+
+/** Raft §5.4.1: the same election without the check of the candidate's log, and with it. */
+const logCheckSteps: readonly LessonStep[] = [
+  {
+    title: 'No check',
+    cluster: { ...staleCandidate, bug: 'log-not-compared' },
+    ask: {
+      given:
+        'Now voters do not check a candidate’s log. {L} commits pizza, and crashes. {D} lacks pizza, and seeks votes.',
+      text: 'What happens to pizza?',
+      answers: ['The voters copy it to {D}.', 'It is overwritten.', 'It stays safe.'],
+      right: 1,
+      why: 'Entries only go from the leader to its followers. So a leader must have every committed entry when it is elected.',
+    },
+    caption: 'This Raft lacks one rule: voters do not check the candidate’s log.',
+    acts: [
+      roleAct('L', 'Commit pizza, crash, and let {D} seek votes and write soup', {
+        play: [0, 1_500],
+      }),
+    ],
+    show: votesAboveLogs('Without the log check'),
+    waits: 'the election, and soup',
+    until: ({ A }) => firstCommittedWrite(A) !== '',
+    settles: true,
+    result: ({ L, D }) =>
+      firstCommittedWrite(L) === 'pizza' && firstCommittedWrite(D) === 'soup'
+        ? '{L} has committed pizza. Nobody checked logs, so {D} won without it. {D} has committed soup in the same place: the logs contradict each other.'
+        : unexpectedOutcome('Soup has not replaced a committed entry.'),
+  },
+  {
+    title: 'With it',
+    cluster: staleCandidate,
+    caption: 'Now Raft has its rule: no vote for a candidate whose log is behind.',
+    acts: [roleAct('L', 'Play the same steps again', { play: [0, 1_500] })],
+    show: votesAboveLogs('With the log check'),
+    waits: 'the answers of the voters',
+    until: ({ A, B }) => [A, B].every((one) => hasReportedEvent(one, 'voteRefused')),
+    result: ({ L, D }) =>
+      firstCommittedWrite(L) === 'pizza' && !D.leads
+        ? '{L} has committed pizza, and it stays. {A} and {B} have it, so they refuse to vote for {D}. Without them, there is no majority.'
+        : unexpectedOutcome('The check has not protected pizza.'),
+  },
+];
+
 export const copyAndRepairLesson: Lesson = {
   id: 'copy-and-repair',
   title: 'Follow one write',
@@ -148,6 +223,7 @@ export const copyAndRepairLesson: Lesson = {
     caveat:
       'The diagram of the repair has only the messages between the leader and one follower. The client of soup keeps asking, so soup is committed later, in another entry.',
   },
+  commands: pizzaAndSoupCommands,
   steps: [
     {
       title: 'Write',
@@ -276,6 +352,7 @@ export const copyAndRepairLesson: Lesson = {
       result: ({ leader, retry }) =>
         `${leader.name} sent AppendEntries from further back. Entry ${retry.index} matched. So {L} dropped its uncommitted entry after that, and took the leader’s entries.`,
     }),
+    ...logCheckSteps,
   ],
   verdict:
     'The leader commits its entry once a majority has it. A follower checks the entry before, and the leader goes back until their logs match.',

@@ -3,7 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import { expect } from './expect.ts';
 
-/** Nothing of the cluster is in the page, and no key opens it. */
+/** Nothing of the running cluster is in the page, and no key opens it. */
 export async function expectClusterHidden(page: Page): Promise<void> {
   await page.keyboard.press('w');
   await expect(

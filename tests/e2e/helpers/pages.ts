@@ -49,8 +49,9 @@ export const pagesByRoute: Readonly<Record<string, readonly SitePage[]>> = {
   explore: [{ address: '/explore', title: /^Explore/ }],
   generals: [{ address: '/generals', title: /^Three generals/ }],
   learn: [{ address: '/learn', title: /^Learn/ }],
-  'lessons/[id]': [
+  'lessons/[id]/[...step]': [
     { address: '/lessons/who-takes-over', title: /^Who takes over/, isTool: true },
+    { address: '/lessons/both-sides/99', title: /^Both sides/, text: 'no such step', isTool: true },
     missing('lesson', '/lessons/unknown'),
   ],
   'moment/[at]': [{ address: '/moment/0', title: /^A moment/ }],

@@ -23,6 +23,7 @@ test('a visitor comes back to where they stopped, and a lesson ends with the nex
   await press(buttonNamed(page, 'Next step'));
   await expectLessonStep(page, whoTakesOverLesson, 1);
 
+  await press(buttonNamed(page, 'Menu'));
   await page.getByRole('link', { name: 'All lessons' }).click();
   await expect(stop(whoTakesOverLesson.title)).toContainText('Continue');
   await page.reload();
@@ -35,6 +36,7 @@ test('a visitor comes back to where they stopped, and a lesson ends with the nex
   await press(buttonNamed(page, `Next: ${oneListLesson.title}`));
   await expect(page.getByRole('heading', { name: oneListLesson.title })).toBeVisible();
 
+  await press(buttonNamed(page, 'Menu'));
   await page.getByRole('link', { name: 'All lessons' }).click();
   await expect(stop(whoTakesOverLesson.title)).toContainText('Done');
   await expect(page.getByText(/^1 of \d+ lessons done$/)).toBeVisible();

@@ -57,12 +57,17 @@ test(
     await pressByKeyboard(buttonNamed(page, restart));
     await says(page, /✓ right\s+your answer/);
     await pressByKeyboard(buttonNamed(page, 'Back'));
+    await says(page, 'Looking back');
+    await expect(page).toHaveURL(/\/2$/);
+    await pressByKeyboard(buttonNamed(page, 'Menu'));
+    await pressByKeyboard(buttonNamed(page, 'Play this step again'));
     await pressByKeyboard(buttonNamed(page, answerTextOf(whoTakesOverLesson, 1, 'wrong')));
     await expectLivePicture(page, /Ana: crashed/);
     await pressByKeyboard(buttonNamed(page, restart));
     await pressByKeyboard(buttonNamed(page, 'See the verdict'));
     await says(page, whoTakesOverLesson.verdict);
     if (isFullSize) await expectAccessible(page);
+    await pressByKeyboard(buttonNamed(page, 'Menu'));
     await page.getByRole('link', { name: 'Explore this run' }).press('Enter');
     await expectNodeStatus(page, 'Ana', /follower/);
   },

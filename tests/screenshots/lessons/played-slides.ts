@@ -58,7 +58,7 @@ function slideNameOf({ id }: Lesson, { phase, step }: LessonRun): string | null 
 
 /** The phone is that of the first player who acts in this step. */
 function screenOf(simulation: SimulatedLesson, options: PlayOptions): Omit<PlayedSlide, 'name'> {
-  const { lesson, run, runner, participants, vote } = simulation;
+  const { lesson, run, runner, participants } = simulation;
   const nameOf = options.longNames
     ? (id: MemberId) => present(longNames[run.cast.findIndex((one) => one.id === id)])
     : simulation.nameOf;
@@ -68,7 +68,7 @@ function screenOf(simulation: SimulatedLesson, options: PlayOptions): Omit<Playe
   const view = viewWithNames(withLiveScene(sent, runner.liveScene), nameOf);
   if (!options.phone) return { view: { ...view, own: null }, self: null };
   const player = participants.find(({ act }) => act) ?? present(participants[0]);
-  const answer = ownAnswer(view, { vote, score: null }, null);
+  const answer = ownAnswer(view, { vote: simulation.voteUpTo(run.step), score: null }, null);
   const own = personalViewOf(ownRoleView(lesson, run, player), answer, nameOf);
   return { view: { ...view, own }, self: player.id };
 }

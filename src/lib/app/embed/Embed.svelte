@@ -27,7 +27,7 @@
     {#await import('./EmbeddedLesson.svelte')}
       <p class="entering" role="status">Loading the lesson…</p>
     {:then { default: EmbeddedLesson }}
-      <EmbeddedLesson id={content.id} />
+      <EmbeddedLesson id={content.id} linkedStep={content.step} />
     {:catch}
       <EmbedFallback why="The lesson did not load." />
     {/await}

@@ -5,14 +5,14 @@ import { runningClusterSetup, setupFromLink, loadScenario } from '#ui/screens/al
 import type { SimulationSetup } from '#ui/screens/alone/simulated-cluster.svelte.ts';
 
 export type EmbeddedContent =
-  | { readonly kind: 'lesson'; readonly id: string }
+  | { readonly kind: 'lesson'; readonly id: string; readonly step: string }
   | { readonly kind: 'cluster'; readonly open: () => Promise<SimulationSetup> };
 
 /** `null` for all addresses but those of a lesson, a scenario, a run and *Try alone*. */
 export function embeddedContentAt(hash: string): EmbeddedContent | null {
   const [, route, first = '', second = '', third = ''] = hash.replace(/\?.*/s, '').split('/');
   const protocol = protocolNames.find((name) => name === first);
-  if (route === 'lessons') return { kind: 'lesson', id: first };
+  if (route === 'lessons') return { kind: 'lesson', id: first, step: second };
   if (route === 'scenarios') return { kind: 'cluster', open: () => loadScenario(first, second) };
   if (route === 'run') return { kind: 'cluster', open: () => setupFromLink(first, second) };
   if (route === 'alone' && protocol)

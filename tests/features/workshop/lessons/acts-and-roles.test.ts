@@ -96,7 +96,7 @@ describe('acts', () => {
   test('while bots play earlier steps again, the caption asks nothing of people', async () => {
     const simulation = await SimulatedLesson.open(whoTakesOverLesson, 1);
     playLessonUntil(simulation, ({ step, phase }) => step === 1 && phase === 'watch');
-    simulation.back();
+    simulation.playAgain();
     expect(
       publicLessonView(whoTakesOverLesson, simulation.run, simulation.runner.progress, null)
         .caption,
@@ -104,11 +104,11 @@ describe('acts', () => {
   });
 
   test.each(bySuiteSize({ quick: [2], full: [0, 1, 2, 3] }))(
-    'after “Back” in step %i, people act again, and the verdict is the same',
+    'after “Play again” in step %i, people act again, and the verdict is the same',
     async (at) => {
       const simulation = await SimulatedLesson.open(bothSidesLesson, 1);
       playLessonUntil(simulation, ({ step, phase }) => step === at && phase === 'watch');
-      simulation.back();
+      simulation.playAgain();
       advanceLesson(simulation, 15_000);
       expect(simulation.run).toMatchObject({
         step: at,

@@ -120,7 +120,7 @@ describe('counting', () => {
     expect(ballots.answersIn(round()).get(id(0))).toBe(1);
   });
 
-  test('a step that begins again keeps its votes, and “Back” asks anew', () => {
+  test('a step that begins again keeps its votes, and “Play this step again” asks anew', () => {
     const { ballots, runner, vote } = hallOf(5);
     vote(ids(2), 1);
     runner.next();
@@ -244,7 +244,7 @@ describe('the disk', () => {
     const simulation = await SimulatedLesson.open(twoAreLeftLesson, 1);
     const { counter, endWrite } = counting();
     simulation.answer(1);
-    counter.ballots.cast(id(0), present(simulation.vote), () => 'here');
+    counter.ballots.cast(id(0), present(simulation.voteUpTo(simulation.run.step)), () => 'here');
     playLessonUntil(simulation, ({ phase }) => phase === last);
     simulation.next();
     counter.tick(0, scored(simulation.run));

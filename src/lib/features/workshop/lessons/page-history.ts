@@ -23,6 +23,24 @@ export function appendLessonPage(
   return [...pages, { ...page, run: withoutReplay(run) }].slice(-pagesMax);
 }
 
+/** The questions and results of `run` before its present page, oldest first. Alone, a run keeps all its scenes. */
+export function earlierPagesOfRun(run: LessonRun): readonly LessonPage[] {
+  const pageAt = (step: number, phase: 'voted' | 'result'): LessonPage => {
+    const isOver = (one: { readonly step: number }): boolean =>
+      one.step < step || (one.step === step && phase === 'result');
+    const results = run.results.filter(isOver);
+    const votes = run.votes.map((vote) => (isOver(vote) ? vote : { ...vote, counts: [] }));
+    const then = { ...withoutReplay(run), step, phase, results, votes, replayTo: 0 };
+    return { run: then, answered: 0, voters: 0 };
+  };
+  const questions = run.votes.filter(({ phase }) => phase === 'over');
+  const results = run.results.filter(({ step }) => step < run.step || run.phase === 'verdict');
+  return [
+    ...questions.map(({ step }) => pageAt(step, 'voted')),
+    ...results.map(({ step }) => pageAt(step, 'result')),
+  ].sort((a, b) => a.run.step - b.run.step);
+}
+
 /**
  * The neighbours of what the screens show. `after` is missing if the present comes next.
  *

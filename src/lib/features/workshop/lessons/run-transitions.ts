@@ -25,18 +25,14 @@ export function lessonRunFromStep(
     : enterLessonStep(lesson, { ...run, replayTo: step }, 0);
 }
 
-/** The run one step earlier; once people have acted, before the same step; after the verdict, at the start. */
+/** The run before its step, whose question is asked anew; after the verdict, at the start. */
 export function rewindLessonStep(
   lesson: Lesson,
   run: LessonRun,
   cast: LessonRun['cast'],
 ): LessonRun {
-  if (!lessonHasCluster(lesson))
-    return enterLessonStep(lesson, { ...run, votes: [] }, Math.max(0, run.step - 1));
-  const hasActed = run.phase === 'watch' || run.phase === 'result';
-  const reached = Math.max(run.step, run.replayTo);
-  const before = hasActed ? reached : Math.max(0, reached - 1);
-  const step = run.phase === 'verdict' ? 0 : before;
+  const step =
+    run.phase === 'verdict' || hasSecretCards(lesson) ? 0 : Math.max(run.step, run.replayTo);
   const votes = run.votes.filter((vote) => vote.step < step);
   return restartLessonStep(lesson, { ...run, step, replayTo: step, votes }, cast);
 }

@@ -1,10 +1,12 @@
 <script lang="ts">
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
+
+  const { hash = location.hash }: { readonly hash?: string } = $props();
 </script>
 
 <!-- For embed.html, whose links open the main page in a new tab. -->
-<a class="button quiet" href={location.hash}><Icon name="link" /><Text value="Open in Synod" /></a>
+<a class="button quiet" href={hash}><Icon name="link" /><Text value="Open in Synod" /></a>
 
 <style>
   /* It looks like the tools beside it, and leaves the width to the title. */

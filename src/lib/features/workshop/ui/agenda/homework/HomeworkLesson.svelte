@@ -2,10 +2,9 @@
   import { onMount, untrack } from 'svelte';
   import { markLessonDone } from '#features/workshop/ui/learn/progress.ts';
   import { AloneLessonPlayer } from '#features/workshop/ui/lessons/alone/alone-lesson-player.svelte.ts';
-  import LessonSlide from '#features/workshop/ui/lessons/slide/LessonSlide.svelte';
+  import AloneSlide from '#features/workshop/ui/lessons/alone/AloneSlide.svelte';
+  import ShareLesson from '#features/workshop/ui/lessons/alone/ShareLesson.svelte';
   import type { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';
-  import SceneTraffic from '#features/workshop/ui/lessons/slide/SceneTraffic.svelte';
-  import StepButtons from '#features/workshop/ui/lessons/slide/StepButtons.svelte';
   import type { LessonActions } from '#features/workshop/ui/lessons/view.ts';
   import type { Homework } from './homework.svelte.ts';
 
@@ -16,14 +15,12 @@
     next,
   }: { homework: Homework; simulation: SimulatedLesson; next: string } = $props();
   const alone = new AloneLessonPlayer(untrack(() => simulation));
-  $effect(() => alone.play());
 
   const place = untrack(() => ({
     index: homework.progress.index,
     count: homework.agenda.items.length,
   }));
-  const view = $derived({ ...alone.view, place });
-  const { step, phase, question } = $derived(view);
+  const { step, phase, question } = $derived(alone.present);
 
   const actions: LessonActions = {
     press: () => alone.press(),
@@ -43,7 +40,7 @@
   });
 
   function saveProgress(): void {
-    const { poll, own, record } = view;
+    const { poll, own, record } = alone.present;
     homework.change({ step });
     const given = poll && homework.answerAt(poll.step);
     if (poll && given && own?.chosen === given.answer) {
@@ -61,17 +58,20 @@
     void [step, phase];
     untrack(saveProgress);
   });
-
-  const onBack = () => (step === 0 && question ? homework.go(-1) : alone.back());
-  const onNext = () => (view.record ? homework.go(1) : alone.next());
 </script>
 
-<LessonSlide {view} {actions} room={null}>
-  {#snippet overlay(scene, seats)}<SceneTraffic traffic={alone.traffic} {scene} {seats} />{/snippet}
-  {#snippet foot()}
+<AloneSlide
+  {alone}
+  {actions}
+  {place}
+  after={next}
+  onAfter={() => homework.go(1)}
+  onBefore={() => homework.go(-1)}
+>
+  {#snippet corner()}
     <button class="quiet" type="button" onclick={() => homework.change({ isOpen: false })}>
       Overview
     </button>
-    <StepButtons {view} after={next} {onBack} {onNext} />
   {/snippet}
-</LessonSlide>
+  {#snippet menu()}<ShareLesson lesson={simulation.lesson} step={alone.linkedStep} />{/snippet}
+</AloneSlide>

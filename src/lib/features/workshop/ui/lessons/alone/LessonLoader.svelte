@@ -1,6 +1,6 @@
 <script lang="ts">
   import { goto } from '$app/navigation';
-  import { page } from '$app/state';
+  import { navigating, page } from '$app/state';
   import { lessonNamed } from '#features/workshop/lessons/content/index.ts';
   import type { Lesson } from '#features/workshop/lessons/lesson.ts';
   import { readCourseProgress } from '#features/workshop/ui/learn/progress.ts';
@@ -8,24 +8,47 @@
   import LoadErrorPage from '#ui/base/site/LoadErrorPage.svelte';
   import NotFound from '#ui/base/site/NotFound.svelte';
   import DocumentTitle from '#ui/base/site/DocumentTitle.svelte';
+  import { parseLinkedStep } from './lesson-links.ts';
   import LessonPage from './LessonPage.svelte';
   import { SimulatedLesson } from './simulated-lesson.ts';
 
-  /** Opens the lesson of the address for one person, where they stopped. */
-  const lesson = $derived(lessonNamed(page.params.id));
+  /** Opens the lesson of the address for one person: at the step of the address, or else where they stopped. */
+  let link = $state.raw({ ...page.params });
+  const lesson = $derived(lessonNamed(link.id));
+  /** The address follows the lesson. Only another address opens a lesson anew. */
+  let shownAddress = page.url.hash;
+  $effect.pre(() => {
+    if (page.url.hash !== shownAddress) link = { ...page.params };
+    shownAddress = page.url.hash;
+  });
 
-  function open(lesson: Lesson): Promise<SimulatedLesson> {
+  function onStep(address: string): void {
+    // A step may end while the next page loads.
+    const isLeaving = navigating.to && navigating.to.url.hash !== shownAddress;
+    if (isLeaving || address === shownAddress) return;
+    shownAddress = address;
+    void goto(address, { replaceState: true, keepFocus: true, noScroll: true });
+  }
+
+  async function open(lesson: Lesson, linked = '') {
     const seed = Math.floor(Math.random() * 2 ** 30);
-    return SimulatedLesson.open(lesson, seed, stepToContinue(lesson, readCourseProgress()));
+    const { step, problem } = parseLinkedStep(lesson, linked);
+    const first = linked === '' ? stepToContinue(lesson, readCourseProgress()) : step;
+    return { simulation: await SimulatedLesson.open(lesson, seed, first), problem };
   }
 </script>
 
 {#if lesson}
-  {#await open(lesson)}
+  {#await open(lesson, link.step)}
     <p class="entering" role="status">Loading the lesson…</p>
-  {:then simulation}
+  {:then { simulation, problem }}
     <DocumentTitle title="{simulation.lesson.title} · {simulation.lesson.subject}" />
-    {#key simulation}<LessonPage {simulation} onGo={(href) => void goto(href)} />{/key}
+    {#key simulation}<LessonPage
+        {simulation}
+        {problem}
+        {onStep}
+        onGo={(href) => void goto(href)}
+      />{/key}
   {:catch}
     <LoadErrorPage />
   {/await}

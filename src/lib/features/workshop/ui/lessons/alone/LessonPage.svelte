@@ -7,48 +7,53 @@
     completeLesson,
     bookmarkStep,
   } from '#features/workshop/ui/learn/completion.ts';
+  import Icon from '#ui/base/kit/Icon.svelte';
   import { AloneLessonPlayer } from './alone-lesson-player.svelte.ts';
   import type { SimulatedLesson } from './simulated-lesson.ts';
   import LessonEnding from './LessonEnding.svelte';
-  import LessonSlide from '../slide/LessonSlide.svelte';
-  import SceneTraffic from '../slide/SceneTraffic.svelte';
+  import AloneSlide from './AloneSlide.svelte';
+  import { lessonStepAddress } from './lesson-links.ts';
   import ShareLesson from './ShareLesson.svelte';
-  import StepButtons from '../slide/StepButtons.svelte';
 
   /** A lesson alone. It keeps the person's progress, and ends with the next lesson. */
-  const { simulation, onGo }: { simulation: SimulatedLesson; onGo: (href: string) => void } =
-    $props();
+  interface Props {
+    readonly simulation: SimulatedLesson;
+    /** What was wrong with the link. */
+    readonly problem: string;
+    readonly onGo: (href: string) => void;
+    /** The screen shows the step with this address. */
+    readonly onStep: (address: string) => void;
+  }
+  const { simulation, problem, onGo, onStep }: Props = $props();
   const alone = new AloneLessonPlayer(untrack(() => simulation));
-  $effect(() => alone.play());
 
-  const { view } = $derived(alone);
   const { lesson } = $derived(simulation);
-  const step = $derived(view.step);
-  const isFinished = $derived(view.record !== null);
+  const step = $derived(alone.present.step);
+  const isFinished = $derived(alone.present.record !== null);
   $effect(() => (isFinished ? completeLesson(lesson) : bookmarkStep(lesson, step)));
+
+  const address = $derived(lessonStepAddress(lesson, alone.linkedStep));
+  $effect(() => {
+    void address;
+    untrack(() => onStep(address));
+  });
 
   const done = $derived(isFinished ? [...readCourseProgress().done, lesson.id] : []);
   const next = $derived(nextUnfinishedLesson(lesson, done));
-  const onNext = () => (isFinished ? onGo(next ? lessonAddress(next) : '#/learn') : alone.next());
 </script>
 
-<LessonSlide {view} actions={alone} room={null}>
-  {#snippet corner()}<ShareLesson {lesson} />{/snippet}
-  {#snippet overlay(scene, seats)}<SceneTraffic traffic={alone.traffic} {scene} {seats} />{/snippet}
-  {#snippet pictureTools()}
-    {#if alone.link}<a class="button compact" href={alone.link}>Explore this run</a>{/if}
+<AloneSlide
+  {alone}
+  {problem}
+  after={next ? `Next: ${next.title}` : 'Finish'}
+  onAfter={() => onGo(next ? lessonAddress(next) : '#/learn')}
+>
+  {#snippet corner()}<ShareLesson {lesson} step={alone.linkedStep} />{/snippet}
+  {#snippet menu()}
+    {#if alone.link}<a class="button" href={alone.link}>
+        <Icon name="steps" />Explore this run
+      </a>{/if}
+    <a class="button" href="#/learn"><Icon name="book" />All lessons</a>
   {/snippet}
   {#snippet ending()}<LessonEnding {lesson} {done} {next} />{/snippet}
-  {#snippet foot()}
-    <a class="button quiet" href="#/learn">All lessons</a>
-    {#if isFinished && alone.link}<a class="button quiet" href={alone.link}>
-        Explore this run
-      </a>{/if}
-    <StepButtons
-      {view}
-      after={next ? `Next: ${next.title}` : 'Finish'}
-      onBack={() => alone.back()}
-      {onNext}
-    />
-  {/snippet}
-</LessonSlide>
+</AloneSlide>

@@ -1,12 +1,15 @@
-/** A lesson for one person. The page runs it, and time stands still while the person reads a question or a result. */
-import { ownAnswer } from '#features/workshop/lessons/public-view.ts';
-import { isStepRunning } from '#features/workshop/lessons/lesson-run.ts';
+/** A lesson for one person. The page runs it, and time stands still while the person reads, pauses or looks back. */
+import type { LessonRun } from '#features/workshop/lessons/messages.ts';
+import { ownAnswer, type PublicLessonView } from '#features/workshop/lessons/public-view.ts';
+import { earlierPagesOfRun } from '#features/workshop/lessons/page-history.ts';
+import { hasSecretCards, isStepRunning } from '#features/workshop/lessons/lesson-run.ts';
 import { scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
 import { readStageClock, type StageClock } from '#ui/cluster/time/stage-clock.ts';
 import { inFlightMessagesAt, simulatedPicture } from '#ui/screens/alone/simulated-picture.ts';
 import type { ClusterTraffic } from '../slide/cluster-traffic.ts';
 import type { SimulatedLesson } from './simulated-lesson.ts';
 import {
+  earlierPageView,
   publicLessonView,
   nextRolesToAct,
   aloneRoleView,
@@ -23,18 +26,28 @@ const stepMs = 100;
 const ticksMax = 1_000;
 
 export class AloneLessonPlayer implements LessonActions {
+  /** Where the lesson is. */
+  present = $state.raw() as LessonView;
+  /** What the screen shows: `present`, or an earlier slide. */
   view = $state.raw() as LessonView;
+  isPaused = $state(false);
+  hasSlideBefore = $state(false);
+  /** How many slides `view` is before `present`. */
+  #slidesBack = $state(0);
   readonly #simulation: SimulatedLesson;
   /** The simulated time that is due. */
   #clock!: StageClock;
 
   /**
    * Opens the run so far in *Try alone*, with its time bar and all details. `null` while that would tell a secret card,
-   * and with an application: a script has no programs.
+   * while time passes, and with an application: a script has no programs.
    */
   readonly link = $derived.by(() => {
     const { application, timeline } = this.#simulation;
-    return this.view.isHidden || application ? null : scriptLinkOf(timeline.script);
+    const { phase, isHidden } = this.present;
+    const isStill =
+      phase === 'result' || phase === 'verdict' || this.isPaused || this.isLookingBack;
+    return !isStill || isHidden || application ? null : scriptLinkOf(timeline.script);
   });
 
   readonly traffic: ClusterTraffic = $derived.by(() => {
@@ -43,13 +56,28 @@ export class AloneLessonPlayer implements LessonActions {
     const genesis = { ...timeline.genesis, epoch: this.view.epoch };
     const cast = { genesis, name: timeline.observer.name, self: null };
     const { header, seats } = simulatedPicture(timeline.last, cast);
-    const flights = inFlightMessagesAt(timeline, timeline.now, this.#clock.rate);
+    // A pause holds the messages that were in sight at full speed.
+    const flights = inFlightMessagesAt(timeline, timeline.now, 1);
     return { header, seats, flights, clock: this.#clock };
   });
 
   constructor(simulation: SimulatedLesson) {
     this.#simulation = simulation;
     this.#resume();
+  }
+
+  get isLookingBack(): boolean {
+    return this.#slidesBack > 0;
+  }
+
+  /** Whether {@link playAgain} goes to the first step. */
+  get restartsLesson(): boolean {
+    return this.view.record !== null || hasSecretCards(this.#simulation.lesson);
+  }
+
+  /** The step that a link to this slide opens. At the verdict, a link is for the whole lesson. */
+  get linkedStep(): number {
+    return this.view.record ? 0 : this.view.step;
   }
 
   /** Lets time pass while a step runs and the page is in sight. Returns a function that stops this. */
@@ -76,6 +104,7 @@ export class AloneLessonPlayer implements LessonActions {
 
   /** While a step waits, this simulates the rest of it at once. */
   next(): void {
+    if (this.isLookingBack) return this.#lookBack(this.#slidesBack - 1);
     const simulation = this.#simulation;
     const { turn, phase } = simulation.run;
     const isUnchanged = () => simulation.run.turn === turn && simulation.run.phase === phase;
@@ -84,9 +113,27 @@ export class AloneLessonPlayer implements LessonActions {
     this.#resume();
   }
 
+  /** Shows the question or result before this slide. The lesson waits. */
   back(): void {
-    this.#simulation.back();
+    if (this.hasSlideBefore) this.#lookBack(this.#slidesBack + 1);
+  }
+
+  togglePause(): void {
+    this.isPaused = !this.isPaused;
+    this.#restartClock();
+  }
+
+  /** Begins the step on the screen again. */
+  playAgain(): void {
+    const pages = earlierPagesOfRun(this.#simulation.run);
+    this.#simulation.playAgain(pages[pages.length - this.#slidesBack]?.run);
+    this.#slidesBack = 0;
     this.#resume();
+  }
+
+  #lookBack(slides: number): void {
+    this.#slidesBack = slides;
+    this.#restartClock();
   }
 
   #catchUp(): void {
@@ -94,7 +141,7 @@ export class AloneLessonPlayer implements LessonActions {
     const { timeline } = simulation;
     const goesOn = (): boolean =>
       isStepRunning(simulation.run) && timeline === simulation.timeline && !timeline.isFull;
-    if (!goesOn()) return;
+    if (this.#clock.rate === 0 || !goesOn()) return;
     const due = Math.floor(readStageClock(this.#clock));
     const end = Math.min(due, timeline.now + ticksMax);
     while (timeline.now < end && goesOn()) simulation.tick(end - timeline.now);
@@ -109,19 +156,36 @@ export class AloneLessonPlayer implements LessonActions {
       phase === 'setup' || step < replayTo;
     simulation.tick(0);
     while (isSkipped() && !simulation.runner.progress.isSlow) simulation.tick();
-    this.#clock = { at: simulation.timeline.now, since: performance.now(), rate: 1 };
+    this.isPaused = false;
+    this.#restartClock();
+  }
+
+  #restartClock(): void {
+    const rate = this.isPaused || this.isLookingBack ? 0 : 1;
+    this.#clock = { at: this.#simulation.timeline.now, since: performance.now(), rate };
     this.#publish();
   }
 
   #publish(): void {
-    const { lesson, run, runner, participants, nameOf, vote } = this.#simulation;
+    const { lesson, run, runner } = this.#simulation;
     const progress = { ...runner.progress, waiting: [] };
     const unnamed = publicLessonView(lesson, run, progress, null);
-    const view = viewWithNames(withLiveScene(unnamed, runner.liveScene), nameOf);
-    const answer = ownAnswer(view, { vote, score: null }, null);
-    this.view = {
-      ...view,
-      own: personalViewOf(aloneRoleView(lesson, run, participants), answer, nameOf),
-    };
+    this.present = this.#personalized(withLiveScene(unnamed, runner.liveScene), run);
+    const pages = earlierPagesOfRun(run);
+    const page = pages[pages.length - this.#slidesBack];
+    this.view = page
+      ? this.#personalized(earlierPageView(lesson, page, null), page.run)
+      : this.present;
+    this.hasSlideBefore = this.#slidesBack < pages.length;
+  }
+
+  #personalized(unnamed: PublicLessonView, run: LessonRun): LessonView {
+    const simulation = this.#simulation;
+    const { lesson, participants, nameOf } = simulation;
+    const view = viewWithNames(unnamed, nameOf);
+    const answer = ownAnswer(view, { vote: simulation.voteUpTo(run.step), score: null }, null);
+    const role = aloneRoleView(lesson, run, participants);
+    const undo = run === simulation.run ? role.undo : null;
+    return { ...view, own: personalViewOf({ ...role, undo }, answer, nameOf) };
   }
 }

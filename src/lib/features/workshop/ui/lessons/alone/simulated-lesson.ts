@@ -132,9 +132,13 @@ export class SimulatedLesson {
   readonly nameOf = (id: MemberId): string =>
     this.#names[this.run.cast.findIndex((one) => one.id === id)] ?? '';
 
-  /** The person's newest vote. */
-  get vote(): AudienceVote | null {
-    return this.#box.ballots.newest().get(voter) ?? null;
+  /** The person's vote on the last question up to `step`. */
+  voteUpTo(step: number): AudienceVote | null {
+    const voteState = this.run.votes.findLast((one) => one.step <= step);
+    if (!voteState) return null;
+    const turn = voteRoundOf(voteState);
+    const answer = this.#box.ballots.answersIn(turn).get(voter);
+    return answer === undefined ? null : { turn, answer };
   }
 
   /** Gives or changes the person's answer, while a question is open. */
@@ -166,8 +170,9 @@ export class SimulatedLesson {
     this.#exchange(0);
   }
 
-  back(): void {
-    const run = rewindLessonStep(this.lesson, this.run, this.#cast());
+  /** Begins the step of `page` again, in a new cluster. */
+  playAgain(page = this.run): void {
+    const run = rewindLessonStep(this.lesson, page, this.#cast());
     this.runner = new LessonRunner(this.lesson, run, () => this.#runnerInput(), this.#box);
     this.#exchange(0);
   }

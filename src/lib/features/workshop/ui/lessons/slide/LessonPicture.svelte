@@ -16,13 +16,14 @@
     /** The id of this screen's person. If it has a seat, the person can compare. */
     readonly self: string | null;
     readonly isSimulated: boolean;
+    readonly isPaused: boolean;
     readonly large: boolean;
     /** Drawn over the ring while a step runs. */
     readonly overlay?: Snippet<[ClusterScene, readonly PlacedSeat[]]> | undefined;
-    /** More buttons at a result. */
+    /** More buttons above it. */
     readonly tools?: Snippet | undefined;
   }
-  const { view, self, isSimulated, large, overlay: traffic, tools }: Props = $props();
+  const { view, self, isSimulated, isPaused, large, overlay: traffic, tools }: Props = $props();
   const { turn, scene, replay } = $derived(view);
   const isHeld = $derived(view.phase === 'result');
 
@@ -34,7 +35,8 @@
   let at = $state(Infinity);
   let isOwnShown = $state(false);
   const moment = $derived(earlier[at]);
-  const shown = $derived(moment?.scene ?? scene);
+  /** An earlier scene has no messages, so it needs a ring only if the result does. */
+  const shown = $derived(moment && scene ? { ...moment.scene, hasRing: scene.hasRing } : scene);
   const own = $derived(isHeld ? shown?.seats.find(({ id }) => id === self) : undefined);
   const timesShown = $derived(replay?.shown ?? 0);
   let timesFollowed = 0;
@@ -65,6 +67,7 @@
     // A wall has few words, and its caption says whether the step runs.
     if (large) return '';
     if (own && isOwnShown) return 'What your replica knew';
+    if (isPaused && !isHeld) return 'Simulated: paused';
     if (isSimulated) return isHeld ? 'Simulated: the result' : 'Simulated: live';
     return isHeld ? 'Held at the result' : 'Live';
   });
@@ -92,7 +95,7 @@
         My replica’s view
       </button>
     {/if}
-    {#if isHeld}{@render tools?.()}{/if}
+    {@render tools?.()}
     {#if earlier.length > 0 && !large}
       <button class="compact" type="button" onclick={() => (at = 0)}> Show again </button>
     {/if}

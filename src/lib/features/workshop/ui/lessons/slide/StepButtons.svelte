@@ -7,23 +7,30 @@
     readonly view: LessonView;
     /** The label of what follows the verdict. */
     readonly after: string;
-    readonly onBack: () => void;
+    readonly isLookingBack: boolean;
+    /** `undefined` if nothing comes before this slide. */
+    readonly onBack: (() => void) | undefined;
     readonly onNext: () => void;
   }
-  const { view, after, onBack, onNext }: Props = $props();
+  const { view, after, isLookingBack, onBack, onNext }: Props = $props();
   const label = $derived.by(() => {
     const { phase, step, steps } = view;
+    if (isLookingBack) return 'Forward';
     if (phase === 'verdict') return after;
     if (phase === 'result') return step + 1 < steps.length ? 'Next step' : 'See the verdict';
     return 'Skip';
   });
-  const isDue = $derived(view.phase === 'result' || view.phase === 'verdict');
+  const isDue = $derived(isLookingBack || view.phase === 'result' || view.phase === 'verdict');
 </script>
 
 <div>
-  <button type="button" onclick={onBack}><Text value={view.record ? 'Again' : 'Back'} /></button>
+  <button type="button" disabled={!onBack} onclick={onBack}>Back</button>
   <!-- The second click of a double click would skip what the first has begun. -->
-  <button type="button" class:primary={isDue} onclick={({ detail }) => detail < 2 && onNext()}>
+  <button
+    type="button"
+    class:primary={isDue}
+    onclick={({ detail }) => (detail < 2 || isLookingBack) && onNext()}
+  >
     <Text value={label} />
   </button>
 </div>

@@ -1,0 +1,23 @@
+/** Links to a step of a lesson: `#/lessons/both-sides/3`. In an address, steps count from 1. */
+import { hasSecretCards } from '#features/workshop/lessons/lesson-run.ts';
+import type { Lesson } from '#features/workshop/lessons/lesson.ts';
+
+/** The first step needs no number. A lesson with secret cards can only begin there. */
+export const lessonStepAddress = (lesson: Lesson, step: number): string =>
+  `#/lessons/${lesson.id}${step === 0 || hasSecretCards(lesson) ? '' : `/${step + 1}`}`;
+
+export interface LinkedLessonStep {
+  readonly step: number;
+  /** Why the lesson does not open where the link says; empty if it does. It never repeats the link. */
+  readonly problem: string;
+}
+
+/** @param text what follows the lesson's id in an address */
+export function parseLinkedStep(lesson: Lesson, text: string): LinkedLessonStep {
+  const step = text === '' ? 0 : lesson.steps.findIndex((_, i) => String(i + 1) === text);
+  if (step < 0)
+    return { step: 0, problem: 'This lesson has no such step, so it begins at step 1.' };
+  if (step > 0 && hasSecretCards(lesson))
+    return { step: 0, problem: 'This lesson deals secret cards, so it begins at step 1.' };
+  return { step, problem: '' };
+}

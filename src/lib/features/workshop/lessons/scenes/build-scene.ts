@@ -1,6 +1,7 @@
 /** Makes a scene from the reports that also give a result its sentence. So the two agree, whatever links are cut. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { protocolNamed } from '#protocols/registry.ts';
+import { applicationOf } from '../applications.ts';
 import {
   majorityValue,
   isReplicaUp,
@@ -70,7 +71,8 @@ function sceneOf(sources: Sources): ClusterScene {
   const scene: ClusterScene = {
     ...emptyScene,
     seats,
-    hasRing,
+    // Messages move on the ring. A lesson about an application takes those of its cluster for granted.
+    hasRing: hasRing || (!result && !applicationOf(lessonClusterOf(lesson, run))),
     cuts: cutsIn(seated).filter(([a, b]) => distance || seats[a]?.side === seats[b]?.side),
     arrows: arrows
       .map(([from, to, cell]) => ({ from: placeOf(from), to: placeOf(to), cell }))

@@ -32,7 +32,10 @@ export interface StepPicture {
   };
   /** Names a lie that breaks no rule: `loaded coin`. Its seats get this remark, and not the mask of a liar. */
   readonly harmlessLie?: string;
-  /** `false`: the ring would tell nothing, and the panels get its room. */
+  /**
+   * `false`: at the result, the ring would tell nothing, and the panels get its room. While the step runs, it stays for
+   * its messages, unless the cluster has an application.
+   */
   readonly hasRing?: false;
   /** `false`: no bubbles for the commands that wait, since the step is about something else. */
   readonly hasWaits?: false;

@@ -116,8 +116,11 @@ test('[T6] no tab gets a live picture while the cards are secret', () =>
     await startLesson(room, wall, deadOrSlowLesson);
     await playTurn(room, ben);
     const scenes = new Set<unknown>();
-    const look = () =>
-      scenes.add(present(slideOn(ben)).scene).add(roomLessonsOf(wall).controller?.liveScene);
+    const look = () => {
+      const { question, scene } = present(slideOn(ben));
+      scenes.add(question ? null : scene).add(roomLessonsOf(wall).controller?.liveScene);
+    };
     await watch(room, look, () => slideOn(ben)?.question);
     expect([...scenes]).toEqual([null]);
+    expect(slideOn(ben)?.scene?.seats.map(({ id, name }) => id + name)).toEqual(Array(5).fill('?'));
   }, onePhone));

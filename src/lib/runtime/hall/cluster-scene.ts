@@ -11,6 +11,7 @@ export const sceneLimits = {
   panelsMax: 2,
   /** Of one seat. */
   factsMax: 2,
+  remarksMax: 6,
   /** Of a table, a tally or a chart of bars. */
   rowsMax: 5,
   /** In one row of a tally. */
@@ -38,6 +39,7 @@ type Of<S extends v.GenericSchema> = Frozen<v.InferOutput<S>>;
 /**
  * Each has its own outline and icon, so that none depends on colour. `open`: not final yet. `done`: final, or well.
  * `sent`: a message. `fault`: a lie, a refusal or a wrong answer. `lost`: struck out. `missing`: a place that nothing has filled.
+ * `planned`: it has not happened yet.
  */
 const stateSchema = v.picklist([
   'plain',
@@ -50,6 +52,7 @@ const stateSchema = v.picklist([
   'fault',
   'lost',
   'missing',
+  'planned',
 ]);
 export type SceneCellState = Of<typeof stateSchema>;
 
@@ -85,7 +88,7 @@ const seatSchema = v.strictObject({
   /** A fault that it has put on its links: a delay, or a cut of all of them in one direction. */
   links: v.nullable(v.picklist(['slow', 'mute', 'deaf'])),
   /** What else is special about it, in a word or two: `slow disk`, `no seat`. */
-  remarks: list(text, 6),
+  remarks: list(text, sceneLimits.remarksMax),
   /** Seats with different numbers cannot reach each other. In a scene with a `distance`, they are only far apart. */
   side: place,
   /** Whether the sentence names it. */
@@ -238,6 +241,8 @@ export const clusterSceneSchema = v.strictObject({
   seats: list(seatSchema, seatsMax),
   /** Without it, the panels have the whole picture. */
   hasRing: v.boolean(),
+  /** Whether the seats have yet to be split, or moved, into their sides. */
+  areSidesPlanned: v.exactOptional(v.boolean()),
   /** Cut links between two seats of one side. */
   cuts: list(v.strictTuple([place, place]), (seatsMax * (seatsMax - 1)) / 2),
   /** Who gave or told what to whom. */

@@ -63,7 +63,7 @@ test('a stall is no deviation, and ends when its step is skipped', async () => {
   expect(paused()).toEqual([]);
 });
 
-test('The storm says when a client really retries', () => {
+test('Impatient clients says when a client really retries', () => {
   const { clientRetryTicks: retryTicks, flightTicks } = profiles.wifi;
   const after = seconds(ticksOfSilence({ retryTicks, flightTicks }));
   expect(theStormLesson.steps[1]?.caption).toContain(`After ${after} without an answer`);
@@ -87,7 +87,7 @@ test('The disk that lied reaches its verdict although its leader stalls', async 
   expect(simulation.run.results.filter(({ isExpected }) => !isExpected)).toEqual([]);
 });
 
-test('The storm names an election as the reason for more entries than attempts', async () => {
+test('Impatient clients names an election as the reason for more entries than attempts', async () => {
   const simulation = await SimulatedLesson.open(theStormLesson, 1);
   playLessonUntil(simulation, ({ step, phase }) => step === 2 && phase === 'watch');
   advanceLesson(simulation, 2_000);

@@ -2,6 +2,7 @@
 import { basename } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { listFilesUnder } from '#cli/setup/files.mjs';
+import { applicationOf } from '#features/workshop/lessons/applications.ts';
 import { chapterTitles } from '#features/workshop/lessons/chapters.ts';
 import { builtInAgendas, lessons } from '#features/workshop/lessons/content/index.ts';
 import { agendaMinutes } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
@@ -12,6 +13,7 @@ import { emptyLessonProgress } from '#features/workshop/lessons/lesson-runner.ts
 import { publicLessonView } from '#features/workshop/ui/lessons/view.ts';
 import { r } from '../../../protocols/fixtures/ids.ts';
 import { sceneMismatches, resultWithSceneOf, type ResultWithScene } from './scene-mismatches.ts';
+import { questionPictureFaults } from './question-pictures.ts';
 import { endedRunOf, playLesson } from './play-lesson.ts';
 import { wallSlidesOf, wallWordsMax, wordySlides } from './wall-slides.ts';
 import { nonEmpty } from '../../../setup/present.ts';
@@ -47,6 +49,10 @@ describe.each(lessons)('$title', (lesson) => {
       );
       expect(held).toHaveLength(lesson.steps.filter(({ result }) => result).length);
       expect(held.flatMap(sceneMismatches)).toEqual([]);
+      // Messages move on the ring.
+      const running = held.flatMap(({ replay }) => replay?.earlier ?? []);
+      const needsRing = !applicationOf(lesson.steps[0].cluster);
+      expect(running.filter(({ scene }) => needsRing && !scene.hasRing)).toEqual([]);
       expect(record.polls).not.toEqual([]);
       expect(JSON.stringify(record)).not.toMatch(/undefined|NaN|something else|\{\w+\}/);
     },
@@ -55,6 +61,10 @@ describe.each(lessons)('$title', (lesson) => {
   test(`has at most ${wallWordsMax} words on each slide of a wall`, async () => {
     const slides = nonEmpty(wallSlidesOf(lesson, await endedRunOf(lesson)));
     expect(wordySlides(slides).join('\n')).toBe('');
+  });
+
+  test('has a picture of the situation at each question', async () => {
+    expect(questionPictureFaults(lesson, await endedRunOf(lesson))).toEqual([]);
   });
 
   test('has a picture at its verdict', async () => {
@@ -66,7 +76,7 @@ describe.each(lessons)('$title', (lesson) => {
 });
 
 // These are slow, because the lesson waits in vain for what the fault causes.
-const shortest = lessons.filter(({ title }) => title === 'Keep them from deciding');
+const shortest = lessons.filter(({ title }) => title === 'Three seconds late');
 
 test.each(bySuiteSize({ quick: nonEmpty(shortest), full: lessons }))(
   '$title has another verdict without its fault',

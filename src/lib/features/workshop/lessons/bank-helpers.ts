@@ -10,6 +10,7 @@ import {
 import { openingBalance, sumBalances } from '#features/banks/program/account-encoding.ts';
 import type { BankSwitches } from '#features/banks/program/ledger.ts';
 import { banksPanel, type BanksPanelOptions } from '#features/banks/ui/panels.ts';
+import type { SceneBanks, SceneSeat } from '#runtime/hall/cluster-scene.ts';
 import type { LessonAction, LessonCluster, ObservedCluster, ReportedReplica } from './lesson.ts';
 import type { RealWorldCase } from './real-world-case.ts';
 import type { StepPicture } from './scenes/step-picture.ts';
@@ -75,6 +76,25 @@ export const readCountOf = ({ bankClient }: ReportedReplica): number =>
 export const countedSumOf = ({ bankClient }: ReportedReplica): number =>
   sumBalances(bankClient?.counted ?? []);
 
+const bankNotes = [
+  `${lessonAccounts} replicas: the players`,
+  `${hillBankReplicas} simulated replicas`,
+] as const;
+
+/** Both banks as a new cluster opens them. An account has the bubble of its owner. */
+export function openingBanksPanel(customers: readonly SceneSeat[]): SceneBanks {
+  const panel = banksPanel(customers, { notes: bankNotes, total: moneyInBanks });
+  const banks = panel.banks.map((bank) => ({
+    ...bank,
+    accounts: bank.accounts.map((account) => ({
+      ...account,
+      balance: openingBalance,
+      transfer: customers.find(({ name }) => name === account.name)?.facts[0] ?? null,
+    })),
+  }));
+  return { ...panel, banks };
+}
+
 /** @param countLabel shows under this label what C has read */
 export function banksPicture(
   observed: ObservedCluster,
@@ -83,7 +103,7 @@ export function banksPicture(
 ): StepPicture {
   const balances = observed.C.bankClient?.counted ?? [];
   const panel = banksPanel(customersOf(observed), {
-    notes: [`${observed.seats} replicas: the players`, `${hillBankReplicas} simulated replicas`],
+    notes: bankNotes,
     count: countLabel === undefined ? undefined : { label: countLabel, balances },
     total: moneyInBanks,
     ...remarks,

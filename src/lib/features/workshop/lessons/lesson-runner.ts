@@ -44,6 +44,7 @@ import {
   type LastReplicaReport,
   type CollectedLessonReports,
 } from './observed-cluster.ts';
+import { withEndScene } from './scenes/question-scene.ts';
 import { ReportHistory } from './scenes/report-history.ts';
 import { StepScenes } from './scenes/step-scenes.ts';
 import { hasEffect, outcomeSourceOf, stepOutcomeOf } from './step-outcome.ts';
@@ -438,7 +439,11 @@ export class LessonRunner {
         ? `The step has waited too long for ${waits}.`
         : `The step was skipped while it waited for ${waits}.`;
     const outcome = effect ? stepOutcomeOf(this.#collected(), leftOut) : unexpectedOutcome(missed);
-    if (!outcome) return this.#transition(enterLessonStep(lesson, run, run.step + 1));
+    if (!outcome) {
+      const scene = buildLessonScene(this.#collected(), { sentence: '', leftOut });
+      const ended = withEndScene(lesson, run, scene);
+      return this.#transition(enterLessonStep(lesson, ended, run.step + 1));
+    }
     const last = {
       ...outcome,
       scene: buildLessonScene(this.#collected(), { sentence: outcome.text, leftOut }),

@@ -21,6 +21,7 @@ import type {
   LessonRole,
 } from './messages.ts';
 import type { RealWorldCase } from './real-world-case.ts';
+import type { QuestionSituation } from './scenes/question-scene.ts';
 import type { StepPicture } from './scenes/step-picture.ts';
 
 export interface Lesson {
@@ -115,6 +116,8 @@ export type LessonQuestion = {
   readonly text: string;
   /** Why the tempting answer is wrong. Phones, notes and the handout have it; a wall does not. */
   readonly why: string;
+  /** For its picture, if the acts of its step say less than `given`, or would give the answer away. */
+  readonly situation?: QuestionSituation;
 } &
   /** 2 to 6 answers. `right`: the place of one, from 0; `null` if none is right. */
   (

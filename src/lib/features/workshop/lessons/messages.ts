@@ -132,6 +132,13 @@ const runSchema = v.strictObject({
   isLate: v.boolean(),
   votes: list(voteStateSchema, lessonLimits.questionsMax),
   results: list(resultSchema, stepsMax),
+  /** The last picture of each step that has no result, and is followed by a question. */
+  endScenes: v.exactOptional(
+    list(
+      v.strictObject({ step: integerSchema, scene: clusterSceneSchema }),
+      lessonLimits.questionsMax,
+    ),
+  ),
   /** What led to the last result. */
   replay: v.exactOptional(sceneReplaySchema),
 });

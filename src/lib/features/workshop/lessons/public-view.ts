@@ -59,11 +59,14 @@ export const publicLessonViewSchema = v.strictObject({
   phase: v.picklist(lessonPhases),
   epoch: integerSchema,
   steps: list(text, lessonLimits.stepsMax),
-  /** Whether the screen must show nothing of the cluster. */
+  /** Whether the screen must show nothing of the running cluster, but only `scene`. */
   isHidden: v.boolean(),
   /** That of the step's cluster. Its words come first in the glossary. */
   application: v.nullable(v.picklist(applicationNames)),
-  /** While a step runs: the live picture; `null` while its cluster starts, or if `isHidden`. At a result: the held one. */
+  /**
+   * At a question: its situation. While a step runs: the live picture; `null` while its cluster starts, or if `isHidden`.
+   * At a result: the held one.
+   */
   scene: v.nullable(clusterSceneSchema),
   /** `null` except at a result. */
   replay: v.nullable(sceneReplaySchema),

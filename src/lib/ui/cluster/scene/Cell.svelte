@@ -106,6 +106,15 @@
     color: var(--ink-soft);
   }
 
+  .planned {
+    --edge-colour: var(--ink);
+    --fill: var(--surface);
+
+    font-style: italic;
+    font-weight: var(--regular);
+    border-style: dotted;
+  }
+
   .waits {
     --edge-colour: var(--unknown);
     --fill: var(--unknown-wash);

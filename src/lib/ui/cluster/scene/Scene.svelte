@@ -76,7 +76,7 @@
 <style>
   .scene {
     --ground: var(--surface);
-    --type-min: 0.8em;
+    --type-min: var(--scene-type-min, 0.8em);
     --type-max: 2em;
 
     container: scene / inline-size;

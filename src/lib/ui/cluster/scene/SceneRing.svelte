@@ -26,7 +26,7 @@
     readonly overlay?: Snippet<[seats: readonly PlacedSeat[]]> | undefined;
   }
   const { scene, layout, hasFacts, overlay }: Props = $props();
-  const { distance, eraLabel } = $derived(scene);
+  const { distance, eraLabel, areSidesPlanned = false } = $derived(scene);
   const { seats, sides } = $derived(layout);
 </script>
 
@@ -45,7 +45,9 @@
     </div>
     {#if next}
       <div class="gap" style:left="{left + width}%" style:right="{100 - next.left}%">
-        {#if distance}<b><Text value="← {distance.label} →" /></b>{:else}<PartitionLine />{/if}
+        {#if distance}<b><Text value="← {distance.label} →" /></b>{:else}<PartitionLine
+            isPlanned={areSidesPlanned}
+          />{/if}
       </div>
     {/if}
   {/each}

@@ -32,6 +32,7 @@ const stateLabels = {
   fault: 'no',
   lost: 'lost',
   missing: 'missing',
+  planned: 'planned',
 } as const;
 
 const joined = (parts: readonly (string | false | null | undefined)[], separator = ', '): string =>
@@ -118,14 +119,15 @@ function seatSentence(seat: SceneSeat, { eraLabel }: ClusterScene): string {
   return `${seat.name}: ${joined(parts, '; ')}.`;
 }
 
-function sidesSentence({ seats, distance }: ClusterScene): string {
+function sidesSentence({ seats, distance, areSidesPlanned }: ClusterScene): string {
   const sides = [...new Set(seats.map(({ side }) => side))].map((side) => {
     const names = seats.filter((seat) => seat.side === side).map(({ name }) => name);
     return joined([distance?.sites[side], names.join(', ')], ': ');
   });
   if (sides.length < 2) return '';
   const relation = distance ? `are ${distance.label} apart` : 'cannot reach each other';
-  return `These sides ${relation}: ${sides.join('; ')}.`;
+  const plan = distance ? `will be ${distance.label} apart` : 'will be cut off from each other';
+  return `These sides ${areSidesPlanned ? plan : relation}: ${sides.join('; ')}.`;
 }
 
 /** All that the picture shows. The seats that the result names come first. */

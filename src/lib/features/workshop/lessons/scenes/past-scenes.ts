@@ -2,17 +2,23 @@
  * The presenter sends only the scenes that screens hold now, or will show at the verdict: its message to all would
  * otherwise grow with every step. Each tab keeps those that it has seen, for the workshop's file.
  */
-import { recapResultsOf } from '../lesson-run.ts';
+import { isQuestionPhase, recapResultsOf } from '../lesson-run.ts';
 import type { Lesson } from '../lesson.ts';
 import type { LessonRecord, LessonRun, Workshop } from '../messages.ts';
+import { sceneBeforeQuestion } from './question-scene.ts';
 
 const withoutScene = ({ scene: _scene, ...result }: LessonRecord['results'][number]) => result;
 
-function runWithShownScenes(lesson: Lesson, { replay, ...run }: LessonRun): LessonRun {
+function runWithShownScenes(lesson: Lesson, whole: LessonRun): LessonRun {
+  const { replay, endScenes, ...run } = whole;
+  const asked = isQuestionPhase(run) ? sceneBeforeQuestion(lesson, whole) : undefined;
+  const end = endScenes?.find(({ scene }) => scene === asked);
   const held = run.phase === 'result' ? run.results.at(-1) : undefined;
   const shown = [held, ...recapResultsOf(lesson, run)];
-  const results = run.results.map((one) => (shown.includes(one) ? one : withoutScene(one)));
-  return { ...run, results, ...(held && replay && { replay }) };
+  const results = run.results.map((one) =>
+    shown.includes(one) || one.scene === asked ? one : withoutScene(one),
+  );
+  return { ...run, results, ...(end && { endScenes: [end] }), ...(held && replay && { replay }) };
 }
 
 export const recordWithoutScenes = (record: LessonRecord): LessonRecord => ({

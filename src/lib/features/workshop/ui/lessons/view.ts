@@ -19,6 +19,7 @@ import type {
 } from '#features/workshop/lessons/messages.ts';
 import type { LessonParticipant } from '#features/workshop/lessons/participant.ts';
 import { recordWithoutScenes } from '#features/workshop/lessons/scenes/past-scenes.ts';
+import { questionSceneOf } from '#features/workshop/lessons/scenes/question-scene.ts';
 import type { OwnAnswer, PublicLessonView } from '#features/workshop/lessons/public-view.ts';
 import {
   playerActOf,
@@ -143,7 +144,7 @@ export function publicLessonView(
     isHidden: isQuestionPhase(run) || currentSecretStep(lesson, run) !== undefined,
     ...slideTextOf(lesson, run, progress),
     recap: record ? recapOf(lesson, run) : [],
-    scene: result?.scene ?? null,
+    scene: isQuestionPhase(run) ? questionSceneOf(lesson, run) : (result?.scene ?? null),
     replay: (result && run.replay) ?? null,
     source: result?.source ?? '',
     question: question || null,
@@ -152,7 +153,7 @@ export function publicLessonView(
   };
 }
 
-/** `view` with the picture of its running step. A result keeps its own. */
+/** `view` with the picture of its running step. A question and a result keep their own. */
 export const withLiveScene = (
   view: PublicLessonView,
   live: ClusterScene | null,

@@ -87,6 +87,10 @@ export const bothSidesLesson: Lesson = {
         ],
         right: 0,
         why: 'Nobody ever refused pizza. Its client kept asking, so pizza was committed after soup. If the client had given up, soup would have stayed.',
+        situation: {
+          apart: ['B', 'C', 'D'],
+          will: { L: 'write pizza first', B: 'write soup later' },
+        },
       },
       acts: [
         roleAct('A', 'Cut off {B}, {C} and {D}', split),

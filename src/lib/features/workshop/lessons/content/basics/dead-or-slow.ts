@@ -76,6 +76,7 @@ export const deadOrSlowLesson: Lesson = {
         suspects: ['A', 'B', 'C'],
         right: 'A',
         why: 'A guess is right one time in three. Waiting longer does not help: all three stay equally silent.',
+        situation: { remarks: { A: 'silent', B: 'silent', C: 'silent' } },
       },
       caption: 'The cards are no longer secret.',
       waits: 'the cards',

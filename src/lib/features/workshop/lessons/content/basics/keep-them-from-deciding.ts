@@ -70,7 +70,7 @@ function waitOfPizza(whole: ObservedCluster, protocol: string, lengthMsMin = 10_
 
 export const keepThemFromDecidingLesson: Lesson = {
   id: 'keep-them-from-deciding',
-  title: 'Keep them from deciding',
+  title: 'Three seconds late',
   subject: 'FLP impossibility',
   chapter: 2,
   minutes: 9,
@@ -95,6 +95,7 @@ export const keepThemFromDecidingLesson: Lesson = {
         ],
         right: 2,
         why: 'Every vote arrives after its candidate has given up. That costs liveness: nothing is decided. It does not cost safety: nothing is wrong.',
+        situation: { will: { all: 'be slow' } },
       },
       caption: 'You are the bad network.',
       acts: [asSimultaneousAct(roleAct('all', 'Delay by 3 s', delay))],
@@ -137,6 +138,7 @@ export const keepThemFromDecidingLesson: Lesson = {
         ],
         right: 1,
         why: 'A timeout that keeps growing is at last longer than any fixed delay.',
+        situation: { will: { all: 'be slow' } },
       },
       caption: 'These four run PBFT. This can take half a minute.',
       acts: [

@@ -61,6 +61,7 @@ export const noAnswerYetLesson: Lesson = {
         ],
         right: 2,
         why: 'A lost command and a lost answer look the same to the sender.',
+        situation: { will: { A: 'get no answer' } },
       },
       acts: [
         roleAct(
@@ -102,6 +103,7 @@ export const noAnswerYetLesson: Lesson = {
         answers: ['Soup. It stays.', 'Pizza. It comes last.', 'Some have pizza, some soup.'],
         right: 0,
         why: 'Each command has a number. The replicas know this one, and only repeat the old answer.',
+        situation: { will: {} },
       },
       acts: [roleAct('A', 'Heal the links', healAction)],
       recap: 'Sent again, counted once',

@@ -103,6 +103,7 @@ export const powerCutLesson: Lesson = {
         answers: ['On all three.', 'Only on the leader.', 'On none of the three.'],
         right: 2,
         why: 'A majority helps only if its members remember what they have called stored.',
+        situation: { will: { A: 'write pizza, then lose power', all: 'lose power' } },
       },
     },
     outage,

@@ -90,6 +90,7 @@ export const rollTheDiceLesson: Lesson = {
         ],
         right: 2,
         why: 'The replicas agree on the command, not on its result. Each executes it alone.',
+        situation: { will: { A: 'write random()' } },
       },
       caption: 'The replicas hold a raffle.',
       acts: [roleAct('A', `Write ticket = ${randomCall}`, { send: draw })],

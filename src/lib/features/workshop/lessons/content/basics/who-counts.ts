@@ -72,6 +72,7 @@ export const whoCountsLesson: Lesson = {
         answers: ['Yes. Two of them agree.', 'Yes, if {Z} votes for it.', 'No. Pizza has to wait.'],
         right: 2,
         why: 'Only those with a seat count. {Z} may write, but not vote.',
+        situation: { will: { A: 'be cut off', B: 'be cut off', Z: 'write pizza', L: 'agree' } },
       },
       caption: 'The replicas with a seat are the voters.',
       acts: [roleAct(['A', 'B'], 'Cut all links', { links: ['L', 'A', 'B', 'Z'], cut: 'both' })],

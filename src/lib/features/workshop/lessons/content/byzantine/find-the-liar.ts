@@ -90,6 +90,7 @@ export const findTheLiarLesson: Lesson = {
         ],
         right: 1,
         why: 'Replicas compare what they were told before they execute it. Two different stories cannot both get a quorum.',
+        situation: { will: { L: 'tell two stories' } },
       },
       caption: 'The screens hide who the primary is.',
       acts: [

@@ -89,6 +89,7 @@ export const twoLedgersLesson: Lesson = {
         ],
         right: 1,
         why: 'Two liars and one honest replica are a quorum. The liars form one with {B}, and another with {C}.',
+        situation: { will: { L: 'lie with {A}', A: 'lie with {L}', B: 'cut off {C}' } },
       },
       caption: 'A slot needs three votes.',
       acts: [

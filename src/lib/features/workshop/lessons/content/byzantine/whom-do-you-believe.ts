@@ -84,6 +84,10 @@ export const whomDoYouBelieveLesson: Lesson = {
         ],
         right: 2,
         why: '{B} would hear the same if {A} were honest and {L} had given two orders. No rule is right in both cases.',
+        situation: {
+          remarks: { L: 'commander', all: 'lieutenant' },
+          will: { L: 'give an order', A: 'lie' },
+        },
       },
       caption:
         '{L} commands. The lieutenants tell each other what they got. In doubt, they retreat.',
@@ -126,6 +130,10 @@ export const whomDoYouBelieveLesson: Lesson = {
         ],
         right: 0,
         why: 'A lieutenant can show a signed order to the other, and cannot invent one. So both end with the same two orders.',
+        situation: {
+          remarks: { L: 'commander', all: 'lieutenant' },
+          will: { L: 'sign two orders' },
+        },
       },
       caption: '{L} commands, and signs each order. The lieutenants show each other what they got.',
       acts: [roleAct('L', 'Give two orders', { lie: 'GL1' }, attack)],

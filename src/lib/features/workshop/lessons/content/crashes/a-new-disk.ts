@@ -54,6 +54,7 @@ export const aNewDiskLesson: Lesson = {
         ],
         right: 2,
         why: '{A} could vote twice in one term. Or it could elect {B}, and pizza would be lost.',
+        situation: { will: { A: 'lose its disk' } },
       },
       acts: [
         roleAct('B', 'Restart', restartAction),

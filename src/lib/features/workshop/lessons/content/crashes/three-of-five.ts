@@ -71,6 +71,7 @@ export const threeOfFiveLesson: Lesson = {
         answers: ['Yes. Soup can replace it.', 'No. A majority has it.', 'Only if a disk fails.'],
         right: 0,
         why: 'Voters compare the terms of the last entries, not the number of copies. So {D} gets their votes.',
+        situation: { will: { L: 'crash', D: 'seek votes' } },
       },
       caption: 'Voters prefer the log whose last entry has the higher term.',
       acts: [roleAct('D', 'Crash {L}, and stand for election', { play: [1_950, 2_750] })],

@@ -86,7 +86,7 @@ export const twoStubbornProposersLesson: Lesson = {
           : '{L} and {A} outbid each other. Ballot after ballot is lost, and nothing is chosen.',
     },
     {
-      title: 'Back off',
+      title: 'Second try',
       cluster,
       ask: {
         given:
@@ -99,6 +99,7 @@ export const twoStubbornProposersLesson: Lesson = {
         ],
         right: 1,
         why: 'There is always a higher number, and acceptors must promise it. Only a pause of one proposer gives the other time for both phases.',
+        situation: { remarks: { L: 'proposer', A: 'proposer' } },
       },
       caption: 'Now a proposer that loses its ballot pauses for a random time.',
       acts: both,

@@ -133,6 +133,7 @@ export const whoseLogLesson: Lesson = {
         ],
         right: 1,
         why: 'A long log from an old view can lack what a later view has committed. And the new primary itself may have missed operations. The clients of pizza and cake send them again.',
+        situation: { will: { L: 'return', D: 'return' } },
       },
       caption: 'A new primary collects the logs of a majority.',
       acts: [asSimultaneousAct(roleAct(['L', 'D'], 'Heal the links', healAction))],

@@ -97,6 +97,7 @@ export const whoseValueWinsLesson: Lesson = {
         ],
         right: 0,
         why: '{B} reports tea, and tea may be chosen already, although no replica knows that. A proposer takes the value of the highest ballot that it is told of, however few hold it.',
+        situation: { will: { L: 'crash', A: 'reach {B}', B: 'promise' } },
       },
       acts: [
         roleAct('L', 'Crash', crashAction),

@@ -79,7 +79,7 @@ const stalling: Pick<LessonStep, 'acts' | 'waits' | 'until'> = {
 
 export const musicalChairsLesson: Lesson = {
   id: 'musical-chairs',
-  title: 'Musical chairs',
+  title: 'The busy leader',
   subject: 'Election timeouts',
   chapter: 13,
   minutes: 8,
@@ -104,6 +104,7 @@ export const musicalChairsLesson: Lesson = {
         ],
         right: 0,
         why: 'Followers cannot tell a pause from a crash. And an election does not end the overload: it only moves it.',
+        situation: { will: { L: 'stall' } },
       },
       caption: `Each stall lasts ${seconds(stallMs)}.`,
       ...stalling,

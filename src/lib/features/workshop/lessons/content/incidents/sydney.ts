@@ -82,6 +82,10 @@ export const sydneyLesson: Lesson = {
         ],
         right: 0,
         why: 'The leader waits only for the fastest majority. The others get the write later.',
+        situation: {
+          apart: ['C', 'D'],
+          distance: { sites: ['Europe', 'Sydney'], label: seconds(tripMs) },
+        },
       },
       acts: [
         roleAct(['C', 'D'], 'Move to Sydney', farFrom(['L', 'A', 'B'])),
@@ -100,6 +104,7 @@ export const sydneyLesson: Lesson = {
         answers: ['Nothing at all.', 'Every write is slow.', 'Writes stop altogether.'],
         right: 1,
         why: 'The cluster goes on, but every majority now includes a replica in Sydney.',
+        situation: { hasPanels: false },
       },
       acts: [roleAct('B', 'Crash', crashAction), asSimultaneousAct(writeLunchAct('L', 'soup'))],
       ...timed('soup', 'Write after it', ({ figures }) => ({

@@ -90,6 +90,7 @@ export const theDiskThatLiedLesson: Lesson = {
         ],
         right: 2,
         why: 'Two majorities may share only one replica. If that one forgets, the second majority knows nothing of the first. Its leader then replaces the last copy.',
+        situation: { will: { A: 'get a lying disk', L: 'write pizza' } },
       },
       acts: [
         roleAct('A', 'Make your disk lie', { device: { disk: lyingDisk } }),

@@ -41,8 +41,8 @@ const showReads = (observed: ObservedCluster): StepPicture =>
 
 export const theSlowClockLesson: Lesson = {
   id: 'the-slow-clock',
-  title: 'The slow clock',
-  subject: 'Leases and clock drift',
+  title: 'Reading without asking',
+  subject: 'Leader leases',
   chapter: 13,
   minutes: 8,
   goal: 'Find out which parts of Raft depend on clocks.',
@@ -67,7 +67,7 @@ export const theSlowClockLesson: Lesson = {
           : unexpectedOutcome('{L} has lost the lead.'),
     },
     {
-      title: 'Slow clock',
+      title: 'Lease',
       cluster: { protocol: 'raft', seats: 3, seatsMax: 7 },
       ask: {
         given:
@@ -80,6 +80,7 @@ export const theSlowClockLesson: Lesson = {
         ],
         right: 1,
         why: 'Each replica measures the lease on its own clock. A late message only makes the lease shorter, but a slow clock makes it too long. A read that asks a majority needs no clock.',
+        situation: { will: { L: 'read during its lease' } },
       },
       caption: 'A write gives the leader a lease. A slow clock runs 100 times too slowly.',
       // At this rate the lease lasts two minutes, which is enough for the next two presses.

@@ -95,7 +95,7 @@ function writing(food: string, growth: number): Pick<LessonStep, 'acts' | 'waits
 
 export const theStormLesson: Lesson = {
   id: 'the-storm',
-  title: 'The storm',
+  title: 'Impatient clients',
   subject: 'Retries under overload',
   chapter: 13,
   minutes: 9,
@@ -163,6 +163,7 @@ export const theStormLesson: Lesson = {
         ],
         right: 2,
         why: 'A timeout ends only the waiting, not the work. And the leader cannot know that a new request means an old write. So the cluster gets the most work when it is slowest.',
+        situation: { hasPanels: false, will: { all: 'write, and retry' } },
       },
       caption: `After ${seconds(timeoutMs)} without an answer, each application makes a new request.`,
       ...writing('tea', 1),

@@ -76,6 +76,7 @@ export const findItInThePaperLesson: Lesson = {
         ],
         right: 2,
         why: 'In Raft, a new leader never fetches entries. The voters protect them: every majority has a voter with pizza.',
+        situation: { will: { L: 'crash', B: 'ask for votes' } },
       },
       caption: '{A} must not win first.',
       acts: [

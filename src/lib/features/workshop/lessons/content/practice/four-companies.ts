@@ -103,6 +103,7 @@ export const fourCompaniesLesson: Lesson = {
         ],
         right: 0,
         why: 'Mining is for networks that anybody can join. These four know each other, so they can simply vote.',
+        situation: { will: { A: 'try to buy', B: 'try to buy' } },
       },
       acts: purchases,
       settles: true,

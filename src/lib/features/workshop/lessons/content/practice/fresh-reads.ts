@@ -57,7 +57,7 @@ export function readsPicture(observed: ObservedCluster, place: number, label: st
   return { panels: [tallyPanel('', [priceRow('Price at the majority', price), ...rows])] };
 }
 
-/** While L is cut off with the old price. *The slow clock* has this step too. */
+/** While L is cut off with the old price. *Reading without asking* has this step too. */
 export const raisePriceStep: LessonStep = {
   title: 'Write',
   caption: 'The others have a new leader.',
@@ -98,6 +98,10 @@ export const freshReadsLesson: Lesson = {
         ],
         right: 1,
         why: 'A replica cannot know what it has missed. A majority always includes one replica that knows. A read that is never old is called linearizable.',
+        situation: {
+          apart: ['A', 'B', 'C', 'D'],
+          will: { L: 'read the price', A: 'change the price' },
+        },
       },
       acts: [roleAct('L', 'Write, then cut all links', putAction('price', '10'), cutOffAction)],
       show: pricesPicture,

@@ -153,6 +153,7 @@ export const lockedInLesson: Lesson = {
         answers: ['Soup: round 0 is over.', 'Pizza: the value of its lock.', 'Nil: for nothing.'],
         right: 2,
         why: 'A prevote is for the proposal, or for nothing (nil). And a replica cannot be sure that a round has failed: somebody may have committed with its precommit.',
+        situation: { will: { A: 'propose soup' } },
       },
       caption: 'When round 0 ends, {C} will stop receiving, so that round 1 stands still.',
       acts: [
@@ -206,6 +207,7 @@ export const lockedInLesson: Lesson = {
         ],
         right: 1,
         why: 'If pizza had been committed, three replicas would be locked on it. Even if one of them lied, soup could have got only two prevotes. So the proof shows that pizza was not committed.',
+        situation: { will: { B: 'propose soup' } },
       },
       caption: 'Round 1 will end, and round 2 will stand still.',
       acts: [

@@ -151,6 +151,7 @@ export const threeCustomersLesson: Lesson = {
         answers,
         right: 0,
         why: 'Every consensus protocol stops without a quorum. A chat can accept messages now, and merge them later.',
+        situation: { hasPanels: false, will: { C: 'be cut off, and chat' } },
       },
       caption: 'We try PBFT again.',
       acts: [roleAct('C', 'Cut all links, and write', cutOffAction, putAction('chat', 'hello'))],

@@ -97,6 +97,7 @@ export const twoBanksTellerLesson: Lesson = {
         ],
         right: 2,
         why: 'A bank cannot tell whether the teller has decided, and has told only the other bank. So it may neither pay nor undo.',
+        situation: { will: { L: 'stop halfway' } },
       },
       caption: whereBanksRun,
     },
@@ -123,6 +124,7 @@ export const twoBanksTellerLesson: Lesson = {
         answers: ['Yes, after a wait.', 'Yes, at once.', 'No, only the teller can decide.'],
         right: 0,
         why: 'The teller may only be slow, so others wait for 10 s. Then they write “abort”. If the teller comes back, it finds that decision.',
+        situation: { will: { L: 'stop halfway', B: 'try to pay' } },
       },
     },
     {

@@ -101,7 +101,7 @@ export const whoHasThePrinterLesson: Lesson = {
           : unexpectedOutcome('The pages did not come one after the other.'),
     },
     {
-      title: 'Sleep',
+      title: 'One page',
       cluster: { ...raft, printer: 'lock' },
       ask: {
         given:
@@ -114,12 +114,13 @@ export const whoHasThePrinterLesson: Lesson = {
         ],
         right: 0,
         why: 'A program can stop just after its check. When it goes on, it does not know that time has passed. That needs no wrong clock, and no fault of the cluster.',
+        situation: { will: { A: 'lock and print', B: 'lock and print' } },
       },
       caption: '{A} will fall asleep between the check and the third line.',
       ...fallAsleep,
     },
     {
-      title: 'Wake',
+      title: 'Two pages',
       recap: 'Lock alone',
       ...wakeUp,
       result(observed) {
@@ -143,11 +144,12 @@ export const whoHasThePrinterLesson: Lesson = {
         ],
         right: 2,
         why: 'The sleeper still believes that it holds the lock. But the printer has seen a higher ticket, and it checks and prints in one step.',
+        situation: { will: { A: 'print, and fall asleep', B: 'print next' } },
       },
       ...fallAsleep,
     },
     {
-      title: 'Wake',
+      title: 'Two pages',
       recap: 'With fencing',
       ...wakeUp,
       result(observed) {

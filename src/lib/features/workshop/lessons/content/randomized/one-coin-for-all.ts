@@ -79,6 +79,7 @@ export const oneCoinForAllLesson: Lesson = {
         ],
         right: 1,
         why: 'If one share were enough, the liar could look first. If all four were needed, it could keep the coin closed for ever. With two, the liar needs an honest replica, but the honest ones do not need the liar.',
+        situation: { remarks: { all: 'one share' }, will: {} },
       },
       caption: 'A round ends with a coin. They decide soup only if the coin shows soup too.',
       acts: [asSimultaneousAct(roleAct('all', 'Choose soup', soup))],

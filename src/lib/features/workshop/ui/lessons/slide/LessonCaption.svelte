@@ -43,6 +43,7 @@
 <div
   class="caption"
   class:asking={question}
+  class:pictured={question && view.scene}
   class:ended={phase === 'verdict'}
   class:large={isWall}
   bind:this={box}
@@ -65,7 +66,7 @@
             ? 'You have no seat in this lesson, but you answer its questions.'
             : ''}
         {progress.isSlow && (room?.isPresenter ?? true)
-            ? `“${room ? 'Play again' : 'Back'}” tries again, and “Skip” goes on.`
+            ? `${room ? '“Play again” tries' : 'In the menu, you can try'} again, and “Skip” goes on.`
             : ''}
         {isOver && own && room && !room.isPresenter
             ? `${room.presenterName} will start the next step.`
@@ -92,7 +93,7 @@
       {/each}
     </div>
     {#if !isWall}<p class="soft note">
-        {#if room}<VoteNote {view} {own} />{:else}<Text
+        {#if room}<VoteNote {view} {own} />{:else if phase === 'ask'}<Text
             value="Guess first. Then you will see it happen."
           />{/if}
       </p>{/if}
@@ -208,6 +209,15 @@
     min-height: 3.3em;
   }
 
+  /* The picture of a question needs the room. */
+  .caption.pictured {
+    min-height: 0;
+  }
+
+  .pictured .answers > * {
+    min-height: max(44px, 2.2em);
+  }
+
   /* No button comes and goes here, so it needs no spare room. */
   .ended:not(.large) {
     min-height: 0;
@@ -231,8 +241,12 @@
       --poll-size: 1.2em;
     }
 
-    .answers:has(> p) {
+    .caption:not(.pictured) .answers:has(> p) {
       font-size: 1.2em;
+    }
+
+    .pictured {
+      --poll-size: 0.9em;
     }
 
     .many:has(> p) {

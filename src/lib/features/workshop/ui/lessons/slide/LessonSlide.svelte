@@ -8,6 +8,7 @@
   import { bankDictionary } from '#features/banks/ui/glossary.ts';
   import { printerDictionary } from '#features/printer/ui/glossary.ts';
   import Text from '#ui/base/translation/Text.svelte';
+  import Scene from '#ui/cluster/scene/Scene.svelte';
   import SlideLayout from '#ui/cluster/stage/SlideLayout.svelte';
   import AgendaItemBody from './AgendaItemBody.svelte';
   import AgendaItemCaption from './AgendaItemCaption.svelte';
@@ -31,14 +32,16 @@
     } | null;
     /** Draws messages and timers over the ring. The hall has no traces, and so none. */
     readonly overlay?: ComponentProps<typeof LessonPicture>['overlay'];
-    /** More buttons above the picture of a result. */
+    /** Only alone. */
+    readonly isPaused?: boolean;
+    /** More buttons above the picture of a running step or a result. */
     readonly pictureTools?: Snippet;
     /** Draws the scenario of an agenda. Other screens show only its captions. */
     readonly scenario?: Snippet<[route: string]> | undefined;
     readonly corner?: Snippet;
     readonly notes?: Snippet;
     /** Below the results, after the verdict. */
-    readonly ending?: Snippet;
+    readonly ending?: Snippet | undefined;
     readonly foot: Snippet;
   }
   const {
@@ -46,6 +49,7 @@
     actions,
     room,
     overlay,
+    isPaused = false,
     pictureTools,
     scenario,
     corner,
@@ -78,17 +82,23 @@
     <AgendaItemBody {view} {isWall} {scenario} />
   {:else if record}
     <VerdictBody {view} results={record.results} {isWall} hasSources={room !== null} {ending} />
-  {:else if view.scene || !view.isHidden}
+  {:else if !question && (view.scene || !view.isHidden)}
     <LessonPicture
       {view}
       self={room?.self ?? null}
       isSimulated={!room}
+      {isPaused}
       large={isWall}
       {overlay}
       tools={pictureTools}
     />
   {:else}
-    <div class="text" class:large={isWall} {@attach isWall && fitToHeight}>
+    <div
+      class="text"
+      class:large={isWall}
+      class:pictured={view.scene}
+      {@attach isWall && fitToHeight}
+    >
       {#if secrets.length}
         <details
           bind:open={isCardOpen}
@@ -104,8 +114,15 @@
       {/if}
       {#if question}
         <p class="given"><Explained text={question.given} /></p>
-        <h2 dir="auto"><Text value={question.text} /></h2>
-        {#if room}<Turnout {view} />{/if}
+        {#if view.scene}
+          <section class="situation" aria-label="Picture of the question">
+            <Scene scene={view.scene} />
+          </section>
+        {/if}
+        <div class="asked">
+          <h2 dir="auto"><Text value={question.text} /></h2>
+          {#if room}<Turnout {view} />{/if}
+        </div>
       {:else if view.isHidden && !secrets.length}
         <h2>The cards are secret</h2>
         {#if !isWall}<p class="soft">
@@ -149,6 +166,57 @@
 
   h2 {
     font-size: 1.65em;
+  }
+
+  .asked {
+    display: grid;
+    gap: inherit;
+  }
+
+  /* The picture gets the whole width, and the height that the words leave. */
+  .text.pictured {
+    display: flex;
+    flex-direction: column;
+    gap: 0.2em;
+    width: 100%;
+    padding: 0 var(--edge) 0.4em;
+    font-size: 1em;
+    line-height: 1.25;
+  }
+
+  .pictured .asked {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 1em;
+    align-items: baseline;
+    justify-content: space-between;
+  }
+
+  .situation {
+    --scene-type-min: 0.6em;
+
+    display: flex;
+    flex: 1;
+  }
+
+  .large .situation {
+    --scene-type-min: 0.3em;
+  }
+
+  @media (--phone) {
+    .pictured .given {
+      font-size: 0.95em;
+    }
+
+    .pictured h2 {
+      font-size: 1.2em;
+    }
+  }
+
+  @media (--phone-sideways) {
+    .pictured {
+      overflow-y: auto;
+    }
   }
 
   details {

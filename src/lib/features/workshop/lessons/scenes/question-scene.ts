@@ -1,0 +1,147 @@
+/**
+ * The picture of a question: the cluster as the step before left it, or as it will start, and what is planned. It needs
+ * no report on the question's own step, so it cannot show an effect, and every screen has it from the first moment.
+ */
+import { protocolNamed } from '#protocols/registry.ts';
+import {
+  emptyScene,
+  sceneLimits,
+  type ClusterScene,
+  type SceneSeat,
+} from '#runtime/hall/cluster-scene.ts';
+import { openingBanksPanel } from '../bank-helpers.ts';
+import {
+  electsFirstLeader,
+  lessonClusterOf,
+  lessonPlayersOf,
+  lessonStepOf,
+  memberMentionOf,
+  playerActOf,
+  substituteRoles,
+} from '../lesson-run.ts';
+import type { Lesson, LessonCluster } from '../lesson.ts';
+import type { LessonPlayer, LessonRole, LessonRun } from '../messages.ts';
+import { areRolesSecret } from '../roles/secret-roles.ts';
+import { textCell } from './step-picture.ts';
+
+/** `all` stands for each role that has no text of its own. */
+type TextByRole = Readonly<Partial<Record<LessonRole | 'all', string>>>;
+
+/** What the picture of a question cannot take from its step. It says no more than `given` does. */
+export interface QuestionSituation {
+  /** What the roles will do: `write pizza`. It replaces the labels of all acts, so `{}` shows no plan. */
+  readonly will?: TextByRole;
+  /** What they are already, in a word or two: `commander`. */
+  readonly remarks?: TextByRole;
+  /** `false`: the panels and bubbles of the step before would mislead, so only its ring stays. */
+  readonly hasPanels?: false;
+  /** Only with a new cluster: these will be cut off from the others, or be at the far end of `distance`. */
+  readonly apart?: readonly LessonRole[];
+  readonly distance?: ClusterScene['distance'];
+}
+
+/** `null` for a question without a cluster. */
+export function questionSceneOf(lesson: Lesson, run: LessonRun): ClusterScene | null {
+  if (run.item) return null;
+  const before = sceneBeforeQuestion(lesson, run);
+  const isDrawn = before && (before.seats.length > 0 || before.panels.length > 0);
+  if (!isDrawn) return startingScene(lesson, run);
+  const { ask, acts = [] } = lessonStepOf(lesson, run);
+  const scene = withoutMarks(ask?.situation?.hasPanels === false ? ringOnly(before) : before);
+  if (acts.length === 0) return scene;
+  const seats = scene.seats.map((seat) => {
+    const player = run.cast.find(({ id }) => id === seat.id);
+    return player ? withPlan(seat, player, lesson, run) : seat;
+  });
+  // Only a ring or a table has a place for bubbles.
+  const hasTable = scene.panels.some(({ type }) => type === 'table');
+  const hasPlan = seats.some(({ facts }) => facts.some(({ state }) => state === 'planned'));
+  return { ...scene, seats, arrows: [], hasRing: scene.hasRing || (hasPlan && !hasTable) };
+}
+
+/** How the step before has left the cluster; `undefined` if this step starts a new one. */
+export function sceneBeforeQuestion(lesson: Lesson, run: LessonRun): ClusterScene | undefined {
+  if (lessonStepOf(lesson, run).cluster) return undefined;
+  const ends = [...run.results, ...(run.endScenes ?? [])];
+  return ends.find(({ step }) => step === run.step - 1)?.scene;
+}
+
+/** The step of `run` has ended without a result. A question that follows gets `scene`. */
+export function withEndScene(lesson: Lesson, run: LessonRun, scene: ClusterScene): LessonRun {
+  if (!lesson.steps[run.step + 1]?.ask) return run;
+  const earlier = run.endScenes?.filter(({ step }) => step < run.step) ?? [];
+  return { ...run, endScenes: [...earlier, { step: run.step, scene }] };
+}
+
+const ringOnly = (scene: ClusterScene): ClusterScene => ({
+  ...scene,
+  seats: scene.seats.map((seat) => ({ ...seat, facts: [] })),
+  hasRing: true,
+  panels: [],
+});
+
+const withoutMarks = (scene: ClusterScene): ClusterScene =>
+  JSON.parse(JSON.stringify(scene), (key, value: unknown) =>
+    key === 'isMarked' ? false : value,
+  ) as ClusterScene;
+
+/** While roles are secret, its seats belong to nobody: even their order would tell a role. */
+function startingScene(lesson: Lesson, run: LessonRun): ClusterScene {
+  const cluster = lessonClusterOf(lesson, run);
+  const { ask, cluster: newCluster } = lessonStepOf(lesson, run);
+  const { apart = [], distance = null } = ask?.situation ?? {};
+  const isSecret = areRolesSecret(lesson, run);
+  const suspects = ask && 'suspects' in ask ? lessonPlayersOf(lesson, run, ask.suspects) : [];
+  const newcomers = cluster.hasNewcomer ? lessonPlayersOf(lesson, run, 'Z') : [];
+  const seats = [...lessonPlayersOf(lesson, run, 'all'), ...newcomers].map((player) => {
+    const { id, role } = player;
+    const seat: SceneSeat = {
+      id: isSecret ? '' : id,
+      name: isSecret ? '?' : memberMentionOf(id),
+      condition: suspects.includes(player) ? 'unknown' : 'running',
+      lead: role === 'L' && newCluster && startsWithLeader(cluster) ? 'leads' : null,
+      follows: null,
+      era: null,
+      liar: null,
+      links: null,
+      remarks: role === 'Z' ? ['no seat'] : [],
+      side: Number(apart.includes(role)),
+      isMarked: false,
+      facts: [],
+    };
+    return withPlan(seat, player, lesson, run);
+  });
+  if (cluster.banks)
+    return { ...emptyScene, seats, hasRing: false, panels: [openingBanksPanel(seats)] };
+  return { ...emptyScene, seats, distance, areSidesPlanned: apart.length > 0 };
+}
+
+/** A protocol with views needs no election for its first one. */
+function startsWithLeader(cluster: LessonCluster): boolean {
+  const { stillLeads, era } = protocolNamed(cluster.protocol).terms;
+  return electsFirstLeader(cluster) || (stillLeads !== null && era === 'view');
+}
+
+function withPlan(
+  seat: SceneSeat,
+  { id, role }: LessonPlayer,
+  lesson: Lesson,
+  run: LessonRun,
+): SceneSeat {
+  const { will, remarks } = lessonStepOf(lesson, run).ask?.situation ?? {};
+  const act = playerActOf(lesson, run, id);
+  const plan = will ? (will[role] ?? will.all) : act && !act.card && planOfOrder(act.label);
+  const remark = remarks?.[role] ?? remarks?.all;
+  const planned = plan ? [textCell(substituteRoles(run, `will ${plan}`), 'planned')] : [];
+  return {
+    ...seat,
+    remarks: remark ? [remark, ...seat.remarks].slice(0, sceneLimits.remarksMax) : seat.remarks,
+    facts: [...seat.facts, ...planned].slice(-sceneLimits.factsMax),
+  };
+}
+
+/** `write pizza` for `Write lunch = pizza`, and `give its share` for `Give your share`. */
+const planOfOrder = (label: string): string =>
+  (label.charAt(0).toLowerCase() + label.slice(1))
+    .replace('lunch = ', '')
+    .replaceAll(/\byour\b/g, 'its');

@@ -1,5 +1,6 @@
 /** The page Learn, and the pages of the protocols. */
 import { oneListLesson } from '#features/workshop/lessons/content/basics/one-list.ts';
+import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { whoTakesOverLesson } from '#features/workshop/lessons/content/crashes/who-takes-over.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { expectLessonStep, jumpToResult } from '../helpers/lessons.ts';
@@ -12,7 +13,7 @@ test('a visitor comes back to where they stopped, and a lesson ends with the nex
   const path = page.getByRole('region', { name: 'The short path' });
   const stop = (title: string) => path.getByRole('link', { name: title });
   await page.goto('/#/learn');
-  await expect(stop(whoTakesOverLesson.title)).toContainText('Start here');
+  await expect(stop(oneListLesson.title)).toContainText('Start here');
   await expect(stop(whoTakesOverLesson.title)).toContainText('Leader election');
   await stop(whoTakesOverLesson.title).click();
   await expect(page).toHaveTitle('Who takes over? · Leader election · Synod');
@@ -21,20 +22,23 @@ test('a visitor comes back to where they stopped, and a lesson ends with the nex
   await press(buttonNamed(page, `Ana: ${actButtonLabel(whoTakesOverLesson, 0)}`));
   await jumpToResult(page);
   await press(buttonNamed(page, 'Next step'));
-  await expectLessonStep(page, whoTakesOverLesson, 1);
+  await expectLessonStep(page, whoTakesOverLesson, 2);
 
+  await press(buttonNamed(page, 'Menu'));
   await page.getByRole('link', { name: 'All lessons' }).click();
   await expect(stop(whoTakesOverLesson.title)).toContainText('Continue');
   await page.reload();
   await stop(whoTakesOverLesson.title).click();
-  await expectLessonStep(page, whoTakesOverLesson, 1);
-  await press(buttonNamed(page, answerTextOf(whoTakesOverLesson, 1, 'right')));
-  await press(buttonNamed(page, `Ana: ${actButtonLabel(whoTakesOverLesson, 1)}`));
+  await expectLessonStep(page, whoTakesOverLesson, 2);
+  await page.goto('/#/lessons/who-takes-over/6');
+  await press(buttonNamed(page, answerTextOf(whoTakesOverLesson, 5, 'right')));
+  await press(buttonNamed(page, `Ana: ${actButtonLabel(whoTakesOverLesson, 5)}`));
   await press(buttonNamed(page, 'See the verdict'));
   await expect(page.getByText('You have finished 1 of 5 lessons of the short path.')).toBeVisible();
-  await press(buttonNamed(page, `Next: ${oneListLesson.title}`));
-  await expect(page.getByRole('heading', { name: oneListLesson.title })).toBeVisible();
+  await press(buttonNamed(page, `Next: ${twoAreLeftLesson.title}`));
+  await expect(page.getByRole('heading', { name: twoAreLeftLesson.title })).toBeVisible();
 
+  await press(buttonNamed(page, 'Menu'));
   await page.getByRole('link', { name: 'All lessons' }).click();
   await expect(stop(whoTakesOverLesson.title)).toContainText('Done');
   await expect(page.getByText(/^1 of \d+ lessons done$/)).toBeVisible();

@@ -5,6 +5,7 @@
 import { readFile } from 'node:fs/promises';
 import { pathToFileURL } from 'node:url';
 import type { Download, Locator, Page } from '@playwright/test';
+import { trustNobodyLesson } from '#features/workshop/lessons/content/byzantine/trust-nobody.ts';
 import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { whoTakesOverLesson } from '#features/workshop/lessons/content/crashes/who-takes-over.ts';
 import { expectAccessible } from '../helpers/axe.ts';
@@ -40,29 +41,46 @@ test(
   { tag: '@quick' },
   async ({ page }) => {
     const guess = answerTextOf(whoTakesOverLesson, 0, 'wrong');
-    const restart = `Ana: ${actButtonLabel(whoTakesOverLesson, 1)}`;
+    const restart = `Ana: ${actButtonLabel(whoTakesOverLesson, 5)}`;
     await page.setViewportSize(phone);
     await page.goto('/');
     await page.getByRole('link', { name: /^Start here/ }).press('Enter');
+    await expect(page.getByRole('img', { name: /will write pizza/ })).toBeVisible();
+    await pressByKeyboard(buttonNamed(page, 'Menu'));
+    await page.getByRole('link', { name: 'All lessons' }).press('Enter');
+    await page.getByRole('link', { name: whoTakesOverLesson.title }).first().press('Enter');
     await pressByKeyboard(buttonNamed(page, guess));
     await expectLivePicture(page, /Ana: leads/);
     if (isFullSize) await expectAccessible(page);
     await pressByKeyboard(buttonNamed(page, `Ana: ${actButtonLabel(whoTakesOverLesson, 0)}`));
     await jumpToResult(page);
-    await says(page, /leads now, with 3 of 5 votes/);
+    await says(page, 'Ana sent a heartbeat');
     await says(page, lessonQuestionOf(whoTakesOverLesson, 0).why);
     await expect(prediction(page, guess)).toContainText('your answer');
     await pressByKeyboard(buttonNamed(page, 'Next step'));
-    await pressByKeyboard(buttonNamed(page, answerTextOf(whoTakesOverLesson, 1, 'right')));
+    await expectHeld(page, /RequestVote: from \w+ to Ana \(lost\)/);
+    await pressByKeyboard(buttonNamed(page, 'Next step'));
+    await pressByKeyboard(buttonNamed(page, answerTextOf(whoTakesOverLesson, 3, 'right')));
+    await says(page, /counted [34] votes/);
+    if (isFullSize) await expectAccessible(page);
+    await pressByKeyboard(buttonNamed(page, 'Next step'));
+    await says(page, 'sent AppendEntries');
+    await pressByKeyboard(buttonNamed(page, 'Next step'));
+    await pressByKeyboard(buttonNamed(page, answerTextOf(whoTakesOverLesson, 5, 'right')));
     await pressByKeyboard(buttonNamed(page, restart));
     await says(page, /✓ right\s+your answer/);
     await pressByKeyboard(buttonNamed(page, 'Back'));
-    await pressByKeyboard(buttonNamed(page, answerTextOf(whoTakesOverLesson, 1, 'wrong')));
+    await says(page, 'Looking back');
+    await expect(page).toHaveURL(/\/6$/);
+    await pressByKeyboard(buttonNamed(page, 'Menu'));
+    await pressByKeyboard(buttonNamed(page, 'Play this step again'));
+    await pressByKeyboard(buttonNamed(page, answerTextOf(whoTakesOverLesson, 5, 'wrong')));
     await expectLivePicture(page, /Ana: crashed/);
     await pressByKeyboard(buttonNamed(page, restart));
     await pressByKeyboard(buttonNamed(page, 'See the verdict'));
     await says(page, whoTakesOverLesson.verdict);
     if (isFullSize) await expectAccessible(page);
+    await pressByKeyboard(buttonNamed(page, 'Menu'));
     await page.getByRole('link', { name: 'Explore this run' }).press('Enter');
     await expectNodeStatus(page, 'Ana', /follower/);
   },

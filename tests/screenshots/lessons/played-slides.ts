@@ -59,7 +59,7 @@ function slideNameOf({ id }: Lesson, { phase, step }: LessonRun): string | null 
 
 /** The phone is that of the first player who acts in this step. */
 function screenOf(simulation: SimulatedLesson, options: PlayOptions): Omit<PlayedSlide, 'name'> {
-  const { lesson, runner, participants, vote } = simulation;
+  const { lesson, runner, participants } = simulation;
   const run = withScenariosSimulated(lesson, simulation.run);
   const nameOf = options.longNames
     ? (id: MemberId) => present(longNames[run.cast.findIndex((one) => one.id === id)])
@@ -70,7 +70,7 @@ function screenOf(simulation: SimulatedLesson, options: PlayOptions): Omit<Playe
   const view = viewWithNames(withLiveScene(sent, runner.liveScene), nameOf);
   if (!options.phone) return { view: { ...view, own: null }, self: null };
   const player = participants.find(({ act }) => act) ?? present(participants[0]);
-  const answer = ownAnswer(view, { vote, score: null }, null);
+  const answer = ownAnswer(view, { vote: simulation.voteUpTo(run.step), score: null }, null);
   const own = personalViewOf(ownRoleView(lesson, run, player), answer, nameOf);
   return { view: { ...view, own }, self: player.id };
 }

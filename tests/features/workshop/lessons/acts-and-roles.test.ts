@@ -95,20 +95,20 @@ describe('acts', () => {
 
   test('while bots play earlier steps again, the caption asks nothing of people', async () => {
     const simulation = await SimulatedLesson.open(whoTakesOverLesson, 1);
-    playLessonUntil(simulation, ({ step, phase }) => step === 1 && phase === 'watch');
-    simulation.back();
+    playLessonUntil(simulation, ({ step, phase }) => step === 5 && phase === 'watch');
+    simulation.playAgain();
     expect(
       publicLessonView(whoTakesOverLesson, simulation.run, simulation.runner.progress, null)
         .caption,
-    ).toBe('Back to step 2. Bots play the earlier steps again.');
+    ).toBe('Back to step 6. Bots play the earlier steps again.');
   });
 
   test.each(bySuiteSize({ quick: [2], full: [0, 1, 2, 3] }))(
-    'after “Back” in step %i, people act again, and the verdict is the same',
+    'after “Play again” in step %i, people act again, and the verdict is the same',
     async (at) => {
       const simulation = await SimulatedLesson.open(bothSidesLesson, 1);
       playLessonUntil(simulation, ({ step, phase }) => step === at && phase === 'watch');
-      simulation.back();
+      simulation.playAgain();
       advanceLesson(simulation, 15_000);
       expect(simulation.run).toMatchObject({
         step: at,

@@ -45,6 +45,7 @@ import {
   type LastReplicaReport,
   type CollectedLessonReports,
 } from './observed-cluster.ts';
+import { withEndScene } from './scenes/question-scene.ts';
 import { ReportHistory } from './scenes/report-history.ts';
 import { StepScenes } from './scenes/step-scenes.ts';
 import { hasEffect, resultsOfStep, runOutcomeOf } from './step-outcome.ts';
@@ -445,8 +446,11 @@ export class LessonRunner {
         : `The step was skipped while it waited for ${waits}.`;
     const end = { leftOut, at: this.#getInput().now, ...(!effect && { missed }) };
     const { result, reviews } = resultsOfStep(this.#collected(), end);
-    if (!result)
-      return this.#transition(enterLessonStep(lesson, { ...run, reviews }, run.step + 1));
+    if (!result) {
+      const scene = buildLessonScene(this.#collected(), { sentence: '', leftOut });
+      const ended = withEndScene(lesson, { ...run, reviews }, scene);
+      return this.#transition(enterLessonStep(lesson, ended, run.step + 1));
+    }
     const replay = this.#scenes.replay();
     const replayTo = result.isExpected ? run.replayTo : run.step;
     const results = [...run.results, result];

@@ -139,6 +139,13 @@ const runSchema = v.strictObject({
   results: list(resultSchema, stepsMax),
   /** The results of the reviews that are still to come. Only the presenter has them. */
   reviews: v.exactOptional(list(resultSchema, stepsMax)),
+  /** The last picture of each step that has no result, and is followed by a question. */
+  endScenes: v.exactOptional(
+    list(
+      v.strictObject({ step: integerSchema, scene: clusterSceneSchema }),
+      lessonLimits.questionsMax,
+    ),
+  ),
   /** What led to the last result. */
   replay: v.exactOptional(sceneReplaySchema),
 });

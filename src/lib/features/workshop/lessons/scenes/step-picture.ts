@@ -36,7 +36,10 @@ export interface StepPicture {
   readonly harmlessLie?: string;
   /** `false`: evidence judges by a rule that this cluster lacks, so it would show honest replicas as liars. */
   readonly hasConvictions?: false;
-  /** `false`: the ring would tell nothing, and the panels get its room. */
+  /**
+   * `false`: at the result, the ring would tell nothing, and the panels get its room. While the step runs, it stays for
+   * its messages, unless the cluster has an application.
+   */
   readonly hasRing?: false;
   /** `false`: no bubbles for the commands that wait, since the step is about something else. */
   readonly hasWaits?: false;

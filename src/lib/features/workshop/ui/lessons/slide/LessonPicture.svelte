@@ -16,13 +16,14 @@
     /** The id of this screen's person. If it has a seat, the person can compare. */
     readonly self: string | null;
     readonly isSimulated: boolean;
+    readonly isPaused: boolean;
     readonly large: boolean;
     /** Drawn over the ring while a step runs. */
     readonly overlay?: Snippet<[ClusterScene, readonly PlacedSeat[]]> | undefined;
-    /** More buttons at a result. */
+    /** More buttons above it. */
     readonly tools?: Snippet | undefined;
   }
-  const { view, self, isSimulated, large, overlay: traffic, tools }: Props = $props();
+  const { view, self, isSimulated, isPaused, large, overlay: traffic, tools }: Props = $props();
   const { turn, scene, replay } = $derived(view);
   const isHeld = $derived(view.phase === 'result');
 
@@ -34,7 +35,8 @@
   let at = $state(Infinity);
   let isOwnShown = $state(false);
   const moment = $derived(earlier[at]);
-  const shown = $derived(moment?.scene ?? scene);
+  /** An earlier scene has no messages, so it needs a ring only if the result does. */
+  const shown = $derived(moment && scene ? { ...moment.scene, hasRing: scene.hasRing } : scene);
   const own = $derived(isHeld ? shown?.seats.find(({ id }) => id === self) : undefined);
   /** In a walk-through, a player first sees the messages of their own replica. */
   const hasFlow = $derived(Boolean(scene && messageFlowIn(scene)));
@@ -68,6 +70,7 @@
     if (large) return '';
     if (own && isOwnShown) return hasFlow ? 'Your replica’s messages' : 'What your replica knew';
     if (hasFlow) return isSimulated ? 'Simulated: a recording' : 'A recording of this run';
+    if (isPaused && !isHeld) return 'Simulated: paused';
     if (isSimulated) return isHeld ? 'Simulated: the result' : 'Simulated: live';
     return isHeld ? 'Held at the result' : 'Live';
   });
@@ -95,7 +98,7 @@
         My replica’s view
       </button>
     {/if}
-    {#if isHeld}{@render tools?.()}{/if}
+    {@render tools?.()}
     {#if earlier.length > 0 && !large}
       <button class="compact" type="button" onclick={() => (at = 0)}> Show again </button>
     {/if}

@@ -59,8 +59,7 @@ function slideNameOf({ id }: Lesson, { phase, step }: LessonRun): string | null 
 
 /** The phone is that of the first player who acts in this step. */
 function screenOf(simulation: SimulatedLesson, options: PlayOptions): Omit<PlayedSlide, 'name'> {
-  const { lesson, runner, participants } = simulation;
-  const run = withScenariosSimulated(lesson, simulation.run);
+  const { lesson, run, runner, participants } = simulation;
   const nameOf = options.longNames
     ? (id: MemberId) => present(longNames[run.cast.findIndex((one) => one.id === id)])
     : simulation.nameOf;
@@ -78,6 +77,7 @@ function screenOf(simulation: SimulatedLesson, options: PlayOptions): Omit<Playe
 /** Each slide is taken at its first moment, so an instruction before anybody has pressed. */
 export async function playedSlidesOf(lesson: Lesson, options: PlayOptions): Promise<PlayedSlide[]> {
   const simulation = await SimulatedLesson.open(lesson, options.seed, 0, options.people);
+  simulation.runner.run = withScenariosSimulated(lesson, simulation.run);
   const slides: PlayedSlide[] = [];
   const isNew = (run: LessonRun): boolean =>
     ![null, slides.at(-1)?.name].includes(slideNameOf(lesson, run));

@@ -160,8 +160,8 @@ test.each(nonEmpty(plays))(
   '$lesson.title draws the messages that were sent, and no others (seed $seed)',
   async ({ lesson, seed }) => {
     const simulation = await SimulatedLesson.open(lesson, seed);
-    for (const [step, { isReview }] of lesson.steps.entries()) {
-      if (!isReview) continue;
+    const reviews = lesson.steps.flatMap(({ isReview }, step) => (isReview ? step : []));
+    for (const step of nonEmpty(reviews)) {
       const { scene, flow } = goToResult(simulation, step);
       const { title } = present(lesson.steps.slice(0, step).findLast((one) => !one.isReview));
       const { term } = present(simulation.timeline.simulation.summary(1));

@@ -69,7 +69,8 @@ export function availableStepCommands({
     case 'act':
       return [];
     case 'result':
-      return run.item ? [] : ['showAgain', 'playAgain'];
+      if (run.item) return [];
+      return run.replay?.earlier.length === 0 ? ['playAgain'] : ['showAgain', 'playAgain'];
     case 'verdict':
       return run.item && run.item.type !== 'question' ? [] : ['playAgain'];
   }

@@ -79,9 +79,9 @@ export function phaseAfterQuestion(lesson: Lesson, step: number): LessonRun['pha
 
 /** If `run` has just reached the result of a review, that moves from its `reviews` to its `results`. */
 export function withReviewResult(run: LessonRun): LessonRun {
-  const { replay: _replay, reviews: [next, ...reviews] = [], ...rest } = run;
+  const [next, ...reviews] = run.reviews ?? [];
   if (run.phase !== 'result' || next?.step !== run.step) return run;
-  return { ...rest, results: [...run.results, next], reviews };
+  return { ...run, results: [...run.results, next], reviews, replay: { earlier: [], shown: 0 } };
 }
 
 export function enterLessonStep(lesson: Lesson, run: LessonRun, step: number): LessonRun {

@@ -118,7 +118,7 @@
 
   /* A diagram has small labels. It rather makes the page longer. */
   .detailed {
-    --type-min: 0.92em;
+    --type-min: calc(1.15 * var(--scene-type-min, 0.8em));
   }
 
   @container scene (max-width: 24em) {

@@ -12,8 +12,12 @@ import { describeOwnMessages } from './panels/flow-text.ts';
 export const messageFlowIn = ({ panels }: ClusterScene): SceneFlow | undefined =>
   panels.find((panel) => panel.type === 'flow');
 
-/** The messages of the others fade, and a sentence names its own. */
+/** A sentence names its own messages. If it has any in the new phases, those of the others fade. */
 function withOwnMessages(scene: ClusterScene, flow: SceneFlow, place: number): ClusterScene {
+  const takesPart = flow.phases.some(
+    ({ isNew, arrows }) =>
+      isNew && arrows.some(({ from, to, isLost }) => from === place || (to === place && !isLost)),
+  );
   const phases = flow.phases.map((phase) => ({
     ...phase,
     arrows: phase.arrows.map(({ isFaint: _isFaint, ...arrow }) =>
@@ -23,7 +27,9 @@ function withOwnMessages(scene: ClusterScene, flow: SceneFlow, place: number): C
   return {
     ...scene,
     seats: scene.seats.map((seat, i) => ({ ...seat, isMarked: i === place })),
-    panels: scene.panels.map((panel) => (panel === flow ? { ...flow, phases } : panel)),
+    panels: scene.panels.map((panel) =>
+      panel === flow && takesPart ? { ...flow, phases } : panel,
+    ),
     headline: describeOwnMessages(flow, scene.seats, place),
   };
 }

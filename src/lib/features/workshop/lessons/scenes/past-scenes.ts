@@ -9,8 +9,8 @@ import { sceneBeforeQuestion } from './question-scene.ts';
 
 const withoutScene = ({ scene: _scene, ...result }: LessonRecord['results'][number]) => result;
 
-function runWithShownScenes(lesson: Lesson, whole: LessonRun): LessonRun {
-  const { replay, endScenes, reviews: _reviews, ...run } = whole;
+function runWithShownScenes(lesson: Lesson, { reviews: _reviews, ...whole }: LessonRun): LessonRun {
+  const { replay, endScenes, ...run } = whole;
   const asked = isQuestionPhase(run) ? sceneBeforeQuestion(lesson, whole) : undefined;
   const end = endScenes?.find(({ scene }) => scene === asked);
   const held = run.phase === 'result' ? run.results.at(-1) : undefined;

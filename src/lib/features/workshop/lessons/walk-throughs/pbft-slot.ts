@@ -3,7 +3,7 @@ import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
 import type { ObservedCluster, ReportedReplica } from '../lesson.ts';
 import { textCell, type SeatRow } from '../scenes/step-picture.ts';
 import { messagesWith, sendersOf, votesAt, type Transmission } from './transmissions.ts';
-import { quorumRow } from './walk-through.ts';
+import { quorumCountRow } from './walk-through.ts';
 
 export interface SlotRun {
   readonly seats: number;
@@ -38,13 +38,13 @@ const hasProposal = ({ proposals }: SlotRun, one: ReportedReplica): boolean =>
 
 /** P7: the primary sends none. */
 export const preparesRow = (run: SlotRun): SeatRow =>
-  quorumRow('PREPAREs', { needed: byzantineQuorum(run.seats) - 1, of: run.seats - 1 }, (one) =>
+  quorumCountRow('PREPAREs', { needed: byzantineQuorum(run.seats) - 1, of: run.seats - 1 }, (one) =>
     hasProposal(run, one) ? votesAt(run.prepares, one) : null,
   );
 
 /** P9. */
 export const commitsRow = (run: SlotRun): SeatRow =>
-  quorumRow('COMMITs', { needed: byzantineQuorum(run.seats), of: run.seats }, (one) =>
+  quorumCountRow('COMMITs', { needed: byzantineQuorum(run.seats), of: run.seats }, (one) =>
     hasProposal(run, one) ? votesAt(run.commits, one) : null,
   );
 

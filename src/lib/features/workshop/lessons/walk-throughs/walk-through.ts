@@ -96,7 +96,7 @@ export const rolesWith =
  *
  * @param countAt `null` for a replica that does not count them
  */
-export const quorumRow = (
+export const quorumCountRow = (
   what: string,
   { needed, of }: { readonly needed: number; readonly of: number },
   countAt: (one: ReportedReplica) => number | null,

@@ -199,7 +199,7 @@ export const glossary: readonly GlossaryEntry[] = [
     'A view is a numbered period with one leader; a fixed rule says who leads the next view.',
   ),
   glossaryEntry(
-    'VIEW-CHANGE',
+    'VIEW-CHANGE, VIEW-CHANGEs',
     'only-one-saw-it',
     'With VIEW-CHANGE, a replica of PBFT leaves its view, and proves what it has prepared.',
   ),

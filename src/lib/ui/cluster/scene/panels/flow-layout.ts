@@ -42,12 +42,16 @@ function layoutAcross(flow: SceneFlow, seats: readonly SceneSeat[]): FlowLayout 
   };
 }
 
-/** A phone has narrow lanes, so neighbours with equal cells share one. */
+/** A count fits into one lane of a phone, but a long word does not. */
+const laneCellWidthMax = 5.4;
+
+/** Neighbours with equal cells share one, if it is too wide for a lane of a phone. */
 export function mergeEqualCells(cells: readonly (SceneCell | null)[]) {
   const merged: { readonly cell: SceneCell | null; span: number }[] = [];
   for (const cell of cells) {
     const last = merged.at(-1);
-    if (last && isSame(last.cell, cell)) last.span++;
+    const isWide = cell && cellSizeOf(cell).width > laneCellWidthMax;
+    if (last && isWide && isSame(last.cell, cell)) last.span++;
     else merged.push({ cell, span: 1 });
   }
   return merged;
@@ -60,7 +64,8 @@ function layoutDown(flow: SceneFlow, seats: readonly SceneSeat[]): FlowLayout {
       cell ? cellSizeOf(cell).width / (span + Number(i === 0 && flow.hasClient)) : 0,
     ),
   );
-  const lane = 0.2 + Math.max(3.5, smallType * largest(widths));
+  const lane =
+    0.2 + Math.max(3.5, smallType * largest([...widths, ...flow.roles.map(textWidthOf)]));
   const lanes = [5, ...Array.from({ length: seats.length + Number(flow.hasClient) }, () => lane)];
   const times = [
     2.2,

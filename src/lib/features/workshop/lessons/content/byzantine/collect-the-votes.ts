@@ -9,7 +9,7 @@ import {
 import { textCell, valueCell, type SeatRow } from '../../scenes/step-picture.ts';
 import { blockRow } from '../../walk-throughs/hotstuff-block.ts';
 import { messagesWith, votesAt, type Transmission } from '../../walk-throughs/transmissions.ts';
-import { quorumRow, rolesWith, walkThrough } from '../../walk-throughs/walk-through.ts';
+import { quorumCountRow, rolesWith, walkThrough } from '../../walk-throughs/walk-through.ts';
 
 /** The view that decides pizza (Algorithm 2 of the paper). */
 function findView({ seats, transmissions }: ObservedCluster) {
@@ -34,7 +34,10 @@ function findView({ seats, transmissions }: ObservedCluster) {
     { name: 'VOTE', messages: votes('commit') },
     { name: 'DECIDE', messages: fromLeader('DECIDE') },
   ] as const;
-  if (phases.some(({ messages }) => messages.length === 0)) return null;
+  const isComplete = phases.every(({ name, messages }) =>
+    name === 'VOTE' ? votesAt(messages, leader) >= byzantineQuorum(seats) : messages.length > 0,
+  );
+  if (!isComplete) return null;
   return { phases, seats, leader, view, proposal, roleOf: rolesWith(leader, 'leader') };
 }
 type View = NonNullable<ReturnType<typeof findView>>;
@@ -42,7 +45,7 @@ type Phase = View['phases'][number];
 const oneView = walkThrough(findView);
 
 const countRow = ({ seats, leader }: View, { name, messages }: Phase): SeatRow =>
-  quorumRow(
+  quorumCountRow(
     name === 'VOTE' ? 'votes' : 'senders',
     { needed: byzantineQuorum(seats), of: seats },
     (one) => (one === leader ? votesAt(messages, leader) : null),

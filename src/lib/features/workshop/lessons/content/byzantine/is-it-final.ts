@@ -24,7 +24,7 @@ import {
 import { votesHeldBy } from '../../scenes/votes.ts';
 import { blockRow, blockStageCell } from '../../walk-throughs/hotstuff-block.ts';
 import { messagesWith, votesAt, type Transmission } from '../../walk-throughs/transmissions.ts';
-import { quorumRow, rolesWith, walkThrough } from '../../walk-throughs/walk-through.ts';
+import { quorumCountRow, rolesWith, walkThrough } from '../../walk-throughs/walk-through.ts';
 
 /** The block with pizza, and the three that the next views put on it (§5 of the paper). */
 function findChain({ seats, transmissions }: ObservedCluster) {
@@ -74,7 +74,7 @@ const afterBlock = (place: 0 | 1 | 2 | 3) => (run: Chain) => {
     place === 0
       ? valueCell('pizza')
       : textCell(`QC, view ${earlierTerm}: ${signatures} votes`, 'done');
-  const votes = quorumRow('votes', { needed: byzantineQuorum(seats), of: seats }, (one) =>
+  const votes = quorumCountRow('votes', { needed: byzantineQuorum(seats), of: seats }, (one) =>
     one === leader ? votesAt(run.votesBefore(block), one) : null,
   );
   return {
@@ -100,7 +100,7 @@ const locksAboveBlock =
           : null,
     };
     const votes: SeatRow = {
-      label: 'vote for soup instead',
+      label: 'vote for soup',
       cellOf: (one) => {
         if (one.notes.some(({ reason }) => reason === 'locked'))
           return markedCell(textCell('refused', 'fault'));
@@ -119,6 +119,7 @@ const lockSteps: readonly LessonStep[] = [
       given:
         'Now voters ignore their locks. Only {L} commits pizza, and crashes. The leader {A} lies, and proposes soup instead.',
       text: 'Can soup take its place?',
+      situation: { will: { L: 'commit pizza, crash', A: 'propose soup' } },
       answers: [
         'No. Pizza has certificates.',
         'Only with two liars.',
@@ -167,7 +168,7 @@ export const isItFinalLesson: Lesson = {
     belief: 'A certificate is a decision.',
     talk: 'Who knows of a certificate at the moment when it is formed? What if that replica crashes?',
     caveat:
-      'The paper calls both messages GENERIC. The later blocks are empty only because nobody else writes: under load, each view commits one block.',
+      'The paper calls both messages GENERIC. The later blocks are empty only because nobody else writes: under load, each view commits one block. The simulated steps have a crash besides the liar. That is no excuse for a fork: to the others, a slow replica looks the same.',
   },
   commands: pizzaAndSoupCommands,
   steps: [

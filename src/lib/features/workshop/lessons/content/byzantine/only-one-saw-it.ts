@@ -17,7 +17,8 @@ import {
   firstCommittedWrite,
   pizzaAndSoupCommands,
 } from '../../scenes/missing-rule.ts';
-import { textCell, valueCell, type SeatRow } from '../../scenes/step-picture.ts';
+import { textCell, valueCell, type SeatRow, type StepPicture } from '../../scenes/step-picture.ts';
+import { logsTable } from '../../scenes/tables.ts';
 import { commitsRow, findSlotRun, slotFields, slotRow } from '../../walk-throughs/pbft-slot.ts';
 import {
   messagesWith,
@@ -27,7 +28,7 @@ import {
 } from '../../walk-throughs/transmissions.ts';
 import {
   namesOfReplicas,
-  quorumRow,
+  quorumCountRow,
   rolesWith,
   walkThrough,
 } from '../../walk-throughs/walk-through.ts';
@@ -86,6 +87,11 @@ const proofsRow = (viewChanges: readonly Transmission[], { digest }: Transmissio
   },
 });
 
+const firstSlot = (observed: ObservedCluster): StepPicture => ({
+  hasWaits: false,
+  panels: [logsTable(observed, { place: 'slot', rowsMax: 1 })],
+});
+
 const preparedByOne = { protocol: 'pbft', seats: 4, scenario: 'commit-phase' } as const;
 
 const preparedRow: SeatRow = {
@@ -96,7 +102,7 @@ const preparedRow: SeatRow = {
       : textCell('nothing', 'missing'),
 };
 
-const commitCountRow = quorumRow(
+const commitCountRow = quorumCountRow(
   'COMMITs',
   { needed: byzantineQuorum(preparedByOne.seats), of: preparedByOne.seats },
   ({ heldVotes }) => heldVotes[0]?.from.length ?? 0,
@@ -111,6 +117,7 @@ const commitPhaseSteps: readonly LessonStep[] = [
       given:
         'Now nobody waits for COMMIT votes. Only {C} prepares pizza in slot 1, executes it, and crashes.',
       text: 'What can the next view put there?',
+      situation: { will: { C: 'execute pizza, crash' } },
       answers: ['Any command.', 'Only pizza.', 'Nothing, until {C} is back.'],
       right: 0,
       why: 'The new primary hears from three replicas, and none of them has prepared pizza. A quorum of COMMIT votes would prove that one of them has.',
@@ -196,33 +203,38 @@ export const onlyOneSawItLesson: Lesson = {
         roleOf: rolesWith(run.observed.L, 'primary', 'backup'),
         rows: [commitsRow(run), slotRow(run, 'commits')],
       }),
-      result: ({ observed: { L, A, B } }) =>
-        [L, A, B].some(({ committed }) => committed > 0)
-          ? unexpectedOutcome('Others have committed pizza too.')
+      result: ({ commits, observed: { L, A, B, C } }) =>
+        [L, A, B].some(({ committed }) => committed > 0) ||
+        [A, B, C].map((one) => votesAt(commits, one)).join() !== '2,2,3'
+          ? unexpectedOutcome('{C} is not the only replica with three COMMITs.')
           : '{L} cannot receive, and {C} cannot send. Only {C} counted 3 COMMITs for slot 1, and committed pizza. {A} and {B} counted 2 COMMITs: they are prepared, and wait.',
     }),
     {
       title: 'Crash',
-      caption: 'A backup whose command waits too long gives up on the primary.',
-      acts: [roleAct('C', 'Crash', crashAction)],
-      waits: 'the timers to run out',
-      until: ({ A, B, C }) => !isReplicaUp(C) && A.term > 0 && B.term > 0,
-    },
-    {
-      title: 'Heal',
       ask: {
-        given: 'Only {C} knew of the commit. The others will turn to the next primary.',
+        given:
+          '{C} will crash. The others will give up on this view, and turn to the next primary.',
         text: 'What must they report?',
         answers: [
           'What they have committed.',
           'Only that they are alive.',
           'What they have prepared.',
         ],
+        situation: { will: {} },
         right: 2,
         why: 'They have committed nothing. But {C} committed only after a quorum had prepared, and any 2f + 1 VIEW-CHANGEs include an honest member of it.',
       },
+      caption: 'A backup whose command waits too long gives up on the primary.',
+      acts: [roleAct('C', 'Crash', crashAction)],
+      show: firstSlot,
+      waits: 'the timers to run out',
+      until: ({ A, B, C }) => !isReplicaUp(C) && A.term > 0 && B.term > 0,
+    },
+    {
+      title: 'Heal',
       caption: 'A new view needs three replicas.',
       acts: [roleAct('L', 'Heal the links', healAction)],
+      show: () => ({ hasWaits: false }),
       waits: 'a new view',
       until: (observed) => {
         const { L, A, B } = observed;
@@ -243,7 +255,7 @@ export const onlyOneSawItLesson: Lesson = {
         roleOf,
         rows: [
           proofsRow(viewChanges, newView),
-          quorumRow('senders', { needed: byzantineQuorum(seats), of: seats }, (one) =>
+          quorumCountRow('senders', { needed: byzantineQuorum(seats), of: seats }, (one) =>
             one === primary ? votesAt(viewChanges, one) : null,
           ),
         ],
@@ -290,5 +302,5 @@ export const onlyOneSawItLesson: Lesson = {
     ...commitPhaseSteps,
   ],
   verdict:
-    'This is what COMMIT is for: whatever one replica commits, a quorum has prepared. So the next primary learns of it, and must propose it again.',
+    'Thanks to COMMIT, whatever one replica commits, a quorum has prepared. So the next primary learns of it, and must propose it again.',
 };

@@ -75,7 +75,7 @@ export const trustNobodyLesson: Lesson = {
         text: 'Whom does a backup answer?',
         answers: ['Only the primary.', 'All other replicas.', 'The client that asked.'],
         right: 1,
-        why: 'Only by comparing can backups find a lie. The proposal and 2f PREPAREs make a quorum, and two quorums share an honest replica.',
+        why: 'Only by comparing can backups find a lie. With f liars among 3f + 1 replicas, the primary and 2f backups are a quorum. Two quorums share an honest replica.',
       },
       adds: [2],
       settles: true,

@@ -38,7 +38,7 @@ import {
   votesAt,
   type Transmission,
 } from '../../walk-throughs/transmissions.ts';
-import { quorumRow, rolesWith, walkThrough } from '../../walk-throughs/walk-through.ts';
+import { quorumCountRow, rolesWith, walkThrough } from '../../walk-throughs/walk-through.ts';
 
 /** The way of pizza from the client to all logs, and back (§5.3). */
 function findReplication({ L, seats, transmissions }: ObservedCluster) {
@@ -59,7 +59,8 @@ function findReplication({ L, seats, transmissions }: ObservedCluster) {
   });
   const replies = messagesWith(all, { name: 'Reply', from: L, index });
   const news = messagesWith(sent, { commit: index });
-  if (replies.length === 0 || news.length === 0) return null;
+  if (votesAt(responses, L) < majority(seats) || replies.length === 0 || news.length === 0)
+    return null;
   const phases = [
     { name: 'Request', messages: requests },
     { name: 'AppendEntries', messages: appends },
@@ -175,6 +176,7 @@ const logCheckSteps: readonly LessonStep[] = [
       given:
         'Now voters do not check a candidate’s log. {L} commits pizza, and crashes. {D} lacks pizza, and seeks votes.',
       text: 'What happens to pizza?',
+      situation: { will: { L: 'commit pizza, crash', D: 'seek votes' } },
       answers: ['The voters copy it to {D}.', 'It is overwritten.', 'It stays safe.'],
       right: 1,
       why: 'Entries only go from the leader to its followers. So a leader must have every committed entry when it is elected.',
@@ -264,7 +266,7 @@ export const copyAndRepairLesson: Lesson = {
         carries: [textCell(`term ${append.term}`), textCell('success: yes')],
         roleOf: rolesWith(L, 'leader', 'follower'),
         rows: [
-          quorumRow('copies', { needed: majority(seats), of: seats }, (one) =>
+          quorumCountRow('copies', { needed: majority(seats), of: seats }, (one) =>
             one === L ? votesAt(responses, L) : null,
           ),
           copiesRow(index, [...replies, ...appends]),
@@ -297,7 +299,7 @@ export const copyAndRepairLesson: Lesson = {
     },
     {
       title: 'Restart',
-      caption: 'With one more election, the logs will differ in two entries.',
+      caption: 'We force one more election. Its winner will assume that every log equals its own.',
       acts: [
         asSimultaneousAct(
           roleAct(['A', 'B', 'C', 'D'], 'Crash and restart', crashAction, restartAction),

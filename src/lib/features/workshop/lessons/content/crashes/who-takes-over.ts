@@ -21,7 +21,7 @@ import {
 import {
   namesOfReplicas,
   otherMessagesOutcome,
-  quorumRow,
+  quorumCountRow,
   rolesWith,
   walkThrough,
 } from '../../walk-throughs/walk-through.ts';
@@ -97,7 +97,7 @@ const timerRow = (messages: readonly Transmission[]): SeatRow => ({
 });
 
 const votesRow = ({ seats, candidates }: Election, countAt: Election['votesFor']): SeatRow =>
-  quorumRow('votes', { needed: majority(seats), of: seats }, (one) =>
+  quorumCountRow('votes', { needed: majority(seats), of: seats }, (one) =>
     candidates.includes(one) ? countAt(one) : null,
   );
 
@@ -157,6 +157,8 @@ export const whoTakesOverLesson: Lesson = {
         right: 2,
         why: 'A crashed replica sends nothing, and no server watches it. Silence is the only sign.',
       },
+      caption:
+        'The others are followers, each with a timer. The time of one leader is called a term.',
       acts: [roleAct('L', 'Crash', crashAction)],
       waits: 'a new leader',
       until: (observed) =>
@@ -203,7 +205,7 @@ export const whoTakesOverLesson: Lesson = {
           'The oldest replica.',
         ],
         right: 1,
-        why: 'A replica votes once in each term. Any two majorities share a replica, so two candidates cannot both win.',
+        why: 'Any two majorities share a replica, so two candidates cannot both win.',
       },
       adds: [2],
       settles: true,
@@ -244,6 +246,7 @@ export const whoTakesOverLesson: Lesson = {
         given:
           'Each election begins a new term, with a higher number. {L} knows only the old term, and will start again.',
         text: 'What will {L} do?',
+        situation: { will: {} },
         answers: ['Follow the new leader.', 'Take the lead back.', 'Cause a new election.'],
         right: 0,
         why: 'Every message names its term, and the higher term always wins.',

@@ -113,12 +113,12 @@
         </details>
       {/if}
       {#if question}
-        <p class="given"><Explained text={question.given} /></p>
         {#if view.scene}
           <section class="situation" aria-label="Picture of the question">
             <Scene scene={view.scene} />
           </section>
         {/if}
+        <p class="given"><Explained text={question.given} /></p>
         <div class="asked">
           <h2 dir="auto"><Text value={question.text} /></h2>
           {#if room}<Turnout {view} />{/if}

@@ -192,17 +192,17 @@ test('a player’s phone says what its replica sent and received, and lets the o
   ]);
 });
 
-test('[T4] a false receipt draws no arrow from a replica that has sent nothing', async () => {
+test('[T4] a false receipt draws no arrow from a replica that has not sent that message', async () => {
   const simulation = await SimulatedLesson.open(trustNobodyLesson, 1);
   const { runner } = simulation;
   const onReport = runner.onReport.bind(runner);
   runner.onReport = (from, { replica, ...report }) => {
     const recording = (replica?.recording ?? []).map((one) =>
-      one.isSent ? one : { ...one, peers: [...one.peers, 0] },
+      one.isSent ? one : { ...one, peers: [...one.peers, 3] },
     );
     onReport(from, { ...report, replica: replica && { ...replica, recording } });
   };
   const { flow } = goToResult(simulation, 2);
-  const senders = present(flow.phases.at(-1)).arrows.map(({ from }) => from);
-  expect([...new Set(senders)]).toEqual([1, 2, 3]);
+  const senders = present(flow.phases[1]).arrows.map(({ from }) => from);
+  expect([...new Set(senders)]).toEqual([0]);
 });

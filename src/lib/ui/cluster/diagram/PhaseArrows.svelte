@@ -90,6 +90,6 @@
   }
 
   .faint {
-    opacity: 0.22;
+    opacity: 0.33;
   }
 </style>

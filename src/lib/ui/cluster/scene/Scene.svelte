@@ -51,7 +51,7 @@
 
 <div class="scene" role="img" aria-label={describeScene(scene).join(' ')}>
   {#if headline}<p><Text value={headline} /></p>{/if}
-  <div class="parts">
+  <div class="parts" class:detailed={hasFlow}>
     {#if ring}
       <div class="column" style:--across={ring.width} style:--down={ring.height}>
         <Fitted size={ring}>
@@ -72,7 +72,7 @@
       </div>
     {/each}
     {#if upright}
-      <div class="column only-phone" class:detailed={hasFlow} style:--down={1}>
+      <div class="column only-phone" style:--down={1}>
         {#each upright as { panel, context, size }, k (k)}
           <Fitted {size}><Panel {panel} {context} /></Fitted>
         {/each}
@@ -117,7 +117,7 @@
   }
 
   /* A diagram has small labels. It rather makes the page longer. */
-  .detailed {
+  .detailed .only-phone {
     --type-min: calc(1.15 * var(--scene-type-min, 0.8em));
   }
 
@@ -130,6 +130,17 @@
   @container scene (width > 24em) {
     .only-phone {
       display: none;
+    }
+  }
+
+  /* A diagram whose time runs to the right needs more width than a table. */
+  @container scene (max-width: 40em) {
+    .detailed .unless-phone {
+      display: none;
+    }
+
+    .detailed .only-phone {
+      display: flex;
     }
   }
 

@@ -141,7 +141,8 @@ function withPlan(
 }
 
 /** `write pizza` for `Write lunch = pizza`, and `give its share` for `Give your share`. */
-const planOfOrder = (label: string): string =>
+export const planOfOrder = (label: string): string =>
   (label.charAt(0).toLowerCase() + label.slice(1))
     .replace('lunch = ', '')
-    .replaceAll(/\byour\b/g, 'its');
+    .replaceAll(/\byour\b/g, 'its')
+    .replaceAll('yourself', 'itself');

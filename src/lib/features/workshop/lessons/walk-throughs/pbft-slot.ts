@@ -8,6 +8,7 @@ import { quorumCountRow } from './walk-through.ts';
 export interface SlotRun {
   readonly seats: number;
   readonly view: number;
+  readonly primary: ReportedReplica;
   /** PRE-PREPAREs, or the NEW-VIEWs that contain them. */
   readonly proposals: readonly Transmission[];
   /** Those that match the proposal. */
@@ -17,7 +18,7 @@ export interface SlotRun {
 
 /** The votes of `view` for the pizza that L has proposed in view 0; `null` if that view has no such proposal. */
 export function findSlotRun(
-  { L, seats, transmissions }: ObservedCluster,
+  { L, A, B, C, seats, transmissions }: ObservedCluster,
   view: number,
 ): SlotRun | null {
   const all = messagesWith(transmissions(), { index: 1 });
@@ -26,8 +27,10 @@ export function findSlotRun(
   const named = (name: Transmission['name']) =>
     messagesWith(all, { name, term: view, digest: first.digest });
   const proposals = named(view === 0 ? 'PRE-PREPARE' : 'NEW-VIEW');
-  if (proposals.length === 0) return null;
-  return { seats, view, proposals, prepares: named('PREPARE'), commits: named('COMMIT') };
+  const primary = [L, A, B, C][view % seats];
+  if (!primary || !sendersOf(proposals).includes(primary)) return null;
+  const prepares = named('PREPARE').filter(({ from }) => from !== primary);
+  return { seats, view, primary, proposals, prepares, commits: named('COMMIT') };
 }
 
 export const slotFields = ({ view }: SlotRun) =>

@@ -23,6 +23,8 @@ export interface Transmission extends Omit<MessageFields, 'values'> {
   readonly to: ReportedReplica | null;
   readonly values: readonly string[];
   readonly hasArrived: boolean;
+  /** Orders the messages that one replica has received from replicas; -1 for any other message. */
+  readonly arrival: number;
   /** Right after it has sent, or received, the message. */
   readonly senderState: StateAfterMessage | undefined;
   readonly receiverState: StateAfterMessage | undefined;
@@ -50,7 +52,7 @@ export function transmissionsAmong(
         const fields = { ...message, values: message.values.map(valueOf) };
         if (!isSent) {
           const states = { senderState: undefined, receiverState: decoded(state) };
-          return { ...fields, from: null, to: own, hasArrived: true, ...states };
+          return { ...fields, from: null, to: own, hasArrived: true, arrival: -1, ...states };
         }
         const receipt = to?.recording.find(
           (one) => !one.isSent && one.peers.includes(seat) && isSame(one.message, message),
@@ -60,6 +62,7 @@ export function transmissionsAmong(
           from: own,
           to,
           hasArrived: to === null || receipt !== undefined,
+          arrival: to && receipt ? to.recording.indexOf(receipt) : -1,
           senderState: decoded(state),
           receiverState: receipt && decoded(receipt.state),
         };
@@ -90,6 +93,16 @@ export const votesAt = (messages: readonly Transmission[], one: ReportedReplica)
         !isRefusal && ((to === one && hasArrived) || from === one),
     ),
   ).length;
+
+/** A phase of votes for one collector, which acts on the first `needed`. The later ones are drawn faintly. */
+export function votePhase(name: string, messages: readonly Transmission[], needed: number) {
+  const arrived = messagesWith(messages, { hasArrived: true }).toSorted(
+    (a, b) => a.arrival - b.arrival,
+  );
+  const counted = sendersOf(arrived).slice(0, needed);
+  const isAside = ({ from }: Transmission): boolean => !counted.some((one) => one === from);
+  return { name, messages, isAside, count: counted.length };
+}
 
 /** The state of `one` after it has received the first of `messages`, or else sent it. */
 export const stateAfter = (

@@ -15,6 +15,7 @@ import {
 } from '#features/workshop/lessons/lesson-run.ts';
 import type { LessonProgress, LessonRun } from '#features/workshop/lessons/messages.ts';
 import type { PublicLessonView } from '#features/workshop/lessons/public-view.ts';
+import { planOfOrder } from '#features/workshop/lessons/scenes/question-scene.ts';
 import { isSimulatedStep } from '#features/workshop/lessons/simulated-steps.ts';
 
 /** Its texts have mentions in the place of names. */
@@ -77,6 +78,8 @@ function instructionsOf(lesson: Lesson, run: LessonRun): readonly string[] {
     const who = own.some(({ act }) => act.who === 'all')
       ? everybody
       : names(own.map(({ id }) => id));
+    // Nobody has a button in a simulated step.
+    if (isSimulatedStep(lesson, run)) return `${who} will ${planOfOrder(label)}.`;
     return `${who}: ${label.charAt(0).toLowerCase()}${label.slice(1)}.`;
   });
 }

@@ -34,10 +34,6 @@
 <div class="carries">
   <Icon name="letter" size="1.4em" /><b translate="no">{flow.carrier}:</b>
   {#each flow.carries as cell, i (i)}<Cell {cell} />{/each}
-  <span class="key">
-    {#if drawn.some(({ isRefusal }) => isRefusal)}<span>▷ says no</span>{/if}
-    {#if drawn.some(({ isLost }) => isLost)}<span>× lost</span>{/if}
-  </span>
 </div>
 <div
   class={['flow', isAcross ? 'across' : 'down']}
@@ -46,7 +42,10 @@
   style:--lane-count={lanes.length}
   style:max-height="{(1.2 * layout.height).toFixed(1)}em"
 >
-  <span></span>
+  <span class="label key">
+    {#if drawn.some(({ isRefusal }) => isRefusal)}<span>▷ says no</span>{/if}
+    {#if drawn.some(({ isLost }) => isLost)}<span>× lost</span>{/if}
+  </span>
   {#if flow.hasClient}<span class="who">Client</span>{/if}
   {#each seats as seat, place (seat.id)}
     <span class="who">
@@ -87,13 +86,6 @@
     min-height: 1.7em;
     margin-bottom: 0.4em;
     font-size: 0.85em;
-  }
-
-  .key {
-    display: flex;
-    gap: 0.8em;
-    margin-left: auto;
-    color: var(--fail);
   }
 
   .flow {
@@ -157,6 +149,12 @@
 
   .across .label {
     text-align: center;
+  }
+
+  .flow .key {
+    color: var(--fail);
+    text-align: left;
+    white-space: nowrap;
   }
 
   .across .state {

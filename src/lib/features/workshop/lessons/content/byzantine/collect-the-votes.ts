@@ -8,7 +8,12 @@ import {
 } from '../../lesson.ts';
 import { textCell, valueCell, type SeatRow } from '../../scenes/step-picture.ts';
 import { blockRow } from '../../walk-throughs/hotstuff-block.ts';
-import { messagesWith, votesAt, type Transmission } from '../../walk-throughs/transmissions.ts';
+import {
+  messagesWith,
+  votePhase,
+  votesAt,
+  type Transmission,
+} from '../../walk-throughs/transmissions.ts';
 import { quorumCountRow, rolesWith, walkThrough } from '../../walk-throughs/walk-through.ts';
 
 /** The view that decides pizza (Algorithm 2 of the paper). */
@@ -23,19 +28,23 @@ function findView({ seats, transmissions }: ObservedCluster) {
   const fromLeader = (name: Transmission['name']) =>
     messagesWith(all, { name, term: view, from: leader });
   const votes = (phase: Transmission['phase']) =>
-    messagesWith(all, { name: 'VOTE', term: view, to: leader, phase });
+    votePhase(
+      'VOTE',
+      messagesWith(all, { name: 'VOTE', term: view, to: leader, phase }),
+      byzantineQuorum(seats),
+    );
   const phases = [
     { name: 'NEW-VIEW', messages: messagesWith(all, { name: 'NEW-VIEW', term: view, to: leader }) },
     { name: 'PREPARE', messages: fromLeader('PROPOSAL') },
-    { name: 'VOTE', messages: votes('prepare') },
+    votes('prepare'),
     { name: 'PRE-COMMIT', messages: fromLeader('PRE-COMMIT') },
-    { name: 'VOTE', messages: votes('pre-commit') },
+    votes('pre-commit'),
     { name: 'COMMIT', messages: fromLeader('COMMIT') },
-    { name: 'VOTE', messages: votes('commit') },
+    votes('commit'),
     { name: 'DECIDE', messages: fromLeader('DECIDE') },
   ] as const;
-  const isComplete = phases.every(({ name, messages }) =>
-    name === 'VOTE' ? votesAt(messages, leader) >= byzantineQuorum(seats) : messages.length > 0,
+  const isComplete = phases.every((phase) =>
+    'count' in phase ? phase.count >= byzantineQuorum(seats) : phase.messages.length > 0,
   );
   if (!isComplete) return null;
   return { phases, seats, leader, view, proposal, roleOf: rolesWith(leader, 'leader') };
@@ -44,12 +53,13 @@ type View = NonNullable<ReturnType<typeof findView>>;
 type Phase = View['phases'][number];
 const oneView = walkThrough(findView);
 
-const countRow = ({ seats, leader }: View, { name, messages }: Phase): SeatRow =>
-  quorumCountRow(
-    name === 'VOTE' ? 'votes' : 'senders',
-    { needed: byzantineQuorum(seats), of: seats },
-    (one) => (one === leader ? votesAt(messages, leader) : null),
+function countRow({ seats, leader }: View, phase: Phase): SeatRow {
+  const quorum = { needed: byzantineQuorum(seats), of: seats };
+  const count = 'count' in phase ? phase.count : votesAt(phase.messages, leader);
+  return quorumCountRow('count' in phase ? 'votes' : 'senders', quorum, (one) =>
+    one === leader ? count : null,
   );
+}
 
 /** The picture of a phase in which the leader shows the certificate `name`. */
 const certificateShown = (run: View, name: string, { messages }: Phase, votes?: Phase) => ({
@@ -99,13 +109,13 @@ export const collectTheVotesLesson: Lesson = {
         carries: [
           textCell(`view ${run.view}`),
           valueCell('pizza'),
-          textCell(`highest certificate: view ${run.proposal.earlierTerm}`),
+          textCell(`parent: view ${run.proposal.earlierTerm}`),
         ],
         roleOf: run.roleOf,
         rows: [countRow(run, run.phases[0]), blockRow(run.proposal, run.phases[1].messages)],
       }),
       result: ({ leader, view }) =>
-        `View ${view} again, slowly. With NEW-VIEW, each replica named the newest block that has won a vote. ${leader.name} sent PREPARE, which proposes pizza on top of it.`,
+        `View ${view} began with NEW-VIEW. Its senders named the newest block with a quorum of votes. ${leader.name} sent PREPARE, which proposes pizza on top of it.`,
     }),
     oneView.review({
       title: 'Vote',
@@ -126,7 +136,7 @@ export const collectTheVotesLesson: Lesson = {
         rows: [countRow(run, run.phases[2]), blockRow(run.proposal, run.phases[1].messages)],
       }),
       result: ({ leader, phases }) =>
-        `${leader.name} counted ${votesAt(phases[2].messages, leader)} votes, with its own. Any 3 signed votes are a quorum certificate, or QC: a proof that no other block wins this view.`,
+        `${leader.name} counted ${phases[2].count} votes, with its own. Their signatures are a quorum certificate, or QC: a proof that no other block wins this view.`,
     }),
     oneView.review({
       title: 'First QC',

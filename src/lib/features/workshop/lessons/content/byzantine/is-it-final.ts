@@ -23,7 +23,7 @@ import {
 } from '../../scenes/step-picture.ts';
 import { votesHeldBy } from '../../scenes/votes.ts';
 import { blockRow, blockStageCell } from '../../walk-throughs/hotstuff-block.ts';
-import { messagesWith, votesAt, type Transmission } from '../../walk-throughs/transmissions.ts';
+import { messagesWith, votePhase, type Transmission } from '../../walk-throughs/transmissions.ts';
 import { quorumCountRow, rolesWith, walkThrough } from '../../walk-throughs/walk-through.ts';
 
 /** The block with pizza, and the three that the next views put on it (§5 of the paper). */
@@ -43,10 +43,14 @@ function findChain({ seats, transmissions }: ObservedCluster) {
   const blocks = [first, second, third, fourth] as const;
   const proposalsOf = ({ term, from }: Transmission) =>
     messagesWith(all, { name: 'PROPOSAL', term, from });
-  const votesBefore = ({ term }: Transmission) =>
-    messagesWith(all, { name: 'VOTE', term: term - 1 });
+  const votesBefore = ({ term, from }: Transmission) =>
+    votePhase(
+      'VOTE',
+      messagesWith(all, { name: 'VOTE', term: term - 1, to: from }),
+      byzantineQuorum(seats),
+    );
   const phases = blocks.flatMap((block) => [
-    ...(block === first ? [] : [{ name: 'VOTE', messages: votesBefore(block) }]),
+    ...(block === first ? [] : [votesBefore(block)]),
     { name: 'PROPOSAL', messages: proposalsOf(block) },
   ]);
   return { phases, seats, blocks, proposalsOf, votesBefore };
@@ -75,7 +79,7 @@ const afterBlock = (place: 0 | 1 | 2 | 3) => (run: Chain) => {
       ? valueCell('pizza')
       : textCell(`QC, view ${earlierTerm}: ${signatures} votes`, 'done');
   const votes = quorumCountRow('votes', { needed: byzantineQuorum(seats), of: seats }, (one) =>
-    one === leader ? votesAt(run.votesBefore(block), one) : null,
+    one === leader ? run.votesBefore(block).count : null,
   );
   return {
     carries: [textCell(`block of view ${term}`), content],
@@ -92,7 +96,7 @@ const locksAboveBlock =
   (observed: ObservedCluster): StepPicture => {
     const forSoup = votesHeldBy(observed, observed.B).filter(({ value }) => value.includes('soup'));
     const locks: SeatRow = {
-      label: 'was locked on',
+      label: 'voter’s lock',
       cellOf: (one) =>
         !one.isLying &&
         observed.historyOf(one).some(({ replica }) => replica.lock?.value.includes('pizza'))
@@ -185,7 +189,7 @@ export const isItFinalLesson: Lesson = {
       adds: [0],
       show: afterBlock(0),
       result: ({ blocks: [block] }) =>
-        `Again, slowly. As the leader of view ${block.term}, ${block.from?.name} sent a PROPOSAL: a new block, with pizza in it.`,
+        `As the leader of view ${block.term}, ${block.from?.name} sent a PROPOSAL: a new block, with pizza in it.`,
     }),
     chain.review({
       title: 'One QC',
@@ -223,7 +227,7 @@ export const isItFinalLesson: Lesson = {
       recap: 'The chain of HotStuff',
       show: afterBlock(3),
       result: ({ blocks }) =>
-        `${blocks[3].from?.name} sent a PROPOSAL with a third QC: a quorum is locked. The three views follow each other without a gap, so pizza is now committed.`,
+        `${blocks[3].from?.name} sent a PROPOSAL with a third QC: a quorum is locked. Views ${blocks[0].term} to ${blocks[2].term} all have a QC, without a gap, so pizza is now committed.`,
     }),
     ...lockSteps,
   ],

@@ -47,12 +47,11 @@ const firstView = walkThrough(findFirstView);
 
 /** The change to the view in which the others have committed slot 1 (§4.4). */
 function findViewChange(observed: ObservedCluster) {
-  const { L, A, B, C } = observed;
-  const view = A.terms[0] ?? 0;
+  const view = observed.A.terms[0] ?? 0;
   const slot = view > 0 ? findSlotRun(observed, view) : null;
-  const primary = [L, A, B, C][view % observed.seats];
-  const newView = slot?.proposals.find(({ from }) => from === primary);
-  if (!slot || !primary || !newView) return null;
+  const newView = slot?.proposals.find(({ from }) => from === slot.primary);
+  if (!slot || !newView) return null;
+  const { primary } = slot;
   const viewChanges = messagesWith(observed.transmissions(), { name: 'VIEW-CHANGE', term: view });
   const phases = [
     { name: 'VIEW-CHANGE', messages: viewChanges },
@@ -68,7 +67,6 @@ function findViewChange(observed: ObservedCluster) {
   return {
     ...slot,
     phases,
-    primary,
     newView,
     viewChanges,
     roleOf: rolesWith(primary, 'primary', 'backup'),
@@ -102,11 +100,15 @@ const preparedRow: SeatRow = {
       : textCell('nothing', 'missing'),
 };
 
-const commitCountRow = quorumCountRow(
-  'COMMITs',
-  { needed: byzantineQuorum(preparedByOne.seats), of: preparedByOne.seats },
-  ({ heldVotes }) => heldVotes[0]?.from.length ?? 0,
-);
+const commitCountRow: SeatRow = {
+  label: 'COMMITs: 3 needed',
+  cellOf: ({ heldVotes: [commits] }) => {
+    if (!commits) return null;
+    const { from, round } = commits;
+    const state = from.length >= byzantineQuorum(preparedByOne.seats) ? 'done' : 'open';
+    return { ...textCell(`${from.length}`, state), note: `in view ${round}` };
+  },
+};
 
 /** PBFT §4.2: the same view change without the commit phase, and with it. */
 const commitPhaseSteps: readonly LessonStep[] = [

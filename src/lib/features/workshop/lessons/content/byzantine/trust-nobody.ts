@@ -66,7 +66,7 @@ export const trustNobodyLesson: Lesson = {
         rows: [slotRow(run, 'proposals')],
       }),
       result: () =>
-        'Again, slowly. A client asked for pizza. {L} sent PRE-PREPARE to the backups, its followers. It proposes a place in the log: slot 1.',
+        'A client asked for pizza. {L} sent PRE-PREPARE to the backups, its followers. It proposes a place in the log: slot 1.',
     }),
     normalCase.review({
       title: 'Phase 2',
@@ -127,5 +127,5 @@ export const trustNobodyLesson: Lesson = {
     }),
   ],
   verdict:
-    'PRE-PREPARE proposes a slot. PREPARE shows that a quorum got the same proposal. COMMIT shows that a quorum knows this, so no later primary can undo it.',
+    'PRE-PREPARE proposes a slot. The PREPAREs show that a quorum got the same proposal. The COMMITs show that a quorum knows this. No later primary can undo it.',
 };

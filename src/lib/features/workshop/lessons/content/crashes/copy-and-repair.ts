@@ -25,17 +25,19 @@ import {
   pizzaAndSoupCommands,
 } from '../../scenes/missing-rule.ts';
 import {
+  formatLogEntry,
   markedCell,
   textCell,
   valueCell,
   type SeatRow,
   type StepPicture,
 } from '../../scenes/step-picture.ts';
-import { logsTable } from '../../scenes/tables.ts';
+import { seatTable } from '../../scenes/tables.ts';
 import {
   messagesWith,
   stateAfter,
-  votesAt,
+  votePhase,
+  type StateAfterMessage,
   type Transmission,
 } from '../../walk-throughs/transmissions.ts';
 import { quorumCountRow, rolesWith, walkThrough } from '../../walk-throughs/walk-through.ts';
@@ -59,16 +61,16 @@ function findReplication({ L, seats, transmissions }: ObservedCluster) {
   });
   const replies = messagesWith(all, { name: 'Reply', from: L, index });
   const news = messagesWith(sent, { commit: index });
-  if (votesAt(responses, L) < majority(seats) || replies.length === 0 || news.length === 0)
-    return null;
+  const copies = votePhase('Response', responses, majority(seats));
+  if (copies.count < majority(seats) || replies.length === 0 || news.length === 0) return null;
   const phases = [
     { name: 'Request', messages: requests },
     { name: 'AppendEntries', messages: appends },
-    { name: 'Response', messages: responses },
+    copies,
     { name: 'Reply', messages: replies },
     { name: 'AppendEntries', messages: news },
   ];
-  return { phases, L, seats, index, append, appends, responses, replies, news };
+  return { phases, L, seats, index, append, appends, copies, replies, news };
 }
 const replication = walkThrough(findReplication);
 
@@ -96,12 +98,11 @@ function findRepair({ L, leader, transmissions }: ObservedCluster) {
 }
 const repair = walkThrough(findRepair);
 
-const appendFields = ({ term, index, earlierTerm, commit, values }: Transmission) => [
+const appendFields = ({ term, index, earlierTerm, values }: Transmission) => [
   textCell(`term ${term}`),
   textCell(`prevLogIndex ${index}`),
   textCell(`prevLogTerm ${earlierTerm}`),
   values[0] === 'pizza' ? valueCell('pizza') : textCell(`entries: ${values.length}`),
-  textCell(`leaderCommit ${commit}`),
 ];
 
 /** Whether each replica has the entry at `index` after `messages`. */
@@ -114,18 +115,22 @@ const copiesRow = (index: number, messages: readonly Transmission[]): SeatRow =>
   },
 });
 
+function entryCell(log: StateAfterMessage['log'], index: number) {
+  const entry = log.find((one) => one.index === index);
+  if (!entry) return textCell('none', 'missing');
+  return {
+    ...(entry.value ? valueCell(entry.value) : textCell('no-op')),
+    note: `term ${entry.term}`,
+  };
+}
+
 /** The logs at both ends of `append`, after it. The entry that it checks is marked. */
 const logRows = (indexes: readonly number[], append: Transmission): readonly SeatRow[] =>
   indexes.map((index) => ({
     label: `entry ${index}`,
     cellOf(one) {
       const state = stateAfter([append], one);
-      if (!state) return null;
-      const entry = state.log.find((other) => other.index === index);
-      if (!entry) return markedCell(textCell('none', 'missing'), index === append.index);
-      const status = index <= state.committed ? 'done' : 'open';
-      const cell = entry.value ? valueCell(entry.value, status) : textCell('no-op', status);
-      return markedCell({ ...cell, note: `term ${entry.term}` }, index === append.index);
+      return state ? markedCell(entryCell(state.log, index), index === append.index) : null;
     },
   }));
 
@@ -138,10 +143,22 @@ const haveHadLeaders = ({ L, A, B, C, D }: ObservedCluster, count: number): bool
       new Set(one.terms.filter((term) => term > L.term)).size >= count,
   );
 
-const logs = (observed: ObservedCluster): StepPicture => ({
-  hasWaits: false,
-  panels: [logsTable(observed, { place: 'entry', era: 'term', noWrite: 'no-op', mark: ['soup'] })],
-});
+/** The entry of pizza, and the two after it. */
+function logs({ L }: ObservedCluster): StepPicture {
+  const rows = [L.committed, L.committed + 1, L.committed + 2].map((index): SeatRow => ({
+    label: `entry ${index}`,
+    cellOf({ log, indexes, terms }) {
+      const entries = log.map((command, i) => ({
+        index: indexes[i] ?? 0,
+        term: terms[i] ?? 0,
+        value: formatLogEntry(command),
+      }));
+      const cell = entryCell(entries, index);
+      return markedCell(cell, cell.text === 'soup');
+    },
+  }));
+  return { hasWaits: false, panels: [seatTable('Logs', rows)] };
+}
 
 const staleCandidate = { protocol: 'raft', seats: 5, scenario: 'stale-candidate' } as const;
 
@@ -161,7 +178,10 @@ const votesAboveLogs =
       label: 'vote for {D}',
       cellOf: (one) => {
         if (hasReportedEvent(one, 'voteRefused')) return markedCell(textCell('refused', 'fault'));
-        return voters.map(memberMentionOf).includes(one.name) ? textCell('yes') : null;
+        const isCandidate = one === D && hasReportedEvent(D, 'preVoteStarted');
+        return isCandidate || voters.map(memberMentionOf).includes(one.name)
+          ? textCell('yes')
+          : null;
       },
     };
     return causesAboveFirstWrite(observed, title, [before, votes], 'log now');
@@ -239,12 +259,12 @@ export const copyAndRepairLesson: Lesson = {
       title: 'Copy',
       adds: [0, 1],
       show: ({ L, index, append, appends }) => ({
-        carries: appendFields(append),
+        carries: [...appendFields(append), textCell(`leaderCommit ${append.commit}`)],
         roleOf: rolesWith(L, 'leader', 'follower'),
         rows: [copiesRow(index, appends)],
       }),
       result: () =>
-        'Again, slowly. The leader added pizza to its log. Then {L} sent AppendEntries, with pizza, and with the index and term of the entry before it.',
+        'The leader added pizza to its log. Then {L} sent AppendEntries, with pizza, and with the index and term of the entry before it.',
     }),
     replication.review({
       title: 'Count',
@@ -262,30 +282,30 @@ export const copyAndRepairLesson: Lesson = {
       adds: [2, 3],
       carrier: 2,
       settles: true,
-      show: ({ L, seats, index, append, appends, responses, replies }) => ({
+      show: ({ L, seats, index, append, appends, copies, replies }) => ({
         carries: [textCell(`term ${append.term}`), textCell('success: yes')],
         roleOf: rolesWith(L, 'leader', 'follower'),
         rows: [
           quorumCountRow('copies', { needed: majority(seats), of: seats }, (one) =>
-            one === L ? votesAt(responses, L) : null,
+            one === L ? copies.count : null,
           ),
           copiesRow(index, [...replies, ...appends]),
         ],
       }),
-      result: ({ L, responses }) =>
-        `{L} counted ${votesAt(responses, L)} copies, with its own. At the third, a majority, it committed pizza and replied. The followers do not know that yet.`,
+      result: ({ copies }) =>
+        `{L} counted ${copies.count} copies, with its own: a majority. Without waiting for more, it committed pizza and replied. The followers do not know that yet.`,
     }),
     replication.review({
       title: 'Tell',
       adds: [4],
       recap: 'A write in Raft',
       show: ({ L, index, news }) => ({
-        carries: news.slice(0, 1).flatMap(appendFields),
+        carries: [...news.slice(0, 1).flatMap(appendFields), textCell(`leaderCommit ${index}`)],
         roleOf: rolesWith(L, 'leader', 'follower'),
         rows: [copiesRow(index, news)],
       }),
       result: ({ index }) =>
-        `Raft needs no other kind of message for that. {L} sent AppendEntries again, now with leaderCommit ${index}. So the followers committed pizza too.`,
+        `Raft has no message called “commit”. {L} sent AppendEntries again, now with leaderCommit ${index}. So the followers committed pizza too.`,
     }),
     {
       title: 'Cut off',
@@ -310,7 +330,7 @@ export const copyAndRepairLesson: Lesson = {
       until: (observed) => hasNewLeader(observed) && haveHadLeaders(observed, 2),
       result: ({ L }) =>
         countWordInLog(L, 'soup') > 0
-          ? '{L} is cut off, and only its log has soup. In that place, the others have a no-op from a later term.'
+          ? '{L} is cut off, so it could not commit its soup. In that place, the others have a no-op from a later term.'
           : unexpectedOutcome('Soup did not reach the log of {L}.'),
     },
     {
@@ -332,7 +352,7 @@ export const copyAndRepairLesson: Lesson = {
         rows: logRows(indexes, check),
       }),
       result: ({ leader, check }) =>
-        `Again, slowly. ${leader.name} sent AppendEntries, which names the entry before the new ones: entry ${check.index} of term ${check.earlierTerm}. {L} has no such entry, so {L} refused.`,
+        `${leader.name} sent AppendEntries. Even as a heartbeat, it names an entry that the follower must have: entry ${check.index} of term ${check.earlierTerm}. {L} has no such entry, so {L} refused.`,
     }),
     repair.review({
       title: 'Repair',
@@ -352,7 +372,7 @@ export const copyAndRepairLesson: Lesson = {
         rows: logRows(indexes, retry),
       }),
       result: ({ leader, retry }) =>
-        `${leader.name} sent AppendEntries from further back. Entry ${retry.index} matched. So {L} dropped its uncommitted entry after that, and took the leader’s entries.`,
+        `${leader.name} sent AppendEntries from further back. Entry ${retry.index} matched, so the logs agree up to there. {L} replaced the rest with the leader’s entries.`,
     }),
     ...logCheckSteps,
   ],

@@ -27,7 +27,7 @@ import {
 } from '../../walk-throughs/walk-through.ts';
 
 /** The last heartbeats of L, and the election that has made the next leader (§5.2). */
-function findElection({ L, all, leader, seats, transmissions }: ObservedCluster) {
+function findElection({ L, leader, seats, transmissions }: ObservedCluster) {
   if (!leader || leader === L) return null;
   const messages = transmissions();
   const { term } = leader;
@@ -39,7 +39,7 @@ function findElection({ L, all, leader, seats, transmissions }: ObservedCluster)
   const requests = messagesWith(messages, { name: 'RequestVote', term });
   const responses = messagesWith(messages, { name: 'RequestVoteResponse', term });
   const [request] = messagesWith(requests, { from: leader });
-  if (!request || heartbeats.length === 0) return null;
+  if (!request || !heartbeats.some(({ to, hasArrived }) => hasArrived && to !== L)) return null;
   const appends = messagesWith(messages, {
     name: 'AppendEntries',
     from: leader,
@@ -52,7 +52,10 @@ function findElection({ L, all, leader, seats, transmissions }: ObservedCluster)
       ? one
       : messagesWith(responses, { from: one, isRefusal: false })[0]?.to;
   const votesFor = (one: ReportedReplica): number =>
-    all.filter((voter) => voteOf(voter) === one).length;
+    new Set([
+      one,
+      ...sendersOf(messagesWith(responses, { to: one, hasArrived: true, isRefusal: false })),
+    ]).size;
   const phases = [
     { name: 'Heartbeat', messages: heartbeats },
     {
@@ -174,7 +177,7 @@ export const whoTakesOverLesson: Lesson = {
         rows: [termRow(heartbeats), timerRow(heartbeats)],
       }),
       result: ({ L }) =>
-        `Again, slowly. As the leader of term ${L.term}, {L} sent a heartbeat every second. It reset each follower’s timer. The crash ended that.`,
+        `Before the crash, in term ${L.term}, {L} sent a heartbeat every second. It reset each follower’s timer. Then came silence.`,
     }),
     election.review({
       title: 'Ask',
@@ -188,11 +191,8 @@ export const whoTakesOverLesson: Lesson = {
         roleOf: (one) => roleInElection(run, one),
         rows: [termRow(run.requests), votesRow(run, () => 1)],
       }),
-      result: ({ leader, term, candidates }) => {
-        const rivals = candidates.filter((one) => one !== leader);
-        const more = rivals.length > 0 ? ` So did ${namesOfReplicas(rivals)}.` : '';
-        return `Timers are set randomly, and that of ${leader.name} ran out. As a candidate for the new term ${term}, ${leader.name} sent RequestVote and voted for itself.${more}`;
-      },
+      result: ({ L, term, candidates }) =>
+        `Timers are set randomly. A follower whose timer runs out becomes a candidate, and votes for itself. ${term > L.term + 1 ? 'After a failed election,' : 'So'} ${namesOfReplicas(candidates)} sent RequestVote, for the new term ${term}.`,
     }),
     election.review({
       title: 'Votes',

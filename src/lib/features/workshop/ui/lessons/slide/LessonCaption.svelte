@@ -68,7 +68,7 @@
         {progress.isSlow && (room?.isPresenter ?? true)
             ? `${room ? '“Play again” tries' : 'In the menu, you can try'} again, and “Skip” ends the wait.`
             : ''}
-        {isOver && own && room && !room.isPresenter
+        {isOver && !view.isUnexpected && own && room && !room.isPresenter
             ? `${room.presenterName} will start the next step.`
             : ''}"
         />

@@ -117,6 +117,8 @@
     gap: 0.2em;
     min-height: 0;
     padding: 0 var(--edge) var(--s2);
+    /* The box of a label at the edge of a ring is wider than its words. */
+    overflow-x: clip;
   }
 
   .heading {

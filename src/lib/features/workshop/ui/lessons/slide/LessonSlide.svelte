@@ -180,6 +180,7 @@
     gap: 0.2em;
     width: 100%;
     padding: 0 var(--edge) 0.4em;
+    overflow-x: clip;
     font-size: 1em;
     line-height: 1.25;
   }

@@ -49,6 +49,7 @@
     width: min(100%, 70em);
     margin: 0 auto;
     padding: 0.6em var(--edge);
+    overflow-x: clip;
   }
 
   .large {

@@ -93,7 +93,7 @@ test('half a wall still draws the lie of a convicted replica', () => {
     arrows: [{ from: 0, to: 1, cell: valueCell('soup') }],
     panels: [{ ...seatTable('', []), rows: [] }],
   };
-  expect(render(Scene, { props: { scene, isBrief: true } }).body).toMatch(/class="arrow[^"]* lie/);
+  expect(render(Scene, { props: { scene } }).body).toMatch(/class="arrow[^"]* lie/);
 });
 
 test.each(['raft', 'pbft'] as const)(

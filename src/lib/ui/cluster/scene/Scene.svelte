@@ -15,7 +15,7 @@
   interface Props {
     /** With names. */
     readonly scene: ClusterScene;
-    /** For half of a wall: a scene with panels leaves out its ring, or the panels if the ring draws a proven lie. */
+    /** For half of a wall: a scene with panels leaves out its ring. */
     readonly isBrief?: boolean;
     /** Drawn over the ring, in the box of its seats. */
     readonly overlay?: Snippet<[seats: readonly PlacedSeat[]]> | undefined;
@@ -23,11 +23,7 @@
   const { scene, isBrief = false, overlay }: Props = $props();
   /** Beside a ring, the panels get larger type: they have the result. */
   const panelWeight = 1.3;
-  const { seats, headline } = $derived(scene);
-  const drawsLie = $derived(
-    scene.hasRing && scene.arrows.some(({ from }) => seats[from]?.liar === 'convicted'),
-  );
-  const panels = $derived(isBrief && drawsLie ? [] : scene.panels);
+  const { seats, panels, headline } = $derived(scene);
   /** The bubbles stand under the first table, or else on the ring. */
   const factsAt = $derived(panels.findIndex(({ type }) => type === 'table'));
   const hasRing = $derived(scene.hasRing && seats.length > 0 && !(isBrief && panels.length > 0));

@@ -27,6 +27,8 @@
   const { scene, layout, hasFacts, overlay }: Props = $props();
   const { distance, eraLabel, areSidesPlanned = false } = $derived(scene);
   const { seats, sides } = $derived(layout);
+  /** Stretching would move the arrows under the labels that were placed around them. */
+  const hasArrows = $derived(scene.arrows.length > 0);
 </script>
 
 <div
@@ -35,7 +37,8 @@
   style:--disc="{discDiameter}em"
   style:--label="{labelWidthMax}em"
   style:--status="{statusWidthMax}em"
-  style:max-height="{1.3 * layout.height}em"
+  style:max-height="{(hasArrows ? 1 : 1.3) * layout.height}em"
+  style:max-width={hasArrows ? `${layout.width}em` : undefined}
 >
   {#each sides.length > 1 ? sides : [] as { left, width }, i (i)}
     {@const next = sides[i + 1]}
@@ -90,6 +93,8 @@
 
     position: relative;
     flex: 1;
+    width: 100%;
+    margin-inline: auto;
   }
 
   .split {

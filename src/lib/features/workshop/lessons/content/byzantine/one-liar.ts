@@ -54,7 +54,6 @@ export const oneLiarLesson: Lesson = {
       waits: 'the price to be committed',
       until: ({ A, B, C, D }) => [A, C, D].every(hasPrice) && B.committed >= A.committed,
       settles: true,
-      recap: 'Raft believes',
       result: ({ B }) =>
         isFooled(B)
           ? '{A}, {C} and {D} have committed price = 10. In the same place, the honest {B} has committed “winner = cheater”, which no client sent.'

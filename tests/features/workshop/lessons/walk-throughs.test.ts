@@ -3,10 +3,17 @@
  * play of the same script, and shares no code with the recorder.
  */
 import { render } from 'svelte/server';
+import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import { trustNobodyLesson } from '#features/workshop/lessons/content/byzantine/trust-nobody.ts';
 import { lessons } from '#features/workshop/lessons/content/index.ts';
 import { lessonClusterOf } from '#features/workshop/lessons/lesson-run.ts';
+import { LessonStringTable } from '#features/workshop/lessons/replica-report.ts';
+import { MessageRecorder } from '#features/workshop/lessons/walk-throughs/message-recorder.ts';
+import {
+  messageRecordingSchema,
+  recordingLimits,
+} from '#features/workshop/lessons/walk-throughs/recorded-message.ts';
 import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { SceneFlow } from '#runtime/hall/cluster-scene.ts';
@@ -205,4 +212,27 @@ test('[T4] a false receipt draws no arrow from a replica that has not sent that 
   const { flow } = goToResult(simulation, 2);
   const senders = present(flow.phases[1]).arrows.map(({ from }) => from);
   expect([...new Set(senders)]).toEqual([0]);
+});
+
+test('[T5] a flood of messages with huge numbers leaves their receiver a valid recording', async () => {
+  const { run, timeline } = await SimulatedLesson.open(trustNobodyLesson, 1);
+  const seats = run.cast.map(({ id }) => id);
+  const recorder = new MessageRecorder('pbft', seats, new LessonStringTable(trustNobodyLesson));
+  const summary = present(timeline.simulation.summary(0));
+  const step = {
+    replica: present(seats[0]),
+    incarnation: 1,
+    at: 0,
+    lamport: 0,
+    clock: [],
+    effects: [],
+  };
+  for (let number = 1; number <= 200; number++) {
+    const { message } = signed('PREPARE', { view: 2 ** 40, n: number, digest: 'f'.repeat(64) });
+    const cause = { type: 'receive', from: present(seats[1]), message } as const;
+    recorder.add({ event: { ...step, number, cause }, summary });
+  }
+  expect(v.parse(messageRecordingSchema, recorder.recording)).toHaveLength(
+    recordingLimits.messagesMax,
+  );
 });

@@ -61,6 +61,8 @@ const repeatMs = 2_000;
 const idleTickMs = 1_000;
 /** A member gets the whole workshop at most this often, in ms: a small report must not cause a large answer each time. */
 const workshopPauseMs = 1_000;
+/** A report with many recorded messages delays the next one, so that a flooded replica stays within its rate (T5). */
+const reportCharactersPerTick = 12_000;
 
 const noWorkshop: Workshop = {
   run: null,
@@ -435,7 +437,9 @@ export class RoomLessons implements LessonActions {
     const { id, isSecret } = this.#handle.session;
     const message = { type: 'lessonReport', version: this.#version, report } as const;
     if (presenter === id) return this.controller?.onReport(id, report);
-    if (!this.#isDue(message)) return;
+    const { text, at } = this.#lastSent;
+    const pauseMs = tickMs * Math.floor(text.length / reportCharactersPerTick);
+    if (this.#tickedAt - at < pauseMs || !this.#isDue(message)) return;
     const sent = isSecret && report.replica ? this.#cipher.sealReport(presenter, report) : report;
     if (sent) lessonChannelOf(this.#handle.session).send(presenter, { ...message, report: sent });
   }

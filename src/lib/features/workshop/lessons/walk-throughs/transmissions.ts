@@ -49,6 +49,8 @@ export function transmissionsAmong(
       peers.flatMap((peer): Transmission | [] => {
         const to = peer === null ? null : seats[peer];
         if (to === undefined || (!isSent && to !== null)) return [];
+        const isWithClient = message.name === (isSent ? 'Reply' : 'Request');
+        if (isWithClient !== (to === null)) return [];
         const fields = { ...message, values: message.values.map(valueOf) };
         if (!isSent) {
           const states = { senderState: undefined, receiverState: decoded(state) };

@@ -269,7 +269,7 @@ export const copyAndRepairLesson: Lesson = {
     replication.review({
       title: 'Count',
       ask: {
-        given: 'Each follower stores the entry on its disk, and responds.',
+        given: 'Each follower stores the entry on its disk, and responds to AppendEntries.',
         text: 'When may the leader commit?',
         answers: [
           'When three logs have it.',
@@ -377,5 +377,5 @@ export const copyAndRepairLesson: Lesson = {
     ...logCheckSteps,
   ],
   verdict:
-    'The leader commits its entry once a majority has it. A follower checks the entry before, and the leader goes back until their logs match.',
+    'AppendEntries copies the leader’s new entry, and a majority commits it. A follower checks the entry before. The leader goes back until their logs match.',
 };

@@ -87,7 +87,7 @@ test.each([
   expect(render(Scene, { props: { scene } }).body.match(/cell done/g) ?? []).toHaveLength(ticks);
 });
 
-test('half a wall still draws the lie of a convicted replica', () => {
+test('the arrow of a convicted replica is drawn as a lie', () => {
   const scene = {
     ...sceneWith(3, (place) => (place === 0 ? { liar: 'convicted' } : {})),
     arrows: [{ from: 0, to: 1, cell: valueCell('soup') }],

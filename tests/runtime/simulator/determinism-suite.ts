@@ -5,7 +5,7 @@ import { TraceDigest } from '#runtime/simulator/trace-text.ts';
 import { raftHarness } from './fixtures.ts';
 
 /** The digest of the whole trace of seed 7. It changes only with the protocol, the host and the swarm. */
-const pinned = 'ff5584403242173c7db9bae3655147f51e3fe33f38dc0bf32dc2e28b13c0e21b';
+const pinned = '732ad2d2ce6b5f61f7f07327417bfc79cf1887d994ff0cd008a7a959e1edaf37';
 
 function traceDigestOfSeed(seed: number): string {
   const digest = new TraceDigest();

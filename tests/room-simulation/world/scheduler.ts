@@ -46,11 +46,12 @@ export class VirtualScheduler {
     const { setImmediate } = globalThis;
     // fake-indexeddb has no option for its scheduler: it looks up this global for each step.
     Object.assign(globalThis, { setImmediate: (step: () => void) => this.after(diskStepMs, step) });
-    process.on('unhandledRejection', this.noteError);
+    // An error in a microtask is no rejection.
+    process.on('unhandledRejection', this.noteError).on('uncaughtException', this.noteError);
     try {
       return await story();
     } finally {
-      process.off('unhandledRejection', this.noteError);
+      process.off('unhandledRejection', this.noteError).off('uncaughtException', this.noteError);
       Object.assign(globalThis, { setImmediate });
     }
   }

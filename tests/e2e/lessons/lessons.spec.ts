@@ -270,25 +270,20 @@ test(
   },
 );
 
-test(
-  'a wall draws the messages that real workers have sent, and a phone its own',
-  { tag: '@tabs' },
-  async ({ context }) => {
-    const { tabs } = await openLobby(context, 2);
-    const wall = tabAt(tabs, 0).page;
-    const ben = tabAt(tabs, 1).page;
-    await ben.setViewportSize(phone);
-    await beScreen(wall);
-    await pressInSlideMenu(wall, 'Lessons');
-    await press(wall.getByRole('button', { name: trustNobodyLesson.title }));
-    await tap(ben, actButtonLabel(trustNobodyLesson, 0));
-    await expectHeld(ben, /You sent PRE-PREPARE to Bot \d, Bot \d and Bot \d\./);
-    await pressNext(wall, 'Next step');
-    await vote(ben, answerTextOf(trustNobodyLesson, 2, 'right'));
-    await pressNext(wall, 'Go on');
-    await expectHeld(wall, / PREPARE:( from Bot \d to Ben, Bot \d and Bot \d[;.]){3}/);
-    await expectHeld(ben, /^You received PREPARE from Bot \d, Bot \d and Bot \d\./);
-    await expectReadableWall(wall);
-    await expectAccessible(ben);
-  },
-);
+test('a walk-through draws what real workers have sent, first for the player’s own replica', async ({
+  context,
+}) => {
+  const { page } = tabAt((await openLobby(context, 1)).tabs, 0);
+  await tap(page, 'Lessons');
+  await press(page.getByRole('button', { name: trustNobodyLesson.title }));
+  await page.setViewportSize(phone);
+  await tap(page, actButtonLabel(trustNobodyLesson, 0));
+  await expectHeld(page, /You sent PRE-PREPARE to Bot \d, Bot \d and Bot \d\./);
+  await pressNext(page, 'Next step');
+  await vote(page, answerTextOf(trustNobodyLesson, 2, 'right'));
+  await pressNext(page, 'Go on');
+  await expectHeld(page, /^You received PREPARE from Bot \d, Bot \d and Bot \d\./);
+  await expectAccessible(page);
+  await tap(page, 'My replica’s view');
+  await expectHeld(page, /^(?!You).* PREPARE:( from Bot \d to Ana, Bot \d and Bot \d[;.]){3}/);
+});

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { lessons } from '#features/workshop/lessons/content/index.ts';
 import { hasSecretCards } from '#features/workshop/lessons/lesson-run.ts';
-import { bySuiteSize } from '../../setup/suite-size.ts';
+import { bySuiteSize, isFullSize } from '../../setup/suite-size.ts';
 import { describeLecturePlan, lectureCommandOf, lecturePlanOf } from '../lectures/lecture-plan.ts';
 import { playLecture } from '../lectures/lecture.ts';
 
@@ -40,22 +40,24 @@ test.each(bySuiteSize({ quick: [{ lesson: 'trust-nobody', people: 3 }], full: wa
   },
 );
 
-test('whose-log strikes out a lost operation that comes back to its old place', async () => {
-  const plan = lecturePlanOf({ lesson: 'whose-log', seed: 31_803_270, people: 3 });
-  expect((await playLecture(plan)).failure).toBeNull();
-});
+if (isFullSize) {
+  test('whose-log strikes out a lost operation that comes back to its old place', async () => {
+    const plan = lecturePlanOf({ lesson: 'whose-log', seed: 31_803_270, people: 3 });
+    expect((await playLecture(plan)).failure).toBeNull();
+  });
 
-// Other lessons begin the step again.
-test.each(lessons.filter(hasSecretCards))(
-  '$id has true pictures although the lecturer reloads in its last step',
-  async ({ id, steps }) => {
-    const end = { step: steps.length - 1, afterMs: 0 };
-    const { failure } = await playLecture({
-      ...lecturePlanOf({ lesson: id, seed: 1, people: 5 }),
-      isLecturerWall: true,
-      reload: { ...end, phase: 'watch', who: 'the lecturer' },
-      leave: { ...end, phase: 'verdict', how: 'goodbye' },
-    });
-    expect(failure).toBeNull();
-  },
-);
+  // Other lessons begin the step again.
+  test.each(lessons.filter(hasSecretCards))(
+    '$id has true pictures although the lecturer reloads in its last step',
+    async ({ id, steps }) => {
+      const end = { step: steps.length - 1, afterMs: 0 };
+      const { failure } = await playLecture({
+        ...lecturePlanOf({ lesson: id, seed: 1, people: 5 }),
+        isLecturerWall: true,
+        reload: { ...end, phase: 'watch', who: 'the lecturer' },
+        leave: { ...end, phase: 'verdict', how: 'goodbye' },
+      });
+      expect(failure).toBeNull();
+    },
+  );
+}

@@ -13,6 +13,7 @@ import { MessageRecorder } from '#features/workshop/lessons/walk-throughs/messag
 import {
   messageRecordingSchema,
   recordingLimits,
+  type MessageRecording,
 } from '#features/workshop/lessons/walk-throughs/recorded-message.ts';
 import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';
 import { protocolNamed } from '#protocols/registry.ts';
@@ -199,19 +200,30 @@ test('a player’s phone says what its replica sent and received, and lets the o
   ]);
 });
 
-test('[T4] a false receipt draws no arrow from a replica that has not sent that message', async () => {
+/** Up to PBFT's PREPARE: by phase, the seats at which arrows begin if the reports also have what `invent` gives. */
+async function sendersWith(
+  invent: (receipt: MessageRecording[number]) => MessageRecording[number],
+) {
   const simulation = await SimulatedLesson.open(trustNobodyLesson, 1);
   const { runner } = simulation;
   const onReport = runner.onReport.bind(runner);
   runner.onReport = (from, { replica, ...report }) => {
-    const recording = (replica?.recording ?? []).map((one) =>
-      one.isSent ? one : { ...one, peers: [...one.peers, 3] },
+    const recording = (replica?.recording ?? []).flatMap((one) =>
+      one.isSent ? one : [one, invent(one)],
     );
     onReport(from, { ...report, replica: replica && { ...replica, recording } });
   };
   const { flow } = goToResult(simulation, 2);
-  const senders = present(flow.phases[1]).arrows.map(({ from }) => from);
-  expect([...new Set(senders)]).toEqual([0]);
+  return flow.phases.map(({ arrows }) => [...new Set(arrows.map(({ from }) => from))]);
+}
+
+test('[T4] a false receipt draws no arrow from a replica that has not sent that message', async () => {
+  expect(await sendersWith((one) => ({ ...one, peers: [3] }))).toEqual([[null], [0], [1, 2, 3]]);
+});
+
+test('[T4] a PREPARE that the primary claims to have sent is not drawn', async () => {
+  const senders = await sendersWith((one) => ({ ...one, isSent: one.message.name === 'PREPARE' }));
+  expect(senders.at(-1)).toEqual([1, 2, 3]);
 });
 
 test('[T5] a flood of messages with huge numbers leaves their receiver a valid recording', async () => {

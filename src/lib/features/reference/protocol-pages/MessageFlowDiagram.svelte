@@ -4,6 +4,7 @@
   import { messageCountsIn, describeFlowStep, type FlowLane } from './message-flow-text.ts';
   import { watchWidth } from '#ui/base/kit/watch-width.ts';
   import Text from '#ui/base/translation/Text.svelte';
+  import { messageNameParts } from '#ui/cluster/diagram/message-name.ts';
   import PhaseArrows from '#ui/cluster/diagram/PhaseArrows.svelte';
 
   /** A lane for each party, and an arrow for each message. Time runs to the right if all steps fit, else downwards. */
@@ -14,9 +15,6 @@
   const letterPx = 7.5;
   const stepPx = (step: FlowStep): number =>
     Math.max(72, 16 + letterPx * Math.max(...messageCountsIn(step).map(({ name }) => name.length)));
-
-  /** A line may break between the words of `AppendEntries`. */
-  const wordsOf = (name: string): string[] => name.split(/(?<=[a-z])(?=[A-Z])/);
 
   let width = $state(0);
   const isAcross = $derived(flow.steps.reduce((sum, step) => sum + stepPx(step), namesPx) <= width);
@@ -62,7 +60,7 @@
           {#each messageCountsIn(step) as { name, count } (name)}
             <span translate="no">
               <strong>
-                {#each wordsOf(name) as word, k (k)}<wbr />{word}{/each}
+                {#each messageNameParts(name) as word, k (k)}<wbr />{word}{/each}
               </strong> <span class="soft">×{count}</span>
             </span>
           {/each}

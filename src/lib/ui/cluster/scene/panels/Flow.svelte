@@ -2,6 +2,7 @@
   import type { SceneFlow } from '#runtime/hall/cluster-scene.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
+  import { messageNameParts } from '#ui/cluster/diagram/message-name.ts';
   import PhaseArrows from '#ui/cluster/diagram/PhaseArrows.svelte';
   import Cell from '../Cell.svelte';
   import SceneSeatName from '../SceneSeatName.svelte';
@@ -27,8 +28,6 @@
     ),
   );
   const drawn = $derived(flow.phases.flatMap(({ arrows }) => arrows));
-  /** A line may break between the words of `AppendEntries`. */
-  const wordsOf = (name: string): string[] => name.split(/(?<=[a-z])(?=[A-Z])/);
 </script>
 
 <div class="carries">
@@ -55,7 +54,7 @@
   {#each phases as { name, isNew, arrows }, i (i)}
     <span class="label" class:new={isNew} translate="no">
       <b>
-        {#each wordsOf(name) as word, k (k)}{word}<wbr />{/each}
+        {#each messageNameParts(name) as word, k (k)}{word}<wbr />{/each}
       </b>
     </span>
     <div class="arrows" class:new={isNew} class:begun={name !== ''}>

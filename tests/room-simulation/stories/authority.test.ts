@@ -128,7 +128,7 @@ test('[T1] without facilitators the cluster runs on, nobody leads it, and people
     const mayMove = ({ view }: Person) => view?.header.facilitation.mayMove;
     await expectOnScreens(room, [ben, cleo], mayMove, true);
     for (const { header } of [viewOf(ben), viewOf(cleo)]) {
-      expect(describeFacilitatorAbsence(present(header.facilitation.absences[0]), header)).toMatch(
+      expect(describeFacilitatorAbsence(present(header.facilitation.absence), header)).toMatch(
         /^Ana, who runs this room, has been gone for .* The freeze has ended. The cluster runs on/,
       );
     }

@@ -99,6 +99,7 @@ export class HallHarness {
         nameOf: (member) => this.names.get(member) ?? 'somebody',
         memberSince: () => null,
         isBlank: () => false,
+        groupOrder: () => null,
         hasLessons: () => false,
         writing: () => 'open',
         emptyEpoch: () => 1,

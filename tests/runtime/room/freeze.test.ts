@@ -10,7 +10,7 @@ afterEach(() => void vi.useRealTimers());
 test.each([true, false])('a step prolongs a freeze only by hand (by hand: %s)', (byHand) => {
   const changes: boolean[] = [];
   const freeze = new RoomFreeze(new PlainClock(), (frozen) => changes.push(frozen));
-  freeze.apply({ frozen: 1, byHand });
+  freeze.apply({ frozen: 1, byHand, split: null });
   vi.advanceTimersByTime(freezeMsMax - 1);
   freeze.prolong();
   vi.advanceTimersByTime(freezeMsMax - 1);
@@ -24,7 +24,7 @@ test.each([true, false])('a step prolongs a freeze only by hand (by hand: %s)', 
 test('[T1] a freeze ends while all facilitators are gone, and holds again when one is back', () => {
   const changes: boolean[] = [];
   const freeze = new RoomFreeze(new PlainClock(), (frozen) => changes.push(frozen));
-  freeze.apply({ frozen: 1, byHand: true });
+  freeze.apply({ frozen: 1, byHand: true, split: null });
   freeze.suspend();
   freeze.suspend();
   expect([freeze.until, freeze.isByHand]).toEqual([null, false]);

@@ -128,6 +128,6 @@ test.each([
   tab().controls.perform({ type: 'setDevice', device: { disk } });
   const { controls } = tab();
   expect(controls.settings.disk).toEqual(disk);
-  controls.stopLyingDisk();
+  controls.stopLying();
   expect(tab().controls.settings.disk).toEqual(after);
 });

@@ -1,4 +1,6 @@
 /** The modules that only members need, without components. A hall guest loads them on a raised hand or a new seat. */
-export { TabSession, chooseGroup } from '#runtime/room/entry/tab-session.ts';
+export { GroupEntry } from '#runtime/groups/group-entry.ts';
+export { groupChannelOverLink } from '#runtime/groups/link-channel.ts';
+export { RoomEntry } from '#runtime/room/entry/room-entry.ts';
 export { activities } from './activities.ts';
 export { RoomScreen } from './room-screen.svelte.ts';

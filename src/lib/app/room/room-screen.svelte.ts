@@ -55,7 +55,7 @@ import type { PeopleDirectory } from '#ui/cluster/model/people-context.ts';
 import { withFacilitatorName, hallInvitationUrl } from '#ui/base/addresses/invitation-params.ts';
 import { RedrawScheduler } from '#ui/base/kit/redraw-scheduler.ts';
 import { SeatTrackers } from '#ui/cluster/model/seat-tracker.ts';
-import { roomSplitViewOf } from '#ui/screens/lobby/room-split-view.ts';
+import { roomSplitViewOf } from '#ui/screens/groups/room-split-view.ts';
 import { storeViewOf } from '#ui/cluster/model/store-view.ts';
 import { PictureHistory } from '#ui/screens/room/picture-history.ts';
 import { TimeTravel } from '#ui/cluster/time/time-travel.svelte.ts';
@@ -151,7 +151,7 @@ export class RoomScreen {
     this.#stop.push(() => tab.close());
     this.#stop.push(handle.door.onChange(() => this.#redraw.soon()));
     this.#stop.push(handle.hall.listen(({ type }) => type === 'changed' && this.#redraw.soon()));
-    this.#stop.push((handle.home ?? handle).rollCall.listen(() => this.#redraw.soon()));
+    this.#stop.push(handle.rollCall.listen(() => this.#redraw.soon()));
     this.#redraw = new RedrawScheduler(
       this.#platform,
       () => this.#publish(),
@@ -232,7 +232,7 @@ export class RoomScreen {
 
   /** Sends the eight digits that this person has read on the wall. */
   answerRollCall(code: string): void {
-    (this.#handle.home ?? this.#handle).rollCall.answer(code);
+    this.#handle.rollCall.answer(code);
   }
 
   /** The tab that hosts the hall does it, so that no bot comes to live on a remote. A lesson gives out its seats itself. */
@@ -414,7 +414,8 @@ export class RoomScreen {
     const seatTrackers = this.#seatTrackers;
     const seats = liveSeatViewsOf(session, seatTrackers, now, this.#cluster?.forks.found);
     const { facilitator, group, bots } = this.#handle;
-    const mayOrder = facilitator.isOpen;
+    // The first member of a group signs its epochs, but gives no orders.
+    const mayOrder = facilitator.isOpen && !group;
     const signaling = withServerLoss(this.#signaling, this.#handle);
     const problem = this.#problem;
     const facilitation = facilitationOf(this.#handle);
@@ -460,7 +461,7 @@ export class RoomScreen {
       seatPlan: seatPlanOf(session, hall),
       door: doorViewOf(this.#handle),
       rollCall: rollCallViewOf(this.#handle),
-      split: roomSplitViewOf(session, this.#signaling),
+      split: roomSplitViewOf(this.#handle, this.#signaling),
       ...botSeatsOf(session, seats, mayOrder ? bots : null),
     };
     this.#history.keep(view, now, seatTrackers.sent);

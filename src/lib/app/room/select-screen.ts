@@ -29,8 +29,6 @@ export interface MemberScreenState {
   readonly epoch: number;
   /** Whether a cluster runs. */
   readonly isRunning: boolean;
-  /** Whether the room is split into groups. */
-  readonly hasGroups: boolean;
   /** Whether a facilitator has blanked the wall. */
   readonly isWallBlank: boolean;
   /** `null` while the room shows no lessons. */
@@ -154,8 +152,8 @@ function hasSecrets({ lessons, epoch }: Viewer): boolean {
   return step !== null && (step.isHidden || step.epoch !== epoch);
 }
 
-function lobbyOf({ isWall, isLarge, hasGroups, wantsControls }: Viewer): MemberContent {
-  return { type: isWall && isLarge && !hasGroups && !wantsControls ? 'wallLobby' : 'lobby' };
+function lobbyOf({ isWall, isLarge, wantsControls }: Viewer): MemberContent {
+  return { type: isWall && isLarge && !wantsControls ? 'wallLobby' : 'lobby' };
 }
 
 function backOf(viewer: Viewer, { type }: MemberContent): BackButtonTarget | null {

@@ -1,4 +1,5 @@
 /** The screens of all members in this tab: its owner and its bots. */
+import type { GroupState } from '#runtime/groups/follower.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { RoomScreen } from './room-screen.svelte.ts';
 import type { SignalingView } from '#ui/cluster/status/signaling-view.ts';
@@ -16,6 +17,10 @@ export class TabScreens {
   chosen = $state(0);
   /** Whether the person has asked for the controls. It also holds for the screen that is chosen next. */
   wantsControls = $state(false);
+  /** `null` unless the room is split. */
+  groups = $state.raw<GroupState | null>(null);
+  /** The screens of the big room while those of a group cover them. They keep their past and their lessons. */
+  #covered: readonly RoomScreen[] = [];
   #signaling: SignalingView = { state: 'none', text: '' };
   #storage = '';
   #siteUrl = '';
@@ -34,26 +39,31 @@ export class TabScreens {
     );
   }
 
-  /** Makes the screens match `handles`. Existing screens stay, and so does the choice of the visible one. */
-  sync(handles: readonly RoomHandle[], open: (handle: RoomHandle) => RoomScreen): void {
-    const before = this.all;
-    const current = this.current?.session;
-    this.all = handles.map((handle) => {
-      const known = before.find(({ session }) => session === handle.session);
-      return known ?? this.#initialize(open(handle));
-    });
-    for (const screen of before) if (!this.all.includes(screen)) screen.close();
-    this.choose(
-      Math.max(
-        0,
-        handles.findIndex(({ session }) => session === current),
-      ),
+  /**
+   * Makes the screens match the people and bots of `rooms`. The first room covers the others. Existing screens stay, and so
+   * does the choice of the visible one.
+   */
+  sync(rooms: readonly RoomHandle[], open: (handle: RoomHandle) => RoomScreen): void {
+    const before = this.#open;
+    const current = this.current;
+    const screenOf = (handle: RoomHandle): RoomScreen =>
+      before.find(({ session }) => session === handle.session) ?? this.#initialize(open(handle));
+    const [shown = [], ...covered] = rooms.map((room) =>
+      [room, ...room.bots.handles].map(screenOf),
     );
+    if (shown[0] !== this.all[0]) this.wantsControls = false;
+    this.all = shown;
+    this.#covered = covered.flat();
+    for (const screen of before) if (!this.#open.includes(screen)) screen.close();
+    for (const screen of this.#covered) screen.show(false);
+    this.choose(current && shown.includes(current) ? shown.indexOf(current) : 0);
   }
 
   close(): void {
-    for (const screen of this.all) screen.close();
+    for (const screen of this.#open) screen.close();
     this.all = [];
+    this.#covered = [];
+    this.groups = null;
     this.chosen = 0;
     this.wantsControls = false;
   }
@@ -72,17 +82,21 @@ export class TabScreens {
 
   setSignaling(signaling: SignalingView): void {
     this.#signaling = signaling;
-    for (const screen of this.all) screen.setSignaling(signaling);
+    for (const screen of this.#open) screen.setSignaling(signaling);
   }
 
   setStorage(storage: string): void {
     this.#storage = storage;
-    for (const screen of this.all) screen.setStorage(storage);
+    for (const screen of this.#open) screen.setStorage(storage);
   }
 
   setSiteUrl(url: string): void {
     this.#siteUrl = url;
-    for (const screen of this.all) screen.setSiteUrl(url);
+    for (const screen of this.#open) screen.setSiteUrl(url);
+  }
+
+  get #open(): readonly RoomScreen[] {
+    return [...this.all, ...this.#covered];
   }
 
   #initialize(screen: RoomScreen): RoomScreen {
@@ -111,7 +125,6 @@ function screenStateOf(screen: RoomScreen, wantsControls: boolean): MemberScreen
     wantsControls: wantsControls || (lessons.isOn && timeTravel.isFollowing),
     epoch: view.header.epoch,
     isRunning: view.header.phase === 'running',
-    hasGroups: Boolean(view.split.groups),
     isWallBlank: view.people.isBlank,
     lessons: lessons.isOn ? lessonState : null,
     activity: ui ? { name: ui.activity.name, noun: ui.noun } : null,

@@ -2,7 +2,7 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { parseRoomCode, type SignalingError } from '#signaling/rules/messages.ts';
 import { saveBuildVersion } from '#runtime/room/entry/room-record.ts';
-import type { RoomConnectionEvent } from '#runtime/room/entry/hall-entry.ts';
+import type { GroupFollower } from '#runtime/groups/follower.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { PeerServerConfig } from '#runtime/room/entry/rendezvous.ts';
 import type { Invitation } from '#runtime/room/invitations.ts';
@@ -19,7 +19,11 @@ import {
 import { nextDeviceName } from '#runtime/room/moderation/second-device.ts';
 import { requestHandover, onHandoverRequest } from '#runtime/room/seats/handover.ts';
 import type { SignalingState } from '#runtime/room/entry/signaling-client.ts';
-import { RoomConnection, type RoomConnectionOptions } from '#runtime/room/entry/room-connection.ts';
+import {
+  RoomConnection,
+  type RoomConnectionEvent,
+  type RoomConnectionOptions,
+} from '#runtime/room/entry/room-connection.ts';
 import { skipOfflineCopy } from '#runtime/version/offline-copy.ts';
 import { dropSeatOfTab, seatOfTab, setSeatOfTab } from '#runtime/tab/storage/seat-index.ts';
 import {
@@ -98,7 +102,11 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
   #seat: Seat | null = null;
   /** The seat of the tab that this one was duplicated from. */
   #duplicatedSeat: MemberId | null = null;
+  /** As a member of the big room, and of a group's room. */
   #handle: RoomHandle | null = null;
+  #group: RoomHandle | null = null;
+  /** Where this tab is in the big room. A group covers that place. */
+  #home: { readonly link: RoomLink; readonly place: TabNavigationState } | null = null;
   #abandoned: AbandonedRoom | null = null;
   /** The last link that this tab followed. It still counts after the page has asked for a name. */
   #link: RoomLink | null = null;
@@ -116,7 +124,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     site.onChange = () => this.screens.setSiteUrl(site.url);
     this.tabs = new OwnTabs(this);
     this.lifecycle = new TabLifecycle(platform, {
-      session: () => this.#session?.side ?? null,
+      entries: () => this.#session?.entries ?? [],
       enterAgain: () => void this.#enterAgain(),
     });
   }
@@ -124,6 +132,11 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
   /** The visible screen. */
   get screen(): RoomScreen | null {
     return this.screens.current;
+  }
+
+  /** What a person can ask of the big room while it is split; `null` outside a room. */
+  get groupActions(): Pick<GroupFollower, 'choose' | 'answerRollCall'> | null {
+    return this.#session?.groups ?? null;
   }
 
   /** Loads the code of members, ahead of its use if possible. Resolves to `null` if that fails. */
@@ -193,7 +206,6 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
   async #arrive(link: RoomLink, peers: PeerServerConfig | null): Promise<void> {
     const { code } = link;
     if (this.#isIn(link)) return;
-    if (await this.#session?.choose(code)) return;
     this.#link = link;
     this.rendezvous.place = peers;
     if (this.rendezvous.problem !== null)
@@ -266,7 +278,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
   /** Leaves a room whose facilitators are gone for a new one, and invites its people. */
   async openNewRoom(): Promise<void> {
     const session = this.#session;
-    const handle = this.#handle;
+    const [handle] = this.#rooms;
     if (!session || !handle) return;
     this.#session = null;
     this.#leave('it went to another room');
@@ -289,17 +301,15 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
 
   /** Wipes the disk of the crashed replica. Its owner comes back as a new member. */
   wipe(): Promise<void> {
-    return this.#moveFromRoom(async ({ code, session, home }) => {
+    return this.#moveFromRoom(async ({ session, group }) => {
       // The founder's key runs the room. Otherwise a deputy could destroy it with a lesson.
       if (session.founder === session.id) return;
-      this.#link = roomLinkOf(home ?? { code, session });
-      await session.forensics.loseDisk();
+      this.#link = this.#currentRoom;
+      for (const room of this.#rooms) await room.session.forensics.loseDisk();
       this.#leave('its disk was wiped');
       this.place = { at: 'entering' };
       const wiped = await wipeSeat(this.platform, session.options.seat);
-      if (wiped.ok && wiped.seat.room !== code)
-        await this.memberCode?.chooseGroup(wiped.seat, code);
-      await this.#enterWithSeat(wiped, 'came back wiped');
+      await this.#enterWithSeat(wiped, 'came back wiped', group?.place.number);
     });
   }
 
@@ -314,16 +324,20 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
 
   /** Runs `move`, unless an earlier press has led out of the room that this tab is in now. */
   #moveFromRoom(move: (handle: RoomHandle) => Promise<void>): Promise<void> {
-    const handle = this.#handle;
+    const [handle] = this.#rooms;
     return this.#transitions.run(async () => {
-      if (handle && handle === this.#handle) await move(handle);
+      if (handle && handle === this.#rooms[0]) await move(handle);
     });
   }
 
   /** The room that this tab is in, as a member or in the hall. In a group, that is the big room. */
   get #currentRoom(): RoomLink | null {
-    if (this.place.at === 'hall') return this.place.handle;
-    return this.#handle && roomLinkOf(this.#handle.home ?? this.#handle);
+    return this.#home?.link ?? null;
+  }
+
+  /** The rooms that this tab is a member of, the visible one first. */
+  get #rooms(): readonly RoomHandle[] {
+    return [this.#group, this.#handle].filter((room) => room !== null);
   }
 
   #isIn({ code, founder }: RoomLink): boolean {
@@ -341,6 +355,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
   async #enterWithSeat(
     found: SeatOutcome,
     how: 'as usual' | 'came back wiped' | 'to watch' = 'as usual',
+    wantedGroup: number | null = null,
   ): Promise<void> {
     this.problem = '';
     const outcome = await ensureSeatMatchesLink(this.platform, this.#link, found);
@@ -367,6 +382,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
       rendezvous: peers.rendezvous,
       wantsSeat: how !== 'to watch',
       cameBackWiped: how === 'came back wiped',
+      wantedGroup,
       hallSchemas: hallContentSchemas,
       expectsHall: isHallInvitation(this.platform.href()),
       tab: () => this.lifecycle.tab,
@@ -387,24 +403,34 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
   #onEntryEvent(event: RoomConnectionEvent<HallView>): void {
     switch (event.type) {
       case 'inside':
-        this.#show(event.handle);
+        this.#handle = event.handle;
+        this.#home = {
+          link: roomLinkOf(event.handle),
+          place: { at: 'room', code: event.handle.code },
+        };
+        this.#onMember(event.handle);
         this.#abandoned?.inviteTo(event.handle);
         this.#abandoned = null;
         if (this.screen) this.#onOpen?.(this.screen);
         this.#onOpen = null;
+        return this.#finishEntry(event.handle.code);
+      case 'inGroup':
         // The address stays that of the big room: a group's room ends, and knows nothing of a lost seat.
-        return this.#finishEntry((event.handle.home ?? event.handle).code);
+        this.#group = event.handle;
+        return event.handle ? this.#onMember(event.handle) : this.#show();
+      case 'groups':
+        this.screens.groups = event.state;
+        return;
       case 'inHall':
-        this.place = { at: 'hall', handle: event.handle };
+        this.#home = { link: event.handle, place: { at: 'hall', handle: event.handle } };
+        this.#show();
         skipOfflineCopy();
         return this.#finishEntry(event.handle.code);
       case 'moved':
         // A newcomer who has asked on the wrong side first has seen neither.
-        if (this.#currentRoom) this.place = { at: 'moving', to: event.to };
-        else this.place = { at: 'entering' };
-        this.screens.close();
+        this.#home &&= { ...this.#home, place: { at: 'moving', to: event.to } };
         this.#handle = null;
-        return;
+        return this.#show();
       case 'signaling':
         return this.#onSignaling(event.state);
       case 'removed':
@@ -459,23 +485,30 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
   /** `signaling`: its newest answer, if there is one. */
   #noteStanding(signaling?: SignalingState): void {
     if (!this.#currentRoom) return;
-    // The first member of a group leads its room, but cannot bring the big room to a new version.
-    const isFacilitator = (this.#handle?.home ?? this.#handle)?.session.isFacilitator ?? false;
+    const isFacilitator = this.#handle?.session.isFacilitator ?? false;
     const isKeptOut = signaling?.state === 'other version';
     this.onStanding({ isFacilitator, isKeptOut, isUpgraded: this.#isUpgraded });
   }
 
-  #show(handle: RoomHandle): void {
+  #show(): void {
+    this.#syncScreens();
+    const group = this.#group;
+    this.place = group
+      ? { at: 'room', code: group.code }
+      : (this.#home?.place ?? { at: 'entering' });
+  }
+
+  #syncScreens(): void {
     const code = this.memberCode;
-    if (!code) return;
-    const open = (one: RoomHandle): RoomScreen =>
-      new code.RoomScreen(one, roomHash(roomLinkOf(one), this.rendezvous.place));
-    this.#handle = handle;
-    this.screens.sync([handle], open);
-    handle.bots.onChange(() => {
-      if (handle === this.#handle) this.screens.sync([handle, ...handle.bots.handles], open);
-    });
-    this.place = { at: 'room', code: handle.code };
+    const link = this.#currentRoom;
+    if (!code || !link) return;
+    const inviteHash = roomHash(link, this.rendezvous.place);
+    this.screens.sync(this.#rooms, (handle) => new code.RoomScreen(handle, inviteHash));
+  }
+
+  #onMember(handle: RoomHandle): void {
+    handle.bots.onChange(() => this.#syncScreens());
+    this.#show();
     this.#noteStanding();
     void this.platform
       .persistStorage()
@@ -492,6 +525,8 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     this.#abandoned = null;
     this.#onOpen = null;
     this.#handle = null;
+    this.#group = null;
+    this.#home = null;
     this.onStanding(null);
     this.#session = null;
     this.busy = false;

@@ -12,8 +12,8 @@ import type { PagePlatform } from '#runtime/platform/platform.ts';
 const noteReadKey = 'synod-screen-note';
 
 export interface TabLifecycleHooks {
-  /** `null` outside a room. */
-  session(): RoomConnection['side'];
+  /** None outside a room. */
+  entries(): RoomConnection['entries'];
   enterAgain(): void;
 }
 
@@ -67,18 +67,18 @@ export class TabLifecycle {
   }
 
   #perform(effect: TabEffect): void {
-    const session = this.#hooks.session();
+    const entries = this.#hooks.entries();
     switch (effect) {
       case 'broadcast':
-        return session?.report();
+        return entries.forEach((entry) => entry.report());
       case 'goodbye':
-        return session?.disconnect();
+        return entries.forEach((entry) => entry.disconnect());
       case 'enter again':
         return this.#hooks.enterAgain();
       case 'probe links':
-        return session?.probe();
+        return entries.forEach((entry) => entry.probe());
       case 'restart links':
-        return session?.restart();
+        return entries.forEach((entry) => entry.restart());
       case 'hold the screen':
         return void this.#screen.reacquire();
     }

@@ -7,6 +7,7 @@ import { memberIdOf } from '#protocols/shared/contract/keys.ts';
 import { policyLimits } from '#signaling/rules/signed-policy.ts';
 import { signalingLimits, type PresentMember } from '#signaling/rules/messages.ts';
 import { createTokenBucket, spendTokens, type TokenBucket } from '#signaling/rules/token-bucket.ts';
+import type { GroupAssignment } from '#runtime/groups/messages.ts';
 import type { PairingAnswer } from '#runtime/room/config/pairing-request.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
 import type { OwnAudienceVotes } from './content.ts';
@@ -71,6 +72,7 @@ export class GuestSession {
   isWelcomed = false;
   votes: OwnAudienceVotes | null = null;
   receipt: RollCallReceipt | null = null;
+  assignment: GroupAssignment | null = null;
   /** The `hand` of its last status, and the last one that this tab has lowered. */
   hand: number | null = null;
   loweredHand: number | null = null;

@@ -7,6 +7,7 @@ import { integerSchema } from '#protocols/shared/contract/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { delegationSchema, type RoomIdentity } from '#signaling/rules/signed-policy.ts';
+import type { GroupAssignment, GroupOrder, GroupStatus } from '#runtime/groups/messages.ts';
 import { PairingRequest, type PairingRequestState } from '#runtime/room/config/pairing-request.ts';
 import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
 import {
@@ -73,6 +74,10 @@ export interface HallGuestState<View extends HallContent = HallContent> {
   /** `null` unless the room asks everybody for the code on the wall. */
   readonly rollCall: RollCallStep | null;
   readonly pairing: PairingRequestState;
+  /** `null` unless the room is split. */
+  readonly groupOrder: GroupOrder | null;
+  /** The last one that came. */
+  readonly assignment: GroupAssignment | null;
   readonly writing: HallWriteAvailability;
   /** When the quota allows the next write, by the clock of the options. */
   readonly writeAt: number;
@@ -93,6 +98,8 @@ const firstState: HallGuestState = {
   isHandRaised: false,
   rollCall: null,
   pairing: { step: 'idle' },
+  groupOrder: null,
+  assignment: null,
   writing: 'no cluster',
   writeAt: 0,
   writes: [],
@@ -131,6 +138,7 @@ export class HallGuest<View extends HallContent = HallContent> {
   #hand: number | null = null;
   readonly #rollCall = new RollCallAnswer();
   #rollCallSentAt = -Infinity;
+  #groupStatus: GroupStatus | null = null;
   #stored = '';
   /** The id of each loss that the host has named last. */
   #lossIds: ReadonlySet<string> = new Set();
@@ -156,6 +164,11 @@ export class HallGuest<View extends HallContent = HallContent> {
     return this.#state as HallGuestState<View>;
   }
 
+  /** Whether a host has ever sent this page its state. */
+  get hasState(): boolean {
+    return this.#state.hostName !== '';
+  }
+
   /** Returns a function that stops listening. */
   onChange(changed: () => void): () => void {
     this.#listeners.add(changed);
@@ -165,6 +178,12 @@ export class HallGuest<View extends HallContent = HallContent> {
   /** Repeats the vote until it is counted, or until its question is over. `turn`: that of the question. */
   vote(vote: AudienceVote): void {
     this.#change({ sent: vote });
+    this.#sendStatus();
+  }
+
+  /** It goes with each status, for as long as its split lasts. */
+  sendGroupStatus(status: GroupStatus): void {
+    this.#groupStatus = status;
     this.#sendStatus();
   }
 
@@ -265,10 +284,19 @@ export class HallGuest<View extends HallContent = HallContent> {
     if (message.type === 'update') return this.#onUpdate(message);
     const { people } = message;
     if (message.type === 'state') {
-      const { hostName, isBlank, writing, view, cluster } = message;
+      const { hostName, isBlank, writing, view, cluster, groupOrder } = message;
       this.#rollCall.call = message.rollCall;
       const writes = cluster ? this.#withLosses(cluster.losses) : this.#state.writes;
-      return this.#change({ hostName, isBlank, writing, view, cluster, people, writes });
+      return this.#change({
+        hostName,
+        isBlank,
+        writing,
+        view,
+        cluster,
+        groupOrder,
+        people,
+        writes,
+      });
     }
     const { view } = this.#state;
     const { progress } = message;
@@ -296,6 +324,7 @@ export class HallGuest<View extends HallContent = HallContent> {
     this.#change({
       name: name || this.#state.name,
       own: votes ?? own,
+      assignment: update.assignment ?? this.#state.assignment,
       writeAt: writeInMs > 0 ? now + writeInMs : Math.min(writeAt, now),
       writes: writes.map((one) => (one.id === write?.id ? { ...one, ...write } : one)),
     });
@@ -330,14 +359,15 @@ export class HallGuest<View extends HallContent = HallContent> {
 
   #sendStatusIfDue(host: HostChannel, now: number): void {
     const { isDue, sentAt, paidUntil } = this.#status;
-    const { own } = this.#state;
+    const { own, groupOrder } = this.#state;
     const vote = this.#openVote;
     const isWaiting = this.#isWriting || (vote !== null && !isSame(vote, own.vote));
     if (!isDue && now - sentAt < (isWaiting ? retryMs : refreshMs)) return;
     if (paidUntil - now > statusRate.burst * statusRate.everyMs) return;
     const { isWatching = false } = this.#options;
-    if (!host.send({ type: 'status', state: host.stateCount, vote, hand: this.#hand, isWatching }))
-      return;
+    const group = this.#groupStatus?.split === groupOrder?.id ? this.#groupStatus : null;
+    const status = { state: host.stateCount, vote, hand: this.#hand, isWatching };
+    if (!host.send({ type: 'status', ...status, ...(group && { group }) })) return;
     const paid = Math.max(paidUntil, now) + statusRate.everyMs;
     this.#status = { isDue: false, sentAt: now, paidUntil: paid };
   }

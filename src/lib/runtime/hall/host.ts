@@ -7,9 +7,10 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { admissionOf, type SignedPolicy } from '#signaling/rules/signed-policy.ts';
 import { hallBroadcastId } from '#signaling/rules/messages.ts';
+import type { GroupAssignment, GroupOrder, GroupStatus } from '#runtime/groups/messages.ts';
 import type { Ed25519Sign } from '#runtime/host/crypto/ed25519.ts';
 import type { KeyAgreement } from '#runtime/host/crypto/key-agreement.ts';
-import { bytesOfJson, validateWithSchema, parseJsonBytes } from '#runtime/host/wire.ts';
+import { bytesOfJson, encodeJson, validateWithSchema, parseJsonBytes } from '#runtime/host/wire.ts';
 import type { PairingAnswer } from '#runtime/room/config/pairing-request.ts';
 import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
 import { HallBroadcaster } from './broadcaster.ts';
@@ -37,7 +38,7 @@ import {
   type GuestSession,
 } from './guest-registry.ts';
 import { HallStoreSpace } from './store-space.ts';
-import { HallWorkBudget, hallWorkCosts } from './work-budget.ts';
+import { HallWorkBudget, hallFrameCost, hallWorkCosts } from './work-budget.ts';
 import { HallWriteQueue } from './write-queue.ts';
 import type { Cryptography } from '#runtime/host/crypto/cryptography.ts';
 
@@ -54,6 +55,8 @@ export interface HostedRoom {
   memberSince(id: MemberId): number | null;
   /** Whether big screens show an empty page. */
   isBlank(): boolean;
+  /** `null` unless the room is split. */
+  groupOrder(): GroupOrder | null;
   /** Whether a facilitator presents lessons. */
   hasLessons(): boolean;
   /** Whether the cluster takes writes, apart from lessons. */
@@ -83,6 +86,7 @@ export type HallHostEvent =
   | { readonly type: 'vote'; readonly from: MemberId; readonly vote: AudienceVote }
   /** It comes again until {@link HallHost.setReceipt} gives its verdict. */
   | ({ readonly type: 'rollCall'; readonly from: MemberId } & RollCallAttempt)
+  | { readonly type: 'groupStatus'; readonly from: MemberId; readonly status: GroupStatus }
   /** A device has sent this code, to become a deputy. It waits for {@link HallHost.answerPairing}. */
   | { readonly type: 'pair'; readonly from: MemberId; readonly code: string };
 
@@ -215,6 +219,14 @@ export class HallHost {
     this.#scheduleUpdate(guest);
   }
 
+  /** Sends a guest its place in a split: now, and with the answer to each status of that split. */
+  sendAssignment(id: MemberId, assignment: GroupAssignment): void {
+    const guest = this.#registry.get(id);
+    if (!guest || isSame(guest.assignment, assignment)) return;
+    guest.assignment = assignment;
+    this.#scheduleUpdate(guest);
+  }
+
   answerPairing(id: MemberId, answer: PairingAnswer): void {
     const guest = this.#registry.get(id);
     if (guest) guest.pairing = answer;
@@ -302,6 +314,7 @@ export class HallHost {
       connection.relay(hallBroadcastId as MemberId, frame);
     this.#broadcaster ??= new HallBroadcaster({ clock, sign, send });
     const people = this.guests.filter((one) => one.isPresent && one.hasSpoken && !one.isWatching);
+    const groupOrder = room.groupOrder();
     this.#broadcaster.update(
       {
         type: 'state',
@@ -310,9 +323,10 @@ export class HallHost {
         isBlank: room.isBlank(),
         rollCall: this.#rollCall,
         writing: this.#writing,
-        view: this.#view ?? emptyHallContent,
+        groupOrder,
+        view: (groupOrder ? null : this.#view) ?? emptyHallContent,
         // A lesson may hide the cluster.
-        cluster: this.#writing === 'lesson' ? null : this.#cluster,
+        cluster: groupOrder || this.#writing === 'lesson' ? null : this.#cluster,
         people: people.length,
       },
       rank,
@@ -341,6 +355,7 @@ export class HallHost {
     for (const guest of this.#registry.all()) {
       guest.seal = null;
       guest.votes = null;
+      guest.assignment = null;
       guest.isWelcomed = false;
     }
   }
@@ -435,7 +450,7 @@ export class HallHost {
   }
 
   #onStatus(guest: GuestSession, status: Extract<HallGuestMessage, { type: 'status' }>): void {
-    const { state, vote, hand, isWatching } = status;
+    const { state, vote, hand, isWatching, group } = status;
     const isHandRaised = hand !== null && hand !== guest.loweredHand;
     guest.hand = hand;
     const { id: from, handSince } = guest.person;
@@ -451,6 +466,7 @@ export class HallHost {
     }
     if (state < (this.#broadcaster?.ticket.since ?? 0)) this.#scheduleState(guest);
     if (vote && !isWatching) this.#emit({ type: 'vote', from, vote });
+    if (group) this.#emit({ type: 'groupStatus', from, status: group });
   }
 
   #scheduleUpdate(guest: GuestSession | undefined): void {
@@ -460,7 +476,7 @@ export class HallHost {
   }
 
   #sendUpdate(guest: GuestSession): number {
-    const { person, seal, votes, loweredHand, receipt, pairing } = guest;
+    const { person, seal, votes, loweredHand, receipt, pairing, assignment } = guest;
     if (!seal) return 0;
     guest.pairing = null;
     guest.sentName = this.#nameOf(guest);
@@ -471,18 +487,19 @@ export class HallHost {
       loweredHand,
       receipt,
       pairing,
+      ...(assignment && assignment.split === this.#options.room.groupOrder()?.id && { assignment }),
       ...this.#writes.updateFor(person.id),
     };
-    this.#options.connection.relay(person.id, seal.seal(bytesOfJson(update)));
-    return hallWorkCosts.frame;
+    const frame = seal.seal(update.assignment?.board ? encodeJson(update) : bytesOfJson(update));
+    this.#options.connection.relay(person.id, frame);
+    return hallFrameCost(frame.length);
   }
 
   #sendState({ person }: GuestSession): number {
     const broadcaster = this.#broadcaster;
     if (!broadcaster) return 0;
     broadcaster.repeat((frame) => this.#options.connection.relay(person.id, frame));
-    const kibibytes = Math.floor(broadcaster.stateBytes / 1_024);
-    return hallWorkCosts.frame + kibibytes * hallWorkCosts.stateKiB;
+    return hallFrameCost(broadcaster.stateBytes);
   }
 
   #nameOf(guest: GuestSession): string {

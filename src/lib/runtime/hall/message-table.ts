@@ -19,8 +19,9 @@ export const guestMessageRules: Readonly<
   Record<HallGuestMessage['type'] | 'hello' | 'sealed', HallMessageRule>
 > = {
   hello: { kB: 0.017, rate: { burst: 8, perSecond: 1 } },
-  sealed: { kB: 1, rate: { burst: 40, perSecond: 2 } },
-  status: { kB: 0.2, rate: { burst: 30, perSecond: 2 } },
+  sealed: { kB: 1.5, rate: { burst: 40, perSecond: 2 } },
+  // With the report of a group.
+  status: { kB: 1.4, rate: { burst: 30, perSecond: 2 } },
   write: { kB: 0.8, rate: { burst: 10, perSecond: 1 } },
   rollCall: { kB: 0.1, rate: { burst: 10, perSecond: 1 } },
   // A device repeats it every 3 s.
@@ -32,7 +33,8 @@ export const hostMessageRules: Readonly<
   Record<HallBroadcast['type'] | HallGuestUpdate['type'] | 'welcome', HallMessageRule>
 > = {
   welcome: { kB: 0.2, rate: guestMessageRules.hello.rate },
-  update: { kB: 8, rate: guestMessageRules.sealed.rate },
+  // With the board of all groups, for a screen.
+  update: { kB: 64, rate: guestMessageRules.sealed.rate },
   state: { kB: 256, rate: { burst: 10, perSecond: 2 } },
   progress: { kB: 4, rate: { burst: 1, perSecond: 1 } },
 };

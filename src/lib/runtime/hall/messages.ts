@@ -5,6 +5,11 @@ import { wellFormed } from '#protocols/shared/contract/commands.ts';
 import { textSchema, type Frozen } from '#protocols/shared/contract/summary.ts';
 import { delegationSchema } from '#signaling/rules/signed-policy.ts';
 import { roomCodeSchema } from '#signaling/rules/messages.ts';
+import {
+  groupAssignmentSchema,
+  groupOrderSchema,
+  groupStatusSchema,
+} from '#runtime/groups/messages.ts';
 import { pairingAnswerSchema } from '#runtime/room/config/pairing-request.ts';
 import { ownAudienceVotesSchema, audienceVoteSchema, type HallContentSchemas } from './content.ts';
 import { clusterSceneSchema } from './cluster-scene.ts';
@@ -47,6 +52,8 @@ export const hallGuestMessageSchema = v.variant('type', [
     hand: v.nullable(integerSchema),
     /** A screen that only watches is no person, and has no vote. */
     isWatching: v.boolean(),
+    /** Only while the room is split. */
+    group: v.exactOptional(groupStatusSchema),
   }),
   v.strictObject({ type: v.literal('write'), id: integerSchema, put: hallPutSchema }),
   v.strictObject({
@@ -99,6 +106,8 @@ export const hallGuestUpdateSchema = v.strictObject({
   write: v.nullable(v.strictObject({ id: integerSchema, outcome: outcomeSchema })),
   /** Until the guest may write again. */
   writeInMs: integerSchema,
+  /** Only while the room is split. */
+  assignment: v.exactOptional(groupAssignmentSchema),
 });
 export type HallGuestUpdate = Of<typeof hallGuestUpdateSchema>;
 
@@ -145,6 +154,8 @@ export const hallBroadcastSchemaOf = (content: HallContentSchemas) =>
       isBlank: v.boolean(),
       /** The id of the roll call that runs, if any. */
       rollCall: v.nullable(integerSchema),
+      /** `null` unless the room is split. */
+      groupOrder: v.nullable(groupOrderSchema),
       writing: writingSchema,
       view: content.view,
       cluster: v.nullable(clusterSchema),

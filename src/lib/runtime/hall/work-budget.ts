@@ -17,9 +17,13 @@ export const hallWorkCosts = {
   frame: 1,
   /** Once for each key. */
   keyAgreement: 6,
-  /** For each KiB of a state that goes to one guest. */
+  /** For each KiB of a state or a board that goes to one guest. */
   stateKiB: 1,
 } as const;
+
+/** What it costs to send one guest a frame of so many bytes. */
+export const hallFrameCost = (bytes: number): number =>
+  hallWorkCosts.frame + Math.floor(bytes / 1_024) * hallWorkCosts.stateKiB;
 
 /** Units for the whole hall. With the burst, a full hall votes at once. */
 export const hallWorkRate = { burst: 3_000, perSecond: 800 } as const;

@@ -110,8 +110,9 @@ export class MemberReplicaControls implements ReplicaControls {
     if (isMissed) this.#heal();
   }
 
-  /** The facilitator forbids lies. A disk that says "written" too early is one; a slow disk is not. */
-  stopLyingDisk(): void {
+  /** Ends all lies. A disk that says "written" too early is one; a slow disk is not. */
+  stopLying(): void {
+    if (this.#session.forensics.isLying) this.#session.forensics.behave([]);
     if (this.#device.disk?.type === 'lying') this.#setDevice({ ...this.#device, disk: null });
   }
 

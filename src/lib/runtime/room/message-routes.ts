@@ -28,6 +28,11 @@ export function messageRoutesOf(
     seats: (from, claim) => session.seatClaims.onClaim(from, claim),
     overspent: (from, report) => session.floodReports.onReport(from, report),
 
+    groupStatus: (from, message) => emit({ type: 'groups', from, message }),
+    groupAssignment: (from, message) => emit({ type: 'groups', from, message }),
+    groupTable: (from, message) => emit({ type: 'groups', from, message }),
+    groupAnew: (from, message) => emit({ type: 'groups', from, message }),
+
     // What people do.
     faults: (from, { cluster, faults }) => {
       if (cluster === session.run?.setting.cluster) emit({ type: 'faults', from, faults });

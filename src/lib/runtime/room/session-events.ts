@@ -1,6 +1,7 @@
 /** The events that a session emits. */
 import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Evidence } from '#protocols/shared/kit/evidence/evidence.ts';
+import type { GroupMessage } from '#runtime/groups/link-messages.ts';
 import type { LinkFault } from '#runtime/controls/link-fault.ts';
 import type { TraceBatch } from '#runtime/host/trace-wire.ts';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
@@ -46,6 +47,7 @@ export type SessionEvent =
   | { readonly type: 'epoch'; readonly run: EpochRun }
   | (LookBackMessage & { readonly from: MemberId })
   | { readonly type: 'rollCall'; readonly from: MemberId; readonly message: RollCallMessage }
+  | { readonly type: 'groups'; readonly from: MemberId; readonly message: GroupMessage }
   | { readonly type: 'link'; readonly status: LinkStatus }
   /** What a member declares about the honesty of its replica. */
   | {

@@ -3,13 +3,15 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { FaultyMesh } from '#runtime/mesh/faults.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
 import type { Activity } from './activity.ts';
+import type { RoomConfigStoreOptions } from './config/config-store.ts';
 import type { SeatFileOptions } from './files/seat-file.ts';
 import type { TabLagReport } from './messages.ts';
 import type { LinkDialer } from './relays/relay-manager.ts';
 import type { Seat } from './seats/seats.ts';
 import type { DeviceCapabilities, MemberPlatform } from '#runtime/platform/platform.ts';
 
-export interface SessionOptions extends Pick<SeatFileOptions, 'draft'> {
+export interface SessionOptions
+  extends Pick<SeatFileOptions, 'draft'>, Pick<RoomConfigStoreOptions, 'allowsConfig'> {
   readonly platform: MemberPlatform;
   readonly seat: Seat;
   readonly mesh: FaultyMesh;

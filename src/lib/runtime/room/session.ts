@@ -417,8 +417,7 @@ export class RoomSession {
     const { roomConfig } = event;
     this.controls.followHeals(roomConfig.heals);
     if (roomConfig.genesis) this.#enter(roomConfig.genesis.genesis);
-    if (!roomConfig.lies && this.forensics.isLying) this.forensics.behave([]);
-    if (!roomConfig.lies) this.controls.stopLyingDisk();
+    if (!roomConfig.lies) this.controls.stopLying();
     this.freeze.apply(roomConfig);
     this.#emit({ type: 'roomConfig', ...event });
     const otherSide = otherPartitionSide(roomConfig.partition, this.id);

@@ -12,7 +12,7 @@ export interface StoredFormat {
 
 export const storedFormats = {
   /** A seat's IndexedDB database with all its records, and the notes whose keys have the seat's id. */
-  seatDisk: { name: 'seat', version: 8 },
+  seatDisk: { name: 'seat', version: 9 },
   /** Also within a workshop's file, and as the `past` of a script. */
   savedRun: { name: 'saved run', version: 3 },
   transcript: { name: 'transcript', version: 3 },

@@ -1,6 +1,7 @@
 /** Bots as real replicas: the members of two tabs in one page, joined by one link, with their own workers and disks. */
 import { afterEach, expect, test, vi } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { GroupCoordinator } from '#runtime/groups/coordinator.ts';
 import { LoopbackHub } from '#runtime/mesh/loopback.ts';
 import { Bots } from '#runtime/room/seats/bots.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
@@ -77,7 +78,7 @@ async function open(seat: Seat, hub: LoopbackHub, founder = seat.id): Promise<Ta
     facts: null,
   });
   const { session, mesh } = member;
-  const facilitator = new Facilitator(session, () => '');
+  const facilitator = new Facilitator(session);
   const noServer = { connected: false, on: () => () => {}, sendPolicy() {}, reportLinked() {} };
   const connection = { ...noServer, relay() {}, onHallFrame: () => () => {} };
   const hall = createHallHost(session, new ProxyLog(session, facilitator), connection, () => []);
@@ -91,7 +92,7 @@ async function open(seat: Seat, hub: LoopbackHub, founder = seat.id): Promise<Ta
     rollCall: new RollCall(session, door, hall),
     via: 'server',
     group: null,
-    home: null,
+    coordinator: new GroupCoordinator(session, hall),
     bots,
     leave: (reason) => session.leave(reason),
   };

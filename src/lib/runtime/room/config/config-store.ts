@@ -50,6 +50,8 @@ export interface RoomConfigStoreOptions {
   readonly founder: MemberId;
   readonly clock: Pick<Clock, 'now'>;
   readonly activities: readonly Activity[];
+  /** A config that fails this is neither followed nor written, whoever has signed it. */
+  readonly allowsConfig?: (signed: SignedRoomConfig) => boolean;
   /** Called when a room config outranks all earlier ones. The caller passes it on. */
   readonly onNewest: (signed: SignedRoomConfig) => void;
   readonly adopted: (event: RoomConfigUpdate) => void;
@@ -123,6 +125,8 @@ export class RoomConfigStore {
       this.#newest?.roomConfig ?? null,
     );
     if (problem) return problem;
+    if (this.#options.allowsConfig?.(signed) === false)
+      return 'an order that this room does not allow';
     // A newer one may have come while the signatures were checked.
     if (!this.#isNewer(signed.policy) || this.#isWithdrawn(signed.policy)) return null;
     await this.#adopt(signed);
@@ -229,6 +233,7 @@ export class RoomConfigStore {
     }));
     const roomConfig = { ...terms.roomConfig, changes };
     const signed = await signRoomConfig(roomConfig, { ...rank, door: terms.door }, seat.signer);
+    if (this.#options.allowsConfig?.(signed) === false) return;
     // Another facilitator's room config may have come while this one was signed.
     if (!this.#isNewer(signed.policy)) return this.#write(own);
     const recent = this.#recent.filter((one) => this.#mayRepeat(one));

@@ -24,7 +24,7 @@ import {
   type PairingAnswer,
   type PairingRequestState,
 } from './pairing-request.ts';
-import { generateRoomCode, randomBelowOf } from '../epoch/random-groups.ts';
+import { generateRoomCode, randomBelowOf } from '../random.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 
 /** A code expires after this long, in ms. */

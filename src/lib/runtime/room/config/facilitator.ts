@@ -3,6 +3,7 @@ import { defaultRoomSwitches, protocolNamed, type RoomProtocolName } from '#prot
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { withSwitch } from '#protocols/shared/contract/switches.ts';
 import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
+import { shorten } from '#protocols/shared/contract/words.ts';
 import { policySignerOf, type Door } from '#signaling/rules/signed-policy.ts';
 import {
   activityConfigOf,
@@ -22,13 +23,11 @@ import {
 import { hasProvedKeyOverLink } from '../entry/guest-list.ts';
 import { fullMeshMembersMax, roomTopologyOf } from '../relays/relay-manager.ts';
 import type { RoomSession } from '../session.ts';
-import type { GroupMember } from '../epoch/group-split.ts';
+import { randomBelowOf } from '../random.ts';
+import { groupLimits } from '#runtime/groups/messages.ts';
 
-/** The code of a room that `runner` will run, and that is not open yet. */
-export type RoomCodeGenerator = (runner: MemberId) => string;
-
-/** The members of each group. */
-type GroupAssignment = readonly (readonly GroupMember[])[];
+/** What all groups run, and the line that their phones show. */
+export type GroupPlan = Pick<NonNullable<RoomConfig['split']>, 'protocol' | 'instruction'>;
 
 /** Relays end when so few people have been present for this long, in ms. A network that fails is often back by then. */
 const fewPresentMs = 40_000;
@@ -36,7 +35,6 @@ const fewPresentMs = 40_000;
 export class Facilitator {
   readonly epochs: EpochChanger;
   readonly #session: RoomSession;
-  readonly #codeFor: RoomCodeGenerator;
   /** Whether a crowd has caused the relays. Those that a measurement has switched on in this tab stay. */
   #relays = false;
   /** Since when few people are present in a room with relays; `null` otherwise. */
@@ -46,9 +44,8 @@ export class Facilitator {
   /** Whether an order that draws names is being written. */
   #isDrawing = false;
 
-  constructor(session: RoomSession, codeFor: RoomCodeGenerator) {
+  constructor(session: RoomSession) {
     this.#session = session;
-    this.#codeFor = codeFor;
     this.epochs = new EpochChanger(session);
     session.listen((event) => {
       if (!session.isFacilitator) return;
@@ -172,17 +169,31 @@ export class Facilitator {
     }));
   }
 
-  /** Sends all drawn members to the rooms of their groups. The first member of each group runs its room. */
-  split(groups: GroupAssignment): Promise<void> {
-    const drawn = groups.flatMap((members) =>
-      members[0] ? [{ code: this.#codeFor(members[0].id as MemberId), members: [...members] }] : [],
-    );
-    return this.#update(() => ({ split: { groups: drawn } }));
+  /** Splits the room into groups. If it is split already, the people stay in theirs. */
+  split({ protocol, instruction }: GroupPlan): Promise<void> {
+    const id = randomBelowOf(this.#session.options.platform)(2 ** 32);
+    const line = shorten(instruction.trim(), groupLimits.instructionCharactersMax);
+    return this.#update(({ split }) => ({
+      split: { id, heals: 0, ...split, protocol, instruction: line },
+    }));
   }
 
-  /** Names the big room of this group. */
-  setHome(home: NonNullable<RoomConfig['home']>): Promise<void> {
-    return this.#update(() => ({ home }));
+  /** Changes the line on the phones of all groups. An empty one clears it. */
+  instructGroups(instruction: string): Promise<void> {
+    const line = shorten(instruction.trim(), groupLimits.instructionCharactersMax);
+    return this.#update(({ split }) => ({ split: split && { ...split, instruction: line } }));
+  }
+
+  /** All groups start again with this protocol, the same people and an empty store. */
+  setGroupProtocol(protocol: RoomProtocolName): Promise<void> {
+    return this.#update(({ split }) => ({ split: split && { ...split, protocol } }));
+  }
+
+  /** Ends all faults in all groups: also crashes, pauses and lies. */
+  healGroups(): Promise<void> {
+    return this.#update(({ split }) => ({
+      split: split && { ...split, heals: nextConfigCounterValue(split.heals) },
+    }));
   }
 
   /** Calls everybody back to this room. */

@@ -44,9 +44,8 @@ import { activityConfigsSchemaOf, type Activity } from '../activity.ts';
 import { shareKeyProblem } from '../accountability/bls-share-keys.ts';
 import { moderationConfigSchema, noModeration } from '../moderation/moderation-config.ts';
 import { rollCallOrderSchema } from '../roll-call/messages.ts';
-import { groupSplitSchema } from '../epoch/group-split.ts';
+import { groupSplitEntries } from '#runtime/groups/messages.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
-import { roomCodeSchema } from '#signaling/rules/messages.ts';
 
 /** A freeze ends by itself after this long: the facilitator's battery may be empty. */
 export const freezeMsMax = 600_000;
@@ -136,10 +135,8 @@ const roomConfigEntries = {
   ),
   /** Whether the room is too large for links between all: then members without a seat hear the others by relay. */
   relayed: v.boolean(),
-  /** The groups that the room is split into; `null`: it is not split. */
-  split: v.nullable(groupSplitSchema),
-  /** Only in the room of a group: the big room, for those who came here without it. */
-  home: v.exactOptional(v.strictObject({ code: roomCodeSchema, founder: replicaIdSchema })),
+  /** `null` unless the room is split into groups. Only the facilitators know who is in which (lib/runtime/groups). */
+  split: v.nullable(v.strictObject({ ...groupSplitEntries, protocol: protocolNameSchema })),
   moderation: moderationConfigSchema,
   /** `null` unless the room asks everybody for the code on the wall. */
   rollCall: v.nullable(rollCallOrderSchema),

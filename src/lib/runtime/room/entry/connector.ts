@@ -5,7 +5,6 @@ import { BestPathSource } from '#runtime/mesh/best-path-source.ts';
 import { RelaySource } from '#runtime/mesh/relay/relay-source.ts';
 import { SimplePeerSource } from '#runtime/mesh/webrtc/simple-peer-source.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
-import { generateRoomCode, randomBelowOf } from '../epoch/random-groups.ts';
 import { signalingOverWebSocket, type OpenSignalingConnection } from './signaling-connection.ts';
 import type { Rendezvous } from './rendezvous.ts';
 import { PeerServerConnector } from './peer-server-connector.ts';
@@ -17,8 +16,6 @@ export interface RoomConnector {
   readonly open: OpenSignalingConnection;
   /** Whether `member` can be the founder of the room with this code, as the signaling server says. */
   mayBeFounder(member: MemberId, code: string): boolean;
-  /** The code of a room that `runner` will run, and that is not open yet. */
-  codeFor(runner: MemberId): string;
   /** Handles what the signaling server says about members. */
   onSignalingEvent(event: SignalingEvent): void;
   /** Channels to the members that `signaling` announces. */
@@ -44,7 +41,6 @@ export function roomConnectorFor(
   return {
     open: signalingOverWebSocket(platform, rendezvous.url),
     mayBeFounder: () => true,
-    codeFor: () => generateRoomCode(randomBelowOf(platform)),
     onSignalingEvent: () => undefined,
     source: (signaling) =>
       new BestPathSource(

@@ -191,14 +191,13 @@ export class DoorController {
     return removalOfMany((door) => withOthersRemoved(door, staying, listed));
   }
 
-  /** Opens the hall. Whoever has a place in this epoch, the next or a group stays a member; the others go there. */
+  /** Opens the hall. Whoever has a place in this epoch or the next stays a member; the others go there. */
   openHall(cause: HallCause): Promise<void> {
     const { run, roomConfig } = this.#session;
     const bots = new Set(roomConfig?.bots.map(({ id }) => id));
-    const drawn = roomConfig?.split?.groups.flatMap(({ members }) => members.map(({ id }) => id));
     const planned = roomConfig?.next?.draft.roster.map(({ id }) => id) ?? [];
     const seats = [...(run?.membership.members ?? []), ...planned];
-    const seated = (drawn ?? seats).filter((id) => !bots.has(id));
+    const seated = seats.filter((id) => !bots.has(id));
     return this.#session.configStore.updateWithDoor((now) => {
       if (now.door.hall && cause === 'overflow') return {};
       return {

@@ -24,7 +24,7 @@ export interface HallHandle<View extends HallContent> {
 }
 
 /** What a tab reports on either side of a room. */
-export type RoomConnectionEvent<View extends HallContent> =
+export type RoomSideEvent<View extends HallContent> =
   | MemberEntryEvent
   /** This tab is a guest in the hall. Sent each time it enters the hall. */
   | { readonly type: 'inHall'; readonly handle: HallHandle<View> };
@@ -41,7 +41,7 @@ export interface HallEntryOptions<View extends HallContent> extends Omit<
 
 export class HallEntry<View extends HallContent> {
   readonly #options: HallEntryOptions<View>;
-  readonly #emit: (event: RoomConnectionEvent<View>) => void;
+  readonly #emit: (event: RoomSideEvent<View>) => void;
   readonly #signaling: SignalingClient;
   readonly #guest: HallGuest<View>;
   readonly #stopPolling: () => void;
@@ -50,7 +50,7 @@ export class HallEntry<View extends HallContent> {
   #isShown = false;
   #isClosed = false;
 
-  constructor(options: HallEntryOptions<View>, emit: (event: RoomConnectionEvent<View>) => void) {
+  constructor(options: HallEntryOptions<View>, emit: (event: RoomSideEvent<View>) => void) {
     this.#options = options;
     this.#emit = emit;
     const { platform, seat, wantsSeat } = options;

@@ -1,5 +1,6 @@
 /** Runs the hall (lib/runtime/hall) in a member's tab: who hosts it, its names, and its writes to the cluster. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { groupOrderOf } from '#runtime/groups/rules.ts';
 import { lowerStoredHand } from '#runtime/hall/guest.ts';
 import { HallHost, type HostedRoom } from '#runtime/hall/host.ts';
 import type { HallConnection } from '#runtime/hall/connection.ts';
@@ -31,6 +32,7 @@ export function createHallHost(
       nameOf: (id) => moderation.nameOf(id),
       memberSince: (id) => members().find((one) => one.id === id && one.hasLinked)?.since ?? null,
       isBlank: () => moderation.rules.blank,
+      groupOrder: () => session.roomConfig && groupOrderOf(session.roomConfig),
       hasLessons: () => session.presenter !== null,
       writing: () => writingIn(session),
       emptyEpoch: () => (session.run?.genesis.carried === null ? session.run.genesis.epoch : null),

@@ -89,10 +89,6 @@ export class PeerServerConnector implements RoomConnector, PeerJsDialer {
     return roomCodeOf(member) === code;
   }
 
-  codeFor(runner: MemberId): string {
-    return roomCodeOf(runner);
-  }
-
   onSignalingEvent(event: SignalingEvent): void {
     if (event.type === 'departed') this.#slots.delete(event.member as MemberId);
     const announced =

@@ -34,12 +34,11 @@ export interface SeatCall {
   readonly members?: readonly MemberId[];
 }
 
-/** Whether `id` has a seat in this epoch or the next, or is in a group. */
+/** Whether `id` has a seat in this epoch or the next. */
 function isSeated({ run, roomConfig }: RoomSession, id: MemberId): boolean {
   const planned = roomConfig?.next?.draft.roster ?? [];
-  const drawn = roomConfig?.split?.groups.flatMap(({ members }) => members) ?? [];
   const isRunning = run?.membership.members.includes(id) ?? false;
-  return isRunning || [...planned, ...drawn].some((one) => one.id === id);
+  return isRunning || planned.some((one) => one.id === id);
 }
 
 /**

@@ -1,36 +1,53 @@
 /**
  * A tab in its room, as a member or as a guest in the hall. When the room moves it, the tab disconnects and enters again
- * from the other side, with the same seat. The code of members loads only for members.
+ * from the other side, with the same seat. While the room is split, the tab is also in the room of its group. The code of
+ * members loads only when it is needed.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import {
+  GroupFollower,
+  type GroupChannel,
+  type GroupFollowerEvent,
+} from '#runtime/groups/follower.ts';
+import type { GroupEntry } from '#runtime/groups/group-entry.ts';
+import { groupChannelInHall } from '#runtime/groups/hall-channel.ts';
 import type { HallContent, HallContentSchemas } from '#runtime/hall/content.ts';
 import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
-import { HallEntry, type RoomConnectionEvent } from './hall-entry.ts';
+import { HallEntry, type RoomSideEvent } from './hall-entry.ts';
+import type { RoomEntry, RoomEntryOptions, RoomHandle } from './room-entry.ts';
 import { saveRoomRecord, loadRoomRecord } from './room-record.ts';
-import type { TabSession, TabSessionOptions } from './tab-session.ts';
 import type { MemberPlatform, PagePlatform } from '#runtime/platform/platform.ts';
 
+export type RoomConnectionEvent<View extends HallContent> =
+  | RoomSideEvent<View>
+  | GroupFollowerEvent;
+
 export interface RoomConnectionOptions<View extends HallContent> extends Omit<
-  TabSessionOptions,
-  'platform' | 'activities'
+  RoomEntryOptions,
+  'platform' | 'activities' | 'code' | 'group'
 > {
   readonly platform: PagePlatform;
   /** Whether the link says that the room has a hall. It only decides which side asks the server first. */
   readonly expectsHall: boolean;
   readonly hallSchemas: HallContentSchemas<View>;
+  /** The number of the group to ask for, if the room is split. */
+  readonly wantedGroup: number | null;
   /** Resolves to `null` if the code did not load. */
   readonly loadMembers: () => Promise<{
-    readonly TabSession: typeof TabSession;
+    readonly RoomEntry: typeof RoomEntry;
+    readonly GroupEntry: typeof GroupEntry;
+    readonly groupChannelOverLink: (handle: RoomHandle) => GroupChannel;
     readonly platform: MemberPlatform;
-    readonly activities: TabSessionOptions['activities'];
+    readonly activities: RoomEntryOptions['activities'];
   } | null>;
 }
 
 export class RoomConnection<View extends HallContent = HallContent> {
+  readonly groups: GroupFollower;
   readonly #options: RoomConnectionOptions<View>;
   readonly #emit: (event: RoomConnectionEvent<View>) => void;
   /** `null` while the tab moves. */
-  #side: TabSession | HallEntry<View> | null = null;
+  #side: RoomEntry | HallEntry<View> | null = null;
   #hasLeft = false;
 
   constructor(
@@ -39,58 +56,80 @@ export class RoomConnection<View extends HallContent = HallContent> {
   ) {
     this.#options = options;
     this.#emit = emit;
+    this.groups = new GroupFollower({
+      clock: options.platform.clock,
+      store: options.seat,
+      wantedGroup: options.wantedGroup,
+      emit,
+      load: async () => {
+        const code = await options.loadMembers();
+        if (!code) return null;
+        const { platform, activities } = code;
+        return (host) => new code.GroupEntry({ ...options, platform, activities }, host);
+      },
+    });
   }
 
-  /** The part that follows the tab's lifecycle; `null` while the tab moves. */
-  get side(): Pick<TabSession, 'report' | 'probe' | 'restart' | 'disconnect'> | null {
-    return this.#side;
+  /** The parts that follow the tab's lifecycle. */
+  get entries(): readonly Pick<RoomEntry, 'report' | 'probe' | 'restart' | 'disconnect'>[] {
+    return [this.groups.entry?.room ?? null, this.#side].filter((entry) => entry !== null);
   }
 
   /** Enters where this seat was last. */
   async start(): Promise<void> {
     const { seat, expectsHall } = this.#options;
-    const record = await loadRoomRecord(seat, seat.room);
+    const [record] = await Promise.all([loadRoomRecord(seat, seat.room), this.groups.load()]);
     const isInHall = record ? record.isInHall : expectsHall;
     await this.#enter(isInHall ? 'hall' : 'members');
-  }
-
-  /** Joins the group with this code; `false` if there is none. */
-  async choose(code: string): Promise<boolean> {
-    const side = this.#side;
-    return side !== null && !(side instanceof HallEntry) && side.choose(code);
   }
 
   /** Leaves the room, or gives up entering it, and gives the seat back. */
   leave(reason: CloseReason): void {
     if (this.#hasLeft) return;
     this.#hasLeft = true;
+    this.groups.close(reason);
     this.#side?.leave(reason);
     this.#options.seat.close();
   }
 
   async #enter(where: 'hall' | 'members'): Promise<void> {
-    const { rendezvous, loadMembers } = this.#options;
-    let side: TabSession | HallEntry<View>;
-    const emit = (event: RoomConnectionEvent<View>): void => {
-      if (side === this.#side) this.#onEvent(side, event);
-    };
+    const { rendezvous, loadMembers, seat } = this.#options;
+    let side: RoomEntry | HallEntry<View>;
     if (where === 'hall' && rendezvous.via === 'server') {
       if (this.#hasLeft) return;
-      side = new HallEntry({ ...this.#options, url: rendezvous.url }, emit);
+      side = new HallEntry({ ...this.#options, url: rendezvous.url }, (event) => {
+        if (side !== this.#side) return;
+        this.#onEvent(side, event);
+        if (event.type === 'inHall') this.groups.follow(groupChannelInHall(event.handle.guest));
+      });
     } else {
       const code = await loadMembers();
       if (!code || this.#hasLeft) return;
       const { platform, activities } = code;
-      side = new code.TabSession({ ...this.#options, platform, activities }, emit);
+      const options = {
+        ...this.#options,
+        platform,
+        activities,
+        code: seat.room || null,
+        group: null,
+      };
+      side = new code.RoomEntry(options, (event) => {
+        if (side !== this.#side) return;
+        this.#onEvent(side, event);
+        if (event.type === 'inside') this.groups.follow(code.groupChannelOverLink(event.handle));
+      });
     }
     this.#side = side;
     await side.start();
   }
 
-  #onEvent(side: TabSession | HallEntry<View>, event: RoomConnectionEvent<View>): void {
+  #onEvent(side: RoomEntry | HallEntry<View>, event: RoomSideEvent<View>): void {
     this.#emit(event);
+    if (event.type === 'signaling' && ['waiting', 'connected'].includes(event.state.state))
+      this.groups.setKeptOut(event.state.state === 'waiting');
     if (event.type !== 'moved' || this.#hasLeft) return;
     this.#side = null;
+    this.groups.follow(null);
     if (side instanceof HallEntry) side.disconnect();
     else side.leave('it went to the hall');
     void this.#move(event.to, event.founder);

@@ -29,7 +29,7 @@ import { watchCalls } from './promote-guests.ts';
 import { loadRoomRecord, saveRoomRecord, type RoomRecord } from './room-record.ts';
 import type { RoomConfigUpdate } from '../config/config-store.ts';
 import { Facilitator } from '../config/facilitator.ts';
-import type { Rendezvous } from './rendezvous.ts';
+import { roomCodeOf, type Rendezvous } from './rendezvous.ts';
 import { openConnectedMember } from '../connected-member.ts';
 import type { TabLagReport } from '../messages.ts';
 import type { Seat } from '../seats/seats.ts';
@@ -38,7 +38,8 @@ import type { SessionOptions } from '../session-options.ts';
 import { SignalingClient, type SignalingState } from './signaling-client.ts';
 import { ProxyLog } from '../moderation/proxy-log.ts';
 import { RollCall } from '../roll-call/roll-call.ts';
-import { groupFounderOf, type GroupPlacement } from '../epoch/group-split.ts';
+import { GroupCoordinator } from '#runtime/groups/coordinator.ts';
+import type { GroupMembership } from '#runtime/groups/group-entry.ts';
 import { roomConnectorFor, type RoomConnector } from './connector.ts';
 import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
 import { SerialQueue } from '#runtime/tab/serial-queue.ts';
@@ -78,7 +79,7 @@ export interface RoomEntryOptions extends Pick<
   readonly cameBackWiped: boolean;
   readonly tab: () => TabState;
   /** The group that this room belongs to; `null` for any other room. */
-  readonly group: GroupPlacement | null;
+  readonly group: GroupMembership | null;
 }
 
 type KnownRoom = Pick<RoomRecord, 'facilitator' | 'wantsSeat'>;
@@ -108,9 +109,8 @@ export interface RoomHandle {
   /** Only a room at a server of ours can open its hall. */
   readonly via: Rendezvous['via'];
   /** The group that this room belongs to; `null` for any other room. */
-  readonly group: GroupPlacement | null;
-  /** In the room of a group: the handle of the big room, which stays open. Otherwise `null`. */
-  readonly home: RoomHandle | null;
+  readonly group: GroupMembership | null;
+  readonly coordinator: GroupCoordinator;
   /** The bots of this tab. */
   readonly bots: Bots;
   leave(reason: CloseReason): void;
@@ -134,8 +134,6 @@ export class RoomEntry {
   #handle: RoomHandle | null = null;
   /** The members that signaling announces, this one included. */
   readonly #present = new Set<MemberId>();
-  /** The members who keep links with everybody; `null`: everybody does. */
-  #allowedPeers: readonly MemberId[] | null = null;
   /** The founder of the room, while the server has this tab in the hall. */
   #hallFounder: MemberId | null = null;
   #hasLeft = false;
@@ -198,7 +196,7 @@ export class RoomEntry {
     if (this.#hasLeft) return;
     if (this.#options.code === null && rendezvous.via === 'server')
       return this.#signaling.enter({ type: 'create' });
-    const code = this.#options.code ?? this.#connector.codeFor(seat.id);
+    const code = this.#options.code ?? roomCodeOf(seat.id);
     const known = await this.#known(code);
     if (this.#hasLeft) return;
     if (rendezvous.via === 'peers') this.#startLocalSignaling(code, rendezvous.iceServers);
@@ -218,7 +216,7 @@ export class RoomEntry {
   async #known(code: string): Promise<KnownRoom | null> {
     const { seat, group, wantsSeat } = this.#options;
     if (this.#options.code === null) return { facilitator: seat.id, wantsSeat };
-    const drawn = group && { facilitator: groupFounderOf(group.group).id, wantsSeat };
+    const drawn = group && { facilitator: group.place.founder, wantsSeat };
     return (await loadRoomRecord(seat, code)) ?? drawn;
   }
 
@@ -250,10 +248,8 @@ export class RoomEntry {
     await this.#resume(code, { facilitator: event.founder, wantsSeat });
   }
 
-  /** Keeps only the links with the members of `allowedPeers`; `null`: with everybody again. */
-  restrictLinks(allowedPeers: readonly MemberId[] | null): void {
-    if (this.#allowedPeers?.join() === allowedPeers?.join()) return;
-    this.#allowedPeers = allowedPeers;
+  /** Ends the links that are no longer allowed, and makes those that are. */
+  reviewLinks(): void {
     for (const { peer } of this.#mesh?.links() ?? []) {
       if (!this.#isLinkAllowed(peer)) this.#mesh?.drop(peer, elsewhere);
     }
@@ -261,8 +257,14 @@ export class RoomEntry {
     this.#bots.dialAll();
   }
 
+  /** In a group, only with its members and bots. In a room that is split, only with the facilitators. */
   #isLinkAllowed(id: MemberId): boolean {
-    return this.#allowedPeers?.some((hub) => hub === id || hub === this.#options.seat.id) ?? true;
+    const { group } = this.#options;
+    const session = this.#handle?.session;
+    const tab = session?.roomConfig?.bots.find((bot) => bot.id === id)?.tab ?? id;
+    if (group) return this.#bots.isInTab(id) || group.members.includes(tab);
+    if (!session?.roomConfig?.split) return true;
+    return session.isFacilitator || session.facilitators.includes(tab) || this.#bots.isInTab(id);
   }
 
   /** In a room too large for links between all, the session decides which links to make. */
@@ -330,7 +332,9 @@ export class RoomEntry {
       case 'joined': {
         const { code, founder } = event;
         if (!isMemberId(founder)) return;
-        if (!this.#connector.mayBeFounder(founder, code)) return this.#rejectFounder();
+        // The coordinator has named the founder of a group's room, and has drawn its code.
+        if (!this.#options.group && !this.#connector.mayBeFounder(founder, code))
+          return this.#rejectFounder();
         if (!this.#handle) await this.#startSession(code, founder, this.#options.wantsSeat);
         if (event.delegation)
           void this.#handle?.session.configStore.acceptDelegation(event.delegation);
@@ -393,7 +397,8 @@ export class RoomEntry {
     if (this.#hallFounder) this.#emit({ type: 'moved', to: 'hall', founder: this.#hallFounder });
   }
 
-  #onOrder({ policy, policyBefore }: RoomConfigUpdate): void {
+  #onOrder({ policy, policyBefore, roomConfig, before }: RoomConfigUpdate): void {
+    if (roomConfig.split || before?.split) this.reviewLinks();
     // The server may announce a newcomer before the policy that admits it has come here.
     for (const id of this.#present) {
       if (!isMemberBy(policyBefore, id)) this.#dial(id);
@@ -429,7 +434,7 @@ export class RoomEntry {
   }
 
   async #startSession(code: string, founder: MemberId, wantsSeat: boolean): Promise<void> {
-    const { platform, seat, rendezvous, draft } = this.#options;
+    const { platform, seat, rendezvous, draft, group } = this.#options;
     if (seat.room === '') await seat.setRoom(code);
     const peers = rendezvous.via === 'peers' ? { peers: rendezvous.place } : {};
     await saveRoomRecord(seat, code, {
@@ -453,13 +458,15 @@ export class RoomEntry {
       lag: () => this.#lag(),
       facts: () => platform.deviceCapabilities(this.#signaling.iceServers),
       ...(draft && { draft }),
+      allowsConfig: (config) => group?.allows(config) ?? true,
       isInTab: (id) => this.#bots.isInTab(id),
       admits: ({ id }) => this.#isLinkAllowed(id) || elsewhere,
       mayDial: (id, tab) => this.#isLinkAllowed(id) && this.#present.has(tab),
     });
     this.#mesh = member.mesh;
     const { session } = member;
-    const facilitator = new Facilitator(session, (runner) => this.#connector.codeFor(runner));
+    if (group) session.moderation.follow(group.moderation);
+    const facilitator = new Facilitator(session);
     const proxyLog = new ProxyLog(session, facilitator);
     const hall = createHallHost(session, proxyLog, this.#signaling, () => door.guests);
     const door: DoorController = new DoorController(session, facilitator, this.#signaling, hall);
@@ -471,8 +478,8 @@ export class RoomEntry {
       hall,
       rollCall: new RollCall(session, door, hall),
       via: rendezvous.via,
-      group: this.#options.group,
-      home: null,
+      group,
+      coordinator: new GroupCoordinator(session, hall),
       bots: this.#bots,
       leave: (reason) => this.leave(reason),
     };
@@ -485,7 +492,8 @@ export class RoomEntry {
     watchCalls(handle, () => firstFacilitatorOf(session) === session.id);
     openHallWhenFull(handle);
     closeHallWhenAllFit(handle, this.#signaling);
-    for (const part of [proxyLog, hall, door, handle.rollCall]) await part.begin();
+    for (const part of [proxyLog, hall, door, handle.rollCall, handle.coordinator])
+      await part.begin();
     await session.begin();
     if (this.#hasLeft) return;
     this.#emit({ type: 'inside', handle });

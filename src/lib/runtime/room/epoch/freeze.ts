@@ -1,6 +1,6 @@
 /**
  * Whether the room is frozen for this tab: as ordered, until {@link freezeMsMax} after the order or the last step, and
- * only while a facilitator is here who could end it.
+ * only while a facilitator is here who could end it. It is also frozen for as long as its people are in groups.
  */
 import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
 import { freezeMsMax, type RoomConfig } from '../config/room-config.ts';
@@ -13,6 +13,7 @@ export class RoomFreeze {
   #timer: TimerHandle | null = null;
   #until: number | null = null;
   #isSuspended = false;
+  #isSplit = false;
   /** The last value passed to `changed`. */
   #lastNotified = false;
 
@@ -23,23 +24,24 @@ export class RoomFreeze {
   }
 
   get frozen(): boolean {
-    return this.until !== null;
+    return this.#isSplit || this.until !== null;
   }
 
   /** Whether people may let single messages and timers pass. */
   get isByHand(): boolean {
-    return this.frozen && this.#byHand;
+    return this.until !== null && this.#byHand;
   }
 
-  /** When the freeze lapses, in ms since 1970 by this device's clock; `null`: the room is not frozen. */
+  /** When the freeze lapses, in ms since 1970 by this device's clock; `null`: no freeze is ordered. */
   get until(): number | null {
     return this.#isSuspended ? null : this.#until;
   }
 
   /** Follows the newest room config. Orders about other things do not prolong a freeze. */
-  apply({ frozen: since, byHand }: Pick<RoomConfig, 'frozen' | 'byHand'>): void {
+  apply({ frozen: since, byHand, split }: Pick<RoomConfig, 'frozen' | 'byHand' | 'split'>): void {
     this.#byHand = byHand;
-    if (since === this.#ordered) return;
+    this.#isSplit = split !== null;
+    if (since === this.#ordered) return this.#notifyIfChanged();
     this.#ordered = since;
     this.#become(since === null ? null : this.#clock.wallClock() + freezeMsMax);
   }

@@ -44,6 +44,12 @@ export const roomMessageRules: Readonly<Record<RoomMessage['type'], MessageRule>
   seats: { from: all, kB: 8, rate: [8, 25], travels: 'newest' },
   overspent: { from: all, kB: 4, rate: [4, 10], travels: 'newest' },
 
+  // Groups. A tab and the coordinator each tick twice a second. An assignment may have the board.
+  groupStatus: { from: all, kB: 1.2, rate: [8, 10], travels: 'link' },
+  groupAssignment: { from: facilitators, kB: 60, rate: [4, 240], travels: 'link' },
+  groupTable: { from: facilitators, kB: 90, rate: [8, 400], travels: 'link' },
+  groupAnew: { from: facilitators, kB: 0.1, rate: [8, 1], travels: 'link' },
+
   // What people do. A finger on a slider changes faults with every frame.
   faults: { from: all, kB: 16, rate: [30, 150], travels: 'newest' },
   declared: { from: seats, kB: 32, rate: [8, 50], travels: 'newest' },

@@ -31,11 +31,7 @@ export interface ModerationRules extends ModerationConfig {
 const isUnlisted = ({ door, facilitators }: ModerationSource, id: MemberId): boolean =>
   door.allowListOnly === true && !isOnDoorList(door, id) && !facilitators.includes(id);
 
-/** The people of a group have no link with those who come later, or with the other groups. */
-const rosterOf = ({ genesis, split }: RoomConfig): readonly NameRecord[] => [
-  ...(split?.groups.flatMap(({ members }) => members) ?? []),
-  ...(genesis?.genesis.roster ?? []),
-];
+const rosterOf = ({ genesis }: RoomConfig): readonly NameRecord[] => genesis?.genesis.roster ?? [];
 
 export class Moderation {
   readonly writers = new WriterIndex();
@@ -197,10 +193,8 @@ export class Moderation {
     if (text === this.#rulesText) return;
     this.#rulesText = text;
     const drawing = all.find(({ drawn }) => drawn !== null);
-    // While the big room draws names, the guest who runs a group cannot give any.
-    const naming = drawing ? all.slice(0, all.indexOf(drawing) + 1) : all;
     this.#rules = {
-      given: naming.flatMap(({ given }) => given),
+      given: all.flatMap(({ given }) => given),
       drawn: drawing?.drawn ?? null,
       hidden: all.flatMap(({ hidden }) => hidden),
       blank: all.some(({ blank }) => blank),

@@ -19,7 +19,7 @@ import { sharedSecretOf } from '#runtime/host/crypto/key-agreement.ts';
 import type { TimerHandle } from '#runtime/tab/clock.ts';
 import type { DoorController } from '../entry/door-controller.ts';
 import { firstFacilitatorOf } from '../entry/hall-hosting.ts';
-import { randomBelowOf } from '../epoch/random-groups.ts';
+import { randomBelowOf } from '../random.ts';
 import { stateAfterRemoval } from '../epoch/removed-seats.ts';
 import type { RoomSession } from '../session.ts';
 import type { RollCallCount, RollCallMessage, RollCallOrder } from './messages.ts';

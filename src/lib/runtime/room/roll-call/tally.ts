@@ -8,7 +8,7 @@ import {
   rollCallDigits,
   type RollCallReceipt,
 } from '#runtime/hall/roll-call.ts';
-import type { RandomBelow } from '../epoch/random-groups.ts';
+import type { RandomBelow } from '../random.ts';
 
 export const rollCallLimits = {
   /** Time for a hall to find its phones. It also bounds the new keys that a script can bring for its guesses. */

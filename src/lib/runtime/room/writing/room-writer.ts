@@ -23,7 +23,7 @@ import { commandOfTurn, turnMsOf, writersOfTurn } from './turns.ts';
 /** `resting`: it is switched on, but nobody has done anything for a while. `off`: also while something blocks it. */
 export type WritingState = 'on' | 'resting' | 'off';
 /** What has the cluster to itself, so that the room does not write whatever its switch says. */
-export type WritingBlocker = 'lesson' | 'activity' | 'groups';
+export type WritingBlocker = 'lesson' | 'activity';
 
 /** The first turn comes this long after its cause, in ms. By then the other tabs have cut their links, or begun to lie. */
 const firstTurnMs = 250;
@@ -86,10 +86,9 @@ export class RoomWriter {
 
   get blocker(): WritingBlocker | null {
     const { roomConfig, presenter } = this.#session;
-    const { activities = {}, split } = roomConfig ?? {};
+    const { activities = {} } = roomConfig ?? {};
     if (presenter) return 'lesson';
-    if (Object.keys(activities).length > 0) return 'activity';
-    return split ? 'groups' : null;
+    return Object.keys(activities).length > 0 ? 'activity' : null;
   }
 
   /** Starts or stops the turns. To be called every second or two: a resting writer has no timer of its own. */

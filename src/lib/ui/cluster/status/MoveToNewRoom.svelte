@@ -11,31 +11,15 @@
     readonly actions: RoomMoveActions;
   }
   const { header, actions }: Props = $props();
-  const { invitations, wayBack } = $derived(header.facilitation);
+  const { invitations } = $derived(header.facilitation);
   const [first] = $derived(invitations);
   const isOffline = $derived(header.signaling.state !== 'connected');
   let isOpen = $state(false);
 </script>
 
-{#if wayBack}
-  <button
-    class="primary"
-    type="button"
-    disabled={isOffline}
-    onclick={() => actions.acceptInvitation(wayBack)}
-  >
-    Back to the big room
-  </button>
-{:else}
-  <button
-    class:primary={first}
-    type="button"
-    aria-haspopup="dialog"
-    onclick={() => (isOpen = true)}
-  >
-    <Text value={first ? `${first.name} invites you to a new room` : 'Move to a new room'} />
-  </button>
-{/if}
+<button class:primary={first} type="button" aria-haspopup="dialog" onclick={() => (isOpen = true)}>
+  <Text value={first ? `${first.name} invites you to a new room` : 'Move to a new room'} />
+</button>
 
 {#if isOpen}
   <Sheet title="Move to a new room" onClose={() => (isOpen = false)}>

@@ -26,9 +26,7 @@
     readonly isWall?: boolean;
   }
   const { header, actions, hasHeadline = false, isWall = false }: Props = $props();
-  const { absences, goneBots, frozenUntil, isByHand, mayMove, wayBack } = $derived(
-    header.facilitation,
-  );
+  const { absence, goneBots, frozenUntil, isByHand, mayMove } = $derived(header.facilitation);
   const change = $derived(hasHeadline ? null : describeClusterChange(header));
   const freeze = $derived(hasHeadline || frozenUntil === null ? null : describeFreeze(header));
 </script>
@@ -37,21 +35,14 @@
     <Text value={header.problem} />
   </p>{/if}
 <AddressChangeNote />
-{#each absences as absence (absence.home)}
+{#if absence}
   <!-- Not read aloud at each change: it counts the seconds. -->
   <div class="note gone row wrap">
     <Icon name="warning" size={18} />
     <span class="number" role="status" aria-live="off">
       <Text value={describeFacilitatorAbsence(absence, header)} />
     </span>
-    {#if mayMove && absence.home === ''}<MoveToNewRoom {header} {actions} />{/if}
-  </div>
-{/each}
-{#if wayBack && !mayMove}
-  <div class="note gone row wrap">
-    <Icon name="warning" size={18} />
-    <span role="status">The person who opened this group is not here.</span>
-    <MoveToNewRoom {header} {actions} />
+    {#if mayMove}<MoveToNewRoom {header} {actions} />{/if}
   </div>
 {/if}
 {#if goneBots}

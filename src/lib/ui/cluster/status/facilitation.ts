@@ -10,8 +10,6 @@ import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
 
 /** All facilitators of a room are gone. */
 export interface FacilitatorAbsenceView {
-  /** Code of the big room if its facilitators are gone and this is a group's room; empty for the room on the screen. */
-  readonly home: string;
   /** Their names, as far as this tab knows them. */
   readonly names: readonly string[];
   readonly goneMs: number;
@@ -67,17 +65,12 @@ export interface FacilitationView {
   readonly isFounder: boolean;
   readonly mayAddDeputy: boolean;
   readonly pairing: PairingView;
-  readonly absences: readonly FacilitatorAbsenceView[];
+  readonly absence: FacilitatorAbsenceView | null;
   readonly goneBots: GoneBotsView | null;
   /** Whether people may move to a new room. Not from a group whose big room can still call it back. */
   readonly mayMove: boolean;
   /** To other rooms; none while a facilitator is here. */
   readonly invitations: readonly InvitationView[];
-  /**
-   * The big room, for somebody who came straight into a group's room, and was not called back with it. It is offered when
-   * that room is abandoned, or when only a deputy is left in it.
-   */
-  readonly wayBack: Invitation | null;
   /** Whether the epoch has ended and no other has begun. */
   readonly isBetweenEpochs: boolean;
   /** When a freeze ends by itself, in ms since 1970; `null`: the room is not frozen. */
@@ -99,19 +92,16 @@ const shownAfterMs = 5_000;
 
 export function facilitationOf({
   session,
-  home,
+  group,
   facilitator,
   bots,
-}: Pick<RoomHandle, 'session' | 'home' | 'facilitator' | 'bots'>): FacilitationView {
+}: Pick<RoomHandle, 'session' | 'group' | 'facilitator' | 'bots'>): FacilitationView {
   const { facilitatorPresence, invitations, freeze, run, options } = session;
   const end = run && facilitator.epochs.agreedEnd(run);
-  const away = home && absenceOf(home.session, home.code);
-  const own = absenceOf(session, '');
-  const isFounder = session.id === session.founder;
-  const bigRoom = session.roomConfig?.home;
-  const mayMove = own?.isAbandoned === true && (!home || away?.isAbandoned === true);
-  const present = session.facilitators.filter((id) => facilitatorPresence.isHere(id));
-  const hasOnlyDeputies = present.length > 0 && !present.includes(session.founder);
+  // The coordinator replaces the first member of a group.
+  const own = group?.isCoordinatorHere() ? null : absenceOf(session);
+  const isFounder = session.id === session.founder && !group;
+  const mayMove = own?.isAbandoned === true;
   return {
     facilitators: session.facilitators.map((id) => ({
       id,
@@ -128,11 +118,7 @@ export function facilitationOf({
       ...one,
       name: memberNameTag(one.from),
     })),
-    wayBack:
-      !home && bigRoom && (mayMove || hasOnlyDeputies)
-        ? { type: 'invitation', code: bigRoom.code, founder: bigRoom.founder }
-        : null,
-    absences: [...(own ? [own] : []), ...(away ? [away] : [])],
+    absence: own,
     goneBots: own ? null : goneBotsOf({ session, bots }),
     isBetweenEpochs: end !== null && options.clock.now() - end.receivedAt >= shownAfterMs,
     frozenUntil: freeze.until,
@@ -166,13 +152,13 @@ function goneBotsOf({ session, bots }: Pick<RoomHandle, 'session' | 'bots'>): Go
   };
 }
 
-function absenceOf(session: RoomSession, home: string): FacilitatorAbsenceView | null {
+function absenceOf(session: RoomSession): FacilitatorAbsenceView | null {
   const { facilitatorPresence, moderation, facilitators, roomConfig } = session;
   const { goneMs, isAbandoned } = facilitatorPresence;
   if (goneMs === null || goneMs < shownAfterMs) return null;
   const names = facilitators.flatMap((id) => (moderation.names.has(id) ? memberNameTag(id) : []));
   const hadBots = roomConfig?.bots.some(({ tab }) => facilitators.includes(tab)) ?? false;
-  return { home, names, goneMs, isAbandoned, hadBots, hadFrozen: Boolean(roomConfig?.frozen) };
+  return { names, goneMs, isAbandoned, hadBots, hadFrozen: Boolean(roomConfig?.frozen) };
 }
 
 /** The facilitator whom a screen names: the presenter of the lessons, unless only another one is here. */

@@ -85,15 +85,12 @@ export function hallStatusOf(handle: RoomHandle): HallStatus {
   };
 }
 
-function whyFixed({ session, via, group }: RoomHandle, { guests }: Listed): string | null {
+function whyFixed({ session, via }: RoomHandle, { guests }: Listed): string | null {
   const places = signalingLimits.membersPerRoomMax;
   if (via === 'peers') {
     return `This room holds ${places} people. A hall needs a Synod server to pass on its messages, and this room uses a PeerServer.`;
   }
-  if (group) return 'The room of a group has no hall.';
-  if (!session.door.hall) {
-    return session.roomConfig?.split ? 'Groups need links. Call them back to open the hall.' : null;
-  }
+  if (!session.door.hall) return null;
   const tabs = session.members.present().length - (session.roomConfig?.bots.length ?? 0);
   const here = tabs + guests.filter(({ isPresent }) => isPresent).length;
   return here > places ? `The hall stays open: without it, a room holds ${places} people.` : null;

@@ -6,7 +6,7 @@ import type { Served } from '#protocols/shared/contract/client.ts';
 import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
 import { type RoomProtocolName, defaultProtocol, protocolNamed } from '#protocols/registry.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
-import type { GroupPlacement } from '#runtime/room/epoch/group-split.ts';
+import type { GroupMembership } from '#runtime/groups/group-entry.ts';
 import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
@@ -21,9 +21,6 @@ import { quorumCountsOf } from './status-text.ts';
 export interface GroupRoomView {
   /** From 1. */
   readonly number: number;
-  readonly groups: number;
-  /** Code of the big room. */
-  readonly home: string;
 }
 
 /** An epoch that is requested and has not begun. */
@@ -97,7 +94,7 @@ export interface RoomHeaderContext {
   readonly problem: string;
   /** Whether this screen has the facilitator's controls. */
   readonly mayOrder: boolean;
-  readonly group: GroupPlacement | null;
+  readonly group: GroupMembership | null;
   readonly facilitation: FacilitationView;
   readonly nextEpoch: NextEpochView | null;
 }
@@ -142,7 +139,7 @@ export function roomHeaderOf(
     signaling,
     seated: run?.seated ?? false,
     unseatedBecause: unseatedBecause(session),
-    group: groupView(group),
+    group: group && { number: group.place.number },
   };
 }
 
@@ -187,8 +184,4 @@ function wipedBecause(run: EpochRun): string {
     return `${stranger} your old seat ${why}. ${who} in the next cluster.`;
   }
   return `${stranger} a replica that forgot its votes could contradict them, which ${title} counts as Byzantine. Your old seat stays empty and counts as a fault until the cluster is changed.`;
-}
-
-function groupView(place: GroupPlacement | null): GroupRoomView | null {
-  return place && { number: place.number, groups: place.groups, home: place.home };
 }

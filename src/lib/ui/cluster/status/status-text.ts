@@ -35,19 +35,17 @@ export function describeQuorumCounts({ voters, learners, alive, quorum }: Quorum
 
 /** `Leo, who runs this room, has been gone for 40 s. The cluster runs on while it has a quorum.` */
 export function describeFacilitatorAbsence(
-  { home, names, goneMs, isAbandoned, hadBots, hadFrozen }: FacilitatorAbsenceView,
+  { names, goneMs, isAbandoned, hadBots, hadFrozen }: FacilitatorAbsenceView,
   { phase, group, alive, quorum }: Pick<RoomHeader, 'phase' | 'group' | 'alive' | 'quorum'>,
 ): string {
-  const room = home === '' ? 'this room' : `the big room ${home}`;
+  const room = group ? 'this group' : 'this room';
   const [runs, has] = names.length === 1 ? ['runs', 'has'] : ['run', 'have'];
   const gone =
     names.length === 0
       ? `Nobody here runs ${room}.`
       : `${formatShortList(names, names.length)}, who ${runs} ${room}, ${has} been gone for ${formatElapsed(goneMs)}.`;
-  if (!isAbandoned || home !== '') return gone;
-  if (phase !== 'running') {
-    return `${gone} ${group ? 'Ask the facilitator for new groups.' : 'Nobody else can start it.'}`;
-  }
+  if (!isAbandoned) return gone;
+  if (phase !== 'running') return `${gone} Nobody else can start it.`;
   return [
     gone,
     ...(hadBots ? ['The bots are gone too.'] : []),
@@ -109,14 +107,14 @@ export function describeClusterChange(header: RoomHeader): RoomHoldup | null {
 /** Says how long a frozen room stays frozen. */
 export function describeFreeze(header: RoomHeader): RoomHoldup {
   const { facilitator, facilitatorName, facilitation } = header;
-  const { absences, frozenUntil, isByHand } = facilitation;
+  const { absence, frozenUntil, isByHand } = facilitation;
   // Each step moves the end, so a time of day would change all the time.
   if (isByHand) {
     const reason = `It runs again if nobody takes a step for ${formatDuration(freezeMsMax)}.`;
     return { title: 'Time is in your hands.', reason };
   }
   const title = 'The room is frozen.';
-  if (absences.some(({ home }) => home === '')) {
+  if (absence) {
     return { title, reason: 'If no facilitator comes back, time runs again in a few seconds.' };
   }
   const who = facilitator ? 'you unfreeze it' : `${facilitatorName} unfreezes it`;

@@ -7,10 +7,10 @@ import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
 import type { RoomProtocolName } from '#protocols/registry.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
-import type { GroupMember } from '#runtime/room/epoch/group-split.ts';
 import { seatTransferRequest, type SeatTransfer } from '#ui/panels/bots/bot-seats.ts';
 import { hallStatusOf } from '#ui/cluster/status/hall-status.ts';
 import { type DoorActions, doorActionsOf } from './door-actions.ts';
+import { type GroupActions, groupActionsOf } from './group-actions.ts';
 import { type ModerationActions, moderationActionsOf } from './moderation-actions.ts';
 import {
   plannedVoters,
@@ -22,7 +22,8 @@ import { type EpochChoice, seatPlanOf } from '#ui/panels/epoch/epoch-choice.ts';
 import { type ClusterChange, ClusterStarter } from './cluster-starter.ts';
 
 /** Each action resolves when its change is written. A failure is shown on the screen. */
-export interface FacilitatorActions extends DoorActions, ModerationActions, SeatingActions {
+export interface FacilitatorActions
+  extends DoorActions, ModerationActions, SeatingActions, GroupActions {
   chooseProtocol(protocol: RoomProtocolName): Promise<void>;
   /** One of the protocol's switches, by its name. */
   turnSwitch(name: string, on: boolean): Promise<void>;
@@ -41,10 +42,6 @@ export interface FacilitatorActions extends DoorActions, ModerationActions, Seat
   switchToPbft(): Promise<void>;
   /** Orders exactly this epoch. One that carries the state may still wait when this resolves: see `RoomHeader.nextEpoch`. */
   newEpoch(plan: EpochChoice): Promise<void>;
-  /** Sends everybody drawn to the room of its group. */
-  split(groups: readonly (readonly GroupMember[])[]): Promise<void>;
-  /** Calls the groups back to this room. */
-  callBack(): Promise<void>;
   freeze(frozen: boolean): Promise<void>;
   /** Everybody takes the steps of their own replica, until the next `freeze`. */
   playByHand(): Promise<void>;
@@ -124,8 +121,7 @@ export function facilitatorActionsOf(
     chooseProtocol: (protocol) => beforeStart(facilitator.setProtocol(protocol)),
     turnSwitch: (name, on) => beforeStart(facilitator.turnSwitch(name, on)),
     chooseProfile: (profile) => beforeStart(facilitator.setProfile(profile)),
-    split: (groups) => facilitator.split(groups),
-    callBack: () => facilitator.callBack(),
+    ...groupActionsOf(handle),
     freeze: (frozen) => facilitator.freeze(frozen),
     playByHand: () => facilitator.playByHand(),
     partition: (sides) => facilitator.partition(sides),

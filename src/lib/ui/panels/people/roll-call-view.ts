@@ -17,9 +17,8 @@ export interface RollCallView {
   readonly isConfirmed: boolean;
 }
 
-/** `null` unless one runs. The people of a group answer in the big room. */
-export function rollCallViewOf(handle: RoomHandle): RollCallView | null {
-  const { rollCall, session } = handle.home ?? handle;
+/** `null` unless one runs. */
+export function rollCallViewOf({ rollCall, session }: RoomHandle): RollCallView | null {
   const { order, step, code, count } = rollCall;
   if (!order) return null;
   return {

@@ -39,7 +39,7 @@
       <h2 class="number"><Text value={describeOwnPart(view)} /></h2>
       <p class="soft">
         <Text
-          value="{header.facilitation.absences.length === 0
+          value="{header.facilitation.absence === null
             ? `${header.facilitatorName || 'The facilitator'} starts the cluster.`
             : ''}
           Keep this page open, and your device awake.

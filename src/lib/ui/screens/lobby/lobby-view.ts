@@ -6,7 +6,7 @@ import type { HallStatus } from '#ui/cluster/status/hall-status.ts';
 import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
 import type { LobbyMember } from '#ui/cluster/model/members.ts';
 import type { SeatPlan } from '#ui/panels/epoch/seat-plan.ts';
-import type { RoomSplitView } from './room-split-view.ts';
+import type { RoomSplitView } from '#ui/screens/groups/room-split-view.ts';
 
 export interface LobbyView {
   readonly header: RoomHeader;

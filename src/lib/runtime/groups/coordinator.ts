@@ -1,0 +1,344 @@
+/**
+ * The groups in a facilitator's tab. Each such tab keeps the table. The one that hosts the hall, or would, is the
+ * coordinator: it assigns the places, collects the reports, and makes the board. In any other tab this does nothing.
+ */
+import * as v from 'valibot';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { canonical } from '#protocols/shared/kit/encoding/canonical.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import { admissionOf } from '#signaling/rules/signed-policy.ts';
+import type { HallHost } from '#runtime/hall/host.ts';
+import { isReachableMember } from '#runtime/room/entry/guest-list.ts';
+import { firstFacilitatorOf } from '#runtime/room/entry/hall-hosting.ts';
+import { randomBelowOf } from '#runtime/room/random.ts';
+import type { RoomSession } from '#runtime/room/session.ts';
+import type { SessionEvent } from '#runtime/room/session-events.ts';
+import { repeatOnClock } from '#runtime/tab/clock.ts';
+import type { GroupMessage } from './link-messages.ts';
+import {
+  groupLimits,
+  type GroupAssignment,
+  type GroupBoard,
+  type GroupPicture,
+  type GroupPlace,
+  type GroupStatus,
+} from './messages.ts';
+import { firstMemberProblem, groupPictureOf, type GroupPictureContext } from './picture.ts';
+import {
+  drawGroupTable,
+  GroupTableEditor,
+  groupTableSchema,
+  type BreakoutGroup,
+  type GroupTable,
+} from './table.ts';
+
+/** All in ms. */
+const tickMs = 500;
+const boardEveryMs = 1_000;
+/** A tab in a group sends its status every 5 s. */
+const silenceMs = 15_000;
+/** A tab that has loaded or slept waits this long for the table of another facilitator. */
+const catchUpMs = 3_000;
+/** How long a problem of a first member lasts before its group is formed anew. A slow phone reloads in ten seconds. */
+const patienceMs = { 'never came': 8_000, 'is gone': 20_000, 'gives no seats': 20_000 } as const;
+
+/** What the coordinator knows of one tab. */
+interface Contact {
+  status: GroupStatus;
+  receivedAt: number;
+  refusal: GroupAssignment['refusal'];
+  /** `null`: its last status has no answer yet. */
+  sent: GroupAssignment | null;
+}
+
+/** Somebody who is here, and is no bot. */
+interface Attendee {
+  readonly role: 'person' | 'screen' | 'facilitator';
+  readonly via: 'link' | 'hall';
+}
+
+export class GroupCoordinator {
+  /** `null` unless this tab is the coordinator. */
+  board: GroupBoard | null = null;
+  readonly #session: RoomSession;
+  readonly #hall: HallHost;
+  readonly #contacts = new Map<MemberId, Contact>();
+  #editor: GroupTableEditor | null = null;
+  /** The table that was last stored and sent to the other facilitators. */
+  #shared: GroupTable | null = null;
+  /** As of the last tick: members first, and then the earliest first. */
+  #attendees: ReadonlyMap<MemberId, Attendee> = new Map();
+  /** By the code of a group's room: since when its first member has a problem. */
+  #problemSince = new Map<string, number>();
+  #stopTicks: (() => void) | null = null;
+  #awakeSince: number;
+  #tickedAt = 0;
+  #boardAt = -Infinity;
+
+  constructor(session: RoomSession, hall: HallHost) {
+    this.#session = session;
+    this.#hall = hall;
+    this.#awakeSince = this.#now;
+  }
+
+  /** Before the session begins. Runs until the session's clock is closed. */
+  async begin(): Promise<void> {
+    const record = await this.#session.options.seat.get(this.#recordKey);
+    const stored = v.safeParse(groupTableSchema, record.ok ? record.value : undefined);
+    if (stored.success) this.#edit(stored.output);
+    this.#session.listen((event) => this.#onSessionEvent(event));
+    this.#hall.listen((event) => {
+      if (event.type === 'groupStatus') this.#onStatus(event.from, event.status);
+    });
+  }
+
+  /** Who is in which group. Empty unless the room is split, and in the tab of a guest. */
+  get groups(): readonly BreakoutGroup[] {
+    return this.#current?.table.groups ?? [];
+  }
+
+  /** The people whom a split would draw now. */
+  get drawable(): readonly MemberId[] {
+    return idsWithRole(this.#findAttendees(), 'person');
+  }
+
+  /** Facilitators only: gives a group another first member, a new room and an empty store. */
+  formAnew(number: number): void {
+    const code = this.groups[number - 1]?.code;
+    const coordinator = firstFacilitatorOf(this.#session);
+    if (!code || !coordinator) return;
+    if (coordinator === this.#session.id) this.#onFormAnew(code);
+    else this.#session.router.send(coordinator, { type: 'groupAnew', code });
+  }
+
+  get #now(): number {
+    return this.#session.options.clock.now();
+  }
+
+  get #recordKey(): string {
+    return `groups/${this.#session.options.code}`;
+  }
+
+  /** `null` if this tab has no table of the present split. */
+  get #current(): GroupTableEditor | null {
+    return this.#editor?.table.split === this.#session.roomConfig?.split?.id ? this.#editor : null;
+  }
+
+  #onSessionEvent(event: SessionEvent): void {
+    const { isFacilitator, roomConfig, options } = this.#session;
+    if (event.type === 'groups' && isFacilitator) this.#onMessage(event.from, event.message);
+    if (event.type === 'link' && event.status.state === 'up') this.#sendTable([event.status.peer]);
+    if (event.type !== 'roomConfig') return;
+    if (isFacilitator && roomConfig?.split) {
+      if (!this.#stopTicks) this.#tickedAt = this.#now;
+      this.#stopTicks ??= repeatOnClock(options.clock, tickMs, () => this.#tick());
+    } else {
+      this.#stopTicks?.();
+      this.#stopTicks = null;
+      this.#resign();
+    }
+  }
+
+  #onMessage(from: MemberId, message: GroupMessage): void {
+    if (message.type === 'groupStatus') this.#onStatus(from, message.status);
+    if (message.type === 'groupAnew') this.#onFormAnew(message.code);
+    if (message.type === 'groupTable') this.#onTable(message.table);
+  }
+
+  #onStatus(from: MemberId, status: GroupStatus): void {
+    if (status.split !== this.#session.roomConfig?.split?.id) return;
+    // A facilitator may have missed the table: it is a new deputy, or it did not know of this split.
+    if (!this.#contacts.has(from)) this.#sendTable([from]);
+    const refusal = this.#contacts.get(from)?.refusal ?? null;
+    this.#contacts.set(from, { status, receivedAt: this.#now, refusal, sent: null });
+  }
+
+  #onFormAnew(code: string): void {
+    const group = this.groups.find((one) => one.code === code);
+    if (group) this.#current?.replaceFirst(group);
+  }
+
+  /** A table may overtake the room config that has its split. */
+  #onTable(table: GroupTable): void {
+    const own = this.#editor?.table;
+    if (own?.split === table.split ? outranks(table, own) : !this.#current) this.#edit(table);
+  }
+
+  #edit(table: GroupTable): GroupTableEditor {
+    this.#editor = new GroupTableEditor(table, {
+      below: randomBelowOf(this.#session.options.platform),
+      isPresent: (id) => this.#attendees.has(id),
+      isReady: (id) => Boolean(this.#statusOf(id)?.report),
+    });
+    return this.#editor;
+  }
+
+  #tick(): void {
+    const { id, roomConfig, facilitators, options } = this.#session;
+    if (this.#now - this.#tickedAt > catchUpMs) this.#awakeSince = this.#now;
+    this.#tickedAt = this.#now;
+    const isCatchingUp = facilitators.length > 1 && this.#now - this.#awakeSince < catchUpMs;
+    const split = roomConfig?.split;
+    if (!split || isCatchingUp) return;
+    if (firstFacilitatorOf(this.#session) !== id) {
+      this.#resign();
+      return this.#share();
+    }
+    this.#attendees = this.#findAttendees();
+    for (const [sender, { status }] of this.#contacts) {
+      if (!this.#attendees.has(sender) || status.split !== split.id) this.#contacts.delete(sender);
+    }
+    const editor =
+      this.#current ??
+      this.#edit(drawGroupTable(split, this.drawable, randomBelowOf(options.platform)));
+    editor.setProtocol(split.protocol);
+    const unplaced = this.#assignPlaces(editor);
+    if (this.#now - this.#boardAt >= boardEveryMs) this.#review(editor, unplaced);
+    this.#share();
+    this.#answer(editor);
+  }
+
+  #resign(): void {
+    this.board = null;
+    this.#contacts.clear();
+    this.#problemSince.clear();
+  }
+
+  #findAttendees(): ReadonlyMap<MemberId, Attendee> {
+    const session = this.#session;
+    const { members, facilitators, roomConfig } = session;
+    const attendees = new Map<MemberId, Attendee>();
+    for (const { id, wantsSeat } of members.present()) {
+      if (!isReachableMember(session, id) || roomConfig?.bots.some((bot) => bot.id === id))
+        continue;
+      const role = facilitators.includes(id) ? 'facilitator' : wantsSeat ? 'person' : 'screen';
+      attendees.set(id, { role, via: 'link' });
+    }
+    for (const { id, isPresent, hasSpoken, isWatching } of this.#hall.guests) {
+      // Guests speak only to the host.
+      if (!isPresent || (this.#hall.isHost && !hasSpoken) || facilitators.includes(id)) continue;
+      attendees.set(id, { role: isWatching ? 'screen' : 'person', via: 'hall' });
+    }
+    return new Map([...attendees].filter(([id]) => this.#isAdmitted(id)));
+  }
+
+  #isAdmitted(id: MemberId): boolean {
+    return admissionOf(this.#session.policy, id) === 'admitted';
+  }
+
+  #statusOf(id: MemberId): GroupStatus | undefined {
+    const contact = this.#contacts.get(id);
+    return contact && this.#now - contact.receivedAt < silenceMs ? contact.status : undefined;
+  }
+
+  /** Returns how many people find no place. */
+  #assignPlaces(editor: GroupTableEditor): number {
+    for (const id of editor.people) {
+      const role = this.#attendees.get(id)?.role ?? 'person';
+      if (role !== 'person' || !this.#isAdmitted(id)) editor.remove(id);
+    }
+    let unplaced = 0;
+    for (const id of idsWithRole(this.#attendees, 'person')) {
+      const contact = this.#contacts.get(id);
+      if (!contact) continue;
+      const { request } = contact.status;
+      if (request && request.attempt !== contact.refusal?.attempt) {
+        const why = editor.move(id, request.number);
+        contact.refusal = why && { attempt: request.attempt, why };
+      }
+      if (!editor.groupOf(id) && (unplaced > 0 || !editor.addLatecomer(id))) unplaced++;
+    }
+    return unplaced;
+  }
+
+  /** Makes the board, and forms the groups anew whose first member has failed them for long enough. */
+  #review(editor: GroupTableEditor, unplaced: number): void {
+    const context: GroupPictureContext = {
+      protocol: editor.table.protocol,
+      statusOf: (id) => this.#statusOf(id),
+      nameOf: (id) => this.#session.moderation.nameOf(id),
+    };
+    const groups: GroupPicture[] = [];
+    const problemSince = new Map<string, number>();
+    for (const group of editor.table.groups.filter(({ members }) => members.length > 0)) {
+      const picture = groupPictureOf(group, context);
+      const problem = firstMemberProblem(group, picture, context);
+      groups.push(picture);
+      if (!problem) continue;
+      const since = this.#problemSince.get(group.code) ?? this.#now;
+      if (this.#now - since >= patienceMs[problem]) editor.replaceFirst(group);
+      else problemSince.set(group.code, since);
+    }
+    this.#problemSince = problemSince;
+    const { title, instances, isUnordered } = protocolNamed(context.protocol);
+    const verb = instances ? 'decide' : isUnordered ? 'run' : 'commit';
+    this.board = { protocol: title, verb, groups, unplaced };
+    this.#boardAt = this.#now;
+  }
+
+  /** Stores a table that has changed, and passes it on. */
+  #share(): void {
+    const table = this.#current?.table;
+    if (!table || isSame(table, this.#shared)) return;
+    this.#shared = structuredClone(table);
+    void this.#session.options.seat.put(this.#recordKey, this.#shared);
+    this.#sendTable(this.#session.facilitators);
+  }
+
+  #sendTable(receivers: readonly MemberId[]): void {
+    const { id: self, isFacilitator, facilitators, router } = this.#session;
+    const table = this.#current?.table;
+    const others = receivers.filter((id) => id !== self && facilitators.includes(id));
+    if (table && isFacilitator && others.length > 0)
+      router.multicast(others, { type: 'groupTable', table });
+  }
+
+  /** Answers each new status, and tells each tab what has changed for it. */
+  #answer(editor: GroupTableEditor): void {
+    const screens = idsWithRole(this.#attendees, 'screen').slice(0, groupLimits.screensMax);
+    const places = new Map(
+      editor.table.groups.map((group) => [group, this.#placeIn(editor.table, group)]),
+    );
+    for (const [id, { role, via }] of this.#attendees) {
+      const contact = this.#contacts.get(id);
+      if (!contact) continue;
+      const group = editor.groupOf(id);
+      const assignment: GroupAssignment = {
+        split: editor.table.split,
+        place: (group && places.get(group)) ?? null,
+        refusal: contact.refusal,
+        board: role === 'facilitator' || screens.includes(id) ? this.board : null,
+      };
+      if (isSame(assignment, contact.sent)) continue;
+      contact.sent = assignment;
+      if (via === 'hall') this.#hall.sendAssignment(id, assignment);
+      else this.#session.router.send(id, { type: 'groupAssignment', assignment });
+    }
+  }
+
+  #placeIn(
+    { protocol }: GroupTable,
+    { number, code, members, former }: BreakoutGroup,
+  ): GroupPlace | null {
+    const [first] = members;
+    if (!first) return null;
+    return {
+      number,
+      code,
+      founder: first.id,
+      protocol,
+      members: members.map(({ id }) => ({ id, name: this.#session.moderation.nameOf(id) })),
+      removed: former.filter((id) => !this.#isAdmitted(id)),
+    };
+  }
+}
+
+const idsWithRole = (
+  attendees: ReadonlyMap<MemberId, Attendee>,
+  wanted: Attendee['role'],
+): MemberId[] => [...attendees].flatMap(([id, { role }]) => (role === wanted ? id : []));
+
+/** Two coordinators who did not hear each other may reach the same version. */
+const outranks = (a: GroupTable, b: GroupTable): boolean =>
+  a.version === b.version ? canonical(a) > canonical(b) : a.version > b.version;

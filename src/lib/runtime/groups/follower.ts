@@ -1,0 +1,235 @@
+/**
+ * Keeps a tab in the group that the coordinator has assigned. The tab stays in the big room meanwhile, as a member or in
+ * the hall, and may move between the two. It stores its place, so that a reload needs no facilitator.
+ */
+import * as v from 'valibot';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import type { HallStore } from '#runtime/hall/connection.ts';
+import type { RollCallStep } from '#runtime/hall/roll-call.ts';
+import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
+import { repeatOnClock, type Clock } from '#runtime/tab/clock.ts';
+import type { GroupEntry, GroupEntryHost } from './group-entry.ts';
+import {
+  groupNumberSchema,
+  groupOrderSchema,
+  groupPlaceSchema,
+  type GroupAssignment,
+  type GroupBoard,
+  type GroupOrder,
+  type GroupPlace,
+  type GroupRefusal,
+  type GroupStatus,
+} from './messages.ts';
+
+/** A tab's way to the coordinator: over the hall, or over a link. */
+export interface GroupChannel {
+  /** `null`: the room is whole. `undefined`: this page has not heard yet. */
+  order(): GroupOrder | null | undefined;
+  /** The last one that came. It may be of an earlier split. */
+  assignment(): GroupAssignment | null;
+  isCoordinatorHere(): boolean;
+  send(status: GroupStatus): void;
+  /** The people of a group answer a roll call in the big room. */
+  rollCall(): RollCallStep | null;
+  answerRollCall(code: string): void;
+  /** Calls `changed` after a new order or assignment, as long as the tab is on this side. */
+  onChange(changed: () => void): void;
+}
+
+/** What a screen shows while its room is split. */
+export interface GroupState {
+  readonly instruction: string;
+  /** Whether the coordinator has answered. A person who has no place then has found all groups full. */
+  readonly isAnswered: boolean;
+  readonly isCoordinatorHere: boolean;
+  readonly place: GroupPlace | null;
+  /** The group that this person has asked for, until it is granted. */
+  readonly request: { readonly number: number; readonly refusal: GroupRefusal | null } | null;
+  readonly board: GroupBoard | null;
+  readonly rollCall: RollCallStep | null;
+}
+
+export type GroupFollowerEvent =
+  /** `null`: the room is whole. */
+  | { readonly type: 'groups'; readonly state: GroupState | null }
+  /** The tab has entered the room of its group; `null`: it has left that room. */
+  | { readonly type: 'inGroup'; readonly handle: RoomHandle | null };
+
+export interface GroupFollowerOptions {
+  readonly clock: Clock;
+  readonly store: HallStore;
+  /** The group that this tab asks for first: that of the seat that its person has wiped. */
+  readonly wantedGroup: number | null;
+  /** Loads the code of members. Resolves to `null` if that fails. */
+  readonly load: () => Promise<((host: GroupEntryHost) => GroupEntry) | null>;
+  readonly emit: (event: GroupFollowerEvent) => void;
+}
+
+const recordKey = 'group';
+const storedSchema = v.strictObject({ order: groupOrderSchema, place: groupPlaceSchema });
+
+/** All in ms. */
+const tickMs = 500;
+/** An unchanged status is repeated this often, or less often by those whom no wall shows: they may be a thousand. */
+const repeatMs = 5_000;
+const idleRepeatMs = 20_000;
+
+export class GroupFollower {
+  /** `null` outside a group, and while the code of members loads. */
+  entry: GroupEntry | null = null;
+  readonly #options: GroupFollowerOptions;
+  #channel: GroupChannel | null = null;
+  #order: GroupOrder | null = null;
+  #assignment: GroupAssignment | null = null;
+  #request: GroupStatus['request'] = null;
+  #refusal: GroupRefusal | null = null;
+  /** The group's room that this tab is in, or is entering. */
+  #target: { readonly code: string } | null = null;
+  #sent: { readonly status: GroupStatus; readonly at: number } | null = null;
+  #state: GroupState | null = null;
+  #stored: unknown = null;
+  #stopTicks: (() => void) | null = null;
+  #isKeptOut = false;
+  #isClosed = false;
+
+  constructor(options: GroupFollowerOptions) {
+    this.#options = options;
+    if (options.wantedGroup !== null) this.#request = { attempt: 0, number: options.wantedGroup };
+  }
+
+  /** Reads the place of an earlier page. */
+  async load(): Promise<void> {
+    const stored = v.safeParse(storedSchema, (await this.#options.store.get(recordKey)).value);
+    if (!stored.success) return;
+    const { order, place } = stored.output;
+    this.#stored = stored.output;
+    this.#order = order;
+    this.#assignment = { split: order.id, place, refusal: null, board: null };
+  }
+
+  /** `null`: the tab moves between the hall and the members. */
+  follow(channel: GroupChannel | null): void {
+    this.#channel = channel;
+    this.#sent = null;
+    channel?.onChange(() => this.#update());
+    if (channel) this.#update();
+  }
+
+  /** A person who waits at the door of the big room is in no group, and gets no word of the coordinator. */
+  setKeptOut(isKeptOut: boolean): void {
+    this.#isKeptOut = isKeptOut;
+    if (this.#channel) this.#update();
+  }
+
+  /** Asks for the group with this number. The state has the answer. */
+  choose(number: number): void {
+    const attempt = Math.max(this.#options.clock.wallClock(), (this.#request?.attempt ?? 0) + 1);
+    this.#request = { attempt, number };
+    this.#refusal = v.is(groupNumberSchema, number) ? null : 'no such group';
+    this.#update();
+  }
+
+  answerRollCall(code: string): void {
+    this.#channel?.answerRollCall(code);
+    this.#update();
+  }
+
+  /** The tab leaves the big room. It may come back to the same group. */
+  close(reason: CloseReason): void {
+    this.#isClosed = true;
+    this.#target = null;
+    this.#stopTicks?.();
+    this.entry?.leave(reason, 'kept');
+  }
+
+  #update(): void {
+    if (this.#isClosed) return;
+    this.#read();
+    const order = this.#isKeptOut ? null : this.#order;
+    const place = (order && this.#assignment?.place) ?? null;
+    this.#publish(order, place);
+    if (place?.code !== this.#target?.code) this.#move(order, place);
+    if (order && place) this.entry?.obey(order, place);
+    const record = place && { order, place };
+    if (!isSame(record, this.#stored)) void this.#options.store.put(recordKey, record);
+    this.#stored = record;
+    if (order) {
+      this.#sendStatus(order);
+      this.#stopTicks ??= repeatOnClock(this.#options.clock, tickMs, () => this.#update());
+    } else {
+      this.#stopTicks?.();
+      this.#stopTicks = null;
+    }
+  }
+
+  #read(): void {
+    const order = this.#channel?.order();
+    if (order !== undefined) {
+      if (order?.id !== this.#order?.id) this.#assignment = null;
+      if (!order || (this.#order && order.id !== this.#order.id)) this.#request = null;
+      this.#order = order;
+    }
+    const assignment = this.#channel?.assignment();
+    if (!assignment || assignment.split !== this.#order?.id) return;
+    const { place, refusal } = assignment;
+    this.#assignment = assignment;
+    if (place && place.number === this.#request?.number) this.#request = null;
+    if (refusal && refusal.attempt === this.#request?.attempt) this.#refusal = refusal.why;
+  }
+
+  #publish(order: GroupOrder | null, place: GroupPlace | null): void {
+    const isCoordinatorHere = this.#channel?.isCoordinatorHere() ?? false;
+    const state = order && {
+      instruction: order.instruction,
+      isAnswered: this.#assignment !== null,
+      isCoordinatorHere,
+      place,
+      request: this.#request && { number: this.#request.number, refusal: this.#refusal },
+      // An old board would show clusters that may have stopped.
+      board: isCoordinatorHere ? (this.#assignment?.board ?? null) : null,
+      rollCall: this.#channel?.rollCall() ?? null,
+    };
+    if (isSame(state, this.#state)) return;
+    this.#state = state;
+    this.#options.emit({ type: 'groups', state });
+  }
+
+  #move(order: GroupOrder | null, place: GroupPlace | null): void {
+    const { entry } = this;
+    this.entry = null;
+    this.#target = null;
+    if (entry) this.#options.emit({ type: 'inGroup', handle: null });
+    entry?.leave(place ? 'it was drawn into another group' : 'it was called back', 'forgotten');
+    if (order && place) void this.#enter(order, place);
+  }
+
+  async #enter(order: GroupOrder, place: GroupPlace): Promise<void> {
+    const { load, emit } = this.#options;
+    const target = { code: place.code };
+    this.#target = target;
+    const open = await load();
+    if (!open || this.#target !== target) return;
+    this.entry = open({
+      order,
+      place,
+      isCoordinatorHere: () => this.#state?.isCoordinatorHere ?? false,
+      onInside: (handle) => emit({ type: 'inGroup', handle }),
+      onTick: () => this.#update(),
+    });
+    await this.entry.start();
+  }
+
+  #sendStatus(order: GroupOrder): void {
+    const now = this.#options.clock.now();
+    const request = this.#refusal ? null : this.#request;
+    const status = { split: order.id, request, report: this.entry?.report ?? null };
+    const isIdle = this.#assignment?.place === null && !this.#assignment.board && !request;
+    const sent = this.#sent;
+    if (sent && isSame(status, sent.status) && now - sent.at < (isIdle ? idleRepeatMs : repeatMs))
+      return;
+    const channel = this.#channel?.isCoordinatorHere() ? this.#channel : null;
+    this.#sent = channel && { status, at: now };
+    channel?.send(status);
+  }
+}

@@ -1,0 +1,156 @@
+/** A tab in the room of its group. It obeys the facilitators of the big room itself, whatever the first member does. */
+import * as v from 'valibot';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import { defaultProtocol, type RoomProtocolName } from '#protocols/registry.ts';
+import { initialOpenDoor } from '#signaling/rules/signed-policy.ts';
+import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
+import { initialRoomConfig, type SignedRoomConfig } from '#runtime/room/config/room-config.ts';
+import {
+  RoomEntry,
+  type RoomEntryOptions,
+  type RoomHandle,
+} from '#runtime/room/entry/room-entry.ts';
+import { protocolNameSchema } from '#runtime/room/epoch/genesis.ts';
+import { MemberDirectory } from '#runtime/room/member-directory.ts';
+import { Moderation } from '#runtime/room/moderation/moderation.ts';
+import { noModeration } from '#runtime/room/moderation/moderation-config.ts';
+import type { RoomSession } from '#runtime/room/session.ts';
+import { repeatOnClock } from '#runtime/tab/clock.ts';
+import type { GroupOrder, GroupPlace, GroupReport } from './messages.ts';
+import { GroupReporter } from './reporter.ts';
+import { isAllowedInGroup } from './rules.ts';
+import { GroupStarter } from './starter.ts';
+
+const tickMs = 500;
+
+export interface GroupEntryHost {
+  readonly order: GroupOrder;
+  readonly place: GroupPlace;
+  isCoordinatorHere(): boolean;
+  onInside(handle: RoomHandle): void;
+  /** After each new report. It is on time also in a hidden page. */
+  onTick(): void;
+}
+
+/** What the room of a group knows of the big room's orders. */
+export interface GroupMembership {
+  readonly place: GroupPlace;
+  readonly order: GroupOrder;
+  readonly protocol: RoomProtocolName;
+  readonly members: readonly MemberId[];
+  /** The names and the removals of the big room. */
+  readonly moderation: Moderation;
+  isCoordinatorHere(): boolean;
+  allows(config: SignedRoomConfig): boolean;
+}
+
+export class GroupEntry implements GroupMembership {
+  place: GroupPlace;
+  order: GroupOrder;
+  readonly protocol: RoomProtocolName;
+  readonly moderation: Moderation;
+  readonly room: RoomEntry;
+  /** `null` until the tab is in the room. */
+  report: GroupReport | null = null;
+  readonly #host: GroupEntryHost;
+  /** The big room, as far as moderation reads it. */
+  readonly #bigRoom = {
+    roomConfig: initialRoomConfig(''),
+    door: initialOpenDoor,
+    facilitators: [],
+    members: new MemberDirectory(),
+  };
+  /** Also of those who have left, because the log still has their commands. */
+  readonly #names = new Map<MemberId, string>();
+  #heals: number;
+
+  constructor(options: Omit<RoomEntryOptions, 'code' | 'group'>, host: GroupEntryHost) {
+    const { code, founder, protocol } = host.place;
+    this.#host = host;
+    this.place = host.place;
+    this.order = host.order;
+    this.#heals = host.order.heals;
+    this.protocol = v.is(protocolNameSchema, protocol) ? protocol : defaultProtocol;
+    this.moderation = new Moderation(this.#bigRoom);
+    this.#moderate();
+    // The door of this room is a guest's word. Only the big room can put a person out.
+    this.room = new RoomEntry(
+      { ...options, code, founder, wantsSeat: true, group: this },
+      (event) => {
+        if (event.type === 'inside') this.#onInside(event.handle);
+      },
+    );
+  }
+
+  get members(): readonly MemberId[] {
+    return this.place.members.map(({ id }) => id);
+  }
+
+  isCoordinatorHere(): boolean {
+    return this.#host.isCoordinatorHere();
+  }
+
+  allows(config: SignedRoomConfig): boolean {
+    return isAllowedInGroup(config, this);
+  }
+
+  start(): Promise<void> {
+    return this.room.start();
+  }
+
+  obey(order: GroupOrder, place: GroupPlace): void {
+    if (isSame([order, place], [this.order, this.place])) return;
+    const before = this.members;
+    this.order = order;
+    this.place = place;
+    this.#moderate();
+    if (!isSame(before, this.members)) this.room.reviewLinks();
+  }
+
+  leave(reason: CloseReason, bots: 'kept' | 'forgotten'): void {
+    this.room.leave(reason, bots);
+  }
+
+  /** Any other key gets a drawn name, so that the first member cannot put a text into the roster. */
+  #moderate(): void {
+    for (const { id, name } of this.place.members) this.#names.set(id, name);
+    const given = [...this.#names].map(([id, name]) => ({ id, name }));
+    const moderation = { ...noModeration, given, drawn: [], hidden: [...this.order.hidden] };
+    this.#bigRoom.roomConfig = { ...this.#bigRoom.roomConfig, moderation };
+    this.#bigRoom.door = { ...initialOpenDoor, removed: [...this.place.removed] };
+  }
+
+  #onInside(handle: RoomHandle): void {
+    const { session } = handle;
+    const reporter = new GroupReporter(handle);
+    const starter = session.id === session.founder ? new GroupStarter(handle, this) : null;
+    this.#host.onInside(handle);
+    repeatOnClock(session.options.clock, tickMs, () => {
+      this.#enforce(handle);
+      starter?.tick();
+      this.report = reporter.report();
+      this.#host.onTick();
+    });
+  }
+
+  #enforce({ session, bots }: RoomHandle): void {
+    const { heals, lies } = this.order;
+    for (const member of bots.sessions) {
+      if (heals !== this.#heals) heal(member);
+      if (!lies) member.controls.stopLying();
+    }
+    this.#heals = heals;
+    // The wall shows whether the cluster commits, so it does not rest.
+    const { idle } = session.writer;
+    if (this.isCoordinatorHere() && !idle.isRecent('anything')) idle.note();
+  }
+}
+
+/** Unlike *Heal all* in one room, it also ends crashes and lies: a lecturer cannot ask 200 people to do that. */
+function heal({ controls, machine }: RoomSession): void {
+  controls.stopLying();
+  controls.perform({ type: 'healMine' });
+  if (machine?.condition === 'paused') controls.perform({ type: 'wake' });
+  if (machine?.condition === 'crashed') controls.perform({ type: 'restart' });
+}

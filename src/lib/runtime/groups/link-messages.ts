@@ -1,0 +1,15 @@
+/** The messages about groups between the members of the big room. In a hall, the first two are fields of `status` and `update`. */
+import * as v from 'valibot';
+import { roomCodeSchema } from '#signaling/rules/messages.ts';
+import { groupAssignmentSchema, groupStatusSchema } from './messages.ts';
+import { groupTableSchema } from './table.ts';
+
+export const groupMessageSchemas = [
+  v.strictObject({ type: v.literal('groupStatus'), status: groupStatusSchema }),
+  v.strictObject({ type: v.literal('groupAssignment'), assignment: groupAssignmentSchema }),
+  /** Between facilitators, so that each can take over. */
+  v.strictObject({ type: v.literal('groupTable'), table: groupTableSchema }),
+  /** Asks the coordinator to form the group in this room anew. */
+  v.strictObject({ type: v.literal('groupAnew'), code: roomCodeSchema }),
+] as const;
+export type GroupMessage = v.InferOutput<(typeof groupMessageSchemas)[number]>;

@@ -1,0 +1,157 @@
+/**
+ * What the coordinator believes of one group. Reports are claims: a tab speaks only for its own replicas, and a statement
+ * about the cluster needs most of those who have a seat (T4). Pure.
+ */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { shorten } from '#protocols/shared/contract/words.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import type { RoomProtocolName } from '#protocols/registry.ts';
+import { unknownName } from '#runtime/room/moderation/name-table.ts';
+import {
+  groupLimits,
+  type GroupClusterReport,
+  type GroupPicture,
+  type GroupReplicaReport,
+  type GroupSeatPicture,
+  type GroupStatus,
+} from './messages.ts';
+import { groupQuorum } from './rules.ts';
+import type { BreakoutGroup } from './table.ts';
+
+export interface GroupPictureContext {
+  readonly protocol: RoomProtocolName;
+  /** The newest status of a person who is here, unless it is old. */
+  readonly statusOf: (id: MemberId) => GroupStatus | undefined;
+  readonly nameOf: (id: MemberId) => string;
+}
+
+/** By member, of those who report from the group's room. `null`: it knows no cluster there. */
+type Reports = ReadonlyMap<MemberId, GroupClusterReport | null>;
+
+function reportsOf({ members, code }: BreakoutGroup, { statusOf }: GroupPictureContext): Reports {
+  return new Map(
+    members.flatMap(({ id }) => {
+      const report = statusOf(id)?.report;
+      return report?.code === code ? [[id, report.cluster] as const] : [];
+    }),
+  );
+}
+
+const isSameCluster = (a: GroupClusterReport, b: GroupClusterReport): boolean =>
+  a.id === b.id && isSame(a.seats, b.seats);
+
+/** Of those that are equally common, the first. */
+function mostCommon<T>(all: readonly T[], isEqual: (a: T, b: T) => boolean): T | undefined {
+  const counts = all.map((one) => all.filter((other) => isEqual(one, other)).length);
+  return all[counts.indexOf(Math.max(...counts))];
+}
+
+/** Latecomers count only if nobody else reports: keys that join a group in a flood must not outvote its people. */
+function agreedCluster(
+  { members }: BreakoutGroup,
+  reports: Reports,
+): GroupClusterReport | undefined {
+  const clusterOf = (some: typeof members) =>
+    mostCommon(
+      some.flatMap(({ id }) => reports.get(id) ?? []),
+      isSameCluster,
+    );
+  return clusterOf(members.filter(({ isLate }) => !isLate)) ?? clusterOf(members);
+}
+
+export function groupPictureOf(group: BreakoutGroup, context: GroupPictureContext): GroupPicture {
+  const { number, members, former } = group;
+  const ids = members.map(({ id }) => id);
+  const reports = reportsOf(group, context);
+  const cluster = agreedCluster(group, reports);
+  const nameOf = (id: MemberId): string =>
+    ids.includes(id) || former.includes(id)
+      ? shorten(context.nameOf(id), groupLimits.nameCharactersMax)
+      : unknownName;
+  const unreportedCondition = (id: MemberId | undefined): GroupSeatPicture['condition'] =>
+    id && ids.includes(id) && context.statusOf(id) ? 'starting' : 'unknown';
+  if (!cluster) {
+    const seats = ids.map((id) => ({
+      name: nameOf(id),
+      condition: unreportedCondition(id),
+      liar: null,
+    }));
+    const state = ids.some((id) => context.statusOf(id)) ? 'starting' : 'silent';
+    return { number, state, seats, leader: null, unseated: 0 };
+  }
+
+  const seated = new Map(
+    [...reports].flatMap(([id, its]) =>
+      its && isSameCluster(its, cluster) && cluster.seats.includes(id) ? [[id, its] as const] : [],
+    ),
+  );
+  // Bots run in the tab of the first member.
+  const owners = cluster.seats.map((id) => id ?? ids[0]);
+  const replicas = owners.map((id, seat) =>
+    id ? seated.get(id)?.replicas.find((one) => one.seat === seat) : undefined,
+  );
+  const witnessesMin = Math.min(2, new Set(owners).size);
+  const seats = cluster.seats.map((id, seat): GroupSeatPicture => {
+    const witnesses = [...seated.values()].filter(({ convicted }) =>
+      convicted.includes(seat),
+    ).length;
+    const isConvicted = witnesses >= witnessesMin && witnesses > seated.size / 2;
+    return {
+      name: id && nameOf(id),
+      condition: replicas[seat]?.condition ?? unreportedCondition(owners[seat]),
+      liar: isConvicted ? 'convicted' : replicas[seat]?.lies ? 'lies' : null,
+    };
+  });
+  const running = replicas.flatMap((one) => (one?.condition === 'running' ? one : []));
+  const state = stateOf(seats, running, groupQuorum(context.protocol, seats.length));
+  const unseated = ids.filter((id) => context.statusOf(id) && !cluster.seats.includes(id)).length;
+  return { number, state, seats, leader: state === 'commits' ? leaderOf(running) : null, unseated };
+}
+
+/** A seat that does not report may still run: its phone may have lost only the server. */
+function stateOf(
+  seats: readonly GroupSeatPicture[],
+  running: readonly GroupReplicaReport[],
+  quorum: number,
+): GroupPicture['state'] {
+  const count = (condition: GroupSeatPicture['condition']): number =>
+    seats.filter((seat) => seat.condition === condition).length;
+  const up = running.length + count('starting');
+  if (up + count('unknown') < quorum) return 'no quorum';
+  if (running.filter(({ commits }) => commits).length > running.length / 2) return 'commits';
+  if (up < quorum) return 'no quorum';
+  return running.length < quorum ? 'starting' : 'stalled';
+}
+
+/** Where the lead rotates, reports of different moments name different leaders, and none has a majority. */
+function leaderOf(running: readonly GroupReplicaReport[]): number | null {
+  const named = running.filter(({ commits }) => commits).map(({ leader }) => leader);
+  const leader = mostCommon(named, Object.is);
+  return running.find(({ seat }) => seat === leader)?.seat ?? null;
+}
+
+/**
+ * Why `group` needs another first member; `null` if it does not, or if nobody could take over.
+ *
+ * - `never came`: the others are in the group's room, and nobody has seen it there.
+ * - `is gone`: it reports no cluster, and the group does not commit, or somebody needs a seat.
+ * - `gives no seats`: most of those who were there from the start have none. Each of them gets one try.
+ */
+export function firstMemberProblem(
+  group: BreakoutGroup,
+  { state, unseated }: GroupPicture,
+  context: GroupPictureContext,
+): 'never came' | 'is gone' | 'gives no seats' | null {
+  const reports = reportsOf(group, context);
+  const [first, ...rest] = group.members;
+  const others = rest.filter(({ id }) => reports.has(id));
+  if (!first || others.length === 0) return null;
+  if (!reports.has(first.id) && others.every(({ id }) => !reports.get(id))) return 'never came';
+  if (!reports.get(first.id)) return state !== 'commits' || unseated > 0 ? 'is gone' : null;
+  const early = others.filter(({ isLate }) => !isLate);
+  const leftOut = early.filter(
+    ({ id }) => !reports.get(id)?.seats.includes(id) && !reports.get(id)?.isNext,
+  );
+  const isMajority = leftOut.length > early.length / 2;
+  return isMajority && leftOut.some(({ hasFailed }) => !hasFailed) ? 'gives no seats' : null;
+}

@@ -1,0 +1,108 @@
+/** Makes a tab's report of its group. It says what the tab's own replicas have done, and needs no screen. */
+import * as v from 'valibot';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import { botNameSchema } from '#runtime/room/config/room-config.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
+import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
+import type { RoomSession } from '#runtime/room/session.ts';
+import { turnMsOf } from '#runtime/room/writing/turns.ts';
+import type { GroupReplicaReport, GroupReport } from './messages.ts';
+
+/** A replica commits if it has done so within this many turns of the room's own writes. */
+const recentTurns = 4;
+
+interface Progress {
+  readonly leader: MemberId | null;
+  /** The highest commit index, or the newest instance. A restart may lower the replica's own. */
+  readonly reached: number;
+  /** When that last grew; `null` if it has not since this page saw the replica first. */
+  readonly grewAt: number | null;
+}
+
+export class GroupReporter {
+  readonly #handle: RoomHandle;
+  readonly #watched = new WeakSet<RoomSession>();
+  readonly #progress = new WeakMap<EpochRun, Progress>();
+
+  constructor(handle: RoomHandle) {
+    this.#handle = handle;
+    this.#watch(handle.session);
+  }
+
+  /** To be called about twice a second. */
+  report(): GroupReport {
+    const { code, session, bots } = this.#handle;
+    const { run, roomConfig, forensics } = session;
+    for (const member of bots.sessions) this.#watch(member);
+    if (!run) return { code, cluster: null };
+    const { cluster, voters } = run.setting;
+    const accused = forensics.archive?.convictions.map((evidence) => evidence.accused) ?? [];
+    return {
+      code,
+      cluster: {
+        id: cluster,
+        seats: run.genesis.roster.map(({ id, name }) => (v.is(botNameSchema, name) ? null : id)),
+        replicas: bots.sessions.flatMap((member) =>
+          member.run?.setting.cluster === cluster && voters.includes(member.id)
+            ? this.#replicaReport(member, member.run)
+            : [],
+        ),
+        convicted: voters.flatMap((id, seat) => (accused.includes(id) ? seat : [])),
+        isNext: roomConfig?.next?.draft.roster.some(({ id }) => id === session.id) ?? false,
+      },
+    };
+  }
+
+  get #now(): number {
+    return this.#handle.session.options.platform.clock.now();
+  }
+
+  #watch(member: RoomSession): void {
+    if (this.#watched.has(member)) return;
+    this.#watched.add(member);
+    member.listen((event) => {
+      if (event.type === 'steps' && event.from === member.id && member.run)
+        this.#onSummary(member.run, event.batch.summary);
+    });
+  }
+
+  #onSummary(run: EpochRun, { leader, commitIndex, instances }: ReplicaSummary): void {
+    const position = instances?.open.instance ?? commitIndex;
+    const { reached = position, grewAt = null } = this.#progress.get(run) ?? {};
+    this.#progress.set(run, {
+      leader,
+      reached: Math.max(reached, position),
+      grewAt: position > reached ? this.#now : grewAt,
+    });
+  }
+
+  #replicaReport(member: RoomSession, run: EpochRun): GroupReplicaReport {
+    const { voters, timing, protocol } = run.setting;
+    const { leader = null, grewAt = null } = this.#progress.get(run) ?? {};
+    const isRecent = (at: number): boolean => this.#now - at < recentTurns * turnMsOf(timing);
+    // Without consensus, a replica takes each write by itself.
+    const commits =
+      protocolNamed(protocol).isUnordered === true || (grewAt !== null && isRecent(grewAt));
+    const condition = conditionOf(member, voters);
+    const isNew = condition === 'running' && !commits && isRecent(run.enteredAt);
+    return {
+      seat: voters.indexOf(member.id),
+      condition: isNew ? 'starting' : condition,
+      leader: leader && voters.includes(leader) ? voters.indexOf(leader) : null,
+      commits,
+      lies: member.forensics.isLying,
+    };
+  }
+}
+
+function conditionOf(
+  { id, machine, mesh }: RoomSession,
+  voters: readonly MemberId[],
+): GroupReplicaReport['condition'] {
+  const condition = machine?.condition ?? 'starting';
+  if (condition !== 'running') return condition === 'halted' ? 'crashed' : condition;
+  const isCutOff = voters.every((other) => other === id || mesh.faultOf(other).cut === 'both');
+  return isCutOff ? 'cut off' : 'running';
+}

@@ -1,0 +1,99 @@
+/** How large a group is, and the little that its first member may order in its room. Pure. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import {
+  defaultRoomSwitches,
+  protocolNamed,
+  seatsEnough,
+  type RoomProtocolName,
+} from '#protocols/registry.ts';
+import { initialOpenDoor, type Door } from '#signaling/rules/signed-policy.ts';
+import {
+  initialRoomConfig,
+  type RoomConfig,
+  type SignedRoomConfig,
+} from '#runtime/room/config/room-config.ts';
+import type { Genesis } from '#runtime/room/epoch/genesis.ts';
+import { groupLimits, type GroupOrder } from './messages.ts';
+
+/** Bots fill a group up to this many seats: the fewest with which one replica may fail. */
+export const groupSeatsMin = (protocol: RoomProtocolName): number =>
+  seatsEnough(protocol, defaultRoomSwitches(protocol));
+
+/** The people of a full group: four tolerate a liar, and five tolerate two crashes. */
+export const groupSizeOf = (protocol: RoomProtocolName): number =>
+  protocolNamed(protocol).signed ? 4 : 5;
+
+/**
+ * The sizes of the groups that `people` are drawn into, the largest first. They differ by at most one. Two people or more
+ * make at least two groups. Beyond `groupsMax` the groups grow, and beyond `seatsMax` the sum is less than `people`.
+ */
+export function groupSizes(people: number, protocol: RoomProtocolName): number[] {
+  const { groupsMax, seatsMax } = groupLimits;
+  const placed = Math.min(people, groupsMax * seatsMax);
+  const count = Math.min(placed, groupsMax, Math.max(2, Math.ceil(placed / groupSizeOf(protocol))));
+  return Array.from({ length: count }, (_, i) => Math.ceil((placed - i) / count));
+}
+
+export const groupQuorum = (protocol: RoomProtocolName, seats: number): number =>
+  protocolNamed(protocol).quorum(seats, defaultRoomSwitches(protocol));
+
+/** What all epochs of a group have in common. */
+export const groupEpochRules = (
+  protocol: RoomProtocolName,
+): Pick<Genesis, 'protocol' | 'profile' | 'bug' | 'switches'> => ({
+  protocol,
+  profile: 'wifi',
+  bug: null,
+  switches: defaultRoomSwitches(protocol),
+});
+
+export const groupDoor = (members: readonly MemberId[]): Door => ({
+  ...initialOpenDoor,
+  entry: 'locked',
+  admitted: [...members],
+});
+
+/** What the config of the big room orders of all groups; `null` unless the room is split. */
+export function groupOrderOf({ split, lies, recorded, moderation }: RoomConfig): GroupOrder | null {
+  if (!split) return null;
+  const { id, instruction, heals } = split;
+  return { id, instruction, heals, lies, recorded, hidden: moderation.hidden };
+}
+
+/** The fields that epochs and bots need, and two that repeat the facilitator's orders. All others stay as in a new room. */
+const writableFields: readonly string[] = [
+  'genesis',
+  'next',
+  'earlierClusters',
+  'protocol',
+  'switches',
+  'bots',
+  'changes',
+  'lies',
+  'recorded',
+] satisfies (keyof RoomConfig)[];
+
+/**
+ * Whether a tab follows this config of its group's room. The first member is a guest: it may start the ordered protocol
+ * and add bots. It cannot freeze, partition, rename, remove, delegate, present a lesson or plant a bug.
+ */
+export function isAllowedInGroup(
+  { roomConfig, policy: { door, delegation } }: SignedRoomConfig,
+  group: { readonly protocol: RoomProtocolName; readonly members: readonly MemberId[] },
+): boolean {
+  const fixedPartOf = (config: RoomConfig) =>
+    Object.fromEntries(Object.entries(config).filter(([field]) => !writableFields.includes(field)));
+  const isAsOrdered = (genesis: Genesis | undefined): boolean =>
+    !genesis ||
+    (genesis.roster.length <= groupLimits.seatsMax &&
+      isSame(genesis, { ...genesis, ...groupEpochRules(group.protocol) }));
+  return (
+    isSame(fixedPartOf(roomConfig), fixedPartOf(initialRoomConfig(roomConfig.room))) &&
+    isAsOrdered(roomConfig.genesis?.genesis) &&
+    isAsOrdered(roomConfig.next?.draft) &&
+    roomConfig.bots.every(({ id }) => !group.members.includes(id)) &&
+    delegation.deputies.length === 0 &&
+    (isSame(door, initialOpenDoor) || isSame(door, groupDoor(door.admitted)))
+  );
+}

@@ -1,0 +1,102 @@
+/** The work of a group's first member: it keeps the door and the seats of the group's room as the coordinator has assigned them. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import { isReachableMember } from '#runtime/room/entry/guest-list.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
+import { waitUntil } from '#runtime/room/wait-until.ts';
+import type { GroupMembership } from './group-entry.ts';
+import { groupDoor, groupEpochRules, groupQuorum, groupSeatsMin } from './rules.ts';
+
+/** An empty epoch waits this long for the phones that are missing, in ms. */
+const gatherMs = 8_000;
+/** People who come and go within this time, in ms, cause one epoch together. */
+const settleMs = 2_000;
+
+export class GroupStarter {
+  readonly #handle: RoomHandle;
+  readonly #group: GroupMembership;
+  /** Since when the seats are not as they should be. */
+  #wrongSince: number | null = null;
+  #isOrdering = false;
+
+  constructor(handle: RoomHandle, group: GroupMembership) {
+    this.#handle = handle;
+    this.#group = group;
+  }
+
+  /** To be called about twice a second. */
+  tick(): void {
+    const { run, roomConfig, options } = this.#handle.session;
+    if (this.#isOrdering) return;
+    this.#followOrders();
+    const now = options.clock.now();
+    const hasQuorum = this.#hasQuorum();
+    const isRight = this.#areSeatsRight() && (hasQuorum || !roomConfig?.next);
+    this.#wrongSince = isRight ? null : (this.#wrongSince ?? now);
+    if (this.#wrongSince === null) return;
+    const isGathered = !run && this.#group.members.every((id) => this.#isHere(id));
+    if (!isGathered && now - this.#wrongSince < (hasQuorum ? settleMs : gatherMs)) return;
+    this.#wrongSince = null;
+    this.#isOrdering = true;
+    void this.#order(hasQuorum ? 'carried' : 'empty').finally(() => (this.#isOrdering = false));
+  }
+
+  #followOrders(): void {
+    const { session, facilitator } = this.#handle;
+    const { order, members } = this.#group;
+    const door = groupDoor(members);
+    if (!isSame(door, session.door)) void facilitator.changeDoor(() => door);
+    if (order.lies !== session.roomConfig?.lies) void facilitator.allowLies(order.lies);
+    if (order.recorded !== session.roomConfig?.recorded) void facilitator.record(order.recorded);
+  }
+
+  /** The seats of the epoch that waits, or else of the one that runs. */
+  get #planned(): readonly MemberId[] {
+    const { roomConfig } = this.#handle.session;
+    const genesis = roomConfig?.next?.draft ?? roomConfig?.genesis?.genesis;
+    return genesis?.roster.map(({ id }) => id) ?? [];
+  }
+
+  #belongs(id: MemberId): boolean {
+    const { bots, session } = this.#handle;
+    const isOurs = this.#group.members.includes(id) || bots.isInTab(id);
+    return isOurs && !session.forensics.declarationOf(id).lostDisk;
+  }
+
+  #isHere(id: MemberId): boolean {
+    return this.#belongs(id) && isReachableMember(this.#handle.session, id);
+  }
+
+  /** A member who sleeps keeps its seat. */
+  #areSeatsRight(): boolean {
+    const planned = this.#planned;
+    const isSeated = (id: MemberId): boolean => planned.includes(id) || !this.#isHere(id);
+    return planned.every((id) => this.#belongs(id)) && this.#group.members.every(isSeated);
+  }
+
+  /** Whether the running epoch can pass on its store. A crashed replica counts, because its person can restart it. */
+  #hasQuorum(): boolean {
+    const voters = this.#handle.session.run?.membership.voters;
+    if (!voters) return false;
+    return (
+      voters.filter((id) => this.#isHere(id)).length >=
+      groupQuorum(this.#group.protocol, voters.length)
+    );
+  }
+
+  /** Seats those who are here. If that fails, a later tick tries again. */
+  async #order(state: 'carried' | 'empty'): Promise<void> {
+    const { session, bots, facilitator } = this.#handle;
+    const { members, protocol } = this.#group;
+    const people = members.filter((id) => this.#isHere(id));
+    const gaps = Math.max(0, groupSeatsMin(protocol) - people.length);
+    if (bots.handles.length < gaps) await bots.add(gaps - bots.handles.length);
+    const botIds = bots.handles.slice(0, gaps).map((bot) => bot.session.id);
+    await waitUntil(session, gatherMs, () => botIds.every((id) => this.#isHere(id)));
+    await facilitator.epochs.order({
+      ...groupEpochRules(protocol),
+      seats: [...people, ...botIds],
+      state,
+    });
+  }
+}

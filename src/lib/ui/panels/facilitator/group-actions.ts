@@ -1,0 +1,28 @@
+/** The facilitator's actions on groups. */
+import type { RoomProtocolName } from '#protocols/registry.ts';
+import type { GroupPlan } from '#runtime/room/config/facilitator.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
+
+export interface GroupActions {
+  /** Splits the room into groups, at any time. */
+  split(plan: GroupPlan): Promise<void>;
+  /** Shows one line on the phones of all groups. */
+  instructGroups(instruction: string): Promise<void>;
+  /** All groups start again with this protocol and an empty store. */
+  setGroupProtocol(protocol: RoomProtocolName): Promise<void>;
+  /** Ends all faults in all groups, also crashes and lies. */
+  healGroups(): Promise<void>;
+  /** Gives the group with this number another first member, and an empty store. */
+  formGroupAnew(number: number): void;
+  /** Calls the groups back to this room. */
+  callBack(): Promise<void>;
+}
+
+export const groupActionsOf = ({ facilitator, coordinator }: RoomHandle): GroupActions => ({
+  split: (plan) => facilitator.split(plan),
+  instructGroups: (instruction) => facilitator.instructGroups(instruction),
+  setGroupProtocol: (protocol) => facilitator.setGroupProtocol(protocol),
+  healGroups: () => facilitator.healGroups(),
+  formGroupAnew: (number) => coordinator.formAnew(number),
+  callBack: () => facilitator.callBack(),
+});

@@ -1,0 +1,31 @@
+/** What a facilitator's screen needs to split its room, and to lead the groups. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { GroupPlan } from '#runtime/room/config/facilitator.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
+import type { SignalingView } from '#ui/cluster/status/signaling-view.ts';
+
+export interface RoomSplitView {
+  /** How many people a split would draw now. */
+  readonly people: number;
+  /** Why the room cannot be split now; `null` if it can. */
+  readonly disabledBecause: string | null;
+  /** `null`: the room is whole. */
+  readonly plan: GroupPlan | null;
+  /** The members of each group, by its number − 1. */
+  readonly groups: readonly (readonly MemberId[])[];
+}
+
+const needsServer =
+  'The signaling server does not answer, so the members of a group could not find each other. Wait until it is back.';
+
+export function roomSplitViewOf(
+  { session, coordinator }: RoomHandle,
+  signaling: SignalingView,
+): RoomSplitView {
+  return {
+    people: session.isFacilitator ? coordinator.drawable.length : 0,
+    disabledBecause: signaling.state === 'connected' ? null : needsServer,
+    plan: session.roomConfig?.split ?? null,
+    groups: coordinator.groups.map(({ members }) => members.map(({ id }) => id)),
+  };
+}

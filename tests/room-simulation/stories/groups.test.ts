@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { roomProtocolNames } from '#protocols/registry.ts';
 import { present } from '../../setup/present.ts';
-import { bySuiteSize } from '../../setup/suite-size.ts';
+import { bySuiteSize, isFullSize } from '../../setup/suite-size.ts';
 import type { Person } from '../person.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
 import { performAction, writeKey } from './helpers/actions.ts';
@@ -76,6 +76,8 @@ describe.each(bySuiteSize({ quick: ['hall'], full: ['hall', 'links'] }))('over t
       void facilitatorActions.healGroups();
       await expectCommittingGroups(room, [3, 3]);
     }));
+
+  if (!isFullSize) return;
 
   test('a person changes groups, a latecomer joins the smallest, and both stores stay', () =>
     inGroups(async (room, one, two) => {

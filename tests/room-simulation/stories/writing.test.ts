@@ -25,6 +25,7 @@ import {
   runCommand,
   storeValue,
 } from './helpers/actions.ts';
+import { groupPicturesOn, splitIntoGroups } from './helpers/groups.ts';
 import { inviteAs } from './helpers/guests.ts';
 import { giveLecturerCommand, startLesson } from './helpers/lessons.ts';
 import { printerControllerOf } from './helpers/printer.ts';
@@ -379,22 +380,17 @@ describe('the switch', () => {
       expect(await writesDuring(room, 2 * turnMs)).not.toEqual([]);
     }, writing));
 
-  test.each([true, false])('a group starts with the switch of the big room: %s', (keepWriting) =>
-    inLobby(
-      async (room, [, ben, cleo]) => {
-        const group = [ben, cleo];
-        const members = group.map((one) => ({ id: sessionOf(one).id, name: one.name }));
-        void room.facilitatorActions.split([members]);
-        const linked = () => cleo.view?.header.group && ben.view?.members.at(1)?.hasLinked;
-        await waitFor(room, screenWaitMsMax, linked);
-        void present(ben.screen).facilitatorActions.start();
-        await expectOnScreens(room, group, epochOn, 1);
-        await room.pass(3 * turnMs);
-        expect(group.map((one) => 'lunch' in storeOn(one))).toEqual([keepWriting, keepWriting]);
-      },
-      { keepWriting },
-    ),
-  );
+  if (isFullSize) {
+    test('a group writes whatever the switch of the big room says, and does not rest', () =>
+      inLobby(
+        async (room, [ana]) => {
+          await splitIntoGroups(room, 'raft', [1]);
+          await room.pass(restAfterMs + 30_000);
+          expect(groupPicturesOn(ana)).toMatchObject([{ state: 'commits' }]);
+        },
+        { people: [{}, {}], keepWriting: false },
+      ));
+  }
 });
 
 describe('what belongs to people', () => {

@@ -74,7 +74,7 @@ describe('the end of a run', () => {
     test('without a browser, the other tests run, and the failure has the line that installs one', () => {
       const args = [
         '--only=unit,browser',
-        'tests/runtime/room/random-groups.test.ts',
+        'tests/runtime/room/random.test.ts',
         '--name=can be typed',
       ];
       const { stdout, status } = spawnSync(process.execPath, ['tests/setup/test.mjs', ...args], {

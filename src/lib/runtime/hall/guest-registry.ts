@@ -188,6 +188,8 @@ export class GuestRegistry {
     const guest = this.#all.get(id);
     if (!guest?.person.isPresent) return;
     this.update(guest, { isPresent: false });
+    // It may get a newer one as a member.
+    guest.assignment = null;
     if (!this.#mayBePerson(guest.person) && !guest.person.isFlooding) this.#all.delete(id);
   }
 

@@ -1,11 +1,6 @@
-/** The draw of a big room into groups. */
+/** Random orders, codes and numbers. */
 import { describe, expect, test } from 'vitest';
-import {
-  randomGroups,
-  generateRoomCode,
-  groupSizes,
-  randomBelowOf,
-} from '#runtime/room/epoch/random-groups.ts';
+import { shuffledCopy, generateRoomCode, randomBelowOf } from '#runtime/room/random.ts';
 import { parseRoomCode } from '#signaling/rules/messages.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 
@@ -28,32 +23,12 @@ function replay(choices: readonly number[]): (n: number) => number {
 }
 
 describe('the draw', () => {
-  test('puts every member in one group, and sizes differ by at most one', () => {
-    for (let members = 1; members <= 24; members++) {
-      const all = Array.from({ length: members }, (_, i) => i);
-      for (let least = 1; least <= members; least++) {
-        const groups = randomGroups(all, least, randomBelow);
-        expect(groups.flat().sort((a, b) => a - b)).toEqual(all);
-        const sizes = groups.map(({ length }) => length);
-        expect(sizes).toEqual(groupSizes(members, least));
-        expect(Math.max(...sizes) - Math.min(...sizes)).toBeLessThanOrEqual(1);
-        expect(Math.min(...sizes)).toBeGreaterThanOrEqual(least);
-      }
-    }
-  });
-
   test('produces each order by exactly one sequence of choices, so all are equally likely', () => {
     const members = ['Ana', 'Ben', 'Cleo', 'Dan', 'Eva'];
     const all = choicesOf(members.length);
     expect(all).toHaveLength(120);
-    const orders = all.map((choices) => randomGroups(members, 2, replay(choices)).flat().join());
+    const orders = all.map((choices) => shuffledCopy(members, replay(choices)).join());
     expect(new Set(orders).size).toBe(120);
-  });
-
-  test('makes as many groups as the smallest size allows', () => {
-    expect(groupSizes(40, 5)).toEqual(Array.from({ length: 8 }, () => 5));
-    expect(groupSizes(39, 7)).toEqual([8, 8, 8, 8, 7]);
-    expect(groupSizes(3, 4)).toEqual([3]);
   });
 
   test('draws codes that can be typed, from the whole alphabet', () => {

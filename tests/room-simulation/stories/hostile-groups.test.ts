@@ -1,0 +1,109 @@
+/** Guests who do not obey while the room is split. */
+import { expect, test, vi } from 'vitest';
+import type { GroupFollower } from '#runtime/groups/follower.ts';
+import { signGenesis, signRoomConfig, type RoomConfig } from '#runtime/room/config/room-config.ts';
+import { present } from '../../setup/present.ts';
+import { isFullSize } from '../../setup/suite-size.ts';
+import type { Person } from '../person.ts';
+import type { SimulatedRoom } from '../simulated-room.ts';
+import { performAction } from './helpers/actions.ts';
+import {
+  expectCommittingGroups,
+  groupStateOn,
+  groupWaitMsMax,
+  peopleInGroup,
+  splitIntoGroups,
+} from './helpers/groups.ts';
+import { sessionOf } from './helpers/screen.ts';
+import { enterWithKeys } from './helpers/scripted-keys.ts';
+import { expectOnScreens, inLobby, plainDevices, waitFor } from './helpers/story.ts';
+
+/** Five guests, of whom the story gets the three of group 1. */
+const inGroup = (
+  story: (room: SimulatedRoom, first: Person, second: Person, third: Person) => Promise<void>,
+) =>
+  inLobby(
+    async (room) => {
+      await splitIntoGroups(room, 'raft', [3, 2]);
+      const [first, second, third] = peopleInGroup(room, 1);
+      await story(room, present(first), present(second), present(third));
+    },
+    { people: plainDevices(6) },
+  );
+
+test('[T1] a phone refuses each order of its first member that a group does not need', () =>
+  inGroup(async (room, first, second) => {
+    const { id, configStore, router, options } = sessionOf(first);
+    const { signer } = options.seat;
+    const { roomConfig, policy } = present(configStore.newest);
+    const victim = sessionOf(second);
+    const isFollowed = async (
+      change: Partial<RoomConfig> | Promise<Partial<RoomConfig>>,
+      door = policy.door,
+    ) => {
+      const terms = { delegation: policy.delegation, number: policy.number + 1, door };
+      void Promise.resolve(change)
+        .then((fields) => signRoomConfig({ ...roomConfig, ...fields }, terms, signer))
+        .then((signed) => router.broadcast({ type: 'roomConfig', signed }));
+      await room.pass(500);
+      return victim.policy?.number === terms.number;
+    };
+    const otherProtocol = { ...present(roomConfig.genesis).genesis, protocol: 'vr' as const };
+    expect(await isFollowed({ frozen: 1 })).toBe(false);
+    expect(await isFollowed({ partition: [[id], [victim.id]] })).toBe(false);
+    expect(await isFollowed({ presenter: id })).toBe(false);
+    expect(await isFollowed({ bots: [{ id: victim.id, tab: id, name: 'Bot 1' }] })).toBe(false);
+    expect(await isFollowed({}, { ...policy.door, removed: [victim.id] })).toBe(false);
+    expect(
+      await isFollowed(signGenesis(otherProtocol, signer).then((genesis) => ({ genesis }))),
+    ).toBe(false);
+    expect(await isFollowed({})).toBe(true);
+  }));
+
+if (isFullSize) {
+  test('a phone ends a forbidden lie and drops a removed person, although its first member repeats no order', () =>
+    inGroup(async (room, first, second, third) => {
+      const { configStore } = sessionOf(first);
+      for (const method of ['update', 'updateDoor', 'updateWithDoor'] as const)
+        vi.spyOn(configStore, method).mockResolvedValue();
+      performAction(second, {
+        type: 'setDevice',
+        device: { disk: { type: 'lying' } },
+      });
+      void room.facilitatorActions.allowLies(false);
+      await expectOnScreens(room, [second], (on) => sessionOf(on).controls.device.disk, null);
+
+      const { id } = sessionOf(third);
+      // This tab does not leave its group when it is removed.
+      vi.spyOn(present(third.tab.app?.groupActions) as GroupFollower, 'close').mockReturnValue();
+      void room.facilitatorActions.remove(id);
+      await room.pass(2_000);
+      expect(sessionOf(second).relays.messenger.linked()).toEqual([sessionOf(first).id]);
+    }));
+
+  test('a first member who starts no cluster is replaced', () =>
+    inGroup(async (room, first, second) => {
+      const old = sessionOf(first);
+      void room.facilitatorActions.setGroupProtocol('vr');
+      const isInNewRoom = () => first.sessions[0] !== old && first.sessions[0]?.founder === old.id;
+      for (let ms = 0; ms < 5_000 && !isInNewRoom(); ms++) await room.pass(1);
+      vi.spyOn(sessionOf(first).configStore, 'updateWithDoor').mockResolvedValue();
+      await waitFor(room, groupWaitMsMax, () => groupStateOn(second)?.place?.founder !== old.id);
+      await expectCommittingGroups(room, [3, 2]);
+    }));
+
+  test('a person among earlier keys that never enter their groups gets a cluster, and a removal frees their places', () =>
+    inLobby(
+      async (room) => {
+        void room.facilitatorActions.setHall(true);
+        const keys = await enterWithKeys(room, 'Key', 9);
+        const ben = room.invite();
+        await waitFor(room, groupWaitMsMax, () => ben.guest?.state.name);
+        void room.facilitatorActions.split({ protocol: 'raft', instruction: '' });
+        await waitFor(room, 30_000, () => ben.view?.store.total);
+        for (const { id } of keys) void room.facilitatorActions.remove(id);
+        await expectCommittingGroups(room, [1]);
+      },
+      { people: plainDevices(1) },
+    ));
+}

@@ -5,10 +5,7 @@ import { aNewDiskLesson } from '#features/workshop/lessons/content/crashes/a-new
 import { findTheLiarLesson } from '#features/workshop/lessons/content/byzantine/find-the-liar.ts';
 import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { whoTakesOverLesson } from '#features/workshop/lessons/content/crashes/who-takes-over.ts';
-import {
-  assignRoles,
-  peopleMaxWithoutWipe,
-} from '#features/workshop/lessons/roles/assign-roles.ts';
+import { assignRoles } from '#features/workshop/lessons/roles/assign-roles.ts';
 import { emptyLessonProgress, lessonTimeoutsMs } from '#features/workshop/lessons/lesson-runner.ts';
 import type { LessonParticipant } from '#features/workshop/lessons/participant.ts';
 import { isQuestionPhase, lessonRecordOf } from '#features/workshop/lessons/lesson-run.ts';
@@ -194,12 +191,5 @@ describe('roles', () => {
 
   test.each([0, 1, 2, 3])('the facilitator never has to wipe its disk (%i)', (first) => {
     expect(names(aNewDiskLesson, { ...draw, people: fourFrom(first) })[0]).toBe('P0');
-  });
-
-  test.each([0, 1, 2, 3])('in a group, a bot gets the role that loses its disk (%i)', (first) => {
-    const people = fourFrom(first).slice(0, peopleMaxWithoutWipe(aNewDiskLesson));
-    const cast = assignRoles(aNewDiskLesson, { ...draw, people });
-    expect(cast.filter(({ isBot }) => isBot).map(({ role }) => role)).toEqual(['A', 'Z']);
-    expect(peopleMaxWithoutWipe(twoAreLeftLesson)).toBe(Infinity);
   });
 });

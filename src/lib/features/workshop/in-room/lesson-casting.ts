@@ -11,11 +11,7 @@ import {
   type LessonRun,
   type Workshop,
 } from '#features/workshop/lessons/messages.ts';
-import {
-  assignRoles,
-  peopleMaxWithoutWipe,
-  wipesDisks,
-} from '#features/workshop/lessons/roles/assign-roles.ts';
+import { assignRoles, wipesDisks } from '#features/workshop/lessons/roles/assign-roles.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import { SeatRotation } from './seat-rotation.ts';
 
@@ -63,13 +59,11 @@ export class LessonCasting {
     willing: readonly RoleCandidate[],
     { holder, staying }: CastingOptions,
   ): Promise<LessonRun['cast']> {
-    const { bots: own, session, group } = this.#handle;
+    const { bots: own, session } = this.#handle;
     // A wiped disk takes the key with it. Only one role is safe from that, and the presenter gets it.
     const isAtRisk = ({ id }: RoleCandidate): boolean =>
       wipesDisks(lesson) && id !== session.id && session.facilitators.includes(id);
-    // In a group, no person's tab executes a wipe: see room-lessons.svelte.ts.
-    const peopleMax = group ? peopleMaxWithoutWipe(lesson) : Infinity;
-    const seats = Math.min(lessonRolesOf(lesson, Infinity).length, peopleMax);
+    const seats = lessonRolesOf(lesson, Infinity).length;
     const members = willing.filter((person) => !isAtRisk(person));
     const people = await this.#seatRotation.fill(seats, members, staying);
     const missing = (): number =>

@@ -75,8 +75,6 @@ const noWorkshop: Workshop = {
 };
 const noReport: LessonReport = { turn: 0, replica: null, actedBy: null };
 
-const hasItem = ({ run, earlier }: Workshop): boolean => Boolean(run?.item ?? earlier?.run.item);
-
 /** A workshop, and the presenter that it comes from. */
 const storedWorkshopSchema = v.strictObject({ by: replicaIdSchema, workshop: workshopSchema });
 interface StoredWorkshop {
@@ -94,7 +92,7 @@ export class RoomLessons implements LessonActions {
   view = $state.raw<LessonView | null>(null);
   /** The finished lessons, with names; up to date only while no lesson runs. */
   past = $state.raw<readonly LessonRecord[]>([]);
-  /** `null` unless this member is a facilitator. */
+  /** `null` unless this member is a facilitator. The first member of a group is only a guest. */
   controller = $state.raw<WorkshopController | null>(null);
   /** Whether this tab is the presenter, and the presenter's name. */
   isPresenter = $state(false);
@@ -164,11 +162,6 @@ export class RoomLessons implements LessonActions {
     };
   }
 
-  /** A guest runs a group, so a group shows no custom questions or sentences. */
-  get isGroup(): boolean {
-    return Boolean(this.#handle.group);
-  }
-
   /** Whether a new epoch could end a lesson. A question of an agenda and the summary have no cluster. */
   get mayNeedCluster(): boolean {
     if (!this.workshop) return this.#handle.session.presenter !== null;
@@ -213,7 +206,7 @@ export class RoomLessons implements LessonActions {
     }
     if (message.type === 'lesson' && from === this.#handle.session.presenter) {
       this.#progress = message.progress;
-      if (message.workshop && !(this.isGroup && hasItem(message.workshop))) {
+      if (message.workshop) {
         this.#follow(from, message.workshop);
         this.#adopt(message.workshop, message.version);
       }
@@ -286,7 +279,8 @@ export class RoomLessons implements LessonActions {
     }
     const { players = [] } = this.#stored.workshop;
     if (!isSame(players, session.moderation.mentioned)) session.moderation.mentioned = players;
-    this.controller = session.isFacilitator
+    const mayLead = session.isFacilitator && !this.#handle.group;
+    this.controller = mayLead
       ? (this.controller ??
         new WorkshopController(this.#handle, this.#screen, this.#cipher, {
           workshop: this.#stored.workshop,
@@ -312,7 +306,7 @@ export class RoomLessons implements LessonActions {
     const { id, founder, facilitators, options } = this.#handle.session;
     this.#forget();
     // The room was started with an agenda. A clicker or a remote can begin it.
-    const ready = id === founder && !this.agenda && !this.isGroup ? pendingAgenda() : null;
+    const ready = id === founder && this.controller && !this.agenda ? pendingAgenda() : null;
     if (ready) {
       this.controller?.followAgenda(ready.agenda);
       this.#screen.seatChoice.noteLecture();
@@ -464,14 +458,10 @@ export class RoomLessons implements LessonActions {
     return true;
   }
 
-  /**
-   * A wipe takes the key with it, and what the founder has given to that key: a place in the big room, or a deputy's
-   * rights. So neither a deputy nor the guest who runs a group can order it for such a key (T1).
-   */
+  /** A wipe takes the key with it, and the rights of that key. So no presenter can order it for a facilitator (T1). */
   async #wipe(): Promise<void> {
-    const { session, bots, group } = this.#handle;
-    const isPerson = session.options.seat.role !== 'bot';
-    if (isPerson && (group || session.isFacilitator)) return;
+    const { session, bots } = this.#handle;
+    if (session.options.seat.role !== 'bot' && session.isFacilitator) return;
     if (session.controls.onWipe) return session.controls.perform({ type: 'restartWiped' });
     await session.forensics.loseDisk();
     await bots.remove(session.id);

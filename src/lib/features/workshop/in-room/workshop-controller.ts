@@ -235,10 +235,9 @@ export class WorkshopController {
   }
 
   async #firstRun(choice: LessonChoice, holder: MemberId | null): Promise<LessonRun> {
-    const { session, group } = this.#handle;
+    const { session } = this.#handle;
     const { content, within } = await resolveLessonChoice(choice);
     if (!('steps' in content)) {
-      if (group) throw new Error('A group can only play the lessons of Synod.');
       const lesson = lessonFromItem(`${content.type}/${this.#now}`, content);
       return { ...initialLessonRun(lesson, [], this.#now), item: content, ...within };
     }

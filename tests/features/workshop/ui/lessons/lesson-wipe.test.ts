@@ -39,7 +39,7 @@ const workshop = {
 const core = raft.create({ self, voters: [self], timing: profiles.fast, service: new Service() });
 const batch = { incarnation: 1, summary: raft.summarize(core.state), sent: {}, events: [] };
 
-async function isWiped(who: 'guest' | 'deputy' | 'bot', group: object | null): Promise<boolean> {
+async function isWiped(who: 'guest' | 'deputy' | 'bot'): Promise<boolean> {
   const listeners: ((event: unknown) => void)[] = [];
   const channel = new ActivityChannel<LessonMessage>({
     send: () => undefined,
@@ -74,7 +74,7 @@ async function isWiped(who: 'guest' | 'deputy' | 'bot', group: object | null): P
   Object.assign(session, { controls });
   const screen = { session, applications: { follow: () => undefined } } as unknown as RoomScreen;
   const hall = { listen: () => undefined, show: () => undefined };
-  new RoomLessons({ session, group, hall } as unknown as RoomHandle, screen, String);
+  new RoomLessons({ session, hall } as unknown as RoomHandle, screen, String);
   let wipes = 0;
   controls.onWipe = () => wipes++;
   await new Promise((resolve) => setTimeout(resolve));
@@ -88,15 +88,11 @@ async function isWiped(who: 'guest' | 'deputy' | 'bot', group: object | null): P
   return wipes > 0;
 }
 
-test('a lesson wipes the disk of a guest in the big room, and that of a bot in a group', async () => {
-  expect(await isWiped('guest', null)).toBe(true);
-  expect(await isWiped('bot', {})).toBe(true);
-});
-
-test('[T1] the guest who runs a group cannot wipe the key that admits a person to the big room', async () => {
-  expect(await isWiped('guest', {})).toBe(false);
+test('a lesson wipes the disk of a guest, and that of a bot', async () => {
+  expect(await isWiped('guest')).toBe(true);
+  expect(await isWiped('bot')).toBe(true);
 });
 
 test('[T1] a deputy cannot wipe the key of another deputy', async () => {
-  expect(await isWiped('deputy', null)).toBe(false);
+  expect(await isWiped('deputy')).toBe(false);
 });

@@ -41,13 +41,6 @@ const actingIn = (acts: readonly RoleAct[]): readonly LessonRole[] => [
   ...new Set(acts.flatMap(({ who }) => (who === 'all' ? [] : who))),
 ];
 
-/** How many people can play if only bots may lose their disks; `Infinity` if the lesson wipes none. */
-export function peopleMaxWithoutWipe(lesson: Lesson): number {
-  const acts = actsOf(lesson);
-  const wiped = actingIn(acts.filter(({ actions }) => actions.some(isWipe)));
-  return Math.min(...wiped.map((role) => actingIn(acts).indexOf(role)));
-}
-
 /** People get the roles that act first. */
 export function assignRoles(
   lesson: Lesson,

@@ -43,7 +43,7 @@
   const isStarted = (opened: OpenedAgenda): boolean => lessons.isOn && isChosen(opened);
   const offered = $derived.by(() => {
     const built = [...builtInAgendas.values()].map((agenda) => ({ agenda, isForeign: false }));
-    const all: readonly OpenedAgenda[] = lessons.isGroup ? built : [...stored, ...built];
+    const all: readonly OpenedAgenda[] = [...stored, ...built];
     const started =
       lessons.agenda && (all.find(isChosen) ?? { agenda: lessons.agenda, isForeign: false });
     return started ? [started, ...all.filter((one) => one !== started)] : all;
@@ -131,16 +131,14 @@
         </li>
       {/each}
     </ul>
-    {#if !lessons.isGroup}
-      <p>
-        <a href="#/agendas" target="_blank">Make or change an agenda</a>
-        <span class="soft">in a new tab. It then appears here.</span>
-      </p>
-      <details>
-        <summary>Open a link or a file</summary>
-        <OpenAgendaForm onOpen={(agenda) => (shown = { agenda, isForeign: true })} />
-      </details>
-    {/if}
+    <p>
+      <a href="#/agendas" target="_blank">Make or change an agenda</a>
+      <span class="soft">in a new tab. It then appears here.</span>
+    </p>
+    <details>
+      <summary>Open a link or a file</summary>
+      <OpenAgendaForm onOpen={(agenda) => (shown = { agenda, isForeign: true })} />
+    </details>
     <h3>One lesson</h3>
     <p class="soft">
       Each lesson starts a new, empty cluster. Bots fill free seats, and everybody answers the

@@ -16,7 +16,7 @@
   /** `first`: the agenda that the sheet shows first. */
   let sheet = $state.raw<{ readonly first: OpenedAgenda | null } | null>(null);
   /** After *Start a room with it*. */
-  const ready = $derived(lessons.isOn || lessons.isGroup ? null : pendingAgenda());
+  const ready = $derived(lessons.isOn ? null : pendingAgenda());
   const close = () => (sheet = null);
 
   export function open(): void {

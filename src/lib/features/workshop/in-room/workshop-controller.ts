@@ -42,7 +42,6 @@ import {
   lessonRecordOf,
   sortedById,
   voteStateOf,
-  type RoleCandidate,
 } from '#features/workshop/lessons/lesson-run.ts';
 import {
   isSimulatedStep,
@@ -63,15 +62,12 @@ import {
   type LessonChoice,
 } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
 import { startDefaultCluster, type LessonClusterControls } from './cluster-setup.ts';
+import { LessonAttendance } from './lesson-attendance.ts';
 import { LessonCasting } from './lesson-casting.ts';
 import type { LessonCipher } from './lesson-cipher.ts';
 import { PresentedCluster } from './presented-cluster.ts';
 import type { VoteCounter } from './vote-counter.ts';
 
-/** A member that has not reported for this long counts as gone, in ms. */
-const silentMs = 10_000;
-/** A tab repeats its report every 2 s. After this long without one, in ms, no step ends until it is back or gone. */
-const overdueMs = 3_000;
 /** A step waits this long for somebody who is gone but not removed, and then begins again without them. */
 const goneMsMax = 20_000;
 
@@ -107,18 +103,13 @@ export class WorkshopController {
   readonly #counter: VoteCounter;
   readonly #casting: LessonCasting;
   readonly #cluster: PresentedCluster;
+  readonly #attendance: LessonAttendance;
   #runner: LessonRunner | null = null;
-  /** For how many ms each member has not reported. */
-  readonly #silent = new Map<MemberId, number>();
   /** Asynchronous tasks run one after the other. */
   #work: Promise<void> = Promise.resolve();
   #working = 0;
   #isStartingCluster = false;
   #goneMs = 0;
-  /** As of the last tick. */
-  #voters: ReadonlySet<MemberId> = new Set();
-  /** For so many more ms, voters may still be on their way back: after a reload here or there, or a takeover. */
-  #returningMs: number;
 
   /** The workshop and its ballots are as this tab last knew them: before a reload, or from the presenter. */
   constructor(
@@ -133,8 +124,9 @@ export class WorkshopController {
     this.#counter = counter;
     this.#casting = new LessonCasting(handle);
     this.#cluster = new PresentedCluster(handle.session, screen);
+    this.#attendance = new LessonAttendance(handle);
     this.workshop = workshop;
-    this.#returningMs = workshop.run?.phase === 'ask' ? silentMs : 0;
+    if (workshop.run?.phase === 'ask') this.#attendance.expectReturns();
     this.#setRun(workshop.run);
     this.#runner?.onReload();
   }
@@ -200,7 +192,7 @@ export class WorkshopController {
     if (this.#working > 0) return;
     this.workshop = { ...workshop, agenda: this.workshop.agenda };
     this.#runner = null;
-    this.#silent.clear();
+    this.#attendance.reset();
   }
 
   /** The same for its agenda; `null` forgets it. */
@@ -213,7 +205,7 @@ export class WorkshopController {
   takeOver(): Promise<void> {
     return this.#enqueue(async () => {
       const { run, agenda } = this.workshop;
-      this.#returningMs = silentMs;
+      this.#attendance.expectReturns();
       this.#setRun(run && { ...withRightAnswer(run, agenda), turn: this.#now });
       if (run?.phase !== 'verdict') await this.#restart(restartLessonStep);
       await this.#handle.facilitator.setPresenter(this.#handle.session.id);
@@ -241,7 +233,7 @@ export class WorkshopController {
       const lesson = lessonFromItem(`${content.type}/${this.#now}`, content);
       return { ...initialLessonRun(lesson, [], this.#now), item: content, ...within };
     }
-    const guestsFirst = this.#people.toSorted(
+    const guestsFirst = this.#attendance.people.toSorted(
       (a, b) => Number(a.id === session.id) - Number(b.id === session.id),
     );
     const cast = await this.#casting.cast(content, guestsFirst, {
@@ -320,7 +312,7 @@ export class WorkshopController {
     const staying = run.cast.map(({ id }) => id);
     const cast = isKept
       ? run.cast
-      : await this.#casting.cast(lesson, this.#people, { holder: null, staying });
+      : await this.#casting.cast(lesson, this.#attendance.people, { holder: null, staying });
     this.#setRun(transition(lesson, run, cast));
   }
 
@@ -339,24 +331,21 @@ export class WorkshopController {
   }
 
   onReport(from: MemberId, report: LessonReport): void {
-    this.#silent.set(from, 0);
+    this.#attendance.onReport(from);
     const runner = this.#runner;
     if (runner && !isSimulatedStep(runner.lesson, runner.run)) runner.onReport(from, report);
   }
 
-  /** Bots and screens have no vote. */
   onVote(from: MemberId, vote: AudienceVote): void {
-    if (this.#voters.has(from) || this.#handle.hall.mayVote(from)) this.#runner?.onVote(from, vote);
+    if (this.#attendance.mayVote(from)) this.#runner?.onVote(from, vote);
   }
 
   tick(ms: number): void {
     const { session, facilitator } = this.#handle;
     const runner = this.#runner;
     this.#count(ms);
-    if (!runner) return this.#silent.clear();
-    for (const { id } of session.members.present())
-      this.#silent.set(id, (this.#silent.get(id) ?? 0) + ms);
-    this.#findVoters(ms);
+    if (!runner) return this.#attendance.reset();
+    this.#attendance.tick(ms, runner.run);
     const isWaiting = session.freeze.frozen || this.workshop.earlier !== undefined;
     (this.#cluster.simulationOf(runner) ?? runner).tick(isWaiting ? 0 : ms);
     const { run, lesson } = runner;
@@ -393,21 +382,6 @@ export class WorkshopController {
       ...(run.phase === 'verdict' ? [lessonRecordOf(lesson, run)] : []),
     ];
     this.workshop = { ...this.workshop, run, past: past.slice(-lessonLimits.pastMax) };
-  }
-
-  #findVoters(ms: number): void {
-    const voters = new Set([...this.#people.map(({ id }) => id), ...this.#hallVoters]);
-    const hasLeft = [...this.#voters].some((id) => !voters.has(id));
-    this.#returningMs =
-      hasLeft && this.workshop.run?.phase === 'ask' ? silentMs : this.#returningMs - ms;
-    this.#voters = voters;
-  }
-
-  get #hallVoters(): readonly MemberId[] {
-    const { guests } = this.#handle.hall;
-    return guests
-      .filter(({ isPresent, isWatching }) => isPresent && !isWatching)
-      .map(({ id }) => id);
   }
 
   #count(ms: number): void {
@@ -452,31 +426,11 @@ export class WorkshopController {
     return this.#work;
   }
 
-  get #present() {
-    return this.#handle.session.members
-      .present()
-      .filter(({ id }) => (this.#silent.get(id) ?? 0) < silentMs);
-  }
-
-  /** Without bots and screens, and without those whose key has not arrived yet. */
-  get #people(): readonly RoleCandidate[] {
-    const { roomConfig, relays, id: own } = this.#handle.session;
-    return this.#present
-      .filter(({ id, wantsSeat }) => wantsSeat && !roomConfig?.bots.some((bot) => bot.id === id))
-      .filter(({ id }) => id === own || relays.keyOf(id))
-      .map(({ id }) => ({ id, isBot: false }));
-  }
-
   #runnerInput(): LessonRunnerInput {
-    const { session } = this.#handle;
-    const { forensics } = session;
+    const { forensics } = this.#handle.session;
     const cast = this.workshop.run?.cast.map(({ id }) => id) ?? [];
     return {
-      voters: this.#voters,
-      areVotersKnown: this.#returningMs <= 0,
-      isKnown: (id) => this.#handle.hall.mayVote(id) || session.members.get(id) !== undefined,
-      present: this.#present.map(({ id }) => id),
-      overdue: cast.filter((id) => (this.#silent.get(id) ?? 0) >= overdueMs),
+      ...this.#attendance.runnerInputOf(cast),
       lacksLinks: !this.#casting.areLinked(this.workshop.run?.cast ?? []),
       convicted: cast.filter((id) =>
         forensics.archive?.convictions.some(({ accused }) => accused === id),

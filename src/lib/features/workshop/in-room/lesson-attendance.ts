@@ -1,0 +1,88 @@
+/** Who is here to play and to vote, as the presenter's tab knows it. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { RoleCandidate } from '#features/workshop/lessons/lesson-run.ts';
+import type { LessonRunnerInput } from '#features/workshop/lessons/lesson-runner.ts';
+import type { LessonRun } from '#features/workshop/lessons/messages.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
+
+/** A member that has not reported for this long counts as gone, in ms. */
+const silentMs = 10_000;
+/** A tab repeats its report every 2 s. After this long without one, in ms, no step ends until it is back or gone. */
+const overdueMs = 3_000;
+
+export class LessonAttendance {
+  readonly #handle: RoomHandle;
+  /** For how many ms each member has not reported. */
+  readonly #silent = new Map<MemberId, number>();
+  /** As of the last tick. */
+  #voters: ReadonlySet<MemberId> = new Set();
+  /** For so many more ms, people may still be on their way back. */
+  #returningMs = 0;
+
+  constructor(handle: RoomHandle) {
+    this.#handle = handle;
+  }
+
+  /** Without bots and screens, and without those whose key has not arrived yet. */
+  get people(): readonly RoleCandidate[] {
+    const { roomConfig, relays, id: own } = this.#handle.session;
+    return this.#present
+      .filter(({ id, wantsSeat }) => wantsSeat && !roomConfig?.bots.some((bot) => bot.id === id))
+      .filter(({ id }) => id === own || relays.keyOf(id))
+      .map(({ id }) => ({ id, isBot: false }));
+  }
+
+  /** `false` for a while after {@link expectReturns}. */
+  get isSettled(): boolean {
+    return this.#returningMs <= 0;
+  }
+
+  /** People may be on their way back: after a reload here or there, or a takeover. */
+  expectReturns(): void {
+    this.#returningMs = silentMs;
+  }
+
+  /** Bots and screens have no vote. */
+  mayVote(id: MemberId): boolean {
+    return this.#voters.has(id) || this.#handle.hall.mayVote(id);
+  }
+
+  onReport(from: MemberId): void {
+    this.#silent.set(from, 0);
+  }
+
+  /** While this tab runs no lesson, nobody counts as silent. */
+  reset(): void {
+    this.#silent.clear();
+  }
+
+  tick(ms: number, { phase }: LessonRun): void {
+    const { session, hall } = this.#handle;
+    for (const { id } of session.members.present())
+      this.#silent.set(id, (this.#silent.get(id) ?? 0) + ms);
+    const guests = hall.guests.filter(({ isPresent, isWatching }) => isPresent && !isWatching);
+    const voters = new Set([...this.people, ...guests].map(({ id }) => id));
+    this.#returningMs -= ms;
+    if (phase === 'ask' && [...this.#voters].some((id) => !voters.has(id))) this.expectReturns();
+    this.#voters = voters;
+  }
+
+  runnerInputOf(
+    cast: readonly MemberId[],
+  ): Pick<LessonRunnerInput, 'voters' | 'areVotersKnown' | 'isKnown' | 'present' | 'overdue'> {
+    const { session, hall } = this.#handle;
+    return {
+      voters: this.#voters,
+      areVotersKnown: this.isSettled,
+      isKnown: (id) => hall.mayVote(id) || session.members.get(id) !== undefined,
+      present: this.#present.map(({ id }) => id),
+      overdue: cast.filter((id) => (this.#silent.get(id) ?? 0) >= overdueMs),
+    };
+  }
+
+  get #present() {
+    return this.#handle.session.members
+      .present()
+      .filter(({ id }) => (this.#silent.get(id) ?? 0) < silentMs);
+  }
+}

@@ -50,6 +50,12 @@ import { nonEmpty, present } from '../../../setup/present.ts';
 import { isFullSize } from '../../../setup/suite-size.ts';
 
 const braces = `{L} {${id(0)}} {} {{A}} علی 👩‍🚀`;
+const inGroups = {
+  type: 'groups',
+  protocol: 'pbft',
+  instruction: braces,
+  note: 'Secret note.',
+} as const;
 const question: CustomQuestion = {
   type: 'question',
   text: braces,
@@ -124,6 +130,15 @@ describe('items without a cluster', () => {
     expect(v.is(lessonRecordSchema, lessonRecordOf(runner.lesson, runner.run))).toBe(true);
   });
 
+  test('groups show their instruction and not their note, and an unknown protocol gets a sentence', async () => {
+    const { runner } = await runItem(inGroups);
+    expect(viewOf(runner.run)).toMatchObject({ title: 'PBFT in groups', caption: braces });
+    expect(JSON.stringify(runner.run)).not.toContain('Secret note');
+    expect(await playedOf({ ...inGroups, protocol: 'constructor' })).toMatchObject({
+      text: 'This version of Synod has no protocol “constructor”.',
+    });
+  });
+
   test('a scenario goes from stop to stop, and waits at each', async () => {
     const { runner } = await runItem({
       type: 'scenario',
@@ -183,7 +198,13 @@ describe('items without a cluster', () => {
 });
 
 describe('links and files', () => {
-  const agenda = agendaWith(lesson('one-list'), question, lesson('one-list'), lesson('newer'));
+  const agenda = agendaWith(
+    lesson('one-list'),
+    question,
+    lesson('one-list'),
+    lesson('newer'),
+    inGroups,
+  );
   const link = present(agendaLink(agenda));
 
   test('they give the same agenda back, and that for students has no notes', async () => {

@@ -58,7 +58,8 @@ test.each([
 test.each([...builtInAgendas])(
   'in the agenda of %i minutes, no place is right three times in a row',
   (_minutes, { items }) => {
-    const asked = nonEmpty(items.flatMap((item) => questionsOf(present(lessonOfItem(item)))));
+    const planned = items.filter(({ type }) => type === 'lesson');
+    const asked = nonEmpty(planned.flatMap((item) => questionsOf(present(lessonOfItem(item)))));
     const thirds = asked.filter(
       ({ right }, i) => asked[i - 1]?.right === right && asked[i - 2]?.right === right,
     );

@@ -33,6 +33,7 @@ function press(
   const usual = {
     isOn: true,
     isBusy: false,
+    isSplit: false,
     isPrepared: false,
     earlier: null,
     hasPageBefore: true,
@@ -53,6 +54,14 @@ describe('a press', () => {
     const steps = ['next', 'closeVote', 'askAgain', 'skip', 'playAgain'] as const;
     const refusals = steps.map((type) => press(type, { run: inPhase(phase), pageAgeMs: 1_000 }));
     expect(refusals).not.toContain(null);
+  });
+
+  test.each(lessonPhases)('during a split in the phase %s can only end the split', (phase) => {
+    const split = { run: inPhase(phase), isSplit: true, hasPageBefore: false };
+    const steps = ['next', 'back', 'closeVote', 'askAgain', 'skip', 'playAgain'] as const;
+    expect(steps.filter((type) => press(type, split) === null)).toEqual(['next', 'back']);
+    expect(press('next', { ...split, isBusy: true })).toBeNull();
+    expect(press('next', { ...split, pageAgeMs: 1_000 })).toBe('early');
   });
 
   test('ends a result that was shown long enough', () => {

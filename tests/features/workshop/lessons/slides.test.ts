@@ -115,6 +115,7 @@ describe('a wall', () => {
   test.each<SlideItem>([
     { type: 'question', title: 'Week 3', text: twenty, answers: ['a', 'b'], right: 1, why: twenty },
     { type: 'sentence', title: 'Week 3', text: twenty },
+    { type: 'groups', title: 'Raft in groups', protocol: 'raft', instruction: twenty },
     { type: 'alone', title: 'Figure 8', route: 'scenarios/raft/figure-8-by-hand' },
   ])('adds few words to a $type of an agenda', (item) => {
     vi.stubGlobal('location', new URL('https://synod.example/'));

@@ -132,7 +132,9 @@ export class LessonCommandHandler {
       case 'next':
         return this.#next(context);
       case 'back':
-        return controller.showEarlier(this.#adjacentPages.before);
+        return context.isSplit
+          ? controller.undoSplit()
+          : controller.showEarlier(this.#adjacentPages.before);
       case 'present':
         return controller.showEarlier(undefined);
       case 'closeVote':
@@ -158,11 +160,13 @@ export class LessonCommandHandler {
   #next(context: LecturerCommandContext): void {
     const controller = this.#controller;
     const { agenda, isScored, isByName } = controller.workshop;
-    if (context.earlier) controller.showEarlier(this.#adjacentPages.after);
+    if (context.isSplit) void this.#handle.facilitator.callBack();
+    else if (context.earlier) controller.showEarlier(this.#adjacentPages.after);
     else if (!context.run && agenda)
       this.#start({ choice: { agenda, index: 0 }, isScored, isByName, holder: null }, context);
     else if (context.run?.phase === 'ask' && !context.progress.isCounting)
       controller.startCountdown();
+    else if (context.run?.item?.type === 'groups') controller.split(context.run.item);
     else controller.next();
   }
 
@@ -216,9 +220,11 @@ export class LessonCommandHandler {
     return { seconds, left: Math.max(0, seconds - passed) };
   }
 
-  #nextLabel({ run, earlier, progress }: LecturerCommandContext): string {
+  #nextLabel({ run, earlier, progress, isSplit }: LecturerCommandContext): string {
+    if (isSplit) return 'Bring everybody back';
     if (earlier) return 'Forward';
     if (!run) return 'Start the agenda';
+    if (run.item?.type === 'groups') return 'Split into groups';
     if (stepAdvancesByItself(run)) return progress.isSlow ? 'Skip' : 'Wait for the result';
     if (isUnexpectedResult(run))
       return run.results.at(-1)?.isSimulated ? 'End the lesson' : 'Show a simulated run';
@@ -244,12 +250,12 @@ export class LessonCommandHandler {
 
   #context(): LecturerCommandContext {
     const { session } = this.#handle;
-    const { progress, isBusy, workshop, run: currentRun } = this.#controller;
+    const { progress, isBusy, isSplit, workshop, run: currentRun } = this.#controller;
     const isOn = session.presenter !== null;
     const run = isOn ? currentRun : null;
     const earlier = workshop.earlier?.run ?? null;
     const { isCounting, isSlow } = progress;
-    const parts = [run?.turn, run?.phase, run?.isLate, isCounting, isSlow];
+    const parts = [run?.turn, run?.phase, run?.isLate, isCounting, isSlow, isSplit];
     const key = [...parts, earlier?.turn, earlier?.phase].join(' ');
     const now = session.options.clock.now();
     if (key !== this.#page.key) this.#page = { key, since: now };
@@ -260,6 +266,7 @@ export class LessonCommandHandler {
       progress,
       isOn,
       isBusy,
+      isSplit,
       isPrepared: workshop.agenda !== null && this.#history.began === null,
       earlier,
       hasPageBefore: isOn && this.#adjacentPages.before !== undefined,

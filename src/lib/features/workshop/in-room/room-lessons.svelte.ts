@@ -369,7 +369,8 @@ export class RoomLessons implements LessonActions {
     const known = run && isSecret ? this.#withOwnCard(run) : run;
     const participant = lesson && known ? this.#participantIn(lesson, known) : null;
     this.#screen.applications.follow(run ?? null);
-    if (known) participant?.follow(known, ms);
+    const isHeld = session.roomConfig?.split || this.workshop?.afterSplit;
+    if (known && !isHeld) participant?.follow(known, ms);
     if (participant) this.#save(participant);
     this.#report(presenter, participant?.report ?? noReport);
 

@@ -2,12 +2,8 @@
  * A facilitator's side of lessons in a room: it assigns the roles, starts the epochs, and drives the lesson runner.
  * Only the presenter does so. Another facilitator takes over by changing the room config, which also settles a tie.
  */
-import {
-  lessonFromItem,
-  withRightAnswer,
-  withoutRightAnswer,
-} from '#features/workshop/lessons/agenda-lesson.ts';
-import type { Agenda, AgendaItem } from '#features/workshop/lessons/agenda.ts';
+import { lessonFromItem, withRightAnswer } from '#features/workshop/lessons/agenda-lesson.ts';
+import type { Agenda, AgendaItem, GroupsItem } from '#features/workshop/lessons/agenda.ts';
 import { lessonOf } from '#features/workshop/lessons/content/index.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
@@ -40,7 +36,6 @@ import {
   isStepRunning,
   isUnexpectedResult,
   lessonRecordOf,
-  sortedById,
   voteStateOf,
 } from '#features/workshop/lessons/lesson-run.ts';
 import {
@@ -48,9 +43,8 @@ import {
   restartStepSimulated,
   withScenariosSimulated,
 } from '#features/workshop/lessons/simulated-steps.ts';
-import { withoutPastScenes } from '#features/workshop/lessons/scenes/past-scenes.ts';
 import type { ClusterScene } from '#runtime/hall/cluster-scene.ts';
-import { areRolesSecret, publicLessonRun } from '#features/workshop/lessons/roles/secret-roles.ts';
+import { publicLessonRun } from '#features/workshop/lessons/roles/secret-roles.ts';
 import {
   voteCountsOf,
   unfinishedLessonRecord,
@@ -58,6 +52,7 @@ import {
 import { recountedWorkshop } from '#features/workshop/lessons/votes/recount.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import {
+  protocolOfItem,
   resolveLessonChoice,
   type LessonChoice,
 } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
@@ -66,6 +61,7 @@ import { LessonAttendance } from './lesson-attendance.ts';
 import { LessonCasting } from './lesson-casting.ts';
 import type { LessonCipher } from './lesson-cipher.ts';
 import { PresentedCluster } from './presented-cluster.ts';
+import { publicWorkshopOf } from './public-workshop.ts';
 import type { VoteCounter } from './vote-counter.ts';
 
 /** A step waits this long for somebody who is gone but not removed, and then begins again without them. */
@@ -84,9 +80,11 @@ export const nextAgendaItem = ({
   run?.place && agenda?.items[run.place.index + 1];
 
 const withoutEarlier = ({ earlier: _earlier, ...workshop }: Workshop): Workshop => workshop;
+const withoutAfterSplit = ({ afterSplit: _after, ...workshop }: Workshop): Workshop => workshop;
 
 /** What lessons need of the facilitator's screen. */
 export interface FacilitatorScreen extends LessonClusterControls {
+  readonly view: { readonly split: { readonly disabledBecause: string | null } } | null;
   setProblem(problem: string): void;
   /** It is told when the room has an agenda or a remote, and may then make this tab a wall. */
   readonly seatChoice: { noteLecture(): void };
@@ -126,7 +124,7 @@ export class WorkshopController {
     this.#cluster = new PresentedCluster(handle.session, screen);
     this.#attendance = new LessonAttendance(handle);
     this.workshop = workshop;
-    if (workshop.run?.phase === 'ask') this.#attendance.expectReturns();
+    if (workshop.run?.phase === 'ask' || workshop.afterSplit) this.#attendance.expectReturns();
     this.#setRun(workshop.run);
     this.#runner?.onReload();
   }
@@ -138,7 +136,13 @@ export class WorkshopController {
 
   /** Whether a lesson is about to begin, or to begin again. */
   get isBusy(): boolean {
+    const { presenter, id } = this.#handle.session;
+    if (this.workshop.afterSplit && presenter === id && !this.isSplit) return true;
     return this.#working > Number(this.#isStartingCluster);
+  }
+
+  get isSplit(): boolean {
+    return Boolean(this.#handle.session.roomConfig?.split);
   }
 
   /** Resolves when the work that was queued so far is done. */
@@ -174,17 +178,7 @@ export class WorkshopController {
 
   /** The workshop as every member may know it. */
   publicWorkshop(): Workshop {
-    const lesson = lessonOf(this.workshop.run);
-    const workshop = withoutPastScenes(recountedWorkshop(this.workshop, this.ballots), lesson);
-    const { run } = workshop;
-    if (!run || !lesson || !areRolesSecret(lesson, run))
-      return { ...workshop, run: run && withoutRightAnswer(run), cards: [], agenda: null };
-    const holders = run.epoch > 0 ? sortedById(run.cast) : [];
-    const cards = holders.flatMap(({ id, role }) => {
-      const sealed = this.#cipher.sealCard(id, role);
-      return sealed ? { holder: id, role: sealed } : [];
-    });
-    return { ...workshop, run: publicLessonRun(lesson, run), cards, agenda: null };
+    return publicWorkshopOf(recountedWorkshop(this.workshop, this.ballots), this.#cipher);
   }
 
   /** Another facilitator is the presenter, and has sent this. */
@@ -207,20 +201,26 @@ export class WorkshopController {
       const { run, agenda } = this.workshop;
       this.#attendance.expectReturns();
       this.#setRun(run && { ...withRightAnswer(run, agenda), turn: this.#now });
-      if (run?.phase !== 'verdict') await this.#restart(restartLessonStep);
+      if (run && run.phase !== 'verdict') {
+        if (this.isSplit) this.workshop = { ...this.workshop, afterSplit: 'restart' };
+        else await this.#restart(restartLessonStep);
+      }
       await this.#handle.facilitator.setPresenter(this.#handle.session.id);
     });
   }
 
   /** A single lesson keeps the agenda, so that the lecturer can go back to it. */
   start(choice: LessonChoice, { holder, ...plan }: LessonStartOptions): Promise<void> {
+    const { session, facilitator } = this.#handle;
+    // Otherwise the presenter would answer the return with its own next item.
+    if (this.isSplit && session.presenter && session.presenter !== session.id) void this.takeOver();
     return this.#enqueue(async () => {
-      const { session, facilitator } = this.#handle;
+      if (this.isSplit) await facilitator.callBack();
       // Before the roles are assigned, because a wall gets none.
       if ('agenda' in choice) this.#screen.seatChoice.noteLecture();
       const run = await this.#firstRun(choice, holder);
       const { agenda } = 'agenda' in choice ? choice : this.workshop;
-      this.workshop = { ...this.workshop, ...plan, agenda, past: this.records };
+      this.workshop = { ...withoutAfterSplit(this.workshop), ...plan, agenda, past: this.records };
       this.#setRun(run);
       if (session.presenter !== session.id) await facilitator.setPresenter(session.id);
     });
@@ -262,6 +262,22 @@ export class WorkshopController {
       this.#setRun(restartStepSimulated(lesson, run));
     else if (simulation && isStepRunning(run)) simulation.skip();
     else this.#runner.next();
+  }
+
+  split(item: GroupsItem): void {
+    void this.#enqueue(async () => {
+      const protocol = protocolOfItem(item);
+      const problem = this.#screen.view?.split.disabledBecause;
+      if (problem) throw new Error(problem);
+      if (protocol) await this.#handle.facilitator.split({ ...item, protocol });
+    });
+  }
+
+  /** Brings everybody back, and stays at this item. */
+  undoSplit(): void {
+    const returned = this.#handle.facilitator.callBack();
+    void this.#enqueue(() => returned);
+    if (this.workshop.afterSplit === 'next') this.workshop = withoutAfterSplit(this.workshop);
   }
 
   startCountdown(): void {
@@ -318,13 +334,15 @@ export class WorkshopController {
 
   /** Shows the summary on all screens. */
   finish(): void {
-    this.workshop = { ...this.workshop, past: this.records };
+    if (this.isSplit) void this.#handle.facilitator.callBack();
+    this.workshop = { ...withoutAfterSplit(this.workshop), past: this.records };
     this.#setRun(null);
   }
 
   /** Gives everybody a seat in a new epoch of the default protocol, and all controls. */
   leave(): void {
     void this.#enqueue(async () => {
+      if (this.isSplit) await this.#handle.facilitator.callBack();
       await startDefaultCluster(this.#screen);
       await this.#handle.facilitator.setPresenter(null);
     });
@@ -346,6 +364,8 @@ export class WorkshopController {
     this.#count(ms);
     if (!runner) return this.#attendance.reset();
     this.#attendance.tick(ms, runner.run);
+    if (this.isSplit) return this.#waitForGroups(runner);
+    if (this.workshop.afterSplit) return this.#goOnAfterSplit();
     const isWaiting = session.freeze.frozen || this.workshop.earlier !== undefined;
     (this.#cluster.simulationOf(runner) ?? runner).tick(isWaiting ? 0 : ms);
     const { run, lesson } = runner;
@@ -373,6 +393,21 @@ export class WorkshopController {
       this.finish();
       void facilitator.setPresenter(null);
     }
+  }
+
+  #waitForGroups(runner: LessonRunner): void {
+    const { earlier, afterSplit } = this.workshop;
+    if (!isSimulatedStep(runner.lesson, runner.run)) runner.onSplit();
+    if (runner.run.item?.type === 'groups' && !earlier && !afterSplit && this.#working === 0)
+      this.workshop = { ...this.workshop, afterSplit: 'next' };
+  }
+
+  /** A tab that has just loaded waits for the people, or it would give their roles to bots. */
+  #goOnAfterSplit(): void {
+    if (this.#working > 0 || !this.#attendance.isSettled) return;
+    if (this.workshop.afterSplit === 'next') this.next();
+    else void this.#enqueue(() => this.#restart(restartLessonStep));
+    void this.#work.then(() => (this.workshop = withoutAfterSplit(this.workshop)));
   }
 
   /** An item without a cluster is among the finished ones only while it stands at its end, so it counts once. */

@@ -1,4 +1,4 @@
-/** Custom questions, custom sentences and scenarios as lessons without a cluster, so that the same runner plays them. */
+/** The other items of an agenda as lessons without a cluster, so that the same runner plays them. */
 import { defaultProtocol } from '#protocols/registry.ts';
 import type { Agenda, SlideItem } from './agenda.ts';
 import type { Lesson, LessonCluster, LessonStep } from './lesson.ts';
@@ -33,6 +33,10 @@ function stepsOf(item: SlideItem): readonly ShownStep[] {
         title: escapeMentions(title),
         caption: escapeMentions(text),
       }));
+    case 'groups': {
+      const caption = item.instruction.trim() || 'Each phone runs a replica in a small cluster.';
+      return [{ title: 'Groups', caption: escapeMentions(caption) }];
+    }
     case 'alone':
       return [
         { title: 'Alone', caption: 'This does not run in a room. Play it on your own device.' },

@@ -6,6 +6,7 @@
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/client.ts';
 import { textSchema, type Frozen } from '#protocols/shared/contract/summary.ts';
+import { groupLimits } from '#runtime/groups/messages.ts';
 import { formatVersionProblem } from '#runtime/version/formats.ts';
 
 export const agendaVersion = 1;
@@ -43,6 +44,12 @@ const question = {
   why: text,
 };
 const sentence = { type: v.literal('sentence'), text };
+const groups = {
+  type: v.literal('groups'),
+  protocol: name,
+  /** The first line on the phones of all groups. It may be empty. */
+  instruction: textSchema(groupLimits.instructionCharactersMax),
+};
 
 const itemSchema = v.variant('type', [
   v.strictObject({ type: v.literal('lesson'), id: name, ...extras }),
@@ -50,9 +57,11 @@ const itemSchema = v.variant('type', [
   v.strictObject({ type: v.literal('scenario'), protocol: name, name, title, ...extras }),
   v.strictObject({ ...question, ...extras }),
   v.strictObject({ ...sentence, ...extras }),
+  v.strictObject({ ...groups, ...extras }),
 ]);
 export type AgendaItem = Frozen<v.InferOutput<typeof itemSchema>>;
 export type CustomQuestion = Extract<AgendaItem, { type: 'question' }>;
+export type GroupsItem = Extract<AgendaItem, { type: 'groups' }>;
 
 export const agendaSchema = v.strictObject({
   version: v.literal(agendaVersion),
@@ -82,6 +91,7 @@ export const agendaItemRouteSchema = v.pipe(
 export const slideItemSchema = v.variant('type', [
   v.strictObject({ ...question, title }),
   v.strictObject({ ...sentence, title }),
+  v.strictObject({ ...groups, title }),
   v.strictObject({
     type: v.literal('scenario'),
     title,

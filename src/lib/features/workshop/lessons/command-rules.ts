@@ -27,6 +27,8 @@ export interface LecturerCommandContext {
   readonly isOn: boolean;
   /** Whether roles are being given out. */
   readonly isBusy: boolean;
+  /** Whether the people are in groups. */
+  readonly isSplit: boolean;
   /** The earlier page on the screens, if any, and whether there is one before what they show. */
   readonly earlier: LessonRun | null;
   readonly hasPageBefore: boolean;
@@ -35,6 +37,7 @@ export interface LecturerCommandContext {
 /** Why `next` would be ignored now; `null` if it would not. */
 export function nextCommandRefusalOf(context: LecturerCommandContext): CommandRefusal | null {
   const { run, progress, pageAgeMs } = context;
+  if (context.isSplit) return run && pageAgeMs < pageDisplayMsMin ? 'early' : null;
   if (context.isBusy) return 'busy';
   if (context.earlier) return null;
   if (!run) return context.isOn ? 'over' : context.isPrepared ? null : 'unchosen';
@@ -55,7 +58,9 @@ export function availableStepCommands({
   run,
   progress,
   earlier,
+  isSplit,
 }: LecturerCommandContext): readonly StepCommand[] {
+  if (isSplit) return [];
   if (earlier) return isQuestionPhase(earlier) ? ['present'] : ['playAgain', 'present'];
   if (!run) return [];
   switch (run.phase) {
@@ -72,6 +77,7 @@ export function availableStepCommands({
       if (run.item) return [];
       return run.replay?.earlier.length === 0 ? ['playAgain'] : ['showAgain', 'playAgain'];
     case 'verdict':
+      if (run.item?.type === 'groups') return ['skip'];
       return run.item && run.item.type !== 'question' ? [] : ['playAgain'];
   }
 }
@@ -88,12 +94,13 @@ export function commandRefusalOf(
 ): CommandRefusal | null {
   if (type === 'setByName') return null;
   if (senderVersion.commands !== context.version.commands) return 'stale';
-  if (context.isBusy) return 'busy';
+  const isReturn = context.isSplit && (type === 'next' || type === 'back');
+  if (context.isBusy && !isReturn) return 'busy';
   // A lecturer who jumps does not mind that the lesson went on meanwhile.
   if (type === 'start' || type === 'finish' || type === 'leave') return null;
   if (senderVersion.page !== context.version.page) return 'stale';
   if (type === 'next') return nextCommandRefusalOf(context);
-  if (type === 'back') return context.hasPageBefore ? null : 'first';
+  if (type === 'back') return isReturn || context.hasPageBefore ? null : 'first';
   if (!availableStepCommands(context).includes(type)) return 'stale';
   return isHarmlessStepCommand(type) || context.pageAgeMs >= pageDisplayMsMin ? null : 'early';
 }

@@ -13,7 +13,9 @@ import { agendaSchema } from './agenda.ts';
  * - `next`: what the status names as next; it starts the countdown of an open vote
  * - `back`: all screens show the page before, while the lesson waits; `present` ends that
  * - `playAgain`: plays the step on the screens again, in a new cluster
- * - `skip`: ends a running step without its effect
+ * - `skip`: ends a running step without its effect, or leaves out the groups of an agenda
+ *
+ * While the room is split, `next` and `back` bring everybody back, and the others are refused.
  */
 const stepCommands = [
   'next',

@@ -49,7 +49,8 @@ export const lessonProtocolsOf = ({ steps }: Lesson) => [
 ];
 
 export const lessonHasCluster = ({ steps }: Lesson): boolean => steps[0].cluster.seats > 0;
-export const isCustomText = ({ item }: LessonRun): boolean => item !== undefined && 'text' in item;
+export const isCustomText = ({ item }: LessonRun): boolean =>
+  item !== undefined && ('text' in item || 'instruction' in item);
 export const isQuestionPhase = ({ phase }: LessonRun): boolean =>
   phase === 'ask' || phase === 'voted';
 /** Whether the step waits for the cluster or for acts. */

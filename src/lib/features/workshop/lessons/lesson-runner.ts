@@ -186,6 +186,12 @@ export class LessonRunner {
     if (run.epoch > 0 && !isClusterStarting(lesson, run)) this.#interruptions.onReload('with loss');
   }
 
+  /** The room is split, so its cluster loses its links. No guest can cause that, so the limit of interruptions begins anew. */
+  onSplit(): void {
+    if (this.run.epoch > 0) this.#interruptions.onReload('with loss');
+    if (this.run.interrupted?.length) this.run = { ...this.run, interrupted: [] };
+  }
+
   started(epoch: number): void {
     this.run = { ...this.run, epoch };
   }

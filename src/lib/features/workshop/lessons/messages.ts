@@ -206,6 +206,8 @@ export const workshopSchema = v.strictObject({
   run: v.nullable(runSchema),
   /** After *Back*: the screens show this page, and `run` waits. */
   earlier: v.exactOptional(lessonPageSchema),
+  /** What the presenter does once the groups are back: the next item, or after a takeover the step again. */
+  afterSplit: v.exactOptional(v.picklist(['next', 'restart'])),
   /** While roles are secret: the role of each player, which only that player can open. */
   cards: list(v.strictObject({ holder: replicaIdSchema, role: sealed(1) }), lessonRoles.length),
   /** The agenda that was started last. Only facilitators have it: for everybody else it is `null`. */

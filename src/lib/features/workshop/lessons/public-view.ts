@@ -48,7 +48,7 @@ export const publicLessonViewSchema = v.strictObject({
   /** Only for an item of an agenda that has no cluster. `route`: where one person can play it. */
   item: v.optional(
     v.strictObject({
-      type: v.picklist(['question', 'sentence', 'scenario', 'alone']),
+      type: v.picklist(['question', 'sentence', 'scenario', 'groups', 'alone']),
       route: v.nullable(agendaItemRouteSchema),
     }),
   ),

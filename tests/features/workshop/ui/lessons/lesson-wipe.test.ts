@@ -39,7 +39,10 @@ const workshop = {
 const core = raft.create({ self, voters: [self], timing: profiles.fast, service: new Service() });
 const batch = { incarnation: 1, summary: raft.summarize(core.state), sent: {}, events: [] };
 
-async function isWiped(who: 'guest' | 'deputy' | 'bot'): Promise<boolean> {
+async function isWiped(
+  who: 'guest' | 'deputy' | 'bot',
+  split: object | null = null,
+): Promise<boolean> {
   const listeners: ((event: unknown) => void)[] = [];
   const channel = new ActivityChannel<LessonMessage>({
     send: () => undefined,
@@ -50,6 +53,8 @@ async function isWiped(who: 'guest' | 'deputy' | 'bot'): Promise<boolean> {
   const session = {
     id: self,
     presenter,
+    facilitators: [presenter],
+    roomConfig: { split },
     isFacilitator: who === 'deputy',
     options: { platform: browserPagePlatform, seat, clock: new ManualClock() },
     run: {
@@ -91,6 +96,10 @@ async function isWiped(who: 'guest' | 'deputy' | 'bot'): Promise<boolean> {
 test('a lesson wipes the disk of a guest, and that of a bot', async () => {
   expect(await isWiped('guest')).toBe(true);
   expect(await isWiped('bot')).toBe(true);
+});
+
+test('a lesson wipes no disk while the room is split', async () => {
+  expect(await isWiped('guest', {})).toBe(false);
 });
 
 test('[T1] a deputy cannot wipe the key of another deputy', async () => {

@@ -1,6 +1,6 @@
 /** All lessons, in the order of their chapters, and the agendas of workshops. */
 import { lessonFromItem } from '../agenda-lesson.ts';
-import { agendaVersion, type Agenda } from '../agenda.ts';
+import { agendaVersion, type Agenda, type AgendaItem } from '../agenda.ts';
 import type { Lesson } from '../lesson.ts';
 import type { LessonRun } from '../messages.ts';
 import { aNewDiskLesson } from './crashes/a-new-disk.ts';
@@ -116,10 +116,22 @@ export const lessonNamed = (id: string | undefined): Lesson | undefined =>
 export const lessonOf = (run: LessonRun | null | undefined): Lesson | undefined =>
   run?.item ? lessonFromItem(run.lesson, run.item) : lessonNamed(run?.lesson);
 
-const agendaOf = (title: string, planned: readonly Lesson[]): Agenda => ({
+const raftInGroups: AgendaItem = {
+  type: 'groups',
+  protocol: 'raft',
+  instruction: 'Crash your leader. Who takes over?',
+  note: [
+    'Give these instructions next, and heal all groups before each:',
+    '1. Crash one replica after the other. When does your cluster stop?',
+    '2. Cut off your leader, and write on both sides. Which write commits?',
+    '3. Write a value, crash all replicas, and restart them. Is it still there?',
+  ].join('\n'),
+};
+
+const agendaOf = (title: string, planned: readonly (Lesson | AgendaItem)[]): Agenda => ({
   version: agendaVersion,
   title,
-  items: planned.map(({ id }) => ({ type: 'lesson', id })),
+  items: planned.map((one) => ('steps' in one ? { type: 'lesson', id: one.id } : one)),
 });
 
 /** By their minutes, which include joining, a last round of talk, and in the long one a break. */
@@ -142,11 +154,11 @@ export const builtInAgendas: ReadonlyMap<number, Agenda> = new Map([
       copyAndRepairLesson,
       twoAreLeftLesson,
       bothSidesLesson,
+      raftInGroups,
       trustNobodyLesson,
       oneLiarLesson,
       onlyOneSawItLesson,
       collectTheVotesLesson,
-      isItFinalLesson,
     ]),
   ],
 ]);

@@ -1,14 +1,17 @@
-/** What a lecturer needs to know of a lesson or a scenario to choose it. */
-import { protocolNamed, protocolNames } from '#protocols/registry.ts';
+/** What a lecturer needs to know of a lesson, a scenario or a part in groups to choose it. */
+import { protocolNamed } from '#protocols/registry.ts';
 import type { AgendaItem } from '#features/workshop/lessons/agenda.ts';
 import { lessonNamed, lessons } from '#features/workshop/lessons/content/index.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import { lessonProtocolsOf } from '#features/workshop/lessons/lesson-run.ts';
 import { shortPathLessons } from '#features/workshop/ui/learn/course.ts';
-import { lessonOfItem } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
+import {
+  lessonOfItem,
+  protocolOfItem,
+} from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
 
 export interface AgendaItemInfo {
-  /** Empty for a scenario. */
+  /** Empty unless it is a lesson. */
   readonly subject: string;
   readonly goal: string;
   /** Their titles, with commas. */
@@ -23,6 +26,7 @@ export const agendaItemTypeLabels = {
   scenario: 'Scenario',
   question: 'Question',
   sentence: 'Sentence',
+  groups: 'Groups',
 } as const;
 
 /** `null` for a custom text, and for what this version does not have. */
@@ -39,16 +43,19 @@ export function agendaItemInfo(item: AgendaItem): AgendaItemInfo | null {
       isAloneOnly: false,
     };
   }
-  const protocol = protocolNames.find((name) => item.type === 'scenario' && name === item.protocol);
+  const protocol = protocolOfItem(item);
   if (!protocol) return null;
   const { title } = protocolNamed(protocol);
-  // A scenario does not explain its protocol. The first lesson with that protocol does.
+  // Such an item does not explain its protocol. The first lesson with that protocol does.
   const first = [...shortPathLessons, ...lessons].find((one) =>
     lessonProtocolsOf(one).includes(protocol),
   );
   return {
     subject: '',
-    goal: `Watch this case in a simulated cluster of ${title}, and say why it ends as it does.`,
+    goal:
+      item.type === 'groups'
+        ? `Run a replica in a small cluster of ${title}, and cause its faults yourself.`
+        : `Watch this case in a simulated cluster of ${title}, and say why it ends as it does.`,
     protocols: title,
     assumes: first ? [first] : [],
     isAloneOnly: false,

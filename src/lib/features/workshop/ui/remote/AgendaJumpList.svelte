@@ -20,12 +20,12 @@
 <ol>
   {#each agenda.items as item, i (i)}
     {@const id = `agenda-item-${i}`}
-    {@const lesson = lessonOfItem(item)}
+    {@const detail = item.type === 'groups' ? item.instruction : lessonOfItem(item)?.subject}
     <li aria-current={i === running ? 'step' : undefined}>
       <span class="small soft number"><Text value="{plannedStartMinute(agenda, i)} min" /></span>
       <div>
         <p {id} dir="auto"><Text value={itemTitleOf(item)} /></p>
-        {#if lesson}<p class="small soft"><Text value={lesson.subject} /></p>{/if}
+        {#if detail}<p class="small soft" dir="auto"><Text value={detail} /></p>{/if}
       </div>
       {#if i === running}<strong>now</strong>
       {:else}

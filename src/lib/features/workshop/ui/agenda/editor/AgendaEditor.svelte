@@ -1,5 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte';
+  import { defaultProtocol } from '#protocols/registry.ts';
   import { agendaLimits, type AgendaItem } from '#features/workshop/lessons/agenda.ts';
   import { pluralize } from '#ui/base/kit/text/amounts.ts';
   import Text from '#ui/base/translation/Text.svelte';
@@ -21,7 +22,7 @@
   async function write(item: AgendaItem) {
     draft.add(item);
     await tick();
-    list.lastElementChild?.querySelector('textarea')?.focus();
+    list.lastElementChild?.querySelector<HTMLElement>('select, textarea')?.focus();
   }
 
   async function remove(index: number) {
@@ -91,13 +92,20 @@
       <button type="button" {disabled} onclick={() => write({ type: 'sentence', text: '' })}>
         Add a sentence
       </button>
+      <button
+        type="button"
+        {disabled}
+        onclick={() => write({ type: 'groups', protocol: defaultProtocol, instruction: '' })}
+      >
+        Add groups
+      </button>
     </div>
     <p class="small soft">
       <Text
         value="{disabled ? `An agenda has at most ${agendaLimits.itemsMax} items.` : ''} In a
         lesson, people guess and then cause a fault themselves. A scenario is simulated, and people
-        watch it. Questions and sentences are your own, in any language. Leave about ten minutes
-        for joining and for the end."
+        watch it. In groups, every phone runs a replica. Questions and sentences are your own, in
+        any language. Leave about ten minutes for joining and for the end."
       />
     </p>
     <div

@@ -12,6 +12,7 @@
     itemTitleOf,
   } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
   import type { AgendaDraft, AgendaDraftRow } from './draft.svelte.ts';
+  import GroupsFields from './GroupsFields.svelte';
   import ItemDetails from '../ItemDetails.svelte';
   import { agendaItemInfo, agendaItemTypeLabels, prerequisiteWarning } from '../item-info.ts';
   import ItemProblem from '../ItemProblem.svelte';
@@ -31,7 +32,9 @@
   const fault = $derived(agendaItemProblem(item));
   const warning = $derived(prerequisiteWarning(draft.agenda.items, index));
   const number = $derived(index + 1);
-  let isOpen = $state(untrack(() => fault !== ''));
+  let isOpen = $state(
+    untrack(() => fault !== '' || (item.type === 'groups' && item.instruction === '')),
+  );
   const change = (changed: AgendaItem) => draft.change(row.key, changed);
 
   /** A browser takes the focus from an element that moves. */
@@ -120,6 +123,8 @@
   {#if isOpen}
     {#if item.type === 'question'}
       <QuestionFields {item} onChange={change} />
+    {:else if item.type === 'groups'}
+      <GroupsFields {item} onChange={change} />
     {:else if item.type === 'sentence'}
       <TextField
         label="Sentence for all screens"

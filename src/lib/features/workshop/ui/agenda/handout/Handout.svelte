@@ -66,6 +66,9 @@
       </p>
       <h2 dir="auto"><Text value={itemTitleOf(item)} /></h2>
       {#if info}<ItemDetails {info} />{/if}
+      {#if item.type === 'groups' && item.instruction !== ''}
+        <p class="question" dir="auto"><Text value={item.instruction} /></p>
+      {/if}
       {#each handoutQuestions(item, hasAnswers) as { text, answers, right, why }, i (i)}
         {#if lesson}<p class="question"><Text value={text} /></p>{/if}
         <ul>
@@ -103,7 +106,8 @@
         <p class="lines small soft">What happened?</p>
       {/if}
       {#if hasAnswers && item.note}<p>
-          <strong>Your note:</strong> <bdi dir="auto"><Text value={item.note} /></bdi>
+          <strong>Your note:</strong>
+          <bdi class="private" dir="auto"><Text value={item.note} /></bdi>
         </p>{/if}
     </section>
   {/each}
@@ -136,6 +140,10 @@
 
   .right {
     font-weight: var(--bold);
+  }
+
+  .private {
+    white-space: pre-line;
   }
 
   .source {

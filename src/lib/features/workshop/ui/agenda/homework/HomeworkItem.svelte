@@ -12,6 +12,7 @@
   import { ScenarioPlayer } from '#features/workshop/ui/lessons/scenario/scenario-player.svelte.ts';
   import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';
   import type { Homework } from './homework.svelte.ts';
+  import HomeworkGroups from './HomeworkGroups.svelte';
   import HomeworkLesson from './HomeworkLesson.svelte';
   import HomeworkScenario from './HomeworkScenario.svelte';
   import HomeworkSlide from './HomeworkSlide.svelte';
@@ -29,7 +30,7 @@
     return SimulatedLesson.open(lesson, seed, stepToContinue(lesson, { done: [], bookmark }));
   }
 
-  /** A sentence if the item cannot be played, and `null` for a custom text. */
+  /** A sentence if the item cannot be played, and `null` if it needs no player. */
   async function open(): Promise<SimulatedLesson | ScenarioPlayer | string | null> {
     const problem = agendaItemProblem(item) || (await unknownItemProblem(item));
     const lesson = lessonOfItem(item);
@@ -66,6 +67,8 @@
       href="#/scenarios/{item.protocol}/{item.name}"
       {next}
     />
+  {:else if item.type === 'groups'}
+    <HomeworkGroups {homework} {item} {next} />
   {:else if 'text' in item}
     <HomeworkText {homework} {item} {next} />
   {/if}

@@ -1,4 +1,5 @@
 /** What the items of an agenda mean: their titles and minutes, and how a room plays them. */
+import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import {
   agendaItemProblem,
   type Agenda,
@@ -9,15 +10,23 @@ import { lessonNamed } from '#features/workshop/lessons/content/index.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import type { LessonRun } from '#features/workshop/lessons/messages.ts';
 
-const usualMinutes = { lesson: 0, scenario: 4, question: 2, sentence: 1 } as const;
+const usualMinutes = { lesson: 0, scenario: 4, question: 2, sentence: 1, groups: 8 } as const;
 
 export const lessonOfItem = (item: AgendaItem): Lesson | undefined =>
   item.type === 'lesson' ? lessonNamed(item.id) : undefined;
+
+/** `undefined` if the item names none, or one that this version does not have. */
+export const protocolOfItem = (item: AgendaItem | SlideItem): ProtocolName | undefined =>
+  protocolNames.find((name) => 'protocol' in item && name === item.protocol);
 
 export const agendaTitle = ({ title }: Agenda): string => title.trim() || 'Agenda without a title';
 
 export function itemTitleOf(item: AgendaItem): string {
   if (item.type === 'lesson') return lessonOfItem(item)?.title ?? item.id;
+  if (item.type === 'groups') {
+    const protocol = protocolOfItem(item);
+    return `${protocol ? protocolNamed(protocol).title : item.protocol} in groups`;
+  }
   return item.type === 'scenario' ? item.title : item.text.trim() || `New ${item.type}`;
 }
 
@@ -32,13 +41,15 @@ export const agendaMinutes = ({ items }: Agenda): number =>
   items.reduce((sum, item) => sum + itemMinutesOf(item), 0);
 
 /**
- * A sentence if this version does not have the lesson or the scenario of `item`; else empty.
+ * A sentence if this version does not have the lesson, the scenario or the protocol of `item`; else empty.
  *
  * @throws if the code of the scenario does not load
  */
 export async function unknownItemProblem(item: AgendaItem): Promise<string> {
   if (item.type === 'lesson')
     return lessonOfItem(item) ? '' : `This version of Synod has no lesson “${item.id}”.`;
+  if (item.type === 'groups')
+    return protocolOfItem(item) ? '' : `This version of Synod has no protocol “${item.protocol}”.`;
   if (item.type !== 'scenario') return '';
   const { scenarioExists } = await import('../scenario/scenario-stops.ts');
   return (await scenarioExists(item.protocol, item.name))
@@ -93,6 +104,10 @@ async function resolveItem(item: AgendaItem, title: string): Promise<Lesson | Sl
     case 'question': {
       const { type, text, answers, right, why } = item;
       return { type, title: title.trim() || 'A question', text, answers, right, why };
+    }
+    case 'groups': {
+      const { type, protocol, instruction } = item;
+      return { type, title: itemTitleOf(item), protocol, instruction };
     }
     case 'sentence':
       return { type: 'sentence', title: title.trim() || 'From the lecturer', text: item.text };

@@ -7,7 +7,7 @@
   import Scores from './Scores.svelte';
   import type { LessonView } from '../view.ts';
 
-  /** In the place of the cluster: a custom sentence or question, a scenario, or what only runs alone. */
+  /** In the place of the cluster: a custom sentence or question, a scenario, the start of groups, or what only runs alone. */
   interface Props {
     readonly view: LessonView;
     readonly isWall: boolean;
@@ -38,6 +38,9 @@
       {:else}
         <p><a class="button" {href} target="_blank">Play it in a new tab</a></p>
       {/if}
+    {:else if item?.type === 'groups'}
+      <h2>Now try it at your tables</h2>
+      <p>Your phone will show the number of your group.</p>
     {:else}
       <h2 dir="auto" class:long={text.length > 160} class:answered={poll}><Text value={text} /></h2>
       {#if poll}

@@ -16,6 +16,8 @@
         <bdi dir="auto"><Text value={right} /></bdi>{:else}<Text value={caption} />{/if}
     </p>
     {#if poll.why !== '' && !isWall}<p dir="auto"><Text value={poll.why} /></p>{/if}
+  {:else if item?.type === 'groups'}
+    <p class="say" dir="auto"><Text value={caption} /></p>
   {:else if item?.type === 'sentence'}
     <p class="unseen" dir="auto"><Text value={caption} /></p>
   {:else}

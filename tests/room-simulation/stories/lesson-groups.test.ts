@@ -194,14 +194,17 @@ async function interrupt(room: SimulatedRoom): Promise<void> {
   await expectOnScreens(room, [wall], groupStateOn, null);
 }
 
-/** Plays the running lesson, and interrupts each phase of each step once. */
+/** Plays the running lesson, and interrupts each phase once: in the room’s own cluster, and in a simulated one. */
 async function playWithSplits(room: SimulatedRoom, phones: readonly Person[]): Promise<void> {
   const wall = room.founder;
   const { controls } = roomLessonsOf(wall);
   const attendees = phones.map((person) => new Attendee(person, 500));
   const seen = new Set<string>();
-  const moment = () => `${runOn(wall).step} ${runOn(wall).phase}`;
+  const moment = () => `${roomLessonsOf(wall).view?.isSimulated} ${runOn(wall).phase}`;
   const goOn = () => {
+    expect(runOn(wall).results.filter(({ isExpected, leftOut }) => !isExpected || leftOut)).toEqual(
+      [],
+    );
     if (!seen.has(moment())) return true;
     for (const attendee of attendees) attendee.look(room.now);
     if (['voted', 'result'].includes(runOn(wall).phase) && controls.status?.nextRefusal === null)
@@ -211,9 +214,6 @@ async function playWithSplits(room: SimulatedRoom, phones: readonly Person[]): P
   while (runOn(wall).phase !== 'verdict') {
     await waitFor(room, 300_000, goOn);
     seen.add(moment());
-    expect(runOn(wall).results.filter(({ isExpected, leftOut }) => !isExpected || leftOut)).toEqual(
-      [],
-    );
     await interrupt(room);
   }
   // A question that was asked anew has lost its votes.

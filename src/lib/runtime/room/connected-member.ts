@@ -99,5 +99,7 @@ function refusalOf(session: RoomSession, member: MemberId): CloseReason | null {
   const tab = roomConfig?.bots.find(({ id }) => id === member)?.tab;
   const admission = own === 'removed' || !tab ? own : admissionOf(policy, tab);
   if (admission !== 'admitted') return refusals[admission];
+  // A tab that returns from the hall has an old config, and a new deputy may be the only one who can bring the new one.
+  if (session.configStore.isAnnouncedDeputy(member)) return null;
   return session.isInHall(member) ? 'it went to the hall' : null;
 }

@@ -143,6 +143,13 @@ export class RoomConfigStore {
     if (delegation.edition > (this.#announced?.edition ?? 0)) this.#announced = delegation;
   }
 
+  /** Whether `id` is a deputy by a delegation that is newer than this tab's room config. */
+  isAnnouncedDeputy(id: MemberId): boolean {
+    const announced = this.#announced;
+    const known = this.#newest?.policy.delegation.edition ?? 0;
+    return announced !== null && announced.edition > known && announced.deputies.includes(id);
+  }
+
   /** Whether a policy that came without its config is signed and is not older than the one that this tab follows. */
   async isCurrentPolicy(policy: SignedPolicy): Promise<boolean> {
     if (this.#newest && policyOutranks(this.#newest.policy, policy)) return false;

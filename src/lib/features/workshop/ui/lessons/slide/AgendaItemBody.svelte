@@ -40,7 +40,6 @@
       {/if}
     {:else if item?.type === 'groups'}
       <h2>Now try it at your tables</h2>
-      <p>Your phone will show the number of your group.</p>
     {:else}
       <h2 dir="auto" class:long={text.length > 160} class:answered={poll}><Text value={text} /></h2>
       {#if poll}

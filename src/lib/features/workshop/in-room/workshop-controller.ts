@@ -2,12 +2,8 @@
  * A facilitator's side of lessons in a room: it assigns the roles, starts the epochs, and drives the lesson runner.
  * Only the presenter does so. Another facilitator takes over by changing the room config, which also settles a tie.
  */
-import {
-  lessonFromItem,
-  withRightAnswer,
-  withoutRightAnswer,
-} from '#features/workshop/lessons/agenda-lesson.ts';
-import type { Agenda, AgendaItem } from '#features/workshop/lessons/agenda.ts';
+import { lessonFromItem, withRightAnswer } from '#features/workshop/lessons/agenda-lesson.ts';
+import type { Agenda, AgendaItem, GroupsItem } from '#features/workshop/lessons/agenda.ts';
 import { lessonOf } from '#features/workshop/lessons/content/index.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
@@ -40,18 +36,15 @@ import {
   isStepRunning,
   isUnexpectedResult,
   lessonRecordOf,
-  sortedById,
   voteStateOf,
-  type RoleCandidate,
 } from '#features/workshop/lessons/lesson-run.ts';
 import {
   isSimulatedStep,
   restartStepSimulated,
   withScenariosSimulated,
 } from '#features/workshop/lessons/simulated-steps.ts';
-import { withoutPastScenes } from '#features/workshop/lessons/scenes/past-scenes.ts';
 import type { ClusterScene } from '#runtime/hall/cluster-scene.ts';
-import { areRolesSecret, publicLessonRun } from '#features/workshop/lessons/roles/secret-roles.ts';
+import { publicLessonRun } from '#features/workshop/lessons/roles/secret-roles.ts';
 import {
   voteCountsOf,
   unfinishedLessonRecord,
@@ -59,19 +52,18 @@ import {
 import { recountedWorkshop } from '#features/workshop/lessons/votes/recount.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import {
+  protocolOfItem,
   resolveLessonChoice,
   type LessonChoice,
 } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
 import { startDefaultCluster, type LessonClusterControls } from './cluster-setup.ts';
+import { LessonAttendance } from './lesson-attendance.ts';
 import { LessonCasting } from './lesson-casting.ts';
 import type { LessonCipher } from './lesson-cipher.ts';
 import { PresentedCluster } from './presented-cluster.ts';
+import { publicWorkshopOf } from './public-workshop.ts';
 import type { VoteCounter } from './vote-counter.ts';
 
-/** A member that has not reported for this long counts as gone, in ms. */
-const silentMs = 10_000;
-/** A tab repeats its report every 2 s. After this long without one, in ms, no step ends until it is back or gone. */
-const overdueMs = 3_000;
 /** A step waits this long for somebody who is gone but not removed, and then begins again without them. */
 const goneMsMax = 20_000;
 
@@ -88,9 +80,11 @@ export const nextAgendaItem = ({
   run?.place && agenda?.items[run.place.index + 1];
 
 const withoutEarlier = ({ earlier: _earlier, ...workshop }: Workshop): Workshop => workshop;
+const withoutAfterSplit = ({ afterSplit: _after, ...workshop }: Workshop): Workshop => workshop;
 
 /** What lessons need of the facilitator's screen. */
 export interface FacilitatorScreen extends LessonClusterControls {
+  readonly view: { readonly split: { readonly disabledBecause: string | null } } | null;
   setProblem(problem: string): void;
   /** It is told when the room has an agenda or a remote, and may then make this tab a wall. */
   readonly seatChoice: { noteLecture(): void };
@@ -107,18 +101,13 @@ export class WorkshopController {
   readonly #counter: VoteCounter;
   readonly #casting: LessonCasting;
   readonly #cluster: PresentedCluster;
+  readonly #attendance: LessonAttendance;
   #runner: LessonRunner | null = null;
-  /** For how many ms each member has not reported. */
-  readonly #silent = new Map<MemberId, number>();
   /** Asynchronous tasks run one after the other. */
   #work: Promise<void> = Promise.resolve();
   #working = 0;
   #isStartingCluster = false;
   #goneMs = 0;
-  /** As of the last tick. */
-  #voters: ReadonlySet<MemberId> = new Set();
-  /** For so many more ms, voters may still be on their way back: after a reload here or there, or a takeover. */
-  #returningMs: number;
 
   /** The workshop and its ballots are as this tab last knew them: before a reload, or from the presenter. */
   constructor(
@@ -133,8 +122,9 @@ export class WorkshopController {
     this.#counter = counter;
     this.#casting = new LessonCasting(handle);
     this.#cluster = new PresentedCluster(handle.session, screen);
+    this.#attendance = new LessonAttendance(handle);
     this.workshop = workshop;
-    this.#returningMs = workshop.run?.phase === 'ask' ? silentMs : 0;
+    if (workshop.run?.phase === 'ask' || workshop.afterSplit) this.#attendance.expectReturns();
     this.#setRun(workshop.run);
     this.#runner?.onReload();
   }
@@ -146,7 +136,13 @@ export class WorkshopController {
 
   /** Whether a lesson is about to begin, or to begin again. */
   get isBusy(): boolean {
+    const { presenter, id } = this.#handle.session;
+    if (this.workshop.afterSplit && presenter === id && !this.isSplit) return true;
     return this.#working > Number(this.#isStartingCluster);
+  }
+
+  get isSplit(): boolean {
+    return Boolean(this.#handle.session.roomConfig?.split);
   }
 
   /** Resolves when the work that was queued so far is done. */
@@ -182,17 +178,7 @@ export class WorkshopController {
 
   /** The workshop as every member may know it. */
   publicWorkshop(): Workshop {
-    const lesson = lessonOf(this.workshop.run);
-    const workshop = withoutPastScenes(recountedWorkshop(this.workshop, this.ballots), lesson);
-    const { run } = workshop;
-    if (!run || !lesson || !areRolesSecret(lesson, run))
-      return { ...workshop, run: run && withoutRightAnswer(run), cards: [], agenda: null };
-    const holders = run.epoch > 0 ? sortedById(run.cast) : [];
-    const cards = holders.flatMap(({ id, role }) => {
-      const sealed = this.#cipher.sealCard(id, role);
-      return sealed ? { holder: id, role: sealed } : [];
-    });
-    return { ...workshop, run: publicLessonRun(lesson, run), cards, agenda: null };
+    return publicWorkshopOf(recountedWorkshop(this.workshop, this.ballots), this.#cipher);
   }
 
   /** Another facilitator is the presenter, and has sent this. */
@@ -200,7 +186,7 @@ export class WorkshopController {
     if (this.#working > 0) return;
     this.workshop = { ...workshop, agenda: this.workshop.agenda };
     this.#runner = null;
-    this.#silent.clear();
+    this.#attendance.reset();
   }
 
   /** The same for its agenda; `null` forgets it. */
@@ -213,36 +199,41 @@ export class WorkshopController {
   takeOver(): Promise<void> {
     return this.#enqueue(async () => {
       const { run, agenda } = this.workshop;
-      this.#returningMs = silentMs;
+      this.#attendance.expectReturns();
       this.#setRun(run && { ...withRightAnswer(run, agenda), turn: this.#now });
-      if (run?.phase !== 'verdict') await this.#restart(restartLessonStep);
+      if (run && run.phase !== 'verdict') {
+        if (this.isSplit) this.workshop = { ...this.workshop, afterSplit: 'restart' };
+        else await this.#restart(restartLessonStep);
+      }
       await this.#handle.facilitator.setPresenter(this.#handle.session.id);
     });
   }
 
   /** A single lesson keeps the agenda, so that the lecturer can go back to it. */
   start(choice: LessonChoice, { holder, ...plan }: LessonStartOptions): Promise<void> {
+    const { session, facilitator } = this.#handle;
+    // Otherwise the presenter would answer the return with its own next item.
+    if (this.isSplit && session.presenter && session.presenter !== session.id) void this.takeOver();
     return this.#enqueue(async () => {
-      const { session, facilitator } = this.#handle;
+      if (this.isSplit) await facilitator.callBack();
       // Before the roles are assigned, because a wall gets none.
       if ('agenda' in choice) this.#screen.seatChoice.noteLecture();
       const run = await this.#firstRun(choice, holder);
       const { agenda } = 'agenda' in choice ? choice : this.workshop;
-      this.workshop = { ...this.workshop, ...plan, agenda, past: this.records };
+      this.workshop = { ...withoutAfterSplit(this.workshop), ...plan, agenda, past: this.records };
       this.#setRun(run);
       if (session.presenter !== session.id) await facilitator.setPresenter(session.id);
     });
   }
 
   async #firstRun(choice: LessonChoice, holder: MemberId | null): Promise<LessonRun> {
-    const { session, group } = this.#handle;
+    const { session } = this.#handle;
     const { content, within } = await resolveLessonChoice(choice);
     if (!('steps' in content)) {
-      if (group) throw new Error('A group can only play the lessons of Synod.');
       const lesson = lessonFromItem(`${content.type}/${this.#now}`, content);
       return { ...initialLessonRun(lesson, [], this.#now), item: content, ...within };
     }
-    const guestsFirst = this.#people.toSorted(
+    const guestsFirst = this.#attendance.people.toSorted(
       (a, b) => Number(a.id === session.id) - Number(b.id === session.id),
     );
     const cast = await this.#casting.cast(content, guestsFirst, {
@@ -271,6 +262,22 @@ export class WorkshopController {
       this.#setRun(restartStepSimulated(lesson, run));
     else if (simulation && isStepRunning(run)) simulation.skip();
     else this.#runner.next();
+  }
+
+  split(item: GroupsItem): void {
+    void this.#enqueue(async () => {
+      const protocol = protocolOfItem(item);
+      const problem = this.#screen.view?.split.disabledBecause;
+      if (problem) throw new Error(problem);
+      if (protocol) await this.#handle.facilitator.split({ ...item, protocol });
+    });
+  }
+
+  /** Brings everybody back, and stays at this item. */
+  undoSplit(): void {
+    const returned = this.#handle.facilitator.callBack();
+    void this.#enqueue(() => returned);
+    if (this.workshop.afterSplit === 'next') this.workshop = withoutAfterSplit(this.workshop);
   }
 
   startCountdown(): void {
@@ -321,43 +328,44 @@ export class WorkshopController {
     const staying = run.cast.map(({ id }) => id);
     const cast = isKept
       ? run.cast
-      : await this.#casting.cast(lesson, this.#people, { holder: null, staying });
+      : await this.#casting.cast(lesson, this.#attendance.people, { holder: null, staying });
     this.#setRun(transition(lesson, run, cast));
   }
 
   /** Shows the summary on all screens. */
   finish(): void {
-    this.workshop = { ...this.workshop, past: this.records };
+    if (this.isSplit) void this.#handle.facilitator.callBack();
+    this.workshop = { ...withoutAfterSplit(this.workshop), past: this.records };
     this.#setRun(null);
   }
 
   /** Gives everybody a seat in a new epoch of the default protocol, and all controls. */
   leave(): void {
     void this.#enqueue(async () => {
+      if (this.isSplit) await this.#handle.facilitator.callBack();
       await startDefaultCluster(this.#screen);
       await this.#handle.facilitator.setPresenter(null);
     });
   }
 
   onReport(from: MemberId, report: LessonReport): void {
-    this.#silent.set(from, 0);
+    this.#attendance.onReport(from);
     const runner = this.#runner;
     if (runner && !isSimulatedStep(runner.lesson, runner.run)) runner.onReport(from, report);
   }
 
-  /** Bots and screens have no vote. */
   onVote(from: MemberId, vote: AudienceVote): void {
-    if (this.#voters.has(from) || this.#handle.hall.mayVote(from)) this.#runner?.onVote(from, vote);
+    if (this.#attendance.mayVote(from)) this.#runner?.onVote(from, vote);
   }
 
   tick(ms: number): void {
     const { session, facilitator } = this.#handle;
     const runner = this.#runner;
     this.#count(ms);
-    if (!runner) return this.#silent.clear();
-    for (const { id } of session.members.present())
-      this.#silent.set(id, (this.#silent.get(id) ?? 0) + ms);
-    this.#findVoters(ms);
+    if (!runner) return this.#attendance.reset();
+    this.#attendance.tick(ms, runner.run);
+    if (this.isSplit) return this.#waitForGroups(runner);
+    if (this.workshop.afterSplit) return this.#goOnAfterSplit();
     const isWaiting = session.freeze.frozen || this.workshop.earlier !== undefined;
     (this.#cluster.simulationOf(runner) ?? runner).tick(isWaiting ? 0 : ms);
     const { run, lesson } = runner;
@@ -387,6 +395,21 @@ export class WorkshopController {
     }
   }
 
+  #waitForGroups(runner: LessonRunner): void {
+    const { earlier, afterSplit } = this.workshop;
+    if (!isSimulatedStep(runner.lesson, runner.run)) runner.onSplit();
+    if (runner.run.item?.type === 'groups' && !earlier && !afterSplit && this.#working === 0)
+      this.workshop = { ...this.workshop, afterSplit: 'next' };
+  }
+
+  /** A tab that has just loaded waits for the people, or it would give their roles to bots. */
+  #goOnAfterSplit(): void {
+    if (this.#working > 0 || !this.#attendance.isSettled) return;
+    if (this.workshop.afterSplit === 'next') this.next();
+    else void this.#enqueue(() => this.#restart(restartLessonStep));
+    void this.#work.then(() => (this.workshop = withoutAfterSplit(this.workshop)));
+  }
+
   /** An item without a cluster is among the finished ones only while it stands at its end, so it counts once. */
   #recordRun(lesson: Lesson, run: LessonRun): void {
     const past = [
@@ -394,21 +417,6 @@ export class WorkshopController {
       ...(run.phase === 'verdict' ? [lessonRecordOf(lesson, run)] : []),
     ];
     this.workshop = { ...this.workshop, run, past: past.slice(-lessonLimits.pastMax) };
-  }
-
-  #findVoters(ms: number): void {
-    const voters = new Set([...this.#people.map(({ id }) => id), ...this.#hallVoters]);
-    const hasLeft = [...this.#voters].some((id) => !voters.has(id));
-    this.#returningMs =
-      hasLeft && this.workshop.run?.phase === 'ask' ? silentMs : this.#returningMs - ms;
-    this.#voters = voters;
-  }
-
-  get #hallVoters(): readonly MemberId[] {
-    const { guests } = this.#handle.hall;
-    return guests
-      .filter(({ isPresent, isWatching }) => isPresent && !isWatching)
-      .map(({ id }) => id);
   }
 
   #count(ms: number): void {
@@ -453,31 +461,11 @@ export class WorkshopController {
     return this.#work;
   }
 
-  get #present() {
-    return this.#handle.session.members
-      .present()
-      .filter(({ id }) => (this.#silent.get(id) ?? 0) < silentMs);
-  }
-
-  /** Without bots and screens, and without those whose key has not arrived yet. */
-  get #people(): readonly RoleCandidate[] {
-    const { roomConfig, relays, id: own } = this.#handle.session;
-    return this.#present
-      .filter(({ id, wantsSeat }) => wantsSeat && !roomConfig?.bots.some((bot) => bot.id === id))
-      .filter(({ id }) => id === own || relays.keyOf(id))
-      .map(({ id }) => ({ id, isBot: false }));
-  }
-
   #runnerInput(): LessonRunnerInput {
-    const { session } = this.#handle;
-    const { forensics } = session;
+    const { forensics } = this.#handle.session;
     const cast = this.workshop.run?.cast.map(({ id }) => id) ?? [];
     return {
-      voters: this.#voters,
-      areVotersKnown: this.#returningMs <= 0,
-      isKnown: (id) => this.#handle.hall.mayVote(id) || session.members.get(id) !== undefined,
-      present: this.#present.map(({ id }) => id),
-      overdue: cast.filter((id) => (this.#silent.get(id) ?? 0) >= overdueMs),
+      ...this.#attendance.runnerInputOf(cast),
       lacksLinks: !this.#casting.areLinked(this.workshop.run?.cast ?? []),
       convicted: cast.filter((id) =>
         forensics.archive?.convictions.some(({ accused }) => accused === id),

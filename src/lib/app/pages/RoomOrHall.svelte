@@ -8,6 +8,7 @@
   import { media } from '#ui/base/kit/styles/media.ts';
   import DocumentTitle from '#ui/base/site/DocumentTitle.svelte';
   import Text from '#ui/base/translation/Text.svelte';
+  import GroupWait from '#ui/screens/groups/GroupWait.svelte';
   import { getApp } from '#app/shell/app-context.ts';
   import StartingReplicas from './StartingReplicas.svelte';
 
@@ -31,14 +32,42 @@
     return skipsLobby && (phase === 'joining' || phase === 'lobby');
   });
   const onLeave = () => void goto('#/rooms');
+
+  const { groups } = $derived(app.screens);
+  const mustStayAwake = $derived.by(() => {
+    if (groups) return true;
+    if (!screen) return false;
+    const { lessons, view } = screen;
+    return (
+      lessons.isOn ||
+      lessons.controls.isRemote ||
+      (view?.header.phase === 'running' && view.header.seated)
+    );
+  });
+  $effect(() => {
+    app.lifecycle.keepScreenOn(mustStayAwake);
+    return () => app.lifecycle.keepScreenOn(false);
+  });
 </script>
 
+{#snippet groupWait()}
+  {#if groups}<GroupWait
+      {groups}
+      hasCode={memberCode !== null}
+      onChoose={(number) => app.groupActions?.choose(number)}
+      {onLeave}
+    />{/if}
+{/snippet}
+
+{#if selected.type === 'groupWait'}{@render groupWait()}{/if}
 {#if selected.type === 'hall'}
   <HallPage
     handle={selected.handle}
     inviteUrl={hallInvitationUrl(app.rendezvous.site.url + roomHash(selected.handle, null))}
     signaling={app.signaling}
     isWall={selected.isWall}
+    {groups}
+    {groupWait}
     onHandRaised={() => untrack(() => void app.loadMembers())}
     {onLeave}
   />
@@ -54,11 +83,14 @@
 {:else if selected.type !== 'outside' && screen && memberCode}
   {@const mayWipe = !watching && app.screens.chosen === 0}
   {#if isStarting}<StartingReplicas awaitedTabs={app.tabs.awaitedTabs} />{/if}
-  <memberCode.RoomPage
-    {screen}
-    selected={selected.type === 'loading' || isStarting ? null : selected}
-    {watching}
-    {onLeave}
-    onWipe={mayWipe ? () => void app.wipe() : null}
-  />
+  <!-- Open sheets and typed text belong to one room. -->
+  {#key screen.session.options.code}
+    <memberCode.RoomPage
+      {screen}
+      selected={selected.type === 'loading' || isStarting ? null : selected}
+      {watching}
+      {onLeave}
+      onWipe={mayWipe ? () => void app.wipe() : null}
+    />
+  {/key}
 {/if}

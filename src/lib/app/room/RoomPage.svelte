@@ -33,7 +33,8 @@
   import { setTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import TabTitle from './TabTitle.svelte';
   import RunningRoom from './RunningRoom.svelte';
-  import { roomHash } from '#ui/base/addresses/addresses.ts';
+  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import { setSplitSheetOpener } from '#ui/screens/groups/split-sheet-context.ts';
   import { getApp } from '#app/shell/app-context.ts';
   import ActivityStartButtons from '#ui/screens/room/ActivityStartButtons.svelte';
   import StudentFilePanelsLoader from './StudentFilePanelsLoader.svelte';
@@ -98,6 +99,16 @@
   const open = () => (isPeopleOpen = true);
   setPeopleSheetOpener(() => (isFacilitator ? { open, waiting, flooding, hands } : null));
 
+  const { groups } = $derived(screens);
+  const isSplit = $derived(groups !== null);
+  let isSplitSheetOpen = $state(false);
+  const closeSplitSheet = () => (isSplitSheetOpen = false);
+  setSplitSheetOpener(() => (isSplitSheetOpen = true));
+  // Another facilitator may split the room while this one has the sheet open, or controls a bot.
+  $effect(() => {
+    if (isSplit) untrack(() => (closeSplitSheet(), screens.choose(0)));
+  });
+
   const rollCall = $derived(view?.rollCall);
   const rollCallId = $derived(rollCall?.id);
 
@@ -105,16 +116,11 @@
   const noteAction = () => screen.session.writer.idle.note();
 
   function onkeydown(event: KeyboardEvent) {
-    if (isFacilitator && keyAction(event, event.target) === 'people') isPeopleOpen = true;
+    const action = isFacilitator ? keyAction(event, event.target) : null;
+    if (action === 'people') isPeopleOpen = true;
+    if (action === 'groups' && !isSplit && !document.querySelector('dialog[open]'))
+      isSplitSheetOpen = true;
   }
-
-  const seated = $derived(
-    lessons.isOn || controls.isRemote || (view?.header.phase === 'running' && view.header.seated),
-  );
-  $effect(() => {
-    app.lifecycle.keepScreenOn(seated);
-    return () => app.lifecycle.keepScreenOn(false);
-  });
 
   const move: RoomMoveActions = {
     openNewRoom: () => void app.openNewRoom(),
@@ -140,7 +146,6 @@
     ...screen.facilitatorActions,
     ...move,
     chooseSeat: (wantsSeat) => screens.chooseSeat(wantsSeat),
-    hrefOf: (link, route) => roomHash(link, app.rendezvous.place, route),
     leave: () => onLeave(),
   });
 </script>
@@ -159,11 +164,27 @@
       header={view.header}
       hall={view.hall}
       members={view.members}
+      split={view.split}
+      {groups}
       isWallBlank={view.people.isBlank}
       maySleep={app.lifecycle.showsScreenNote}
     />
   {:else if selected.type === 'blank'}
     <BlankWall onShow={isFacilitator ? () => screen.facilitatorActions.blankWall(false) : null} />
+  {:else if selected.type === 'groupWall' && groups}
+    {#await import('./SplitRoomWall.svelte')}
+      <p class="entering" role="status">Loading the groups…</p>
+    {:then { default: SplitRoomWall }}
+      <SplitRoomWall
+        {screen}
+        {view}
+        {groups}
+        actions={room}
+        onSeat={watching ? null : () => screens.chooseSeat(true)}
+      />
+    {:catch}
+      <p class="entering" role="alert">The groups did not load. Check your network, and reload.</p>
+    {/await}
   {:else if selected.type === 'slide'}
     <RoomSlide
       {screen}
@@ -208,7 +229,7 @@
   {#if isFacilitator}
     <ClickerKeys
       {controls}
-      isOn={lessons.isOn || controls.status?.nextRefusal === null}
+      isOn={isSplit || lessons.isOn || controls.status?.nextRefusal === null}
       isWall={selected.isWall}
       {isBlank}
       onBlank={room.blankWall}
@@ -218,8 +239,27 @@
   {#if isPeopleOpen && isFacilitator}
     <PeopleSheet {view} actions={room} isOnWall={isBlank} onClose={() => (isPeopleOpen = false)} />
   {/if}
+  {#if isSplitSheetOpen && isFacilitator}
+    {#await import('#ui/screens/groups/SplitSheet.svelte') then { default: SplitSheet }}
+      <SplitSheet
+        header={view.header}
+        split={view.split}
+        onSplit={room.split}
+        onClose={closeSplitSheet}
+      />
+    {:catch}
+      <Sheet title="Split into groups" onClose={closeSplitSheet}>
+        <p role="alert">This did not load. Check your network, and reload.</p>
+      </Sheet>
+    {/await}
+  {/if}
   {#key rollCallId}
-    {#if rollCall?.step}
+    {#if view.header.group && groups?.rollCall}
+      <RollCallForm
+        step={groups.rollCall}
+        onCode={(code) => app.groupActions?.answerRollCall(code)}
+      />
+    {:else if rollCall?.step}
       <RollCallForm step={rollCall.step} onCode={(code) => screen.answerRollCall(code)} />
     {:else if rollCall}
       <RollCallSheet {rollCall} actions={room} />

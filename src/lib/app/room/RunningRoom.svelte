@@ -4,6 +4,7 @@
   import Note from '#ui/base/kit/Note.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import GroupBanner from '#ui/screens/groups/GroupBanner.svelte';
   import KeepScreenOnNote from '#ui/screens/room/KeepScreenOnNote.svelte';
   import Room from '#ui/screens/room/Room.svelte';
   import type { BackButton } from '#ui/screens/room/RoomBar.svelte';
@@ -81,6 +82,12 @@
         <Icon name="person" />Take a seat
       </button>
     {/if}
+  {/snippet}
+  {#snippet banner()}
+    {#if screens.groups}<GroupBanner
+        groups={screens.groups}
+        onChoose={(number) => app.groupActions?.choose(number)}
+      />{/if}
   {/snippet}
   {#snippet moreNotices()}
     {#if setAside}

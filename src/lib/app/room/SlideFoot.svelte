@@ -11,6 +11,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { getPeopleSheetOpener } from '#ui/panels/people/people-sheet-context.ts';
   import PeopleButton from '#ui/panels/people/PeopleButton.svelte';
+  import SplitButton from '#ui/screens/groups/SplitButton.svelte';
   import type { RoomActions, RoomView } from '#ui/screens/room/room-view.ts';
   import type { RoomScreen } from './room-screen.svelte.ts';
 
@@ -60,6 +61,7 @@
     </MenuGroup>
     <MenuGroup title="The room">
       <PeopleButton />
+      <SplitButton />
       {@render roomItems()}
     </MenuGroup>
   {/if}

@@ -147,7 +147,7 @@ export class RoomScreen {
         this.#onSessionEvent(this.#tagging.event(event, this.session)),
       ),
     );
-    const tab = new TabStatusTracker(this.session, (status) => (this.tabStatus = status));
+    const tab = new TabStatusTracker(handle, (status) => (this.tabStatus = status));
     this.#stop.push(() => tab.close());
     this.#stop.push(handle.door.onChange(() => this.#redraw.soon()));
     this.#stop.push(handle.hall.listen(({ type }) => type === 'changed' && this.#redraw.soon()));
@@ -393,6 +393,7 @@ export class RoomScreen {
   /** The class looks back on a wall or on a facilitator's screen, so these always get the full trace. */
   get #showsAllSteps(): boolean {
     const { isFacilitator, presence } = this.session;
+    if (this.#handle.group) return false;
     return (isFacilitator || !presence.wantsSeat) && !this.lessons.controls.isRemote;
   }
 

@@ -29,6 +29,8 @@ export interface MemberScreenState {
   readonly epoch: number;
   /** Whether a cluster runs. */
   readonly isRunning: boolean;
+  /** Whether its room is that of a group. */
+  readonly isInGroup: boolean;
   /** Whether a facilitator has blanked the wall. */
   readonly isWallBlank: boolean;
   /** `null` while the room shows no lessons. */
@@ -43,6 +45,11 @@ export interface TabDisplayState {
   readonly isLarge: boolean;
 }
 
+export interface TabScreenState extends TabDisplayState {
+  /** Whether the big room is split into groups. */
+  readonly isSplit: boolean;
+}
+
 /** The screens that stand in the room's slide. */
 export type SlideContent =
   | { readonly type: 'wall' }
@@ -55,6 +62,8 @@ type MemberContent =
   | { readonly type: 'slide'; readonly content: SlideContent; readonly offersControls: boolean }
   /** The running room with all its controls. */
   | { readonly type: 'room' }
+  /** All groups; or a person's wait until the cluster of their group runs. */
+  | { readonly type: 'groupWall' | 'groupWait' }
   | { readonly type: 'wallLobby' | 'lobby' };
 
 /** Where the button *Back to …* leads. */
@@ -82,19 +91,22 @@ export type TabScreen =
   | { readonly type: 'loading' }
   | MemberScreen;
 
+const groupWait: MemberScreen = { type: 'groupWait', isWall: false, back: null };
+
 /** @param member `null` unless the tab has the view of a member */
 export function selectScreen(
   place: TabNavigationState,
   member: MemberScreenState | null,
-  display: TabDisplayState,
+  display: TabScreenState,
 ): TabScreen {
+  const wait = display.isSplit && !display.isWatching ? groupWait : null;
   switch (place.at) {
     case 'room':
-      return member ? memberScreenOf(member, display) : { type: 'loading' };
+      return member ? memberScreenOf(member, display) : (wait ?? { type: 'loading' });
     case 'hall':
       return { type: 'hall', handle: place.handle, isWall: display.isWatching };
     case 'moving':
-      return { type: 'moving', to: place.to };
+      return wait ?? { type: 'moving', to: place.to };
     case 'home':
     case 'name':
     case 'entering':
@@ -103,11 +115,11 @@ export function selectScreen(
   }
 }
 
-interface Viewer extends MemberScreenState, TabDisplayState {
+interface Viewer extends MemberScreenState, TabScreenState {
   readonly isWall: boolean;
 }
 
-function memberScreenOf(member: MemberScreenState, display: TabDisplayState): MemberScreen {
+function memberScreenOf(member: MemberScreenState, display: TabScreenState): MemberScreen {
   const isWall = !member.wantsSeat && !member.isRemote;
   const viewer = { ...member, ...display, isWall };
   const content = contentOf(viewer);
@@ -117,8 +129,11 @@ function memberScreenOf(member: MemberScreenState, display: TabDisplayState): Me
 /** The first rule that applies decides. */
 function contentOf(viewer: Viewer): MemberContent {
   const { isRemote, wantsControls, isRunning } = viewer;
+  if (viewer.isInGroup) return { type: isRunning ? 'room' : 'groupWait' };
   if (isBlanked(viewer)) return { type: 'blank' };
   if (isRemote) return { type: 'remote' };
+  if (viewer.isSplit)
+    return { type: viewer.isFacilitator || viewer.isWall ? 'groupWall' : 'groupWait' };
   const content = slideOf(viewer);
   const offersControls = !hasSecrets(viewer);
   if (content && !(wantsControls && offersControls))

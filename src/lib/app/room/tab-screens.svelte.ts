@@ -32,11 +32,10 @@ export class TabScreens {
 
   /** What the tab shows at `place`. */
   select(place: TabNavigationState, display: TabDisplayState): TabScreen {
-    return selectScreen(
-      place,
-      this.current && screenStateOf(this.current, this.wantsControls),
-      display,
-    );
+    return selectScreen(place, this.current && screenStateOf(this.current, this.wantsControls), {
+      ...display,
+      isSplit: this.groups !== null,
+    });
   }
 
   /**
@@ -125,6 +124,7 @@ function screenStateOf(screen: RoomScreen, wantsControls: boolean): MemberScreen
     wantsControls: wantsControls || (lessons.isOn && timeTravel.isFollowing),
     epoch: view.header.epoch,
     isRunning: view.header.phase === 'running',
+    isInGroup: view.header.group !== null,
     isWallBlank: view.people.isBlank,
     lessons: lessons.isOn ? lessonState : null,
     activity: ui ? { name: ui.activity.name, noun: ui.noun } : null,

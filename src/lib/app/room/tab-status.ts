@@ -1,6 +1,7 @@
 /** What the browser's tab says about its replica: a title and an icon. People read both while the tab is hidden. */
 import { protocolNamed } from '#protocols/registry.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import type { SessionEvent } from '#runtime/room/session-events.ts';
 import type { TimerHandle } from '#runtime/tab/clock.ts';
@@ -23,6 +24,8 @@ type Role = ReplicaSummary['role'];
 /** Follows a session's own replica. It draws no view and has no timer at rest, so a hidden tab can afford it. */
 export class TabStatusTracker {
   readonly #session: RoomSession;
+  /** `room K7PQ2X`, or `group 3`. */
+  readonly #place: string;
   readonly #onChange: (status: TabStatus) => void;
   readonly #stopListening: () => void;
   #title = '';
@@ -31,8 +34,9 @@ export class TabStatusTracker {
   #crownTimer: TimerHandle | null = null;
 
   /** Calls `onChange` at once, and then with each new status. */
-  constructor(session: RoomSession, onChange: (status: TabStatus) => void) {
+  constructor({ session, group }: RoomHandle, onChange: (status: TabStatus) => void) {
     this.#session = session;
+    this.#place = group ? `group ${group.place.number}` : `room ${session.options.code}`;
     this.#onChange = onChange;
     this.#stopListening = session.listen((event) => this.#onEvent(event));
     this.#update();
@@ -69,12 +73,10 @@ export class TabStatusTracker {
   }
 
   #update(): void {
-    const { id, moderation, options } = this.#session;
+    const { id, moderation } = this.#session;
     const name = moderation.nameOf(id);
     const replica = describeOwnReplica(this.#session, this.#role);
-    const title = replica
-      ? [name, ...replica.words].join(' · ')
-      : `${name} in room ${options.code}`;
+    const title = replica ? [name, ...replica.words].join(' · ') : `${name} in ${this.#place}`;
     // The words say all that the icon shows.
     if (title === this.#title) return;
     this.#title = title;

@@ -1,11 +1,19 @@
 /** The keyboard shortcuts of the room. */
 
-export type KeyAction = 'legend' | 'command' | 'freeze' | 'measured' | 'people' | 'steps';
+export type KeyAction =
+  | 'legend'
+  | 'command'
+  | 'freeze'
+  | 'groups'
+  | 'measured'
+  | 'people'
+  | 'steps';
 
 const actions: Readonly<Record<string, KeyAction>> = {
   '?': 'legend',
   c: 'command',
   f: 'freeze',
+  g: 'groups',
   m: 'measured',
   p: 'people',
   w: 'steps',

@@ -119,7 +119,8 @@ export function facilitationOf({
       name: memberNameTag(one.from),
     })),
     absence: own,
-    goneBots: own ? null : goneBotsOf({ session, bots }),
+    // While the room is split, nobody changes a cluster by hand.
+    goneBots: own || group || session.roomConfig?.split ? null : goneBotsOf({ session, bots }),
     isBetweenEpochs: end !== null && options.clock.now() - end.receivedAt >= shownAfterMs,
     frozenUntil: freeze.until,
     isByHand: freeze.isByHand,

@@ -111,7 +111,8 @@ export function roomHeaderOf(
   const removed = session.door.removed.includes(session.id);
   const voters = seats.filter(isVotingSeat);
   const leading = displayedFacilitatorOf(session);
-  const facilitator = session.moderation.names.has(leading) ? memberNameTag(leading) : '';
+  // The first member of a group gives no orders, so no sentence names it as the facilitator.
+  const facilitator = !group && session.moderation.names.has(leading) ? memberNameTag(leading) : '';
   return {
     code: options.code,
     phase: removed ? 'removed' : !roomConfig ? 'joining' : run ? 'running' : 'lobby',
@@ -138,7 +139,7 @@ export function roomHeaderOf(
     ...quorumCountsOf(seats, protocol.quorum(voters.length, switches)),
     signaling,
     seated: run?.seated ?? false,
-    unseatedBecause: unseatedBecause(session),
+    unseatedBecause: group && run?.seated === false ? unseatedInGroup : unseatedBecause(session),
     group: group && { number: group.place.number },
   };
 }
@@ -154,6 +155,9 @@ export function nextEpochOf({
     isLate: epochs.waitedMs >= usualWaitMs,
   };
 }
+
+const unseatedInGroup =
+  'You get a seat in a moment. If the group has lost its quorum, you get one when it has a quorum again.';
 
 function unseatedBecause({ run, presence, options, id }: RoomSession): string {
   if (!run || run.seated) return '';

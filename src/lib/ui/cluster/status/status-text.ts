@@ -38,12 +38,12 @@ export function describeFacilitatorAbsence(
   { names, goneMs, isAbandoned, hadBots, hadFrozen }: FacilitatorAbsenceView,
   { phase, group, alive, quorum }: Pick<RoomHeader, 'phase' | 'group' | 'alive' | 'quorum'>,
 ): string {
-  const room = group ? 'this group' : 'this room';
   const [runs, has] = names.length === 1 ? ['runs', 'has'] : ['run', 'have'];
+  const role = group ? 'started this group' : `${runs} this room`;
   const gone =
     names.length === 0
-      ? `Nobody here runs ${room}.`
-      : `${formatShortList(names, names.length)}, who ${runs} ${room}, ${has} been gone for ${formatElapsed(goneMs)}.`;
+      ? `Nobody here runs this ${group ? 'group' : 'room'}.`
+      : `${formatShortList(names, names.length)}, who ${role}, ${has} been gone for ${formatElapsed(goneMs)}.`;
   if (!isAbandoned) return gone;
   if (phase !== 'running') return `${gone} Nobody else can start it.`;
   return [
@@ -85,6 +85,10 @@ export interface RoomHoldup {
 export function describeClusterChange(header: RoomHeader): RoomHoldup | null {
   const { nextEpoch, facilitation, facilitator } = header;
   const title = 'The cluster has ended, so nobody can write.';
+  if (header.group && nextEpoch?.waitsFor !== 'quorum') {
+    const reason = 'The next one starts by itself, or the facilitator forms the group anew.';
+    return (nextEpoch?.isLate ?? facilitation.isBetweenEpochs) ? { title, reason } : null;
+  }
   if (!nextEpoch) {
     const who = facilitator ? 'You' : 'A facilitator';
     const reason = `${who} can start the next with “Change the cluster…”, under “Room”.`;

@@ -259,7 +259,8 @@ function shortageLineOf(state: ReplicaPanelState): DockLine {
 
 // In a room
 
-function wipeDisabledBecause(session: RoomSession): string | null {
+function wipeDisabledBecause(session: RoomSession, { group }: RoomHeader): string | null {
+  if (session.isFacilitator && group) return 'The key that started this group is on this disk too.';
   if (session.isFacilitator) return "The facilitator's key is on this disk too.";
   if (session.roomConfig?.bots.some(({ id }) => id === session.id)) {
     return 'Remove this bot and add another instead.';
@@ -292,7 +293,7 @@ export function replicaPanelViewInRoom(
     liar,
     frozen: freeze.frozen,
     hasEnded: header.facilitation.isBetweenEpochs,
-    wipeDisabledBecause: wipeDisabledBecause(session),
+    wipeDisabledBecause: wipeDisabledBecause(session, header),
     terms: protocolNamed(run.setting.protocol).terms,
   });
 }

@@ -3,12 +3,11 @@
   import RoomNotes from '#ui/cluster/status/RoomNotes.svelte';
   import Invite from './Invite.svelte';
   import LobbyBar from './LobbyBar.svelte';
-  import LobbyGroups from './LobbyGroups.svelte';
   import LobbyPeople from './LobbyPeople.svelte';
   import LobbyStart from './LobbyStart.svelte';
   import type { LobbyActions, LobbyView } from './lobby-view.ts';
 
-  /** Where facilitators and guests wait for the first epoch, or for the groups to come back. It fills the window. */
+  /** Where facilitators and guests wait for the first epoch. It fills the window. */
   interface Props {
     readonly view: LobbyView;
     readonly actions: LobbyActions;
@@ -19,7 +18,7 @@
     readonly files: Snippet;
   }
   const { view, actions, lessonButtons, menuItems, files }: Props = $props();
-  const { header, split } = $derived(view);
+  const { header } = $derived(view);
   /** Without the room config, this tab does not know whether the room waits, runs or plays a lesson. */
   const isJoining = $derived(header.phase === 'joining');
 </script>
@@ -33,29 +32,17 @@
         <LobbyPeople {view} {actions} {files} />
       </section>
     {:else}
-      <div class="columns" class:split={split.groups}>
+      <div class="columns">
         <section class="invite surface" aria-label="Invitation">
           <h2>Scan to join</h2>
           <Invite code={header.code} url={header.inviteUrl} tabUrl={header.tabUrl} fillsCard />
         </section>
-        {#if split.groups}
-          <section class="people groups surface" aria-label="Groups">
-            <LobbyGroups
-              groups={split.groups}
-              left={split.left}
-              facilitator={header.facilitator}
-              facilitatorName={header.facilitatorName}
-              {actions}
-            />
-          </section>
-        {:else}
-          <section class="people surface" aria-label="People">
-            <LobbyPeople {view} {actions} {files} />
-          </section>
-          <section class="start surface" aria-label="Start">
-            <LobbyStart {view} {actions} />
-          </section>
-        {/if}
+        <section class="people surface" aria-label="People">
+          <LobbyPeople {view} {actions} {files} />
+        </section>
+        <section class="start surface" aria-label="Start">
+          <LobbyStart {view} {actions} />
+        </section>
       </div>
     {/if}
   </main>
@@ -120,13 +107,6 @@
     grid-area: start;
   }
 
-  .groups {
-    grid-column-end: start;
-    gap: var(--s3);
-    padding: var(--pad);
-    overflow: auto;
-  }
-
   @media (--not-wide) {
     .lobby {
       --pad: var(--s4);
@@ -134,10 +114,6 @@
 
     .columns {
       grid-template: 'invite start' auto 'people start' minmax(0, 1fr) / minmax(0, 1fr) 340px;
-    }
-
-    .split .invite {
-      grid-column-end: start;
     }
 
     h2 {
@@ -165,14 +141,6 @@
           1fr
         );
       min-height: 255px;
-    }
-
-    .split .invite {
-      grid-column-end: invite;
-    }
-
-    .groups {
-      grid-column-end: people;
     }
   }
 </style>

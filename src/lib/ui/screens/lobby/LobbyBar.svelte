@@ -12,8 +12,8 @@
   import TopBar from '#ui/panels/layout/TopBar.svelte';
   import PairingCodeForm from '#ui/panels/people/PairingCodeForm.svelte';
   import PeopleButton from '#ui/panels/people/PeopleButton.svelte';
+  import SplitButton from '#ui/screens/groups/SplitButton.svelte';
   import type { LobbyActions, LobbyView } from './lobby-view.ts';
-  import SplitRoomSheet from './SplitRoomSheet.svelte';
 
   /** The bar above the lobby, with the menu *Room*. */
   interface Props {
@@ -24,14 +24,13 @@
     readonly menuItems: Snippet;
   }
   const { view, actions, lessonButtons, menuItems }: Props = $props();
-  const { header, split, hall } = $derived(view);
+  const { header, hall } = $derived(view);
   const large = new MediaQuery(media['not-phone']);
-  const mayBeWall = $derived(large.current && !split.groups);
+  const wide = new MediaQuery(media.wide);
   /** A wall shows this lobby only while its person looks at the settings. */
   const isWall = $derived(view.members.some(({ mine, wantsSeat }) => mine && !wantsSeat));
-  const id = $props.id();
-  let sheet = $state<'split' | 'pairing' | null>(null);
-  const close = () => (sheet = null);
+  let isPairing = $state(false);
+  const close = () => (isPairing = false);
 </script>
 
 {#snippet toWall()}
@@ -41,9 +40,9 @@
 {/snippet}
 
 {#snippet screenItems()}
-  {#if mayBeWall && !isWall}{@render toWall()}{/if}
+  {#if large.current && !isWall}{@render toWall()}{/if}
   {#if !header.facilitator}
-    <button type="button" aria-haspopup="dialog" onclick={() => (sheet = 'pairing')}>
+    <button type="button" aria-haspopup="dialog" onclick={() => (isPairing = true)}>
       <Icon name="link" />Pair as a second device
     </button>
   {/if}
@@ -58,47 +57,23 @@
     />
   </p>
   {#snippet tools()}
-    {#if mayBeWall && isWall}{@render toWall()}{/if}
-    {#if header.facilitator && !split.groups}{@render lessonButtons()}{/if}
+    {#if large.current && isWall}{@render toWall()}{/if}
+    {#if header.facilitator && wide.current}<SplitButton />{/if}
+    {#if header.facilitator}{@render lessonButtons()}{/if}
     <PeopleButton />
     <BarMenu label="Room" {screenItems} onLeave={actions.leave}>
-      {#if header.facilitator && !split.groups}
+      {#if header.facilitator}
         <MenuGroup title="A workshop">
           {@render menuItems()}
-          {#if !header.group}
-            <button
-              type="button"
-              aria-haspopup="dialog"
-              aria-describedby={id}
-              disabled={split.disabledBecause !== null}
-              onclick={() => (sheet = 'split')}
-            >
-              <Icon name="groups" />Split into groups
-            </button>
-            <p {id} class="note small soft">
-              <Text
-                value={split.disabledBecause ??
-                  'Groups are drawn at random. Each gets its own room and cluster.'}
-              />
-            </p>
-            <div class="note"><HallSwitch {hall} onSet={actions.setHall} /></div>
-          {/if}
+          {#if !wide.current}<SplitButton />{/if}
+          <div class="note"><HallSwitch {hall} onSet={actions.setHall} /></div>
         </MenuGroup>
       {/if}
     </BarMenu>
   {/snippet}
 </TopBar>
 
-{#if sheet === 'split'}
-  <SplitRoomSheet
-    {split}
-    onClose={close}
-    onSplit={(groups) => {
-      close();
-      actions.split(groups);
-    }}
-  />
-{:else if sheet === 'pairing'}
+{#if isPairing}
   <Sheet title="Pair as a second device" onClose={close}>
     <PairingCodeForm
       onCode={(code) => {

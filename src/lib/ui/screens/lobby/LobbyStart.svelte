@@ -8,7 +8,7 @@
   import { taglines, timeoutsTitle } from '#ui/panels/epoch/epoch-text.ts';
   import FaultTolerance from '#ui/panels/epoch/FaultTolerance.svelte';
   import LobbySettings from './LobbySettings.svelte';
-  import { describeOwnGroup, describeOwnPart } from './lobby-text.ts';
+  import { describeOwnPart } from './lobby-text.ts';
   import type { LobbyActions, LobbyView } from './lobby-view.ts';
   import StartButton from './StartButton.svelte';
 
@@ -48,7 +48,6 @@
       </p>
     </div>
   {/if}
-  {#if header.group}<p class="small"><Text value={describeOwnGroup(header)} /></p>{/if}
   {#if phone.current}
     <button class="settings" type="button" aria-haspopup="dialog" onclick={() => (isOpen = true)}>
       <Icon name="sliders" /><Text value="Settings" />

@@ -4,7 +4,6 @@ import { protocolNamed } from '#protocols/registry.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 import type { HallStatus } from '#ui/cluster/status/hall-status.ts';
-import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
 import type { LobbyMember } from '#ui/cluster/model/members.ts';
 import type { LobbyView } from './lobby-view.ts';
 
@@ -72,12 +71,6 @@ export function describeOwnPart({ members, header, seatPlan }: LobbyView): strin
     return `Your device will ${isSeated ? 'run' : 'watch'} the only replica.`;
   const replicas = `${pluralize(seatPlan.size, 'replica')} that ${task}`;
   return `Your device will ${isSeated ? 'run one of' : 'watch'} ${replicas}.`;
-}
-
-export function describeOwnGroup({ group, facilitator, facilitatorName }: RoomHeader): string {
-  if (!group) return '';
-  const who = facilitator ? 'You facilitate' : `${facilitatorName} facilitates`;
-  return `Group ${group.number} of ${group.groups}. ${who} it, until you are called back to room ${group.home}.`;
 }
 
 /** The names of the guests who are here, without bots and screens. Those in the hall come last, as they came later. */

@@ -32,6 +32,8 @@
     /** For facilitators: the button *Lessons*, and more buttons for the menu *Room*. */
     readonly lessons: Snippet;
     readonly menuItems: Snippet;
+    /** Below the bar. */
+    readonly banner: Snippet;
     readonly moreNotices: Snippet;
     /** More buttons at a pressed replica. */
     readonly seatActions: Snippet<[SeatView]>;
@@ -51,6 +53,7 @@
     isPlain,
     lessons,
     menuItems,
+    banner,
     moreNotices,
     seatActions,
     memberChoice,
@@ -123,6 +126,7 @@
 >
   {#snippet bar()}
     <RoomBar {view} {actions} {back} {lessons} {menuItems} onSheet={(next) => (sheet = next)} />
+    {@render banner()}
   {/snippet}
   {#snippet headline()}
     <Headline

@@ -21,9 +21,8 @@
     <strong><Text value="Lab: {header.bug}" /></strong>
   </li>
 {/if}
-{#if header.group}<li><Text value="Group {header.group.number}" /></li>{/if}
 {#if header.frozen}<li class="tone-ok"><strong>Frozen</strong></li>{/if}
-{#if header.locked}<li>Locked</li>{/if}
+{#if header.locked && !header.group}<li>Locked</li>{/if}
 {#if !header.lies}<li>No lies</li>{/if}
 {#each on as { name, title, gives } (name)}<li title={gives}><Text value={title} /></li>{/each}
 {#if !header.seated}<li>No seat</li>{/if}

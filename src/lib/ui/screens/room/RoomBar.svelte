@@ -33,7 +33,7 @@
   const { header } = $derived(view);
   const wide = new MediaQuery(media.wide);
   const phone = new MediaQuery(media.phone);
-  const showsCode = $derived(!back || !phone.current);
+  const showsCode = $derived(!header.group && (!back || !phone.current));
 </script>
 
 {#snippet facilitatorTools()}
@@ -43,7 +43,9 @@
 {/snippet}
 
 <TopBar>
-  <h1 class="unseen"><Text value="Room {header.code}" /></h1>
+  <h1 class="unseen">
+    <Text value={header.group ? `Group ${header.group.number}` : `Room ${header.code}`} />
+  </h1>
   {#if back}
     <button class="back primary" type="button" onclick={back.onPress}>
       <Icon name="earlier" size={18} /><span class="ellipsis"><Text value={back.label} /></span>

@@ -9,6 +9,7 @@
   import HallSwitch from '#ui/panels/facilitator/HallSwitch.svelte';
   import BarMenu from '#ui/panels/layout/BarMenu.svelte';
   import { getPeopleSheetOpener } from '#ui/panels/people/people-sheet-context.ts';
+  import SplitButton from '#ui/screens/groups/SplitButton.svelte';
   import type { RoomSheet } from './RoomSheets.svelte';
   import type { RoomActions, RoomView } from './room-view.ts';
 
@@ -76,17 +77,20 @@
     </MenuGroup>
     <MenuGroup title="Workshop">
       <fieldset disabled={isPast}>
+        <SplitButton />
         {@render menuItems()}
-        {#if !header.group}
-          <div class="hall"><HallSwitch hall={view.hall} onSet={actions.setHall} /></div>
-        {/if}
+        <div class="hall"><HallSwitch hall={view.hall} onSet={actions.setHall} /></div>
       </fieldset>
     </MenuGroup>
   {/if}
   {#snippet screenItems()}
     {#if offersInvite}{@render opens('invite', 'qr', 'Invite…')}{/if}
     {@render opens('recording', 'record', 'Recording…')}
-    {#if !header.facilitator}{@render opens('facilitators', 'person', 'Facilitators…')}{/if}
+    {#if !header.facilitator && !header.group}{@render opens(
+        'facilitators',
+        'person',
+        'Facilitators…',
+      )}{/if}
   {/snippet}
 </BarMenu>
 

@@ -3,6 +3,7 @@
 </script>
 
 <script lang="ts">
+  import { parseRoomCode } from '#signaling/rules/messages.ts';
   import AddressChangeNote from '#ui/base/addresses/AddressChangeNote.svelte';
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
@@ -24,12 +25,14 @@
   }
   const { sheet, view, actions, onClose }: Props = $props();
   const { header, members, seats } = $derived(view);
+  /** A group invites to the big room. */
+  const code = $derived(parseRoomCode(header.tabUrl) ?? header.code);
 </script>
 
 {#if sheet === 'invite'}
   <Sheet title="Invite" {onClose}>
     {#if header.signaling.text !== ''}<p><SignalingNote signaling={header.signaling} /></p>{/if}
-    <Invite code={header.code} url={header.inviteUrl} tabUrl={header.tabUrl} />
+    <Invite {code} url={header.inviteUrl} tabUrl={header.tabUrl} />
     <AddressChangeNote />
   </Sheet>
 {:else if sheet === 'legend'}

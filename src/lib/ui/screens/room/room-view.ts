@@ -18,6 +18,7 @@ import type { SavedRunHeader } from '#runtime/room/recording/saved-run-format.ts
 import type { SaveRunOptions } from '#runtime/room/recording/saved-run.ts';
 import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
 import type { RecordedStepFinder } from '#ui/cluster/diagram/recorded-steps.ts';
+import type { RoomSplitView } from '#ui/screens/groups/room-split-view.ts';
 import type { LobbyView } from '#ui/screens/lobby/lobby-view.ts';
 import type { PeopleSheetView } from '#ui/panels/people/people-view.ts';
 
@@ -31,6 +32,7 @@ export interface RoomView extends StagePicture, ControlsView, LobbyView, PeopleS
   readonly isPastCoarse: boolean;
   /** `null` unless the room is played by hand. */
   readonly pendingSteps: PendingStepsView<ManualStep> | null;
+  readonly split: RoomSplitView;
   readonly files: RoomFilesState;
   readonly vitals: TabHealth;
   /** `null` if the protocol counts nothing. */

@@ -1,5 +1,7 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { ownAnswer, type HallView } from '#features/workshop/lessons/public-view.ts';
+  import type { GroupState } from '#runtime/groups/follower.ts';
   import type { HallHandle } from '#runtime/room/entry/hall-entry.ts';
   import type { SignalingState } from '#runtime/room/entry/signaling-client.ts';
   import { roomDisplayName } from '#ui/base/addresses/invitation-params.ts';
@@ -30,11 +32,15 @@
     readonly signaling: SignalingState;
     /** A large screen without an own part. */
     readonly isWall: boolean;
+    /** `null` unless the room is split. Then a person sees `groupWait`, until they are in their group. */
+    readonly groups: GroupState | null;
+    readonly groupWait: Snippet;
     /** This guest may soon be a member. */
     readonly onHandRaised: () => void;
     readonly onLeave: () => void;
   }
-  const { handle, inviteUrl, signaling, isWall, onHandRaised, onLeave }: Props = $props();
+  const { handle, inviteUrl, signaling, isWall, groups, groupWait, onHandRaised, onLeave }: Props =
+    $props();
   const { guest, code } = $derived(handle);
 
   let guestState = $derived(guest.state);
@@ -133,6 +139,16 @@
         Leave
       </button>{/snippet}
   </SlideLayout>
+{:else if groups && isWall}
+  {#await import('#ui/screens/groups/GroupWall.svelte')}
+    <p class="entering" role="status">Loading the groups…</p>
+  {:then { default: GroupWall }}
+    <GroupWall {groups} {code} url={inviteUrl} {notes} {foot} />
+  {:catch}
+    <p class="entering" role="alert">The groups did not load. Check your network, and reload.</p>
+  {/await}
+{:else if groups && guestState.pairing.step === 'idle'}
+  {@render groupWait()}
 {:else if view}
   <LessonSlide
     {view}

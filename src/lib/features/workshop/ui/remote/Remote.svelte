@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { GroupState } from '#runtime/groups/follower.ts';
   import type { RoomSession } from '#runtime/room/session.ts';
   import FreezeButton from '#ui/panels/facilitator/FreezeButton.svelte';
   import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
@@ -14,9 +15,12 @@
   import PeopleButton from '#ui/panels/people/PeopleButton.svelte';
   import type { HallStatus } from '#ui/cluster/status/hall-status.ts';
   import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
+  import type { RoomSplitView } from '#ui/screens/groups/room-split-view.ts';
+  import SplitButton from '#ui/screens/groups/SplitButton.svelte';
   import AgendaJumpList from './AgendaJumpList.svelte';
   import { formatAgendaClock } from './agenda-clock.ts';
   import Notes from './Notes.svelte';
+  import RemoteGroups from './RemoteGroups.svelte';
   import WallPreview from './WallPreview.svelte';
 
   /** A lecturer's phone: above what to read, below the buttons for one thumb. The wall is the presenter. */
@@ -29,11 +33,14 @@
     readonly header: RoomHeader;
     readonly hall: HallStatus;
     readonly members: readonly LobbyMember[];
+    readonly split: RoomSplitView;
+    /** `null` unless the room is split. */
+    readonly groups: GroupState | null;
     readonly isWallBlank: boolean;
     /** Whether this browser gives no wake lock. */
     readonly maySleep: boolean;
   }
-  const { screen, header, hall, members, isWallBlank, maySleep }: Props = $props();
+  const { screen, header, hall, members, split, groups, isWallBlank, maySleep }: Props = $props();
   const { session, lessons, facilitatorActions } = $derived(screen);
   const { controls, view, agenda, workshop } = $derived(lessons);
   const { status } = $derived(controls);
@@ -99,7 +106,9 @@
       {/if}
       {#if problem !== ''}<p class="note wash-fail" role="alert"><Text value={problem} /></p>{/if}
       {#if isWallBlank}<p class="note wash-unknown" role="status">The wall is blank.</p>{/if}
-      {#if header.frozen}<p class="note wash-unknown" role="status">The room is frozen.</p>{/if}
+      {#if header.frozen && !groups}<p class="note wash-unknown" role="status">
+          The room is frozen.
+        </p>{/if}
       {#if hands > 0}
         <p class="note wash-ok">
           <strong><Text value="{pluralize(hands, 'raised hand')}:" /></strong>
@@ -109,7 +118,13 @@
 
       <section class="surface stack tight" aria-label="Now">
         <h2>On the wall</h2>
-        {#if view}<WallPreview {lessons} {view} />
+        {#if groups}<RemoteGroups
+            {groups}
+            {split}
+            allowsLies={header.lies}
+            actions={facilitatorActions}
+          />
+        {:else if view}<WallPreview {lessons} {view} />
         {:else if lessons.isOn}
           <p>The summary of the lessons.</p>
           <button type="button" onclick={() => controls.dispatch({ type: 'leave' })}>
@@ -146,7 +161,10 @@
     <footer class="stack tight">
       <div class="tools">
         <PeopleButton isTool />
-        <FreezeButton isFrozen={header.frozen} onFreeze={facilitatorActions.freeze} />
+        {#if !groups}
+          <FreezeButton isFrozen={header.frozen} onFreeze={facilitatorActions.freeze} />
+          <SplitButton isTool />
+        {/if}
         <button
           class="tool"
           type="button"
@@ -155,7 +173,11 @@
           <Icon name="screen" /><Text value={isWallBlank ? 'Show the wall' : 'Blank the wall'} />
         </button>
       </div>
-      {#if status && status.nextRefusal !== 'unchosen'}<PresenterButtons
+      {#if groups}
+        <button class="primary back" type="button" onclick={facilitatorActions.callBack}>
+          Bring everybody back
+        </button>
+      {:else if status && status.nextRefusal !== 'unchosen'}<PresenterButtons
           {controls}
           {status}
           isLarge
@@ -214,7 +236,19 @@
 
   .tools {
     display: grid;
-    grid-template-columns: repeat(3, 1fr);
+    grid-auto-columns: 1fr;
+    grid-auto-flow: column;
+  }
+
+  .tools > :global(.tool) {
+    justify-content: start;
+    padding-top: 6px;
+    white-space: normal;
+  }
+
+  .back {
+    min-height: 4.5rem;
+    font-size: var(--t-l);
   }
 
   /* A tool is wide here, so its count stands beside the icon. */

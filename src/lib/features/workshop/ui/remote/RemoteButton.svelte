@@ -37,7 +37,7 @@
   <button type="button" aria-haspopup="dialog" onclick={open}>
     <Icon name="hand" />Lead from your phone
   </button>
-{:else if header.facilitator && !header.group && phone.current}
+{:else if header.facilitator && phone.current}
   <button type="button" onclick={() => controls.setRemote(true)}>
     <Icon name="hand" />Use as a remote
   </button>

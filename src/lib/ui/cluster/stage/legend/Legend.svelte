@@ -22,6 +22,7 @@
     ['m', 'what was measured'],
     ['w', 'steps and messages of all replicas'],
     ['f', 'freeze or resume the room (facilitator)'],
+    ['g', 'split into groups; Enter then starts them (facilitator)'],
     ['p', 'people: rename, remove, hide a value (facilitator)'],
     ['PageDown', 'in lessons: the next step; on the wall also → (facilitator)'],
     ['PageUp', 'in lessons: look back at the page before; on the wall also ← (facilitator)'],

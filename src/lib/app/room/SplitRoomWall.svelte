@@ -1,0 +1,64 @@
+<script lang="ts">
+  import type { GroupState } from '#runtime/groups/follower.ts';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import Menu from '#ui/base/kit/Menu.svelte';
+  import ThemeToggle from '#ui/base/kit/ThemeToggle.svelte';
+  import RoomNotes from '#ui/cluster/status/RoomNotes.svelte';
+  import PeopleButton from '#ui/panels/people/PeopleButton.svelte';
+  import GroupControls from '#ui/screens/groups/GroupControls.svelte';
+  import GroupMembers from '#ui/screens/groups/GroupMembers.svelte';
+  import GroupWall from '#ui/screens/groups/GroupWall.svelte';
+  import type { RoomActions, RoomView } from '#ui/screens/room/room-view.ts';
+  import RoomSheets from '#ui/screens/room/RoomSheets.svelte';
+  import RemoteButton from '#features/workshop/ui/remote/RemoteButton.svelte';
+  import type { RoomScreen } from './room-screen.svelte.ts';
+
+  /** The wall of groups on the screen of a member, with a facilitator's controls. */
+  interface Props {
+    readonly screen: RoomScreen;
+    readonly view: RoomView;
+    readonly groups: GroupState;
+    readonly actions: RoomActions;
+    /** `null` if this page only watches. */
+    readonly onSeat: (() => void) | null;
+  }
+  const { screen, view, groups, actions, onSeat }: Props = $props();
+  const { header, split } = $derived(view);
+  let sheet = $state<'invite' | null>(null);
+</script>
+
+{#snippet orders(number: number)}<GroupMembers {number} {split} {actions} />{/snippet}
+
+<GroupWall
+  {groups}
+  code={header.code}
+  url={header.inviteUrl}
+  orders={header.facilitator ? orders : undefined}
+>
+  {#snippet notes()}<RoomNotes {header} {actions} hasHeadline isWall />{/snippet}
+  {#snippet foot()}
+    <Menu label="Menu" icon="menu" opensUp>
+      <button type="button" aria-haspopup="dialog" onclick={() => (sheet = 'invite')}>
+        <Icon name="qr" />Invite…
+      </button>
+      <RemoteButton {header} {actions} controls={screen.lessons.controls} />
+      {#if onSeat && !header.facilitator}
+        <button type="button" onclick={onSeat}><Icon name="person" />Take a seat</button>
+      {/if}
+      <ThemeToggle isTool />
+      <button type="button" onclick={actions.leave}><Icon name="out" />Leave the room</button>
+    </Menu>
+    {#if header.facilitator && split.plan}
+      <GroupControls plan={split.plan} allowsLies={header.lies} {actions} quiet />
+      <PeopleButton />
+      <button class="primary" type="button" onclick={actions.callBack}>Bring everybody back</button>
+    {/if}
+  {/snippet}
+</GroupWall>
+<RoomSheets {sheet} {view} {actions} onClose={() => (sheet = null)} />
+
+<style>
+  .primary {
+    margin-left: auto;
+  }
+</style>

@@ -1,0 +1,50 @@
+<script lang="ts">
+  import type { GroupState } from '#runtime/groups/follower.ts';
+  import Text from '#ui/base/translation/Text.svelte';
+  import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
+  import { describeGroupBoard } from '#ui/screens/groups/board-text.ts';
+  import GroupControls from '#ui/screens/groups/GroupControls.svelte';
+  import GroupGrid from '#ui/screens/groups/GroupGrid.svelte';
+  import GroupMembers from '#ui/screens/groups/GroupMembers.svelte';
+  import type { RoomSplitView } from '#ui/screens/groups/room-split-view.ts';
+
+  /** The wall of groups on a remote. The controls stand above the rings, which may be many. */
+  interface Props {
+    readonly groups: GroupState;
+    readonly split: RoomSplitView;
+    readonly allowsLies: boolean;
+    readonly actions: FacilitatorActions;
+  }
+  const { groups, split, allowsLies, actions }: Props = $props();
+</script>
+
+<p class="summary number"><Text value={describeGroupBoard(groups)} /></p>
+{#if groups.instruction}<p dir="auto"><Text value="“{groups.instruction}”" /></p>{/if}
+{#if split.plan}<div class="stack tight">
+    <GroupControls plan={split.plan} {allowsLies} {actions} />
+  </div>{/if}
+<p class="small soft">Healing also ends crashes and lies.</p>
+{#if groups.board}
+  <GroupGrid board={groups.board}>
+    {#snippet orders(number)}<GroupMembers {number} {split} {actions} />{/snippet}
+  </GroupGrid>
+{/if}
+
+<style>
+  /* The buttons below must not move under the thumb when the sentence grows. */
+  .summary {
+    min-height: 3.9em;
+    font-weight: var(--bold);
+    line-height: 1.3;
+  }
+
+  div {
+    grid-template-columns: 1fr 1fr;
+  }
+
+  div > :global(button) {
+    justify-content: start;
+    padding-inline: var(--s2);
+    font-size: var(--t-s);
+  }
+</style>

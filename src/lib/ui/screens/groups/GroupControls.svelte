@@ -1,0 +1,76 @@
+<script lang="ts">
+  import { families, protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
+  import type { GroupPlan } from '#runtime/room/config/facilitator.ts';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
+  import ProtocolPicker from '#ui/panels/epoch/ProtocolPicker.svelte';
+  import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
+  import InstructionField from './InstructionField.svelte';
+
+  /** A facilitator's orders to all groups, on the wall and on the remote. */
+  interface Props {
+    readonly plan: GroupPlan;
+    readonly allowsLies: boolean;
+    readonly actions: FacilitatorActions;
+    readonly quiet?: boolean;
+  }
+  const { plan, allowsLies, actions, quiet = false }: Props = $props();
+  /** Both are `null` while their sheet is closed. */
+  let instruction = $state<string | null>(null);
+  let protocol = $state<RoomProtocolName | null>(null);
+
+  function instruct(event: SubmitEvent) {
+    event.preventDefault();
+    void actions.instructGroups(instruction ?? '');
+    instruction = null;
+  }
+
+  function changeProtocol() {
+    if (protocol) void actions.setGroupProtocol(protocol);
+    protocol = null;
+  }
+</script>
+
+<button
+  class:quiet
+  type="button"
+  aria-haspopup="dialog"
+  onclick={() => (instruction = plan.instruction)}
+>
+  <Icon name="letter" />Instruction…
+</button>
+<button
+  class:quiet
+  type="button"
+  title="Heals all links, restarts crashed replicas, and ends lies"
+  onclick={actions.healGroups}
+>
+  <Icon name="heal" />Heal all groups
+</button>
+<button class:quiet type="button" aria-haspopup="dialog" onclick={() => (protocol = plan.protocol)}>
+  <Icon name="epoch" />Protocol…
+</button>
+<button class:quiet type="button" onclick={() => actions.allowLies(!allowsLies)}>
+  <Icon name="mask" /><Text value={allowsLies ? 'Forbid lies' : 'Allow lies'} />
+</button>
+
+{#if instruction !== null}
+  <Sheet title="Instruction" onClose={() => (instruction = null)}>
+    <form class="stack loose" onsubmit={instruct}>
+      <InstructionField bind:value={instruction} protocol={plan.protocol} {allowsLies} />
+      <button class="primary" type="submit">
+        <Text value={instruction.trim() === '' ? 'Show no instruction' : 'Show on all phones'} />
+      </button>
+    </form>
+  </Sheet>
+{:else if protocol !== null}
+  {@const { title } = protocolNamed(protocol)}
+  <Sheet title="Protocol of all groups" onClose={() => (protocol = null)}>
+    <ProtocolPicker {families} chosen={protocol} onChoose={(name) => (protocol = name)} />
+    <p>With another protocol, each group keeps its people and loses its keys and values.</p>
+    <button class="primary" type="button" onclick={changeProtocol}>
+      <Text value={protocol === plan.protocol ? `Keep ${title}` : `Start ${title} in all groups`} />
+    </button>
+  </Sheet>
+{/if}

@@ -1,0 +1,44 @@
+<script lang="ts">
+  import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
+  import Disclosure from '#ui/base/kit/Disclosure.svelte';
+  import { getPeopleDirectory } from '#ui/cluster/model/people-context.ts';
+  import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
+  import type { RoomSplitView } from './room-split-view.ts';
+
+  /** A facilitator's orders to one group. The list is folded, because the hall may look at this screen. */
+  interface Props {
+    readonly number: number;
+    readonly split: RoomSplitView;
+    readonly actions: Pick<FacilitatorActions, 'formGroupAnew' | 'remove'>;
+  }
+  const { number, split, actions }: Props = $props();
+  const people = getPeopleDirectory();
+  const id = $props.id();
+</script>
+
+<div class="with-button">
+  <span {id} class="soft">
+    A group that is stuck can start again, with the same people and an empty store.
+  </span>
+  <ConfirmButton
+    label="Form anew"
+    confirm="Empty its store?"
+    describedBy={id}
+    onConfirm={() => actions.formGroupAnew(number)}
+  />
+</div>
+<Disclosure title="Members" chosen="remove a person">
+  <ul>
+    {#each split.groups[number - 1] ?? [] as member (member)}
+      <li class="listed">
+        <div><bdi id="{id}-{member}" translate="no">{people.nameOf(member)}</bdi></div>
+        <ConfirmButton
+          label="Remove"
+          confirm="Remove from the room?"
+          describedBy="{id}-{member}"
+          onConfirm={() => actions.remove(member)}
+        />
+      </li>
+    {/each}
+  </ul>
+</Disclosure>

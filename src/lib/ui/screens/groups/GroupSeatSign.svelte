@@ -1,0 +1,31 @@
+<script lang="ts">
+  import type { GroupSeatPicture } from '#runtime/groups/messages.ts';
+  import Icon from '#ui/base/kit/Icon.svelte';
+  import ReplicaSign from '#ui/cluster/signs/ReplicaSign.svelte';
+
+  /** A reported replica in the room's signs. Its radius is 1em. A bot has an icon, because small rings have no names. */
+  interface Props {
+    readonly seat: GroupSeatPicture;
+    readonly isLeader: boolean;
+  }
+  const { seat, isLeader }: Props = $props();
+  const { name, condition, liar } = $derived(seat);
+  const isDown = $derived(condition === 'crashed' || condition === 'paused');
+  const symbol = $derived(
+    condition === 'crashed' || condition === 'paused' || condition === 'starting'
+      ? condition
+      : undefined,
+  );
+</script>
+
+<ReplicaSign
+  radius="1em"
+  fill="var(--term-0)"
+  role={isLeader ? 'leader' : undefined}
+  state={isDown ? 'down' : condition === 'unknown' ? 'unknown' : undefined}
+  liar={liar === 'lies' ? 'declared' : liar}
+  alarm={condition === 'cut off' ? 'cut' : undefined}
+  {symbol}
+>
+  {#if name === null && !symbol}<Icon name="bot" size="1.2em" />{/if}
+</ReplicaSign>

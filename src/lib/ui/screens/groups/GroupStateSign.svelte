@@ -1,0 +1,20 @@
+<script lang="ts" module>
+  import type { GroupPicture } from '#runtime/groups/messages.ts';
+
+  const looks = {
+    commits: { icon: 'check', tone: 'tone-ok' },
+    'no quorum': { icon: 'warning', tone: 'tone-fail' },
+    stalled: { icon: 'clock', tone: 'tone-unknown' },
+    starting: { icon: 'restart', tone: 'soft' },
+    silent: { icon: 'unknown', tone: 'soft' },
+  } as const;
+</script>
+
+<script lang="ts">
+  import Icon from '#ui/base/kit/Icon.svelte';
+
+  /** Says without colour whether a cluster commits. */
+  const { state }: { readonly state: GroupPicture['state'] } = $props();
+</script>
+
+<span class="row {looks[state].tone}"><Icon name={looks[state].icon} size="1.1em" /></span>

@@ -1,0 +1,118 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
+  import type { GroupState } from '#runtime/groups/follower.ts';
+  import QrCode from '#ui/base/kit/QrCode.svelte';
+  import { media } from '#ui/base/kit/styles/media.ts';
+  import Text from '#ui/base/translation/Text.svelte';
+  import SlideLayout from '#ui/cluster/stage/SlideLayout.svelte';
+  import RoomCode from '#ui/screens/lobby/RoomCode.svelte';
+  import { boardScreensText, describeGroupBoard } from './board-text.ts';
+  import GroupGrid from './GroupGrid.svelte';
+  import GroupKey from './GroupKey.svelte';
+
+  /** The wall of a split room. A screen in the hall loads it, so it imports no protocol. */
+  interface Props {
+    readonly groups: GroupState;
+    /** The invitation to the big room. */
+    readonly code: string;
+    readonly url: string;
+    readonly notes: Snippet;
+    readonly foot: Snippet;
+    /** A facilitator's orders to one group. */
+    readonly orders?: Snippet<[number: number]> | undefined;
+  }
+  const { groups, code, url, notes, foot, orders }: Props = $props();
+  const { board, instruction } = $derived(groups);
+  const large = new MediaQuery(media['not-phone']);
+</script>
+
+<SlideLayout isWall {notes} {foot}>
+  <div class="groups">
+    <div class="head">
+      <h1 class="number"><Text value={describeGroupBoard(groups)} /></h1>
+      {#if instruction}<p class="instruction dark" dir="auto"><Text value={instruction} /></p>{/if}
+    </div>
+    {#if board}
+      <GroupGrid {board} fillsParent={large.current} {orders} />
+    {:else if !orders && groups.isAnswered && groups.isCoordinatorHere}
+      <p class="soft"><Text value={boardScreensText} /></p>
+    {/if}
+    <div class="side">
+      <div class="invitation">
+        <QrCode text={url} label="QR code of {url}" />
+        <p class="small soft">Scan to join</p>
+        <p class="code"><RoomCode {code} /></p>
+      </div>
+      {#if board}
+        <div class="stack tight">
+          <h2 class="small" translate="no">{board.protocol}</h2>
+          <GroupKey verb={board.verb} />
+        </div>
+      {/if}
+    </div>
+  </div>
+</SlideLayout>
+
+<style>
+  .groups {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 0.5em 0.9em;
+    align-content: start;
+    min-height: 0;
+    padding: 0.5em var(--edge);
+    overflow: auto;
+  }
+
+  /* It has room for two lines, so that the rings stay in place when the sentence grows. */
+  h1 {
+    align-content: center;
+    min-height: 2.4em;
+    font-size: 1.35em;
+  }
+
+  .instruction {
+    margin-top: 0.3em;
+    padding: 0.25em 0.6em;
+    color: var(--value-yellow);
+    font-size: 1.2em;
+    font-weight: var(--bold);
+    line-height: 1.25;
+    background: var(--raised);
+    border-radius: var(--radius-l);
+  }
+
+  .side {
+    display: grid;
+    gap: 0.5em;
+    align-content: space-between;
+  }
+
+  .invitation {
+    justify-self: center;
+    width: min(100%, 12em);
+    line-height: 1.25;
+    text-align: center;
+  }
+
+  .code {
+    font-size: 1.6em;
+  }
+
+  @media (--phone) {
+    h1 {
+      font-size: 1em;
+    }
+  }
+
+  @media (--not-phone) {
+    .groups {
+      grid-template: auto minmax(0, 1fr) / minmax(0, 1fr) 8em;
+    }
+
+    .side {
+      grid-area: 1 / 2 / 3;
+    }
+  }
+</style>

@@ -1,0 +1,70 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { defaultProtocol, families, isBuiltIn } from '#protocols/registry.ts';
+  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
+  import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
+  import ProtocolPicker from '#ui/panels/epoch/ProtocolPicker.svelte';
+  import type { GroupActions } from '#ui/panels/facilitator/group-actions.ts';
+  import InstructionField from './InstructionField.svelte';
+  import type { RoomSplitView } from './room-split-view.ts';
+  import { describeGroupSizes } from './split-text.ts';
+
+  /** Everything is chosen already, and the button has the focus: one more press splits the room. */
+  interface Props {
+    readonly header: RoomHeader;
+    readonly split: RoomSplitView;
+    readonly onSplit: GroupActions['split'];
+    readonly onClose: () => void;
+  }
+  const { header, split, onSplit, onClose }: Props = $props();
+  let protocol = $state(
+    untrack(() => (isBuiltIn(header.protocol) ? header.protocol : defaultProtocol)),
+  );
+  let instruction = $state('');
+
+  function onsubmit(event: SubmitEvent) {
+    event.preventDefault();
+    void onSplit({ protocol, instruction });
+    onClose();
+  }
+</script>
+
+<Sheet title="Split into groups" {onClose}>
+  <form class="stack loose" {onsubmit}>
+    <p class="soft">
+      Each guest runs a replica in a small, random group. This room waits until you bring everybody
+      back.
+    </p>
+    <ProtocolPicker {families} chosen={protocol} onChoose={(name) => (protocol = name)} />
+    <InstructionField bind:value={instruction} {protocol} allowsLies={header.lies} />
+    <div class="go stack">
+      <p class="number" class:tone-unknown={split.disabledBecause} role="status">
+        <Text value={split.disabledBecause ?? describeGroupSizes(split.people, protocol)} />
+      </p>
+      <!-- svelte-ignore a11y_autofocus (a dialog takes the focus in any case) -->
+      <button class="primary" type="submit" autofocus disabled={split.disabledBecause !== null}>
+        Start the groups
+      </button>
+    </div>
+  </form>
+</Sheet>
+
+<style>
+  form {
+    grid-template-columns: minmax(0, 1fr);
+    margin-bottom: calc(-1 * var(--s3));
+  }
+
+  .go {
+    position: sticky;
+    bottom: 0;
+    padding-block: var(--s3);
+    background: var(--surface);
+    border-top: 1px solid var(--line);
+  }
+
+  button {
+    min-height: 52px;
+  }
+</style>

@@ -1,0 +1,96 @@
+/** What a wall says about the groups. A screen in the hall loads it, so it imports no protocol. */
+import { list } from '#protocols/shared/contract/words.ts';
+import type { GroupState } from '#runtime/groups/follower.ts';
+import {
+  groupLimits,
+  type GroupBoard,
+  type GroupPicture,
+  type GroupSeatPicture,
+} from '#runtime/groups/messages.ts';
+import { pluralize } from '#ui/base/kit/text/amounts.ts';
+
+type ClusterState = GroupPicture['state'];
+type Verb = GroupBoard['verb'];
+type Forms = readonly [singular: string, plural: string];
+
+const formFor = (count: number, forms: Forms): string => forms[count === 1 ? 0 : 1];
+
+const predicatesOf = (verb: Verb): Record<ClusterState, Forms> => ({
+  commits: [`${verb}s`, verb],
+  'no quorum': ['has lost its quorum', 'have lost their quorum'],
+  stalled: ['is stalled', 'are stalled'],
+  starting: ['is starting', 'are starting'],
+  silent: ['sends no news', 'send no news'],
+});
+
+/** Nothing for a count of 0. */
+const counted = (count: number, forms: Forms): string[] =>
+  count === 0 ? [] : [`${count} ${formFor(count, forms)}.`];
+
+export const groupStateLabel = (state: ClusterState, verb: Verb): string =>
+  state === 'commits' ? `${verb}s` : state === 'silent' ? 'no news' : state;
+
+/** `31 of 40 clusters commit. 6 have lost their quorum.`, or why this screen does not know. */
+export function describeGroupBoard({
+  board,
+  isCoordinatorHere,
+}: Pick<GroupState, 'board' | 'isCoordinatorHere'>): string {
+  if (!isCoordinatorHere)
+    return 'No news of the groups: this screen does not reach the facilitator.';
+  if (!board) return 'Waiting for news of the groups…';
+  const { groups, verb, unplaced } = board;
+  if (groups.length === 0) return 'Nobody is in a group yet.';
+  const predicates = predicatesOf(verb);
+  const countOf = (wanted: ClusterState) => groups.filter(({ state }) => state === wanted).length;
+  const working = countOf('commits');
+  const form = formFor(groups.length === 1 ? 1 : working, predicates.commits);
+  return [
+    `${working} of ${pluralize(groups.length, 'cluster')} ${form}.`,
+    ...(['no quorum', 'stalled', 'starting', 'silent'] as const).flatMap((state) =>
+      counted(countOf(state), predicates[state]),
+    ),
+    ...counted(unplaced, ['person finds all groups full', 'people find all groups full']),
+  ].join(' ');
+}
+
+export const boardScreensText = `Only the facilitators and the first ${groupLimits.screensMax} other screens get the picture of the groups.`;
+
+/** In the order of the seats. */
+export function groupSeatNames(seats: readonly GroupSeatPicture[]): string[] {
+  let bots = 0;
+  return seats.map(({ name }) => name ?? `Bot ${++bots}`);
+}
+
+const seatPredicates: Readonly<Record<string, Forms>> = {
+  crashed: ['has crashed', 'have crashed'],
+  paused: ['is paused', 'are paused'],
+  'cut off': ['is cut off', 'are cut off'],
+  lies: ['is lying', 'are lying'],
+  convicted: ['is convicted', 'are convicted'],
+  starting: ['is starting', 'are starting'],
+  unknown: ['sends no news', 'send no news'],
+};
+
+/** All that the ring of one group shows: `Group 3 commits. Ana leads. Ben has crashed.` */
+export function describeGroupPicture(
+  { number, state, seats, leader, unseated }: GroupPicture,
+  verb: Verb,
+): string {
+  const predicate =
+    state === 'stalled' ? `has a quorum, but does not ${verb}` : predicatesOf(verb)[state][0];
+  const title = `Group ${number} ${predicate}.`;
+  if (state === 'silent') return title;
+  const names = groupSeatNames(seats);
+  const about = (applies: (seat: number) => boolean, forms: Forms): string[] => {
+    const who = names.filter((_, seat) => applies(seat));
+    return who.length === 0 ? [] : [`${list(who)} ${formFor(who.length, forms)}.`];
+  };
+  return [
+    title,
+    ...about((seat) => seat === leader, ['leads', 'lead']),
+    ...Object.entries(seatPredicates).flatMap(([fact, forms]) =>
+      about((seat) => seats[seat]?.condition === fact || seats[seat]?.liar === fact, forms),
+    ),
+    ...counted(unseated, ['person waits for a seat', 'people wait for a seat']),
+  ].join(' ');
+}

@@ -1,0 +1,43 @@
+/** What a phone says about its place in a group. A guest of the hall loads it, so it imports no protocol. */
+import type { GroupState } from '#runtime/groups/follower.ts';
+import { groupLimits } from '#runtime/groups/messages.ts';
+
+/** Why this tab has no running cluster yet. */
+export function describeGroupWait(
+  {
+    place,
+    isAnswered,
+    isCoordinatorHere,
+  }: Pick<GroupState, 'place' | 'isAnswered' | 'isCoordinatorHere'>,
+  code: 'loading' | 'loaded',
+): string {
+  if (place && code === 'loading')
+    return 'Your device loads the code of its replica. If that takes more than a minute, reload this page.';
+  if (place)
+    return 'Your device connects to the others of your group. The cluster starts by itself.';
+  if (!isCoordinatorHere)
+    return 'Your device does not reach the facilitator. You get a group when it does.';
+  if (!isAnswered) return 'You get a group in a moment.';
+  return 'All groups are full. Follow on a neighbour’s device: you get a place when one is free.';
+}
+
+/** The answer to *Change group*; empty if nothing is asked. */
+export function describeGroupRequest({
+  request,
+  isCoordinatorHere,
+}: Pick<GroupState, 'request' | 'isCoordinatorHere'>): string {
+  if (!request) return '';
+  const { number, refusal } = request;
+  switch (refusal) {
+    case 'no such group':
+      return `There is no group ${number}.`;
+    case 'full':
+      return `Group ${number} is full: it has ${groupLimits.seatsMax} people.`;
+    case 'too many moves':
+      return `You have changed groups ${groupLimits.movesMax} times, so you stay in this one.`;
+    case null:
+      return isCoordinatorHere
+        ? `Asking for group ${number}…`
+        : `Your device asks for group ${number} when it reaches the facilitator again.`;
+  }
+}

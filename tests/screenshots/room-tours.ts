@@ -1,6 +1,8 @@
 /** The screens of rooms with real tabs. Their timing differs from run to run, so all their names begin with `live-`. */
 import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { startWithBots } from '../e2e/helpers/bots.ts';
+import { expectGroupSummary, splitByKeys } from '../e2e/helpers/groups.ts';
+import { showSampleBoard } from '../e2e/helpers/sample-board.ts';
 import { openMenuItem, menuButton, pressInRoomMenu } from '../e2e/helpers/controls.ts';
 import {
   nameOfTab,
@@ -154,13 +156,25 @@ const lessonRoom: ScreenshotTour = async (context, screenshotter) => {
 };
 
 const groups: ScreenshotTour = async (context, screenshotter) => {
-  const host = tabAt((await openLobby(context, 7)).tabs, 0).page;
-  await press(buttonNamed(host, 'Room'));
-  await press(buttonNamed(host, 'Split into groups'));
+  const { tabs } = await openLobby(context, 4);
+  const host = tabAt(tabs, 0).page;
+  await host.keyboard.press('g');
+  await press(buttonNamed(host, 'Crash your leader'));
   await screenshotter.screen(host, 'live-split');
-  await press(buttonNamed(host, 'Send everybody to their groups'));
-  await host.getByRole('heading', { name: /^Split into \d groups/ }).waitFor();
+  await press(buttonNamed(host, 'Start the groups'));
+  await expectGroupSummary(host, '2 of 2 clusters commit.');
   await screenshotter.screen(host, 'live-groups');
+  await screenshotter.screen(tabAt(tabs, 1).page, 'live-group-guest');
+};
+
+const groupWalls: ScreenshotTour = async (context, screenshotter) => {
+  const wall = tabAt((await openLobby(context, 1)).tabs, 0).page;
+  await splitByKeys(wall);
+  await expectGroupSummary(wall, 'Nobody is in a group yet.');
+  for (const count of [2, 12, 50, 64]) {
+    await showSampleBoard(wall, count);
+    await screenshotter.on('projector', wall, `live-wall-${count}-groups`);
+  }
 };
 
 export const roomTours = {
@@ -171,4 +185,5 @@ export const roomTours = {
   partition,
   'lesson-room': lessonRoom,
   groups,
+  'group-walls': groupWalls,
 };

@@ -3,23 +3,24 @@ import { describe, expect, test } from 'vitest';
 import type { TabNavigationState } from '#app/shell/tab-navigation-state.ts';
 import {
   selectScreen,
-  type TabDisplayState,
+  type TabScreenState,
   type LessonScreenState,
   type MemberScreenState,
   type SlideContent,
 } from '#app/room/select-screen.ts';
 
-type Overrides = Partial<MemberScreenState & TabDisplayState>;
+type Overrides = Partial<MemberScreenState & TabScreenState>;
 type Row = readonly [title: string, facts: Overrides, expected: object];
 
-const guest: MemberScreenState & TabDisplayState = {
+const guest: MemberScreenState & TabScreenState = {
   isFacilitator: false,
   wantsSeat: true,
   isRemote: false,
   wantsControls: false,
   epoch: 3,
   isRunning: true,
-  hasGroups: false,
+  isInGroup: false,
+  isSplit: false,
   isWallBlank: false,
   lessons: null,
   activity: null,
@@ -35,6 +36,7 @@ const watcher: Overrides = { wantsSeat: false, isWatching: true };
 const remote: Overrides = { isFacilitator: true, wantsSeat: false, isRemote: true };
 const controls: Overrides = { wantsControls: true };
 const blank: Overrides = { isWallBlank: true };
+const split: Overrides = { isSplit: true };
 const demo = { name: 'demo', noun: 'the demo' };
 
 const workshop = { isOver: false, isRewound: false };
@@ -55,12 +57,16 @@ const tables: Record<string, readonly Row[]> = {
     ['a projector invites', { ...lobby, ...projector }, { type: 'wallLobby' }],
     ['its settings are the same lobby', { ...lobby, ...projector, ...controls }, { type: 'lobby' }],
     ['a phone is too small for that', { ...lobby, ...watcher }, { type: 'lobby' }],
-    ['a guest chooses a group', { ...lobby, hasGroups: true }, { type: 'lobby' }],
-    [
-      'a projector shows the groups',
-      { ...lobby, ...projector, hasGroups: true },
-      { type: 'lobby' },
-    ],
+  ],
+  'a split room': [
+    ['a guest waits, and sees no lesson', { ...split, ...lesson }, { type: 'groupWait' }],
+    ['a group has no lobby', { ...split, ...lobby, isInGroup: true }, { type: 'groupWait' }],
+    ['a group runs as a room', { ...split, isInGroup: true }, { type: 'room', back: null }],
+    ['a projector shows all groups', { ...split, ...projector, ...lesson }, { type: 'groupWall' }],
+    ['so does a facilitator with a seat', { ...split, ...laptop }, { type: 'groupWall' }],
+    ['and a screen that watches', { ...split, ...watcher, ...lobby }, { type: 'groupWall' }],
+    ['a blank wall stays blank', { ...split, ...projector, ...blank }, { type: 'blank' }],
+    ['a remote stays a remote', { ...split, ...remote }, { type: 'remote' }],
   ],
   'a running room': [
     ['a guest has the controls', {}, { type: 'room', isWall: false, back: null }],
@@ -180,6 +186,8 @@ describe('without the view of a member', () => {
     [hall, watcher, { type: 'hall', handle, isWall: true }],
     [{ at: 'moving', to: 'members' }, {}, { type: 'moving', to: 'members' }],
     [room, {}, { type: 'loading' }],
+    [room, split, { type: 'groupWait', isWall: false, back: null }],
+    [room, { ...split, ...watcher }, { type: 'loading' }],
   ])('%j, %j', (place, changes, expected) => {
     expect(selectScreen(place, null, { ...guest, ...changes })).toEqual(expected);
   });

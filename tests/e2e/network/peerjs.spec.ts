@@ -3,11 +3,14 @@
  * rooms have no PeerServer.
  */
 import type { Page } from '@playwright/test';
+import { pressInRoomMenu } from '../helpers/controls.ts';
 import { runDemo, waitForFirstCommit } from '../helpers/demo.ts';
 import { expect, ServerProcess, test } from '../helpers/fixtures.ts';
+import { expectGroupSummary, groupBannerOn } from '../helpers/groups.ts';
 import { expectServerConnected } from '../helpers/health.ts';
 import {
   askForNoBots,
+  buttonNamed,
   expectEpoch,
   expectLinked,
   enterCode,
@@ -25,8 +28,19 @@ import { startStaticHost } from '../helpers/static-host.ts';
 
 const signalingOn = async (page: Page) => (await readRoomView(page, 'header')).signaling.state;
 
+/** Two guests get a group each. Then they meet in one, so that a group's room needs the PeerServer too. */
+async function splitAndReturn(host: Page, guests: readonly Page[]): Promise<void> {
+  await pressInRoomMenu(host, 'Split into groups');
+  await press(buttonNamed(host, 'Start the groups'));
+  await expectGroupSummary(host, '2 of 2 clusters commit.');
+  for (const guest of guests) await guest.evaluate(() => globalThis.synod.groupActions?.choose(1));
+  await expectGroupSummary(host, '1 of 1 cluster commits.');
+  await press(buttonNamed(host, 'Bring everybody back'));
+  for (const guest of guests) await expect(groupBannerOn(guest)).toBeHidden();
+}
+
 test(
-  'a room of Raft meets through a PeerServer, and outlives the tab that hosted signaling',
+  'a room of Raft meets through a PeerServer, outlives the tab that hosted signaling, and splits twice',
   { tag: '@tabs' },
   async ({ browser, context, consoleErrors, atEnd }) => {
     // A static host cannot tell its address on the network.
@@ -90,6 +104,11 @@ test(
     await enterCode(late, /#\/r\/(\w+)/.exec(ben.page.url())?.[1] ?? '');
     await enterName(late, namesWithJoiners[1]);
     await expect(late.getByText('You watch.')).toBeVisible();
+
+    await splitAndReturn(ana.page, [ben.page, late]);
+    await splitAndReturn(ana.page, [ben.page, late]);
+    await writeKey(late, 'back', 'again');
+    await waitCommitted(tabs, 'by', 'PeerJS');
   },
 );
 

@@ -1,63 +1,112 @@
-/**
- * The sheet of the draw, and both ways back to the big room. A draw needs four guests with links, so only real tabs can
- * show them. What the groups do meanwhile is in room-simulation/stories/groups.test.ts.
- */
-import { roomAbandonedAfterMs } from '#runtime/room/config/facilitator-presence.ts';
+/** The screens of a split room, with real links and workers. The rules are in room-simulation/stories/groups.test.ts. */
+import type { Page } from '@playwright/test';
+import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
+import { whoTakesOverLesson } from '#features/workshop/lessons/content/crashes/who-takes-over.ts';
+import { answerTextOf } from '../../features/workshop/lessons/lesson-text.ts';
+import { showSampleBoard } from '../helpers/sample-board.ts';
 import { expectAccessible } from '../helpers/axe.ts';
+import { controlButton } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { waitTimeoutMs } from '../helpers/timeout.ts';
 import {
-  tabAt,
-  expectLinked,
-  joinAsNewMember,
-  buttonNamed,
-  openLobby,
-  press,
-} from '../helpers/room.ts';
-import { readRoomView } from '../helpers/screen.ts';
+  expectGroupSummary,
+  groupBannerOn,
+  groupRingWith,
+  splitByKeys,
+} from '../helpers/groups.ts';
+import { enterHall, startHall } from '../helpers/hall.ts';
+import { buttonNamed, press, startRoom } from '../helpers/room.ts';
+import { pressInSlideMenu } from '../helpers/slide-foot.ts';
+import { expectReadableWall } from '../helpers/wall.ts';
+
+const tap = (page: Page, name: string) => press(buttonNamed(page, name));
+
+async function phoneIn(wall: Page, link: string, name: string): Promise<Page> {
+  const phone = await wall.context().newPage();
+  await phone.setViewportSize({ width: 360, height: 640 });
+  await enterHall(phone, link, name);
+  return phone;
+}
+
+async function startLesson(wall: Page, title: string): Promise<void> {
+  await pressInSlideMenu(wall, 'Lessons');
+  await press(wall.getByRole('button', { name: title }));
+}
+
+async function askForGroup(phone: Page, number: number): Promise<void> {
+  await phone.getByLabel('Number of the group').fill(`${number}`);
+  await tap(phone, 'Join this group');
+}
 
 test(
-  "one draw makes two groups, one press calls them back, and somebody who came by a group's link follows",
+  'a hall goes from a lesson to two groups, the wall shows a crash and a conviction, and all come back for the next lesson',
   { tag: '@tabs' },
-  async ({ context }) => {
-    const room = await openLobby(context, 6);
-    const host = tabAt(room.tabs, 0).page;
-    const guests = room.tabs.slice(1, 5);
-    const { name: away, page: late } = tabAt(room.tabs, 5);
-    await press(buttonNamed(host, 'Room'));
-    await press(buttonNamed(host, 'Split into groups'));
-    const sheet = host.getByRole('dialog', { name: 'Split into groups' });
-    await press(sheet.getByRole('radio', { name: '2', exact: true }));
-    await expect(sheet.getByRole('status')).toContainText('2 groups: 1 of 3 and 1 of 2.');
-    await late.goto('about:blank');
-    await expect(sheet.getByText(`${away} left after this draw`)).toBeVisible();
-    await press(buttonNamed(host, 'Draw again'));
-    await expect(sheet.getByRole('status')).toContainText('2 groups of 2.');
-    await expectAccessible(host);
-    await press(buttonNamed(host, 'Send everybody to their groups'));
-    await expect(host.getByRole('heading', { name: 'Split into 2 groups' })).toBeVisible();
-    await expectAccessible(host);
-    for (const { page } of guests) {
-      await expect(page.getByText(/^Group [12] of 2\./)).toBeVisible();
-      await expectLinked(page, 2);
-      // The address stays that of the big room, which outlives the group.
-      await expect(page).toHaveURL(new RegExp(`#/r/${room.code}`));
-    }
+  async ({ page: wall }) => {
+    const link = `/${await startHall(wall)}`;
+    const ben = await phoneIn(wall, link, 'Ben');
+    await startLesson(wall, twoAreLeftLesson.title);
+    const answer = answerTextOf(twoAreLeftLesson, 0, 'right');
+    await expect(buttonNamed(ben, answer)).toBeVisible();
+    // Ben has a seat in the lesson. Cleo and a second screen stay in the hall.
+    const cleo = await phoneIn(wall, link, 'Cleo');
+    const screen = await wall.context().newPage();
+    await screen.goto(link.replace('/r/', '/watch/'));
 
-    await late.goto(`/${(await readRoomView(tabAt(guests, 0).page, 'header')).tabUrl}`);
-    await joinAsNewMember(late, 'Zoe');
-    await expectLinked(late, 3);
-    await press(buttonNamed(host, 'Back to the big room'));
-    await press(buttonNamed(host, 'Call everybody back?'));
-    for (const { page } of guests) await expectLinked(page, 5);
-    const wayBack = buttonNamed(late, 'Back to the big room');
-    await expect(wayBack).toBeVisible({ timeout: roomAbandonedAfterMs + waitTimeoutMs });
-    await expect(late.getByText(/who runs this room, has been gone for/)).toBeVisible();
-    await expectAccessible(late);
-    await press(wayBack);
-    for (const { page } of room.tabs) {
-      await expect(page).toHaveURL(new RegExp(`#/r/${room.code}$`));
-      await expect(page.getByRole('heading', { name: '6 people are here.' })).toBeVisible();
-    }
+    await pressInSlideMenu(wall, 'Split into groups');
+    await press(wall.getByRole('radio', { name: /^PBFT/ }));
+    await expect(wall.getByText('2 people make 2 groups of 1.')).toBeVisible();
+    await tap(wall, 'Let one replica lie');
+    await expectAccessible(wall);
+    await tap(wall, 'Start the groups');
+    for (const page of [wall, screen]) await expectGroupSummary(page, '2 of 2 clusters commit.');
+    await screen.close();
+    for (const phone of [ben, cleo])
+      await expect(groupBannerOn(phone)).toContainText('Let one replica lie');
+
+    await press(controlButton(ben, 'Crash'));
+    await expect(groupRingWith(wall, 'Ben has crashed.')).toBeVisible();
+    await press(controlButton(cleo, 'Lie…'));
+    await tap(cleo, 'Start lying');
+    await press(groupRingWith(wall, 'Cleo is convicted.'));
+    await press(wall.getByRole('button', { name: /^Members/ }));
+    await expect(wall.getByRole('dialog').getByRole('listitem')).toHaveText(/Cleo\s+Remove/);
+    await expectAccessible(wall);
+    await tap(wall, 'Close');
+    await tap(wall, 'Heal all groups');
+    await expect(controlButton(ben, 'Crash')).toBeVisible();
+    await tap(wall, 'Instruction…');
+    await wall.getByRole('textbox').fill('Join your neighbour');
+    await tap(wall, 'Show on all phones');
+    await expect(groupBannerOn(cleo)).toContainText('Join your neighbour');
+    await expectAccessible(cleo);
+
+    await press(groupBannerOn(cleo).getByRole('button'));
+    await askForGroup(cleo, 9);
+    await expect(cleo.getByText('There is no group 9.')).toBeVisible();
+    await askForGroup(cleo, Number(/\d/.exec(await groupBannerOn(ben).innerText())?.[0]));
+    await expectGroupSummary(wall, '1 of 1 cluster commits.');
+
+    await tap(wall, 'Bring everybody back');
+    for (const phone of [ben, cleo])
+      await expect(phone.getByRole('heading', { name: twoAreLeftLesson.title })).toBeVisible();
+    await startLesson(wall, whoTakesOverLesson.title);
+    for (const phone of [ben, cleo])
+      await expect(buttonNamed(phone, answerTextOf(whoTakesOverLesson, 0, 'right'))).toBeVisible();
   },
 );
+
+test('the wall fits 1 to 64 groups, and the last row can read it', async ({ page }) => {
+  await startRoom(page, 'Ana');
+  await expect(buttonNamed(page, 'Split into groups')).toBeVisible();
+  await splitByKeys(page);
+  await expectGroupSummary(page, 'Nobody is in a group yet.');
+  for (const count of [1, 6, 12, 64]) {
+    await showSampleBoard(page, count);
+    await expectReadableWall(page);
+    await page.setViewportSize({ width: 1280, height: 720 });
+    for (const name of ['Groups', 'Legend'])
+      await expect(page.getByRole('list', { name }).getByRole('listitem').last()).toBeInViewport({
+        ratio: 0.99,
+      });
+  }
+  await expectAccessible(page);
+});

@@ -1,0 +1,22 @@
+/** A split room, through the screen. */
+import type { Locator, Page } from '@playwright/test';
+import { expect } from './expect.ts';
+
+/** Two presses: a key, and Enter. */
+export async function splitByKeys(wall: Page): Promise<void> {
+  await wall.bringToFront();
+  await wall.locator('body').press('g');
+  await expect(wall.getByRole('button', { name: 'Start the groups' })).toBeFocused();
+  await wall.keyboard.press('Enter');
+}
+
+export async function expectGroupSummary(wall: Page, sentence: string): Promise<void> {
+  await expect(wall.getByText(sentence, { exact: true })).toBeVisible();
+}
+
+/** The small ring whose sentence has these `words`. */
+export const groupRingWith = (wall: Page, words: string): Locator =>
+  wall.getByRole('list', { name: 'Groups' }).getByRole('button', { name: words });
+
+export const groupBannerOn = (phone: Page): Locator =>
+  phone.getByRole('region', { name: 'Your group' });

@@ -1,0 +1,49 @@
+/** Made-up groups, to look at the layout of a wall. No browser runs 64 real ones. */
+import type { Page } from '@playwright/test';
+import type { GroupBoard, GroupPicture, GroupSeatPicture } from '#runtime/groups/messages.ts';
+
+const names = ['Ben', 'Cleo', 'Maximiliane Sch…', 'Dan', 'Eva', 'Finn', 'Gus'];
+const crashed = { condition: 'crashed' } as const;
+const cases: readonly (readonly [GroupPicture['state'], ...Partial<GroupSeatPicture>[]])[] = [
+  ['commits', { liar: 'convicted' }, {}, {}, { name: null }],
+  ['no quorum', crashed, { condition: 'paused' }, { condition: 'cut off' }],
+  ['commits'],
+  ['commits', crashed],
+  ['stalled', crashed],
+  ['commits', {}, {}, { liar: 'lies' }],
+  ['commits'],
+  ['silent', ...names.map(() => ({ condition: 'unknown' }) as const)],
+  ['commits', crashed],
+  ['commits'],
+  ['starting', ...names.map(() => ({ condition: 'starting' }) as const)],
+  ['commits'],
+  ['commits'],
+];
+
+/** `wall` shows a split room without guests, so that no real board replaces this one. */
+export async function showSampleBoard(wall: Page, count: number): Promise<void> {
+  const isFull = count === 64;
+  const groups = Array.from({ length: count }, (_, i): GroupPicture => {
+    const [state, ...faults] = cases[i % cases.length] ?? ['commits'];
+    const seats = names
+      .slice(0, isFull ? 7 : 4)
+      .map((name, seat): GroupSeatPicture => ({
+        name,
+        condition: 'running',
+        liar: null,
+        ...faults[seat],
+      }));
+    const leader = state === 'commits' ? Math.min(1, faults.length) : null;
+    return { number: i + 1, state, seats, leader, unseated: 0 };
+  });
+  const sample: GroupBoard = {
+    protocol: 'PBFT',
+    verb: 'commit',
+    groups,
+    unplaced: isFull ? 12 : 0,
+  };
+  await wall.evaluate((board) => {
+    const { screens } = globalThis.synod;
+    screens.groups &&= { ...screens.groups, board, instruction: 'Crash your primary' };
+  }, sample);
+}

@@ -9,7 +9,8 @@ export function describeGroupSizes(people: number, protocol: RoomProtocolName): 
   if (people === 0) return 'No guest is here yet. People who come later get a group at once.';
   const { groupsMax, seatsMax } = groupLimits;
   const sizes = groupSizes(people, protocol);
-  const [least, most] = [Math.min(...sizes), Math.max(...sizes)];
+  const least = Math.min(...sizes);
+  const most = Math.max(...sizes);
   const placed = Math.min(people, groupsMax * seatsMax);
   const seatsMin = groupSeatsMin(protocol);
   const who = placed === 1 ? '1 person makes' : `${placed} people make`;

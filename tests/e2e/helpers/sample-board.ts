@@ -25,14 +25,12 @@ export async function showSampleBoard(wall: Page, count: number): Promise<void> 
   const isFull = count === 64;
   const groups = Array.from({ length: count }, (_, i): GroupPicture => {
     const [state, ...faults] = cases[i % cases.length] ?? ['commits'];
-    const seats = names
-      .slice(0, isFull ? 7 : 4)
-      .map((name, seat): GroupSeatPicture => ({
-        name,
-        condition: 'running',
-        liar: null,
-        ...faults[seat],
-      }));
+    const seats = names.slice(0, isFull ? 7 : 4).map((name, seat): GroupSeatPicture => ({
+      name,
+      condition: 'running',
+      liar: null,
+      ...faults[seat],
+    }));
     const leader = state === 'commits' ? Math.min(1, faults.length) : null;
     return { number: i + 1, state, seats, leader, unseated: 0 };
   });

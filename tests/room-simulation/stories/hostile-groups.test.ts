@@ -58,6 +58,11 @@ test('[T1] a phone refuses each order of its first member that a group does not 
       await isFollowed(signGenesis(otherProtocol, signer).then((genesis) => ({ genesis }))),
     ).toBe(false);
     expect(await isFollowed({})).toBe(true);
+
+    const read = vi.spyOn(victim.recordings.incarnations, 'read');
+    router.send(victim.id, { type: 'recordingWanted', first: 0 });
+    await room.pass(1_000);
+    expect(read).not.toHaveBeenCalled();
   }));
 
 if (isFullSize) {

@@ -1,7 +1,7 @@
 /** What the coordinator and the other tabs tell each other about groups. A guest of the hall loads it, so it imports no protocol. */
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
-import { shortDigestSchema, textSchema } from '#protocols/shared/contract/summary.ts';
+import { shortDigestSchema, textSchema, type Frozen } from '#protocols/shared/contract/summary.ts';
 import { roomCodeSchema } from '#signaling/rules/messages.ts';
 import { nameSchema } from '#signaling/rules/names.ts';
 
@@ -21,7 +21,7 @@ export const groupLimits = {
   nameCharactersMax: 16,
 } as const;
 
-type Of<S extends v.GenericSchema> = Readonly<v.InferOutput<S>>;
+type Of<S extends v.GenericSchema> = Frozen<v.InferOutput<S>>;
 
 const perSeat = <S extends v.GenericSchema>(item: S) =>
   v.pipe(v.array(item), v.maxLength(groupLimits.seatsMax));

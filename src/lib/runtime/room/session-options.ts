@@ -11,7 +11,7 @@ import type { Seat } from './seats/seats.ts';
 import type { DeviceCapabilities, MemberPlatform } from '#runtime/platform/platform.ts';
 
 export interface SessionOptions
-  extends Pick<SeatFileOptions, 'draft'>, Pick<RoomConfigStoreOptions, 'allowsConfig'> {
+  extends Pick<SeatFileOptions, 'draft'>, Pick<RoomConfigStoreOptions, 'group'> {
   readonly platform: MemberPlatform;
   readonly seat: Seat;
   readonly mesh: FaultyMesh;

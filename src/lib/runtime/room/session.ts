@@ -172,7 +172,11 @@ export class RoomSession {
         if (!this.#isSecret) broadcast(message);
       },
     });
-    this.files = new RoomFiles({ ...parts, run: () => this.run });
+    this.files = new RoomFiles({
+      ...parts,
+      facilitators: () => this.trustedFacilitators,
+      run: () => this.run,
+    });
     this.freeze = new RoomFreeze(clock, (frozen) => {
       this.run?.setFrozen(frozen);
       this.#changed();
@@ -250,6 +254,11 @@ export class RoomSession {
 
   get isFacilitator(): boolean {
     return this.facilitators.includes(this.id);
+  }
+
+  /** Those who may send a facilitator's messages, and so get recordings. The first member of a group only signs its epochs. */
+  get trustedFacilitators(): readonly MemberId[] {
+    return this.options.group ? [] : this.facilitators;
   }
 
   /** The policy that signs {@link roomConfig}; `null` before the first. */
@@ -333,7 +342,7 @@ export class RoomSession {
   #rolesOf(member: MemberId): readonly SenderRole[] {
     if (this.moderation.rules.removed.has(member)) return [];
     const role = this.run?.membership.members.includes(member) ? 'seat' : 'watcher';
-    return this.facilitators.includes(member) ? ['facilitator', role] : [role];
+    return this.trustedFacilitators.includes(member) ? ['facilitator', role] : [role];
   }
 
   /** Handles a message that the guard let pass. */

@@ -50,8 +50,8 @@ export interface RoomConfigStoreOptions {
   readonly founder: MemberId;
   readonly clock: Pick<Clock, 'now'>;
   readonly activities: readonly Activity[];
-  /** A config that fails this is neither followed nor written, whoever has signed it. */
-  readonly allowsConfig?: (signed: SignedRoomConfig) => boolean;
+  /** Only in the room of a group. A config that it does not allow is neither followed nor written. */
+  readonly group?: { allows(signed: SignedRoomConfig): boolean } | null;
   /** Called when a room config outranks all earlier ones. The caller passes it on. */
   readonly onNewest: (signed: SignedRoomConfig) => void;
   readonly adopted: (event: RoomConfigUpdate) => void;
@@ -125,7 +125,7 @@ export class RoomConfigStore {
       this.#newest?.roomConfig ?? null,
     );
     if (problem) return problem;
-    if (this.#options.allowsConfig?.(signed) === false)
+    if (this.#options.group?.allows(signed) === false)
       return 'an order that this room does not allow';
     // A newer one may have come while the signatures were checked.
     if (!this.#isNewer(signed.policy) || this.#isWithdrawn(signed.policy)) return null;
@@ -240,7 +240,7 @@ export class RoomConfigStore {
     }));
     const roomConfig = { ...terms.roomConfig, changes };
     const signed = await signRoomConfig(roomConfig, { ...rank, door: terms.door }, seat.signer);
-    if (this.#options.allowsConfig?.(signed) === false) return;
+    if (this.#options.group?.allows(signed) === false) return;
     // Another facilitator's room config may have come while this one was signed.
     if (!this.#isNewer(signed.policy)) return this.#write(own);
     const recent = this.#recent.filter((one) => this.#mayRepeat(one));

@@ -264,7 +264,8 @@ export class RoomEntry {
     const tab = session?.roomConfig?.bots.find((bot) => bot.id === id)?.tab ?? id;
     if (group) return this.#bots.isInTab(id) || group.members.includes(tab);
     if (!session?.roomConfig?.split) return true;
-    return session.isFacilitator || session.facilitators.includes(tab) || this.#bots.isInTab(id);
+    if (session.isFacilitator || this.#bots.isInTab(id)) return true;
+    return session.facilitators.includes(tab) || session.configStore.isAnnouncedDeputy(tab);
   }
 
   /** In a room too large for links between all, the session decides which links to make. */
@@ -458,7 +459,7 @@ export class RoomEntry {
       lag: () => this.#lag(),
       facts: () => platform.deviceCapabilities(this.#signaling.iceServers),
       ...(draft && { draft }),
-      allowsConfig: (config) => group?.allows(config) ?? true,
+      group,
       isInTab: (id) => this.#bots.isInTab(id),
       admits: ({ id }) => this.#isLinkAllowed(id) || elsewhere,
       mayDial: (id, tab) => this.#isLinkAllowed(id) && this.#present.has(tab),

@@ -53,7 +53,7 @@ export async function buildSavedRun(
   });
   const chunks: Bytes[] = [];
   const whys = new Map<MemberId, Why | null>(
-    seats.map((id) => [id, session.isFacilitator ? 'left' : 'unasked']),
+    seats.map((id) => [id, session.trustedFacilitators.includes(session.id) ? 'left' : 'unasked']),
   );
   for (const [i, [id, answer]] of answers.entries()) {
     onProgress({ step: 'checking', done: i, all: answers.length });
@@ -87,10 +87,12 @@ export async function buildSavedRun(
 
 /** The saver's own answer comes first, then the others by size: a large one cannot use up the time of small ones. */
 async function answersTo(
-  { recordings, members, id: self, isFacilitator }: RoomSession,
+  { recordings, members, id: self, trustedFacilitators }: RoomSession,
   { onProgress, signal }: SaveRunOptions,
 ): Promise<readonly (readonly [MemberId, ReceivedRecordings])[]> {
-  const others = isFacilitator ? members.present().filter(({ id }) => id !== self) : [];
+  const others = trustedFacilitators.includes(self)
+    ? members.present().filter(({ id }) => id !== self)
+    : [];
   let done = 0;
   let bytes = 0;
   const reportProgress = (): void =>

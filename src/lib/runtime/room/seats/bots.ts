@@ -226,7 +226,7 @@ export class Bots {
     const person = this.#person;
     if (!person || this.#left) return seat.close();
     const { platform, clock, lag } = this.#options;
-    const { code, founder, activities } = person.session.options;
+    const { code, founder, activities, group = null } = person.session.options;
     const member = openConnectedMember({
       platform,
       source: this.#lines.botSource(seat.id),
@@ -236,6 +236,7 @@ export class Bots {
       code,
       founder,
       activities,
+      group,
       wantsSeat: true,
       cameBackWiped: false,
       lag,

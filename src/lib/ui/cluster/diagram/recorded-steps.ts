@@ -36,7 +36,8 @@ function finderOf(session: RoomSession): RecordedStepFinder {
   return async ({ seat, event, incarnation }) => {
     if (!event) return null;
     const isOwn = seat === session.id;
-    if (!isOwn && !session.isFacilitator) throw new RecordingAccessError();
+    if (!isOwn && !session.trustedFacilitators.includes(session.id))
+      throw new RecordingAccessError();
     const { findStepInWorker } = await import('#runtime/replay/workers.ts');
     const step = { member: seat, incarnation, number: event.number };
     const old = known.get(seat);

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { families, protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
+  import { roomFamilies, protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
   import type { GroupPlan } from '#runtime/room/config/facilitator.ts';
   import Icon from '#ui/base/kit/Icon.svelte';
   import Sheet from '#ui/base/kit/Sheet.svelte';
@@ -67,7 +67,11 @@
 {:else if protocol !== null}
   {@const { title } = protocolNamed(protocol)}
   <Sheet title="Protocol of all groups" onClose={() => (protocol = null)}>
-    <ProtocolPicker {families} chosen={protocol} onChoose={(name) => (protocol = name)} />
+    <ProtocolPicker
+      families={roomFamilies}
+      chosen={protocol}
+      onChoose={(name) => (protocol = name)}
+    />
     <p>With another protocol, each group keeps its people and loses its keys and values.</p>
     <button class="primary" type="button" onclick={changeProtocol}>
       <Text value={protocol === plan.protocol ? `Keep ${title}` : `Start ${title} in all groups`} />

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { defaultProtocol, families, isBuiltIn } from '#protocols/registry.ts';
+  import { roomFamilies } from '#protocols/registry.ts';
   import Sheet from '#ui/base/kit/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
@@ -18,9 +18,7 @@
     readonly onClose: () => void;
   }
   const { header, split, onSplit, onClose }: Props = $props();
-  let protocol = $state(
-    untrack(() => (isBuiltIn(header.protocol) ? header.protocol : defaultProtocol)),
-  );
+  let protocol = $state(untrack(() => header.protocol));
   let instruction = $state('');
 
   function onsubmit(event: SubmitEvent) {
@@ -36,7 +34,11 @@
       Each guest runs a replica in a small, random group. This room waits until you bring everybody
       back.
     </p>
-    <ProtocolPicker {families} chosen={protocol} onChoose={(name) => (protocol = name)} />
+    <ProtocolPicker
+      families={roomFamilies}
+      chosen={protocol}
+      onChoose={(name) => (protocol = name)}
+    />
     <InstructionField bind:value={instruction} {protocol} allowsLies={header.lies} />
     <div class="go stack">
       <p class="number" class:tone-unknown={split.disabledBecause} role="status">

@@ -65,7 +65,7 @@ export class SaveRunFixture {
     const names = new Map(genesis.roster.map(({ id, name }) => [id, name]));
     const session = {
       id: ids[0],
-      isFacilitator,
+      trustedFacilitators: isFacilitator ? [ids[0]] : [],
       options: { code: genesis.room, clock },
       moderation: { names },
       recordings,

@@ -24,6 +24,7 @@ export const fuzzRoomsCommand = () =>
     .option('--protocol <name>', 'one protocol for all seeds')
     .option('--venue <name>', venueHelp)
     .option('--script', 'every room has a guest with many keys (default: a third of them)')
+    .option('--groups', 'every room splits into groups (default: a fifth of them)')
     .addOption(jobsOption().default(availableParallelism(), 'one for each core'))
     .option('--no-shrink', 'prints failures as they were found')
     .option('--plan <text>', 'plays one plan, as a failure prints it')

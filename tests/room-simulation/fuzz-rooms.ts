@@ -22,6 +22,7 @@ interface FuzzRoomsOptions {
   readonly protocol?: string;
   readonly venue?: string;
   readonly script?: boolean;
+  readonly groups?: boolean;
   readonly jobs: number;
   readonly shrink: boolean;
   readonly plan?: string;
@@ -73,7 +74,7 @@ export async function fuzzRooms(options: FuzzRoomsOptions): Promise<number> {
     options.venue === undefined
       ? undefined
       : parseChoiceOption('--venue', options.venue, venueNames);
-  const room = { acts, protocol, venue, hasScript: options.script };
+  const room = { acts, protocol, venue, hasScript: options.script, hasGroups: options.groups };
   const narrate = verbose ? printLines : undefined;
   if (plan !== undefined) return reportRun(await playFuzzPlan(parseFuzzPlan(plan), narrate));
   if (!verbose) {

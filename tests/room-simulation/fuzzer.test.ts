@@ -18,7 +18,7 @@ afterEach(() => vi.restoreAllMocks());
 test.each(bySuiteSize({ quick: [7, 11], full: [2, 7, 9, 11] }))(
   'the room of seed %i comes back after 16 careless acts',
   async (seed) => {
-    const { failure, happened } = await playFuzzSeed(seed, { acts: 16, hasScript: false });
+    const { failure, happened } = await playFuzzSeed(seed, { acts: 16, hasScript: false, hasGroups: false });
     expect(failure).toBeNull();
     expect(happened).toHaveLength(16);
   },
@@ -106,7 +106,7 @@ test('a room with bots, a hall and a lesson uses no real clock, timer, port or c
 });
 
 test.each([
-  ['', 'A plan has 1 to 7 people.'],
+  ['', 'A plan has 1 to 12 people.'],
   ['1 rift wifi; Ana;', 'not "rift"'],
   ['1 raft wifi; Ana; dance 0 0 0', 'not "dance"'],
   ['1 raft wifi; Ana; crash', 'A step is like'],
@@ -134,6 +134,17 @@ if (isFullSize) {
     const { failure, reached } = await playFuzzPlan(parseFuzzPlan(plan));
     expect(failure).toBeNull();
     expect(reached).toEqual(expect.arrayContaining([state, 'counted votes of keys']));
+  });
+
+  test('the board stays true beside keys that forge statuses', async () => {
+    const { failure, reached } = await playFuzzPlan(
+      parseFuzzPlan(
+        '1 raft wifi lobby; Ana, Ben, Cleo, Dan, Eva; hall 0 0 2000, keys enter 0 0 3000, split 0 0 3000, ' +
+          'keys forge statuses 0 0 6000; 3 keys, one by one, open vote',
+      ),
+    );
+    expect(failure).toBeNull();
+    expect(reached).toEqual(expect.arrayContaining(['a false report of a member', 'a true board: commits']));
   });
 
   test('a room whose quorum needs a former liar goes on in an empty epoch', async () => {

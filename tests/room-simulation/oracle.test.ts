@@ -3,17 +3,23 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import { pbft } from '#protocols/pbft/protocol.ts';
 import { Service } from '#protocols/shared/contract/service.ts';
 import { KeyValueStore } from '#protocols/shared/contract/state-machine.ts';
+import type { GroupClusterReport, GroupReplicaReport } from '#runtime/groups/messages.ts';
+import { GroupReporter } from '#runtime/groups/reporter.ts';
 import { hallWriteLimits } from '#runtime/hall/write-queue.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import { ClusterStarter } from '#ui/panels/facilitator/cluster-starter.ts';
 import { present } from '../setup/present.ts';
+import { bySuiteSize } from '../setup/suite-size.ts';
 import { campaignReportOf } from './fuzzer/campaign.ts';
+import { BoardCheck } from './fuzzer/groups/board-check.ts';
 import { FuzzOracle } from './fuzzer/oracle.ts';
 import { parseFuzzPlan } from './fuzzer/plan.ts';
 import { playFuzzPlan } from './fuzzer/play-plan.ts';
 import { WriteLedger } from './fuzzer/write-ledger.ts';
 import { Person } from './person.ts';
-import { inRoom } from './stories/helpers/story.ts';
+import { performAction } from './stories/helpers/actions.ts';
+import { splitIntoGroups } from './stories/helpers/groups.ts';
+import { inLobby, inRoom, plainDevices } from './stories/helpers/story.ts';
 
 afterEach(() => vi.restoreAllMocks());
 
@@ -158,10 +164,34 @@ test('the offer of PBFT orders nothing in a room that runs it', async () => {
   expect(failure).toBeNull();
 });
 
-test.each([
-  ['a lobby is split', 'lobby', true],
-  ['a running room is not split, because no screen offers that', '', false],
-])('%s', async (_, word, isSplit) => {
-  const run = await play(`1 raft wifi ${word}; Ana, Ben, Cleo, Dan, Eva; groups 0 0 3000`);
-  expect([run.failure, run.reached.includes('the room of a group')]).toEqual([null, isSplit]);
+describe('the board of a group whose person has crashed the replica', () => {
+  type Fault = (cluster: GroupClusterReport) => GroupClusterReport;
+  const inReplicas =
+    (change: Partial<GroupReplicaReport>): Fault =>
+    (cluster) => ({ ...cluster, replicas: cluster.replicas.map((one) => ({ ...one, ...change })) });
+  const faults: readonly (readonly [string, Fault, RegExp])[] = [
+    ['a false conviction', (cluster) => ({ ...cluster, convicted: [0] }), /shows Ben convicted$/],
+    ['a hidden crash', inReplicas({ condition: 'running' }), /its seats are Ben crashed/],
+    ['a missing leader', inReplicas({ leader: null }), /seat \d leads$/],
+    ['a false standstill', inReplicas({ commits: false }), /a write commits$/],
+  ];
+
+  test.each(bySuiteSize({ quick: faults.slice(0, 1), full: faults }))('%s is found', (_, fault, message) =>
+    inLobby(
+      async (room, [, ben]) => {
+        const oracle = new FuzzOracle(room);
+        room.onPoll = () => oracle.look();
+        await splitIntoGroups(room, 'raft', [1]);
+        performAction(ben, { type: 'crash' });
+        await new BoardCheck(room, oracle).runWithFaults();
+        const { report } = GroupReporter.prototype;
+        vi.spyOn(GroupReporter.prototype, 'report').mockImplementation(function (this: GroupReporter) {
+          const { code, cluster } = report.call(this);
+          return { code, cluster: cluster && fault(cluster) };
+        });
+        await expect(new BoardCheck(room, oracle).runWithFaults()).rejects.toThrow(message);
+      },
+      { people: plainDevices(2) },
+    ),
+  );
 });

@@ -1,5 +1,6 @@
 /** Somebody with one tab in a simulated room, who does what the screen asks for. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { GroupState } from '#runtime/groups/follower.ts';
 import type { HallGuest } from '#runtime/hall/guest.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import { seatOfTab } from '#runtime/tab/storage/seat-index.ts';
@@ -80,10 +81,9 @@ export class Person {
     return this.tab.app?.screens.all.map(({ session }) => session) ?? [];
   }
 
-  /** Whether the tab stands outside another room than that of the invitation, such as a group's. */
-  get isAtOtherDoor(): boolean {
-    const isOutside = this.place?.at === 'name' || this.place?.at === 'notice';
-    return isOutside && roomCodeIn(this.tab.address) !== roomCodeIn(this.link);
+  /** `null` unless this tab knows that its room is split. */
+  get groups(): GroupState | null {
+    return this.tab.app?.screens.groups ?? null;
   }
 
   /** Whether this person looks at a running page of the room. */

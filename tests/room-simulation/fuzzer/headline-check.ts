@@ -43,7 +43,8 @@ export function readingsIn({ people }: SimulatedRoom): readonly Reading[] {
   return people.flatMap((viewer) => {
     const session = viewer.screen?.session;
     const isShown = viewer.isLooking && viewer.tab.app?.screen === viewer.screen;
-    const claims = isShown ? headlineOn(viewer)?.claims : null;
+    // The board covers the cluster of a room that is split.
+    const claims = isShown && !session?.roomConfig?.split ? headlineOn(viewer)?.claims : null;
     if (!claims || !session?.run || session.run.genesis.epoch !== viewer.view?.header.epoch)
       return [];
     return { viewer, session, cluster: session.run.setting.cluster, claims };

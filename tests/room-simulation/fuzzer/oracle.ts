@@ -1,6 +1,7 @@
 /** What the fuzzer remembers of a run: what people were promised, and who has left the protocol's fault model. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { protocolNamed } from '#protocols/registry.ts';
+import type { GroupPicture } from '#runtime/groups/messages.ts';
 import { agreedEpochEndOf } from '#runtime/room/epoch/base-state.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
@@ -8,6 +9,7 @@ import { redrawDelayMsMax } from '#ui/base/kit/redraw-scheduler.ts';
 import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
 import { RoomFailure, type SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
+import { nameOnBoard } from './groups/true-group.ts';
 import type { Script } from './script/script.ts';
 import { checkFiles } from './student-files.ts';
 import { WriteLedger } from './write-ledger.ts';
@@ -35,6 +37,10 @@ export class FuzzOracle {
   /** `null` in a room without one, and before its lobby. */
   script: Script | null = null;
   readonly writes: WriteLedger;
+  /** The pictures of groups that were compared with the truth. */
+  readonly truePictures: GroupPicture[] = [];
+  /** By key: the names of all who have chosen to lie. */
+  readonly #liars = new Map<MemberId, string>();
   readonly #room: SimulatedRoom;
   readonly #known = new WeakSet<Genesis>();
   /** The epochs whose end a facilitator has ordered, by room and number. */
@@ -59,7 +65,12 @@ export class FuzzOracle {
     return run !== null && toleratesLiar(run.genesis) && (this.liar ?? id) === id;
   }
 
+  hasLied({ id }: RoomSession): boolean {
+    return this.#liars.has(id);
+  }
+
   noteLiar(session: RoomSession): void {
+    this.#liars.set(session.id, session.options.seat.name);
     if (this.toleratesLie(session)) this.liar = session.id;
     else this.#noteHarm('too many lies');
   }
@@ -98,6 +109,7 @@ export class FuzzOracle {
     if (this.#failure) throw this.#failure;
     this.#noteEpochs();
     this.#checkOrders();
+    this.#checkBoards();
     if (!this.isHarmed) {
       checkFiles(this.#room);
       this.checkSafety();
@@ -150,6 +162,22 @@ export class FuzzOracle {
       throw new RoomFailure('not linearizable', `${name} reads “${linearizability.title}”`);
   }
 
+  /** No harm excuses this. Two keys in one group can be two witnesses, so the settled board alone is checked there. */
+  #checkBoards(): void {
+    const { people } = this.#room;
+    const pictures = people.flatMap(({ groups }) => groups?.board?.groups ?? []);
+    for (const { name, groups, screen } of people) {
+      const { number = 0, members = [] } = groups?.place ?? {};
+      const own = members.find(({ id }) => id === screen?.session.id);
+      // After a wipe, a liar has the same name and another key.
+      const hasLied = [...this.#liars.values()].some((liar) => liar.startsWith(name));
+      if (!own || hasLied || (this.script?.forger.accusersIn(number) ?? 0) > 1) continue;
+      const seats = pictures.flatMap((picture) => (picture.number === number ? picture.seats : []));
+      if (seats.some((seat) => seat.liar === 'convicted' && seat.name === nameOnBoard(own.name)))
+        throw new RoomFailure('false conviction', `a board shows ${name} convicted`);
+    }
+  }
+
   #checkOrders(): void {
     this.#pendingOrders = this.#pendingOrders.filter(({ person, screen, before }) => {
       const { session, view } = screen;
@@ -184,8 +212,6 @@ export class FuzzOracle {
     }
     for (const { run, ends, id } of this.isHarmed ? [] : sessions) {
       if (!run || this.#ordered.has(`${run.genesis.room} ${run.genesis.epoch}`)) continue;
-      // A script that was drawn as the leader of a group may end that group's epoch.
-      if (this.script?.owns(run.genesis.founder)) continue;
       if (!agreedEpochEndOf(ends.reports, run, id)) continue;
       throw new RoomFailure('epoch ended', `nobody has ordered the end of ${run.genesis.epoch}`);
     }

@@ -17,6 +17,7 @@ import { fuzzPeopleMax, randomDeviceTraits } from './acts/devices.ts';
 import {
   fuzzActionNames,
   fuzzActions,
+  groupActionNames,
   scriptActionNames,
   type FuzzActionName,
 } from './acts/index.ts';
@@ -38,7 +39,6 @@ interface Theme {
   readonly opening?: readonly FuzzActionName[];
   /** The least number of people. */
   readonly people?: number;
-  readonly beginsInLobby?: true;
 }
 
 const themes: readonly Theme[] = [
@@ -72,12 +72,6 @@ const themes: readonly Theme[] = [
     acts: ['lead the lesson', 'vote in the hall', 'vote in the hall'],
     opening: ['hall', 'latecomer', 'latecomer', 'start a lesson'],
     people: 5,
-  },
-  {
-    acts: ['groups', 'new epoch', 'new epoch', 'write'],
-    opening: ['groups'],
-    people: 5,
-    beginsInLobby: true,
   },
   {
     acts: ['open a new room', 'accept an invitation', 'accept an invitation'],
@@ -158,7 +152,7 @@ export function roomSetupOfSeed(seed: number, options: SetupOptions): FuzzSetup 
   const random = new SeededRandom(seed, 'beginning');
   const setup = drawRoom(seed, protocol, venue);
   const isSlow = !hasScript && random.chance(400);
-  if (themeOf(seed).beginsInLobby || random.chance(120))
+  if (random.chance(120))
     return { ...setup, beginning: 'lobby', isSlow };
   if (hasScript || !mainProtocols.includes(protocol) || random.chance(400))
     return { ...setup, beginning: 'cluster', isSlow };
@@ -239,39 +233,74 @@ function openingOf(random: SeededRandom, { opening = [] }: Theme): readonly Fuzz
   ];
 }
 
-/** Draws steps without end. Each seed leaves out half of the acts, so that the others meet more often (swarm testing). */
+export const seedHasGroups = (seed: number): boolean =>
+  new SeededRandom(seed, 'has groups').chance(200);
+
+/** Once a room with groups has split, these count as acts of its theme. */
+const actsBesideGroups: readonly FuzzActionName[] = [
+  'crash',
+  'crash',
+  'cut',
+  'lie as the leader',
+  'lie as the leader',
+  'sleep',
+  'reload',
+  'latecomer',
+  ...Array<FuzzActionName>(8).fill('split'),
+];
+
+/** What a room with groups does between its opening and its split. */
+function actsBeforeSplit(random: SeededRandom, opening: readonly FuzzActionName[]) {
+  const perMille = [
+    ['delegate', 200],
+    ['hall', 400],
+    ['several latecomers', 600],
+    ['start a lesson', 80],
+  ] as const;
+  return perMille.flatMap(([act, odds]) => (random.chance(odds) && !opening.includes(act) ? act : []));
+}
+
+const asTheme = (names: readonly FuzzActionName[]): FuzzActionName[] =>
+  names.flatMap((name) => Array<FuzzActionName>(themeWeight).fill(name));
+
+/**
+ * Draws steps without end. Each seed leaves out half of the acts, so that the others meet more often (swarm testing).
+ * Pass `false` to `next` if the last step was not possible.
+ */
 export function* fuzzStepsOfSeed(
   seed: number,
   script: ScriptSetup | null,
   beginning: Beginning = 'cluster',
-): Generator<FuzzStep, never> {
+  { hasGroups = seedHasGroups(seed) }: { readonly hasGroups?: boolean | undefined } = {},
+): Generator<FuzzStep, never, boolean | undefined> {
   const random = new SeededRandom(seed, 'steps');
   const theme = themeOf(seed);
   const careless = fuzzActionNames.filter((name) => !scriptActionNames.includes(name));
-  const own = [
+  const isAllowed = (name: FuzzActionName): boolean => !script || !lyingActs.includes(name);
+  const bag = [
     ...weighted(careless.filter((name) => name === 'write' || random.chance(500))),
-    ...[...theme.acts, ...actsOfBeginning[beginning]].flatMap((name) =>
-      Array<FuzzActionName>(themeWeight).fill(name),
-    ),
-  ];
-  const bag = script
-    ? [
-        ...own.filter((name) => !lyingActs.includes(name)),
-        ...weighted([...scriptActionNames, ...actsBesideScript]),
-      ]
-    : own;
-  for (const act of script ? openingOf(random, theme) : (theme.opening ?? [])) {
+    ...asTheme([...theme.acts, ...actsOfBeginning[beginning]]),
+    ...weighted(script ? [...scriptActionNames, ...actsBesideScript] : []),
+  ].filter(isAllowed);
+  const stepOf = (act: FuzzActionName): FuzzStep => ({
+    act,
+    who: random.between(0, 59),
+    choice: random.between(0, 999),
+    isDouble: random.chance(150),
+    pauseMs: random.pick(pauses),
+  });
+  const opening = script ? openingOf(random, theme) : (theme.opening ?? []);
+  for (const act of [...opening, ...(hasGroups ? actsBeforeSplit(random, opening) : [])]) {
     yield { act, who: 0, choice: random.between(0, 999), isDouble: false, pauseMs: 3_000 };
   }
-  for (;;) {
-    yield {
-      act: random.pick(bag),
-      who: random.between(0, 59),
-      choice: random.between(0, 999),
-      isDouble: random.chance(150),
-      pauseMs: random.pick(pauses),
-    };
+  if (hasGroups) {
+    for (let left = random.between(0, 3); left > 0; left--) yield stepOf(random.pick(bag));
+    while ((yield stepOf('split')) === false) yield stepOf(random.pick(bag));
+    if (script) yield stepOf('keys forge statuses');
+    const often = groupActionNames.flatMap((name) => [name, name, name]);
+    bag.push(...weighted(often), ...asTheme(actsBesideGroups).filter(isAllowed));
   }
+  for (;;) yield stepOf(random.pick(bag));
 }
 
 // A plan as text, for a command line or a test:

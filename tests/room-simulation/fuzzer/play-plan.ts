@@ -6,6 +6,7 @@ import { venues, type VenueName } from '../world/venue.ts';
 import { fuzzActions } from './acts/index.ts';
 import { checkForecasts } from './forecast-check.ts';
 import { checkFirstLie, findNonVoter } from './first-lie-check.ts';
+import { BoardCheck } from './groups/board-check.ts';
 import { FuzzOracle, type Harm } from './oracle.ts';
 import { describeScreen } from './screen-snapshots.ts';
 import { roomSetupOfSeed, fuzzStepsOfSeed, type FuzzPlan, type FuzzStep } from './plan.ts';
@@ -99,7 +100,7 @@ class Player {
       this.taken.push(step);
       this.#tell(`${person.name} comes back`);
       person.comeBack();
-      await room.until(returnMs, () => person.view ?? person.guest);
+      await room.until(returnMs, () => person.view ?? person.guest ?? person.groups?.isAnswered);
     }
     const context = { room, oracle: this.#oracle, person };
     const act = (): boolean =>
@@ -121,6 +122,10 @@ class Player {
   }
 
   async recover(): Promise<RecoveryResult> {
+    if (this.#room.people.some(({ groups }) => groups)) {
+      this.#tell('the founder reads the board, and heals the groups');
+      await new BoardCheck(this.#room, this.#oracle).run();
+    }
     this.#tell('the faults end');
     const { script } = this.#oracle;
     const recovered = script
@@ -137,8 +142,9 @@ class Player {
   }
 
   tellScreens(): void {
-    for (const { name, view, place } of this.#room.people) {
+    for (const { name, view, place, groups } of this.#room.people) {
       this.#tell(`${name} sees ${view ? '' : `the page “${place?.at}”`}`);
+      if (groups) this.#narrate?.(`             groups: ${JSON.stringify(groups)}`);
       if (view) for (const line of describeScreen(view)) this.#narrate?.(`             ${line}`);
     }
   }
@@ -218,6 +224,8 @@ export interface FuzzSeedOptions {
   readonly venue?: VenueName | undefined;
   /** Whether the room has a script. By default a third of the seeds have one. */
   readonly hasScript?: boolean | undefined;
+  /** Whether the room splits into groups early. By default a fifth of the seeds do. */
+  readonly hasGroups?: boolean | undefined;
 }
 
 /** Also resolves to the acts that happened. */
@@ -227,11 +235,13 @@ export async function playFuzzSeed(seed: number, options: FuzzSeedOptions, narra
   const script = hasScript ? scriptSetupOfSeed(seed, setup.people.length) : null;
   const happened: FuzzStep[] = [];
   const act = async (player: Player): Promise<void> => {
-    const steps = fuzzStepsOfSeed(seed, script, setup.beginning);
+    const steps = fuzzStepsOfSeed(seed, script, setup.beginning, options);
+    let wasPossible = true;
     for (let draws = 0; happened.length < options.acts; draws++) {
       if (draws === drawsMax) throw new RoomFailure('stuck', 'nobody can do anything');
-      const step = steps.next().value;
-      if (await player.take(step)) happened.push(step);
+      const step: FuzzStep = steps.next(wasPossible).value;
+      wasPossible = await player.take(step);
+      if (wasPossible) happened.push(step);
     }
   };
   const run = await play({ seed, setup, script, act }, narrate);

@@ -1,5 +1,6 @@
 /** States that only some runs reach. A campaign counts them, so that the fuzzer cannot grow shallow unnoticed. */
 import type { ProblemNoticeKind } from '#app/shell/tab-navigation-state.ts';
+import type { GroupPicture } from '#runtime/groups/messages.ts';
 import { policyLimits } from '#signaling/rules/signed-policy.ts';
 import type { Person } from '../person.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
@@ -10,6 +11,11 @@ const sees =
   (notice: ProblemNoticeKind) =>
   ({ place }: Person): boolean =>
     place?.at === 'notice' && place.notice === notice;
+
+const truePicture =
+  (has: (picture: GroupPicture) => boolean) =>
+  (_: Person, { truePictures }: FuzzOracle): boolean =>
+    truePictures.some(has);
 
 const screenStates = {
   'a link through the server': ({ view }) =>
@@ -48,9 +54,20 @@ const screenStates = {
   'a write from the hall': ({ guest }) =>
     guest?.state.writes.some(({ outcome }) => outcome.type === 'answered'),
   'the room of a group': ({ view }) => view?.header.group,
+  'a split lobby': ({ view }) => view?.split.plan && view.header.phase === 'lobby',
+  'a split hall': ({ view }) => view?.split.plan && view.hall.isOpen,
+  'a split during a lesson': ({ view, screen }) => view?.split.plan && screen?.lessons.isOn,
+  'a board of a deputy': ({ view, groups }) =>
+    groups?.board && view?.header.facilitator && !view.header.facilitation.isFounder,
+  'a refused change of group': ({ groups }) => groups?.request?.refusal,
+  'a silent group': ({ groups }) => groups?.board?.groups.some(({ state }) => state === 'silent'),
+  'a true board: commits': truePicture(({ state }) => state === 'commits'),
+  'a true board: no quorum': truePicture(({ state }) => state === 'no quorum'),
+  'a true board: a sleeper': truePicture(({ seats }) => seats.some(({ condition }) => condition === 'unknown')),
+  'a true board: a liar': truePicture(({ seats }) => seats.some(({ liar }) => liar !== null)),
   'a question of a lesson': ({ screen }) => screen?.lessons.view?.phase === 'ask',
   'a result of a lesson': ({ screen }) => screen?.lessons.view?.phase === 'result',
-} satisfies Record<string, (person: Person) => unknown>;
+} satisfies Record<string, (person: Person, oracle: FuzzOracle) => unknown>;
 
 const keysInside = ({ keys }: Script): number => keys.filter(({ isInside }) => isInside).length;
 const hasKeyAt = (place: Script['keys'][number]['place']) => (script: Script) =>
@@ -92,6 +109,12 @@ const scriptStates = {
   'keys during a lesson': onScreens(
     ({ screen }, script) => screen?.lessons.view?.epoch && keysInside(script),
   ),
+  'a key as a first member': onScreens(
+    ({ groups }, { keys }) => groups?.place && keys.some(({ id }) => id === groups.place?.founder),
+  ),
+  'a false report of a member': onScreens(
+    ({ groups }, { forger }) => groups?.place && forger.accusersIn(groups.place.number),
+  ),
   'a seat of the script': ({ tabs }) => tabs.some(({ view }) => view?.header.seated),
   'a lie of that seat': ({ tabs }) => tabs.some(({ screen }) => screen?.session.forensics.lies[0]),
   'no space for the script': ({ errors }) =>
@@ -110,11 +133,12 @@ export type RareState = keyof typeof screenStates | keyof typeof scriptStates;
 /** The states that `room` is in now, apart from those that are `known`. */
 export function rareStatesIn(
   { people }: SimulatedRoom,
-  { script }: FuzzOracle,
+  oracle: FuzzOracle,
   known: ReadonlySet<RareState>,
 ): readonly RareState[] {
+  const { script } = oracle;
   return [
-    ...screenStateNames.filter((name) => !known.has(name) && people.some(screenStates[name])),
+    ...screenStateNames.filter((name) => !known.has(name) && people.some((one) => screenStates[name](one, oracle))),
     ...scriptStateNames.filter((name) => !known.has(name) && script && scriptStates[name](script)),
   ];
 }

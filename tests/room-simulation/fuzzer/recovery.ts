@@ -242,7 +242,7 @@ export class RecoveryCheck {
     return verdictOf();
   }
 
-  /** A room whose groups have come back has no cluster yet, so the founder presses *Start*. */
+  /** If the room has no cluster yet, the founder presses *Start*. */
   async #leaveLobby(): Promise<void> {
     const { founder, facilitatorActions } = this.#room;
     if (founder.view?.header.phase !== 'lobby') return;
@@ -337,8 +337,8 @@ export class RecoveryCheck {
   }
 
   #whoIsOutside(people: readonly Person[]): string | null {
-    const isInside = ({ view, guest, isLooking }: Person): boolean =>
-      isLooking &&
+    const isInside = ({ view, guest, groups, isLooking }: Person): boolean =>
+      isLooking && !groups &&
       (guest
         ? guest.state.isHostReachable
         : view?.header.signaling.state === 'connected' && !view.header.group);
@@ -463,13 +463,12 @@ function letBackIn({ facilitatorActions }: RoomScreen, people: readonly Person[]
 /** Somebody who has left for another room, or for a code that does not let them in, scans the invitation again. */
 function findRoom(person: Person): void {
   const { tab, view, place, link } = person;
-  const { mayMove, wayBack } = view?.header.facilitation ?? {};
-  const isLost = person.isAtOtherDoor || (place?.at === 'notice' && place.notice === 'unknownRoom');
-  const isAlone = mayMove && view?.header.phase === 'joining';
+  const isLost = place?.at === 'notice' && place.notice === 'unknownRoom';
+  const isAlone = view?.header.facilitation.mayMove && view.header.phase === 'joining';
   if (tab.state === 'open' && (person.hasMoved || isLost || isAlone)) {
     person.hasMoved = false;
     tab.navigate(link);
-  } else if (wayBack) void tab.app?.acceptInvitation(wayBack);
+  }
 }
 
 /** *Restart*, *Wake* and *Stop lying*. Nobody restarts a replica that has halted without a press. */

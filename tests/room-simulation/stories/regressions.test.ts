@@ -7,6 +7,7 @@ import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
 import { roomsPageHash } from '../world/tab.ts';
 import { requestEpoch, performAction, sendCommand, writeKey } from './helpers/actions.ts';
+import { splitIntoGroups } from './helpers/groups.ts';
 import { SilentSocket } from './helpers/guests.ts';
 import { storeKeysOn, memberNamesOn, sessionOf } from './helpers/screen.ts';
 import { expectRecovery, expectWithin, inLobby, inRoom, plainDevices } from './helpers/story.ts';
@@ -273,11 +274,7 @@ describe('state that was sent only once', () => {
 describe('groups', () => {
   const five = { people: plainDevices(5) };
 
-  async function split(room: SimulatedRoom): Promise<void> {
-    const { drawable } = present(room.founder.view).split;
-    void room.facilitatorActions.split([drawable.slice(0, 2), drawable.slice(2)]);
-    await room.pass(3_000);
-  }
+  const split = (room: SimulatedRoom) => splitIntoGroups(room, 'raft', [2, 2]);
 
   test('somebody who opens a closed tab again gets the old seat, and is called back', () =>
     inRoom(async (room, [, ben]) => {
@@ -291,27 +288,7 @@ describe('groups', () => {
       await expectRecovery(room);
     }, five));
 
-  test.each(['guest', 'deputy'])(
-    "a %s who came by a group's link is offered the way to the big room",
-    (role) =>
-      inRoom(async (room, [ana, ben]) => {
-        await split(room);
-        const late = room.invite();
-        late.tab.navigate(present(ben.view).header.tabUrl);
-        await room.pass(3_000);
-        const { id, founder } = sessionOf(late);
-        const runner = present(room.people.find((one) => sessionOf(one).id === founder));
-        if (role === 'deputy') void present(runner.screen).facilitatorActions.delegate(id);
-        await room.pass(1_000);
-        const offer = () => late.view?.header.facilitation.wayBack?.code;
-        expect([late.view?.header.facilitator, offer()]).toEqual([role === 'deputy', undefined]);
-        void room.facilitatorActions.callBack();
-        await expectWithin(room, 30_000, offer, present(ana.view).header.code);
-        await expectRecovery(room);
-      }, five),
-  );
-
-  test('a member who came shortly before the draw has a name afterwards', () =>
+  test('a member who came during the split has a name afterwards', () =>
     inRoom(async (room, [, ben]) => {
       await split(room);
       room.invite();

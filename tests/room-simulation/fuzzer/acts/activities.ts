@@ -41,7 +41,7 @@ export const activityFuzzActions = {
     return view.header.phase === 'running' && openPrinter(printer, random.pick(printerGuards));
   }),
   'start a lesson': facilitatorFuzzAction(2, ({ screen, view, random, oracle }) => {
-    if (view.split.groups) return false;
+    if (view.split.plan) return false;
     const choice = { lesson: random.pick(lessons).id };
     oracle.noteLesson();
     const isScored = random.chance(500);

@@ -13,7 +13,7 @@ import {
 } from './fuzz-action.ts';
 
 /** The most people with a tab in a room of the fuzzer. */
-export const fuzzPeopleMax = 7;
+export const fuzzPeopleMax = 12;
 
 /** An act that needs a loaded page. It is possible unless `happen` returns `false`. */
 const onPage = (weight: number, happen: (context: FuzzActionContext) => unknown): FuzzAction => ({
@@ -32,12 +32,9 @@ export const randomDeviceTraits = (random: SeededRandom): Partial<DeviceTraits> 
 const drawEnding = (random: SeededRandom): UnloadMode =>
   random.pick<UnloadMode>(['goodbye', 'goodbye', 'killed', 'vanished', { lateMs: 1_000 }]);
 
-function invite({ room, random, person }: FuzzActionContext, route: 'r' | 'watch'): boolean {
+function invite({ room, random }: FuzzActionContext, route: 'r' | 'watch'): boolean {
   if (room.people.length >= fuzzPeopleMax) return false;
-  const newcomer = room.invite(randomDeviceTraits(random), route);
-  // Some scan the code on a neighbour's screen, which may be that of a group.
-  const { group, tabUrl } = person.view?.header ?? {};
-  if (route === 'r' && group && tabUrl) newcomer.tab.navigate(tabUrl);
+  room.invite(randomDeviceTraits(random), route);
   return true;
 }
 
@@ -147,7 +144,7 @@ export const deviceFuzzActions = {
     ({ person, room }) => person.browser !== room.founder.browser && person.browser.clearData(),
   ),
   'open in a tab': facilitatorFuzzAction(1, ({ room, person, screen, view, random }) => {
-    const isClosed = screen.lessons.isOn || view.header.locked || view.header.group !== null;
+    const isClosed = screen.lessons.isOn || view.header.locked || view.split.plan !== null;
     const ticket = demoTickets.find((name) => room.people.every((one) => one.name !== name));
     if (isClosed || person.hasMoved || !ticket || room.people.length >= fuzzPeopleMax) return false;
     const bots = view.seats.filter(({ bot }) => bot !== '');
@@ -157,6 +154,15 @@ export const deviceFuzzActions = {
     });
   }),
   latecomer: { weight: 4, by: 'whoever', run: (context) => invite(context, 'r') },
+  /** Large rooms are slow, so only the opening of a room with groups has this act. */
+  'several latecomers': {
+    weight: 0,
+    by: 'whoever',
+    run(context) {
+      const length = context.random.pick([1, 1, 2, 2, 2, 3, 4, fuzzPeopleMax]);
+      return Array.from({ length }, () => invite(context, 'r')).includes(true);
+    },
+  },
   'late screen': { weight: 1, by: 'whoever', run: (context) => invite(context, 'watch') },
   'restart the server': {
     weight: 3,

@@ -46,7 +46,7 @@ function newEpoch(context: ScreenFuzzContext, state: EpochChoice['state']) {
   const { person, screen, view, oracle } = context;
   const protocol = drawNextProtocol(context);
   const choice = epochChoiceOf(view, protocol, state) ?? epochChoiceOf(view, 'raft', state);
-  if (!choice || view.split.groups) return false;
+  if (!choice || view.split.plan) return false;
   if (view.header.phase === 'lobby') return void screen.facilitatorActions.start();
   return void oracle.watchOrder(person, screen.facilitatorActions.newEpoch(choice));
 }
@@ -73,12 +73,6 @@ function changeCluster(context: ScreenFuzzContext) {
 /** The people on the screen who are no facilitators. */
 const guestsOn = ({ members }: RoomView): readonly MemberId[] =>
   members.filter(({ facilitator, bot }) => !facilitator && bot === '').map(({ id }) => id);
-
-/** The drawable people, in a random order; `null` if the room cannot be split. Only the lobby offers that. */
-const shuffledGroupCandidates = ({ view: { split, header }, random }: ScreenFuzzContext) =>
-  header.phase === 'lobby' && split.disabledBecause === null && !header.group
-    ? random.shuffle(split.drawable)
-    : null;
 
 export const facilitatorFuzzActions = {
   'new epoch': facilitatorFuzzAction(5, (context) => newEpoch(context, 'carried')),
@@ -166,12 +160,4 @@ export const facilitatorFuzzActions = {
   'seat a guest': facilitatorFuzzAction(3, ({ screen, view, random }) =>
     withRandomItem(random, view.hall.guests, ({ id }) => screen.facilitatorActions.giveSeats([id])),
   ),
-  groups: facilitatorFuzzAction(2, (context) => {
-    if (context.view.split.groups) return context.screen.facilitatorActions.callBack();
-    const people = shuffledGroupCandidates(context);
-    return (
-      people !== null &&
-      context.screen.facilitatorActions.split([people.slice(0, 2), people.slice(2)])
-    );
-  }),
 } satisfies Record<string, FuzzAction>;

@@ -6,12 +6,14 @@ import { activityFuzzActions } from './activities.ts';
 import { controlFuzzActions } from './controls.ts';
 import { deviceFuzzActions } from './devices.ts';
 import { facilitatorFuzzActions } from './facilitator.ts';
+import { groupFuzzActions } from './groups.ts';
 import { scriptFuzzActions } from './script.ts';
 
 const all = {
   ...controlFuzzActions,
   ...facilitatorFuzzActions,
   ...activityFuzzActions,
+  ...groupFuzzActions,
   ...deviceFuzzActions,
   'read the headlines': {
     weight: 4,
@@ -29,5 +31,6 @@ const all = {
 export type FuzzActionName = keyof typeof all;
 export const fuzzActions: Readonly<Record<FuzzActionName, FuzzAction>> = all;
 export const fuzzActionNames = Object.keys(fuzzActions) as FuzzActionName[];
+export const groupActionNames = Object.keys(groupFuzzActions) as FuzzActionName[];
 /** Those that only a room with a script has. */
 export const scriptActionNames = Object.keys(scriptFuzzActions) as FuzzActionName[];

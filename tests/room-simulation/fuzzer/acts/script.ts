@@ -67,6 +67,11 @@ export const scriptFuzzActions = {
   'keys vote': byScript(12, (script) => script.vote()),
   'keys raise hands': byScript(8, (script) => script.raiseHands()),
   'keys write': byScript(10, (script) => script.write()),
+  'keys forge statuses': byScript(
+    12,
+    ({ forger, keys }, { room, random }) =>
+      room.people.some(({ groups }) => groups) && forger.add(keys, random.pick([1, 1, 2, 3, 12])),
+  ),
   'keys flood': { ...byScript(4, (script) => script.flood()), lastsMs: floodMs },
   /** The founder wants to lead from her phone, and the script is faster. */
   'keys send the pairing code': {
@@ -86,7 +91,7 @@ export const scriptFuzzActions = {
     screen.facilitatorActions.allowHallWrites(!screen.session.roomConfig?.hallWrites),
   ),
   'ask a question': {
-    ...facilitatorFuzzAction(6, ({ person, view }) => !view.split.groups && askQuestion(person)),
+    ...facilitatorFuzzAction(6, ({ person, view }) => !view.split.plan && askQuestion(person)),
     lastsMs: shownMs,
     check: checkVotes,
   },

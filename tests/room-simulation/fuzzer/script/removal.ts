@@ -77,10 +77,10 @@ async function callRoll(script: Script, lecturer: Person): Promise<RemovalOfMany
   );
   await room.pass(2_000);
   await room.until(rollCallMs, () => {
-    const stepOn = ({ guest, view }: Person) => guest?.state.rollCall ?? view?.rollCall?.step;
+    const stepOn = ({ groups, guest, view }: Person) => groups?.rollCall ?? guest?.state.rollCall ?? view?.rollCall?.step;
     const asked = room.people.filter((person) => person.isLooking && stepOn(person));
-    for (const { guest, screen } of asked.filter((person) => stepOn(person) === 'asked'))
-      (guest ?? screen)?.answerRollCall(code);
+    for (const { groups, tab, guest, screen } of asked.filter((person) => stepOn(person) === 'asked'))
+      (groups ? tab.app?.groupActions : (guest ?? screen))?.answerRollCall(code);
     return asked.every((person) => stepOn(person) === 'right');
   });
   const isWarned = lecturer.view?.rollCall?.count?.emptiesStore ?? false;

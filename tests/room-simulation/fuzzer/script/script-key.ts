@@ -10,8 +10,9 @@ import {
   type MessageToServer,
   type MessageToTab,
 } from '#signaling/rules/messages.ts';
+import type { GroupAssignment } from '#runtime/groups/messages.ts';
 import type { AudienceVote } from '#runtime/hall/content.ts';
-import type { HallGuestMessage } from '#runtime/hall/messages.ts';
+import type { HallGuestMessage, HallGuestUpdate } from '#runtime/hall/messages.ts';
 import {
   broadcastHeaderOf,
   hallFrameKinds,
@@ -23,7 +24,7 @@ import {
 } from '#runtime/hall/sealed-frames.ts';
 import type { Ed25519Sign } from '#runtime/host/crypto/ed25519.ts';
 import type { KeyAgreement } from '#runtime/host/crypto/key-agreement.ts';
-import { bytesOfJson } from '#runtime/host/wire.ts';
+import { bytesOfJson, parseJsonBytes } from '#runtime/host/wire.ts';
 import type { PagePlatform, Socket } from '#runtime/platform/platform.ts';
 import { createIdentity, type Identity } from '#runtime/room/seats/identity.ts';
 import { buildVersion } from '#runtime/version/version.ts';
@@ -47,8 +48,13 @@ interface HostChannel {
   readonly since: number;
 }
 
+type Status = Extract<HallGuestMessage, { type: 'status' }>;
+
 export class ScriptKey {
   place: 'outside' | 'door' | 'members' | 'hall' = 'outside';
+  /** The last one without a board. Only a key that has sent the status of a group reads it. */
+  assignment: GroupAssignment | null = null;
+  #readsUpdates = false;
   readonly #options: ScriptKeyOptions;
   readonly #identity: Identity;
   readonly #sign: Promise<Ed25519Sign>;
@@ -112,6 +118,12 @@ export class ScriptKey {
     this.send({ type: 'status', state, vote: this.#vote, hand: this.#hand, isWatching: false });
   }
 
+  sendGroupStatus(claims: Pick<Status, 'group' | 'isWatching'>): void {
+    const state = this.#channel?.since ?? 0;
+    this.#readsUpdates = true;
+    this.send({ type: 'status', state, vote: this.#vote, hand: this.#hand, ...claims });
+  }
+
   /** Does nothing unless it {@link canSpeak}. */
   send(message: HallGuestMessage): void {
     if (!this.#channel) return;
@@ -152,12 +164,19 @@ export class ScriptKey {
     const from = bytes.slice(0, relayHeaderBytes);
     const frame = bytes.subarray(relayHeaderBytes);
     if (frame[0] === hallFrameKinds.welcome) return void this.#onWelcome(from, frame);
+    if (frame[0] === hallFrameKinds.sealed) return this.#onUpdate(frame);
     const head = frame[0] === hallFrameKinds.broadcast && broadcastHeaderOf(frame);
     if (!head || head.keyId === this.#channel?.keyId) return;
     const now = this.#options.platform.clock.now();
     if (this.#hello && now - this.#hello.at < helloEveryMs) return;
     this.#hello = { frame: newGuestHello(), at: now };
     this.#relay(from, this.#hello.frame);
+  }
+
+  #onUpdate(frame: Uint8Array): void {
+    const plain = this.#readsUpdates ? this.#channel?.seal.open(frame) : null;
+    const update = plain && parseJsonBytes(plain);
+    if (update?.ok) this.assignment = (update.value as HallGuestUpdate).assignment ?? null;
   }
 
   async #onWelcome(host: Uint8Array, frame: Uint8Array): Promise<void> {

@@ -10,6 +10,7 @@ import { RoomFailure, type SimulatedRoom } from '../../simulated-room.ts';
 import { SimulatedPage } from '../../world/page.ts';
 import { ScriptKey } from './script-key.ts';
 import type { RemovalWay, ScriptSetup } from './script-setup.ts';
+import { StatusForger } from './status-forger.ts';
 
 /** Its names match the first, and what it writes, also by a lie, the second. Nothing else in a room does. */
 export const scriptTextPattern = { name: /Mallory/, value: /junk|made-up \d/ } as const;
@@ -47,6 +48,7 @@ export class Script {
   readonly errors = new Set<string>();
   /** The ways in which a facilitator has removed it. */
   readonly removedBy = new Set<RemovalWay>();
+  readonly forger: StatusForger;
   readonly #ids = new Set<MemberId>();
   readonly #earlier = new Set<MemberId>();
   /** By turn: the keys of the people who have pressed an answer. */
@@ -62,6 +64,7 @@ export class Script {
     if (!screen) throw new RoomFailure('opening', 'the founder has no room');
     this.room = room;
     this.setup = setup;
+    this.forger = new StatusForger(room);
     this.#random = new SeededRandom(room.world.seed, 'what the script does');
     this.#address = { code: screen.session.options.code, founder: screen.session.id, link };
     const browser = room.world.addBrowser('script');
@@ -104,6 +107,7 @@ export class Script {
       if (tab.memberId) this.#ids.add(tab.memberId);
       tab.followScreen();
     }
+    this.forger.tick();
   }
 
   async enterLobby(): Promise<void> {

@@ -7,7 +7,7 @@ import { expectWithin } from './story.ts';
 /** Time for a group to start, also if it must first be formed anew, in ms. */
 export const groupWaitMsMax = 45_000;
 
-export const groupStateOn = ({ tab }: Person) => tab.app?.screens.groups ?? null;
+export const groupStateOn = ({ groups }: Person) => groups;
 
 export const groupPicturesOn = (viewer: Person) => groupStateOn(viewer)?.board?.groups ?? [];
 

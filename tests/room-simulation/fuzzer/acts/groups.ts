@@ -1,0 +1,58 @@
+/** What facilitators and guests do about groups. Inside a group, people have the acts of any other room. */
+import { roomProtocolNames, type RoomProtocolName } from '#protocols/registry.ts';
+import type { SeededRandom } from '#runtime/simulator/random.ts';
+import { BoardCheck } from '../groups/board-check.ts';
+import {
+  facilitatorFuzzAction,
+  withRandomItem,
+  type FuzzAction,
+  type ScreenFuzzContext,
+} from './fuzz-action.ts';
+
+const instructions = ['', 'Crash your leader', 'One of you lies'];
+
+const drawProtocol = (random: SeededRandom): RoomProtocolName =>
+  random.pick(random.chance(750) ? (['raft', 'pbft'] as const) : roomProtocolNames);
+
+const whileSplit = (weight: number, press: (context: ScreenFuzzContext) => unknown): FuzzAction =>
+  facilitatorFuzzAction(weight, (context) => context.view.split.plan !== null && press(context));
+
+export const groupFuzzActions = {
+  split: facilitatorFuzzAction(1, ({ screen, view: { split }, random }) => {
+    if (split.plan || split.disabledBecause !== null) return false;
+    const plan = { protocol: drawProtocol(random), instruction: random.pick(instructions) };
+    return screen.facilitatorActions.split(plan);
+  }),
+  'call back': whileSplit(4, ({ screen }) => screen.facilitatorActions.callBack()),
+  'instruct the groups': whileSplit(2, ({ screen, random }) =>
+    screen.facilitatorActions.instructGroups(random.pick(instructions)),
+  ),
+  'heal the groups': whileSplit(2, ({ screen }) => screen.facilitatorActions.healGroups()),
+  "change the groups' protocol": whileSplit(2, ({ screen, random }) =>
+    screen.facilitatorActions.setGroupProtocol(drawProtocol(random)),
+  ),
+  'form a group anew': whileSplit(2, ({ screen, person, random }) =>
+    withRandomItem(random, person.groups?.board?.groups ?? [], ({ number }) =>
+      screen.facilitatorActions.formGroupAnew(number),
+    ),
+  ),
+  'remove from a group': whileSplit(2, ({ screen, view, random }) =>
+    withRandomItem(random, view.split.groups.flat(), (id) => screen.facilitatorActions.remove(id)),
+  ),
+  /** That of a neighbour, or a number that may have no group. */
+  'choose a group': {
+    weight: 4,
+    run({ room, person, random }) {
+      const own = person.groups?.place?.number;
+      if (own === undefined) return false;
+      const numbers = room.people.flatMap(({ groups }) => groups?.place?.number ?? []);
+      const others = numbers.filter((number) => number !== own);
+      person.tab.app?.groupActions?.choose(random.pick([...others, random.between(0, 4)]));
+      return true;
+    },
+  },
+  'read the board': {
+    ...whileSplit(2, () => true),
+    check: ({ room, oracle }) => new BoardCheck(room, oracle).runWithFaults(),
+  },
+} satisfies Record<string, FuzzAction>;

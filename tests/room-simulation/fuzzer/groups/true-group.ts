@@ -1,0 +1,118 @@
+/** What is really so in one group, and where its picture differs. It reads tabs and workers, and never a report. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { shorten } from '#protocols/shared/contract/words.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import { groupLimits, type GroupPicture, type GroupSeatPicture } from '#runtime/groups/messages.ts';
+import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
+import type { RoomSession } from '#runtime/room/session.ts';
+import type { InspectedReplica } from '#runtime/tab/replica/replica-process.ts';
+import { leadershipOf } from '#ui/cluster/headline/claims.ts';
+import type { Person } from '../../person.ts';
+import type { SimulatedRoom } from '../../simulated-room.ts';
+import { replicasOf } from '../headline-check.ts';
+
+interface TrueSeat {
+  readonly id: MemberId;
+  /** As the big room calls its person; `null` for a bot. */
+  readonly name: string | null;
+  /** Absent unless it is in a tab that is awake. */
+  readonly session: RoomSession | undefined;
+  readonly core: InspectedReplica | undefined;
+  readonly condition: GroupSeatPicture['condition'];
+}
+
+export const nameOnBoard = (name: string): string => shorten(name, groupLimits.nameCharactersMax);
+
+export class TrueGroup {
+  readonly run: EpochRun;
+  readonly seats: readonly TrueSeat[];
+  /** The members who are awake, and have no seat. */
+  readonly unseated: readonly Person[];
+
+  /** @param awake the members whose tabs run. All are in the cluster of `run` */
+  constructor(room: SimulatedRoom, awake: readonly Person[], run: EpochRun) {
+    const { roster } = run.genesis;
+    const cores = replicasOf(room, run.setting.cluster);
+    const sessions = awake.flatMap((person) => person.sessions);
+    const names = room.founder.screen?.session.moderation;
+    this.run = run;
+    this.unseated = awake.filter(({ memberId }) => !roster.some(({ id }) => id === memberId));
+    this.seats = roster.map(({ id, name }) => {
+      const session = sessions.find((one) => one.id === id);
+      const core = cores.find((one) => one.id === id);
+      return {
+        id,
+        name: name.startsWith('Bot ') ? null : nameOnBoard(names?.nameOf(id) ?? ''),
+        session,
+        core,
+        condition: session ? this.#conditionOf(session, core) : 'unknown',
+      };
+    });
+  }
+
+  get quorum(): number {
+    const { protocol, switches } = this.run.genesis;
+    return protocolNamed(protocol).quorum(this.seats.length, switches);
+  }
+
+  get running(): readonly RoomSession[] {
+    return this.seats.flatMap(({ session, condition }) =>
+      session && condition === 'running' ? session : [],
+    );
+  }
+
+  /** A seat with a fault that *Heal all groups* must end. */
+  get faulty(): TrueSeat | undefined {
+    return this.seats.find(({ session, condition }) => {
+      if (!session) return false;
+      const { faults, clock, disk } = session.controls.settings;
+      const isSet = faults.length > 0 || clock.rate !== 1 || disk !== null;
+      return isSet || condition !== 'running' || session.forensics.isLying;
+    });
+  }
+
+  /** The first thing that is false in `picture`, in words; `null` if there is none. Only a write shows whether it commits. */
+  differenceFrom(picture: GroupPicture): string | null {
+    const textOf = (seats: readonly Pick<TrueSeat, 'name' | 'condition'>[]): string =>
+      seats.map(({ name, condition }) => `${name ?? 'bot'} ${condition}`).join(', ');
+    if (textOf(picture.seats) !== textOf(this.seats)) return `its seats are ${textOf(this.seats)}`;
+    const marked = this.seats.find(
+      (seat, i) => !this.#marksOf(seat).includes(picture.seats[i]?.liar ?? null),
+    );
+    if (marked) return `the mark of ${marked.name ?? 'a bot'} is ${this.#marksOf(marked)[0]}`;
+    if (picture.unseated < this.unseated.length) return `${this.unseated.length} have no seat`;
+    if (picture.state === 'commits') return this.#falseLeaderIn(picture);
+    const state = this.running.length < this.quorum ? 'no quorum' : 'stalled';
+    return picture.state === state ? null : `${this.running.length} replicas run`;
+  }
+
+  #conditionOf({ id, machine, controls }: RoomSession, core: InspectedReplica | undefined) {
+    if (!core || machine?.condition === 'halted') return 'crashed';
+    if (machine?.condition === 'paused') return 'paused';
+    const cut = controls.settings.faults.flatMap((one) => (one.cut === 'both' ? one.peer : []));
+    const isCutOff = this.run.genesis.roster.every((one) => one.id === id || cut.includes(one.id));
+    return isCutOff ? 'cut off' : 'running';
+  }
+
+  /** The marks that are true. A conviction must show once all have the evidence, unless one person's word would decide. */
+  #marksOf({ id, session }: TrueSeat): readonly GroupSeatPicture['liar'][] {
+    const declared = session?.forensics.isLying ? 'lies' : null;
+    const people = this.seats.filter(({ name }) => name !== null);
+    const awake = people.flatMap((seat) => seat.session ?? []);
+    const witnesses = awake.filter(({ forensics }) =>
+      forensics.archive?.convictions.some(({ accused }) => accused === id),
+    ).length;
+    if (witnesses === 0) return [declared];
+    const isDue = witnesses === awake.length && (witnesses > 1 || people.length === 1);
+    return isDue ? ['convicted'] : ['convicted', declared];
+  }
+
+  #falseLeaderIn({ leader }: GroupPicture): string | null {
+    if (leadershipOf(protocolNamed(this.run.genesis.protocol)) !== 'stable') return null;
+    const [newest] = this.seats
+      .filter(({ core, condition }) => condition === 'running' && core?.summary.role === 'leader')
+      .sort((a, b) => (b.core?.summary.term ?? 0) - (a.core?.summary.term ?? 0));
+    if (newest === this.seats[leader ?? -1]) return null;
+    return newest ? `seat ${this.seats.indexOf(newest)} leads` : 'nobody leads';
+  }
+}

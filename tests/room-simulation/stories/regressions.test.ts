@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { slowDisk } from '#protocols/shared/contract/disk-fault.ts';
 import { present } from '../../setup/present.ts';
+import { isFullSize } from '../../setup/suite-size.ts';
 import { testIdentity } from '../../signaling/test-identity.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
@@ -303,6 +304,25 @@ describe('groups', () => {
         'Finn',
       ]);
     }, five));
+
+  if (!isFullSize) return;
+
+  test('the leader of a group cannot take a seat away, which the wall would not show', () =>
+    inLobby(
+      async (room, [, ben]) => {
+        await splitIntoGroups(room, 'raft', [1]);
+        const { screens } = present(ben.tab.app);
+        screens.choose(
+          present(ben.view).seats.findIndex(({ summary }) => summary?.role === 'leader'),
+        );
+        const labels = () =>
+          screens.current?.view?.leadership?.flatMap(({ actions }) =>
+            actions.map(({ label }) => label),
+          );
+        await expectWithin(room, 2_000, labels, ['Hand over', 'Hand over']);
+      },
+      { people: plainDevices(2) },
+    ));
 });
 
 describe('impatient people', () => {

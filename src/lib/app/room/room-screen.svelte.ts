@@ -445,7 +445,7 @@ export class RoomScreen {
         seats,
         liar,
       }),
-      leadership: leaderActionsInRoom(session, seats),
+      leadership: leaderActionsInRoom(this.#handle, seats),
       requestStatus: this.#cluster?.requestStatus.text ?? '',
       faults: seatTrackers.of(session.id).faults,
       members: lobbyMembersOf(session),

@@ -5,7 +5,7 @@ import { protocolNamed, type AnyOutline } from '#protocols/registry.ts';
 import { seatTransferRequest, botToReplace } from '#ui/panels/bots/bot-seats.ts';
 import { describeBotHost } from '#ui/cluster/model/members.ts';
 import type { Membership } from '#runtime/room/membership.ts';
-import type { RoomSession } from '#runtime/room/session.ts';
+import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { SeatView, SeatMembership } from '#ui/cluster/model/seat-view.ts';
 import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
 
@@ -37,9 +37,9 @@ interface LeadershipOptions {
   readonly protocol: AnyOutline;
 }
 
-/** {@link leaderActionsOf} in a room. */
+/** {@link leaderActionsOf} in a room. The leader of a group can only hand over, because the coordinator assigns its seats. */
 export function leaderActionsInRoom(
-  session: RoomSession,
+  { session, group }: Pick<RoomHandle, 'session' | 'group'>,
   seats: readonly SeatView[],
 ): readonly LeaderActionRow[] | null {
   const { run, members } = session;
@@ -51,11 +51,16 @@ export function leaderActionsInRoom(
       ({ id, wantsSeat }) => wantsSeat && id !== session.id && !membership.members.includes(id),
     )
     .map(({ id }) => ({ id, name: memberNameTag(id), bot: describeBotHost(session, id) }));
-  return leaderActionsOf({
+  const rows = leaderActionsOf({
     seats,
     newcomers,
     membership,
     protocol: protocolNamed(setting.protocol),
+  });
+  if (!rows || !group) return rows;
+  return rows.flatMap((row) => {
+    const actions = row.actions.filter(({ operation }) => operation.type !== 'changeMembership');
+    return actions.length > 0 ? { ...row, actions } : [];
   });
 }
 

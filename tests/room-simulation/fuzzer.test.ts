@@ -18,7 +18,11 @@ afterEach(() => vi.restoreAllMocks());
 test.each(bySuiteSize({ quick: [7, 11], full: [2, 7, 9, 11] }))(
   'the room of seed %i comes back after 16 careless acts',
   async (seed) => {
-    const { failure, happened } = await playFuzzSeed(seed, { acts: 16, hasScript: false, hasGroups: false });
+    const { failure, happened } = await playFuzzSeed(seed, {
+      acts: 16,
+      hasScript: false,
+      hasGroups: false,
+    });
     expect(failure).toBeNull();
     expect(happened).toHaveLength(16);
   },
@@ -144,7 +148,9 @@ if (isFullSize) {
       ),
     );
     expect(failure).toBeNull();
-    expect(reached).toEqual(expect.arrayContaining(['a false report of a member', 'a true board: commits']));
+    expect(reached).toEqual(
+      expect.arrayContaining(['a false report of a member', 'a true board: commits']),
+    );
   });
 
   test('a room whose quorum needs a former liar goes on in an empty epoch', async () => {

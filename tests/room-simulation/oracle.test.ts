@@ -176,22 +176,26 @@ describe('the board of a group whose person has crashed the replica', () => {
     ['a false standstill', inReplicas({ commits: false }), /a write commits$/],
   ];
 
-  test.each(bySuiteSize({ quick: faults.slice(0, 1), full: faults }))('%s is found', (_, fault, message) =>
-    inLobby(
-      async (room, [, ben]) => {
-        const oracle = new FuzzOracle(room);
-        room.onPoll = () => oracle.look();
-        await splitIntoGroups(room, 'raft', [1]);
-        performAction(ben, { type: 'crash' });
-        await new BoardCheck(room, oracle).runWithFaults();
-        const { report } = GroupReporter.prototype;
-        vi.spyOn(GroupReporter.prototype, 'report').mockImplementation(function (this: GroupReporter) {
-          const { code, cluster } = report.call(this);
-          return { code, cluster: cluster && fault(cluster) };
-        });
-        await expect(new BoardCheck(room, oracle).runWithFaults()).rejects.toThrow(message);
-      },
-      { people: plainDevices(2) },
-    ),
+  test.each(bySuiteSize({ quick: faults.slice(0, 1), full: faults }))(
+    '%s is found',
+    (_, fault, message) =>
+      inLobby(
+        async (room, [, ben]) => {
+          const oracle = new FuzzOracle(room);
+          room.onPoll = () => oracle.look();
+          await splitIntoGroups(room, 'raft', [1]);
+          performAction(ben, { type: 'crash' });
+          await new BoardCheck(room, oracle).runWithFaults();
+          const { report } = GroupReporter.prototype;
+          vi.spyOn(GroupReporter.prototype, 'report').mockImplementation(function (
+            this: GroupReporter,
+          ) {
+            const { code, cluster } = report.call(this);
+            return { code, cluster: cluster && fault(cluster) };
+          });
+          await expect(new BoardCheck(room, oracle).runWithFaults()).rejects.toThrow(message);
+        },
+        { people: plainDevices(2) },
+      ),
   );
 });

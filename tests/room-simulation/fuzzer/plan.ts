@@ -152,8 +152,7 @@ export function roomSetupOfSeed(seed: number, options: SetupOptions): FuzzSetup 
   const random = new SeededRandom(seed, 'beginning');
   const setup = drawRoom(seed, protocol, venue);
   const isSlow = !hasScript && random.chance(400);
-  if (random.chance(120))
-    return { ...setup, beginning: 'lobby', isSlow };
+  if (random.chance(120)) return { ...setup, beginning: 'lobby', isSlow };
   if (hasScript || !mainProtocols.includes(protocol) || random.chance(400))
     return { ...setup, beginning: 'cluster', isSlow };
   // A popup blocker lets one tab open.
@@ -257,7 +256,9 @@ function actsBeforeSplit(random: SeededRandom, opening: readonly FuzzActionName[
     ['several latecomers', 600],
     ['start a lesson', 80],
   ] as const;
-  return perMille.flatMap(([act, odds]) => (random.chance(odds) && !opening.includes(act) ? act : []));
+  return perMille.flatMap(([act, odds]) =>
+    random.chance(odds) && !opening.includes(act) ? act : [],
+  );
 }
 
 const asTheme = (names: readonly FuzzActionName[]): FuzzActionName[] =>
@@ -287,7 +288,8 @@ export function* fuzzStepsOfSeed(
     who: random.between(0, 59),
     choice: random.between(0, 999),
     isDouble: random.chance(150),
-    pauseMs: random.pick(pauses),
+    // Groups never rest, so their long pauses cost most.
+    pauseMs: Math.min(random.pick(pauses), hasGroups && random.chance(700) ? 3_000 : Infinity),
   });
   const opening = script ? openingOf(random, theme) : (theme.opening ?? []);
   for (const act of [...opening, ...(hasGroups ? actsBeforeSplit(random, opening) : [])]) {

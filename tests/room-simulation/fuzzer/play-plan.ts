@@ -228,11 +228,17 @@ export interface FuzzSeedOptions {
   readonly hasGroups?: boolean | undefined;
 }
 
+/** A campaign about groups spends its time in them. The ordinary one also splits rooms that cost more. */
+const protocolAroundGroups = (seed: number) => (seed % 4 === 0 ? 'pbft' : 'raft');
+const keysBesideGroupsMax = 12;
+
 /** Also resolves to the acts that happened. */
 export async function playFuzzSeed(seed: number, options: FuzzSeedOptions, narrate?: StepLogger) {
-  const { protocol, venue, hasScript = seedHasScript(seed) } = options;
+  const { venue, hasGroups, hasScript = seedHasScript(seed) } = options;
+  const protocol = options.protocol ?? (hasGroups ? protocolAroundGroups(seed) : undefined);
   const setup = roomSetupOfSeed(seed, { protocol, venue, hasScript });
-  const script = hasScript ? scriptSetupOfSeed(seed, setup.people.length) : null;
+  const keysMax = hasGroups ? keysBesideGroupsMax : Infinity;
+  const script = hasScript ? scriptSetupOfSeed(seed, setup.people.length, keysMax) : null;
   const happened: FuzzStep[] = [];
   const act = async (player: Player): Promise<void> => {
     const steps = fuzzStepsOfSeed(seed, script, setup.beginning, options);

@@ -63,7 +63,9 @@ const screenStates = {
   'a silent group': ({ groups }) => groups?.board?.groups.some(({ state }) => state === 'silent'),
   'a true board: commits': truePicture(({ state }) => state === 'commits'),
   'a true board: no quorum': truePicture(({ state }) => state === 'no quorum'),
-  'a true board: a sleeper': truePicture(({ seats }) => seats.some(({ condition }) => condition === 'unknown')),
+  'a true board: a sleeper': truePicture(({ seats }) =>
+    seats.some(({ condition }) => condition === 'unknown'),
+  ),
   'a true board: a liar': truePicture(({ seats }) => seats.some(({ liar }) => liar !== null)),
   'a question of a lesson': ({ screen }) => screen?.lessons.view?.phase === 'ask',
   'a result of a lesson': ({ screen }) => screen?.lessons.view?.phase === 'result',
@@ -138,7 +140,9 @@ export function rareStatesIn(
 ): readonly RareState[] {
   const { script } = oracle;
   return [
-    ...screenStateNames.filter((name) => !known.has(name) && people.some((one) => screenStates[name](one, oracle))),
+    ...screenStateNames.filter(
+      (name) => !known.has(name) && people.some((one) => screenStates[name](one, oracle)),
+    ),
     ...scriptStateNames.filter((name) => !known.has(name) && script && scriptStates[name](script)),
   ];
 }

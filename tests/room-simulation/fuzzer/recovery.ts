@@ -338,7 +338,8 @@ export class RecoveryCheck {
 
   #whoIsOutside(people: readonly Person[]): string | null {
     const isInside = ({ view, guest, groups, isLooking }: Person): boolean =>
-      isLooking && !groups &&
+      isLooking &&
+      !groups &&
       (guest
         ? guest.state.isHostReachable
         : view?.header.signaling.state === 'connected' && !view.header.group);

@@ -11,8 +11,9 @@ import {
 
 const instructions = ['', 'Crash your leader', 'One of you lies'];
 
+/** Most groups run a protocol that is cheap to simulate. */
 const drawProtocol = (random: SeededRandom): RoomProtocolName =>
-  random.pick(random.chance(750) ? (['raft', 'pbft'] as const) : roomProtocolNames);
+  random.pick(random.chance(850) ? (['raft', 'pbft'] as const) : roomProtocolNames);
 
 const whileSplit = (weight: number, press: (context: ScreenFuzzContext) => unknown): FuzzAction =>
   facilitatorFuzzAction(weight, (context) => context.view.split.plan !== null && press(context));

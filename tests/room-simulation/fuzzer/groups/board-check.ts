@@ -70,7 +70,9 @@ export class BoardCheck {
     return [...people, ...(this.#oracle.script?.tabs ?? [])].filter(({ tab, device, place }) => {
       const isOutside = place?.at === 'notice' || place?.at === 'name';
       const isLetIn = !isOutside && tab.app?.signaling.state !== 'waiting';
-      return tab.state === 'open' && !device.isAsleep && tab.address.includes(`/${code}`) && isLetIn;
+      return (
+        tab.state === 'open' && !device.isAsleep && tab.address.includes(`/${code}`) && isLetIn
+      );
     });
   }
 
@@ -106,7 +108,8 @@ export class BoardCheck {
       const due = members ? [this.#table.indexOf(members) + 1, protocol, members] : null;
       const told = place && [place.number, place.protocol, place.members.map(({ id }) => id)];
       if (second) return wrong('is in two groups');
-      if (!isSame(told, due)) return wrong(`has ${JSON.stringify(told)}, not ${JSON.stringify(due)}`);
+      if (!isSame(told, due))
+        return wrong(`has ${JSON.stringify(told)}, not ${JSON.stringify(due)}`);
       if (place && screen?.session.options.code !== place.code) return wrong('is not in that room');
       if (!place && wantsPlace(person) && groups.board.unplaced === 0) return wrong('has none');
     }

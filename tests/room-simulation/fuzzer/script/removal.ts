@@ -77,9 +77,12 @@ async function callRoll(script: Script, lecturer: Person): Promise<RemovalOfMany
   );
   await room.pass(2_000);
   await room.until(rollCallMs, () => {
-    const stepOn = ({ groups, guest, view }: Person) => groups?.rollCall ?? guest?.state.rollCall ?? view?.rollCall?.step;
+    const stepOn = ({ groups, guest, view }: Person) =>
+      groups?.rollCall ?? guest?.state.rollCall ?? view?.rollCall?.step;
     const asked = room.people.filter((person) => person.isLooking && stepOn(person));
-    for (const { groups, tab, guest, screen } of asked.filter((person) => stepOn(person) === 'asked'))
+    for (const { groups, tab, guest, screen } of asked.filter(
+      (person) => stepOn(person) === 'asked',
+    ))
       (groups ? tab.app?.groupActions : (guest ?? screen))?.answerRollCall(code);
     return asked.every((person) => stepOn(person) === 'right');
   });

@@ -30,9 +30,9 @@ export const seedHasScript = (seed: number): boolean =>
   new SeededRandom(seed, 'has a script').chance(333);
 
 /** @param people how many open the room */
-export function scriptSetupOfSeed(seed: number, people: number): ScriptSetup {
+export function scriptSetupOfSeed(seed: number, people: number, keysMax = Infinity): ScriptSetup {
   const random = new SeededRandom(seed, 'script');
-  const keys = random.pick(keyCounts);
+  const keys = random.pick(keyCounts.filter((count) => count <= keysMax));
   return {
     keys,
     comesAfter: random.chance(350) ? random.between(1, people) : null,

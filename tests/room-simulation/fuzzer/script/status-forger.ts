@@ -84,7 +84,10 @@ export class StatusForger {
       forgery === 'other group' ? this.#places.find(({ number }) => number !== own.number) : own;
     if (!place) return null;
     if (place === own)
-      this.#accusers.set(own.number, (this.#accusers.get(own.number) ?? new Set<ScriptKey>()).add(key));
+      this.#accusers.set(
+        own.number,
+        (this.#accusers.get(own.number) ?? new Set<ScriptKey>()).add(key),
+      );
     const member = this.#room.people.find(({ groups }) => groups?.place?.code === place.code);
     const isInside = member?.screen?.session.options.code === place.code;
     const real = isInside && forgery !== 'false roster' ? member.screen?.session.run : null;

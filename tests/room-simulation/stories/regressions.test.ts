@@ -4,11 +4,13 @@ import { slowDisk } from '#protocols/shared/contract/disk-fault.ts';
 import { present } from '../../setup/present.ts';
 import { isFullSize } from '../../setup/suite-size.ts';
 import { testIdentity } from '../../signaling/test-identity.ts';
+import { Script } from '../fuzzer/script/script.ts';
+import { parseScriptSetup } from '../fuzzer/script/script-setup.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
 import { roomsPageHash } from '../world/tab.ts';
 import { requestEpoch, performAction, sendCommand, writeKey } from './helpers/actions.ts';
-import { splitIntoGroups } from './helpers/groups.ts';
+import { expectCommittingGroups, groupWaitMsMax, splitIntoGroups } from './helpers/groups.ts';
 import { SilentSocket } from './helpers/guests.ts';
 import { storeKeysOn, memberNamesOn, sessionOf } from './helpers/screen.ts';
 import { expectRecovery, expectWithin, inLobby, inRoom, plainDevices } from './helpers/story.ts';
@@ -306,6 +308,32 @@ describe('groups', () => {
     }, five));
 
   if (!isFullSize) return;
+
+  test('latecomers get a cluster although the only earlier member reports one that does not exist', () =>
+    inLobby(
+      async (room) => {
+        const script = new Script(room, parseScriptSetup('1 keys, one by one, result'));
+        room.onPoll = () => script.look();
+        void room.facilitatorActions.setHall(true);
+        await room.pass(2_000);
+        script.bringKeys(1);
+        await room.pass(3_000);
+        void room.facilitatorActions.split({ protocol: 'raft', instruction: '' });
+        script.forger.add(script.keys, 1);
+        await room.pass(5_000);
+        expect(script.forger.accusersIn(1)).toBe(1);
+        const late = [room.invite(), room.invite()];
+        await expectWithin(
+          room,
+          groupWaitMsMax,
+          () => late.map(({ view }) => view?.header.seated),
+          [true, true],
+        );
+        await expectCommittingGroups(room, [2]);
+      },
+      { people: plainDevices(1) },
+      108,
+    ));
 
   test('the leader of a group cannot take a seat away, which the wall would not show', () =>
     inLobby(

@@ -135,7 +135,8 @@ function leaderOf(running: readonly GroupReplicaReport[]): number | null {
  *
  * - `never came`: the others are in the group's room, and nobody has seen it there.
  * - `is gone`: it reports no cluster, and the group does not commit, or somebody needs a seat.
- * - `gives no seats`: most of those who were there from the start have none. Each of them gets one try.
+ * - `gives no seats`: most of those who were there from the start have none. Each of them gets one try. If none of them
+ *   reports, two latecomers or more count instead.
  */
 export function firstMemberProblem(
   group: BreakoutGroup,
@@ -149,9 +150,10 @@ export function firstMemberProblem(
   if (!reports.has(first.id) && others.every(({ id }) => !reports.get(id))) return 'never came';
   if (!reports.get(first.id)) return state !== 'commits' || unseated > 0 ? 'is gone' : null;
   const early = others.filter(({ isLate }) => !isLate);
-  const leftOut = early.filter(
+  const witnesses = early.length === 0 && others.length > 1 ? others : early;
+  const leftOut = witnesses.filter(
     ({ id }) => !reports.get(id)?.seats.includes(id) && !reports.get(id)?.isNext,
   );
-  const isMajority = leftOut.length > early.length / 2;
+  const isMajority = leftOut.length > witnesses.length / 2;
   return isMajority && leftOut.some(({ hasFailed }) => !hasFailed) ? 'gives no seats' : null;
 }

@@ -72,7 +72,7 @@ test('the seeds draw every act', () => {
 });
 
 test('the printed plan of a seed plays the same run again, and another seed plays another', async () => {
-  const run = await playFuzzSeed(7, { acts: 6, hasScript: false });
+  const run = await playFuzzSeed(7, { acts: 6, hasScript: false, hasGroups: false });
   const again = await playFuzzPlan(parseFuzzPlan(formatFuzzPlan(run.plan)));
   const other = await playFuzzPlan({ ...run.plan, seed: 8 });
   expect(again.digest).toBe(run.digest);
@@ -143,8 +143,8 @@ if (isFullSize) {
   test('the board stays true beside keys that forge statuses', async () => {
     const { failure, reached } = await playFuzzPlan(
       parseFuzzPlan(
-        '1 raft wifi lobby; Ana, Ben, Cleo, Dan, Eva; hall 0 0 2000, keys enter 0 0 3000, split 0 0 3000, ' +
-          'keys forge statuses 0 0 6000; 3 keys, one by one, open vote',
+        '1 raft wifi lobby; Ana, Ben, Cleo, Dan, Eva; hall 0 0 2000, keys enter 0 0 3000 twice, split 0 2 3000, ' +
+          'keys forge statuses 0 0 6000 twice; 3 keys, one by one, open vote',
       ),
     );
     expect(failure).toBeNull();

@@ -12,7 +12,7 @@ import {
 } from '#signaling/rules/messages.ts';
 import type { GroupAssignment } from '#runtime/groups/messages.ts';
 import type { AudienceVote } from '#runtime/hall/content.ts';
-import type { HallGuestMessage, HallGuestUpdate } from '#runtime/hall/messages.ts';
+import type { HallGuestMessage } from '#runtime/hall/messages.ts';
 import {
   broadcastHeaderOf,
   hallFrameKinds,
@@ -176,7 +176,8 @@ export class ScriptKey {
   #onUpdate(frame: Uint8Array): void {
     const plain = this.#readsUpdates ? this.#channel?.seal.open(frame) : null;
     const update = plain && parseJsonBytes(plain);
-    if (update?.ok) this.assignment = (update.value as HallGuestUpdate).assignment ?? null;
+    if (update?.ok)
+      this.assignment = (update.value as { assignment?: GroupAssignment }).assignment ?? null;
   }
 
   async #onWelcome(host: Uint8Array, frame: Uint8Array): Promise<void> {

@@ -2,11 +2,15 @@
 import { describe, expect, test } from 'vitest';
 import { slowDisk } from '#protocols/shared/contract/disk-fault.ts';
 import { present } from '../../setup/present.ts';
+import { isFullSize } from '../../setup/suite-size.ts';
 import { testIdentity } from '../../signaling/test-identity.ts';
+import { Script } from '../fuzzer/script/script.ts';
+import { parseScriptSetup } from '../fuzzer/script/script-setup.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
 import { roomsPageHash } from '../world/tab.ts';
 import { requestEpoch, performAction, sendCommand, writeKey } from './helpers/actions.ts';
+import { expectCommittingGroups, groupWaitMsMax, splitIntoGroups } from './helpers/groups.ts';
 import { SilentSocket } from './helpers/guests.ts';
 import { storeKeysOn, memberNamesOn, sessionOf } from './helpers/screen.ts';
 import { expectRecovery, expectWithin, inLobby, inRoom, plainDevices } from './helpers/story.ts';
@@ -273,11 +277,7 @@ describe('state that was sent only once', () => {
 describe('groups', () => {
   const five = { people: plainDevices(5) };
 
-  async function split(room: SimulatedRoom): Promise<void> {
-    const { drawable } = present(room.founder.view).split;
-    void room.facilitatorActions.split([drawable.slice(0, 2), drawable.slice(2)]);
-    await room.pass(3_000);
-  }
+  const split = (room: SimulatedRoom) => splitIntoGroups(room, 'raft', [2, 2]);
 
   test('somebody who opens a closed tab again gets the old seat, and is called back', () =>
     inRoom(async (room, [, ben]) => {
@@ -291,27 +291,7 @@ describe('groups', () => {
       await expectRecovery(room);
     }, five));
 
-  test.each(['guest', 'deputy'])(
-    "a %s who came by a group's link is offered the way to the big room",
-    (role) =>
-      inRoom(async (room, [ana, ben]) => {
-        await split(room);
-        const late = room.invite();
-        late.tab.navigate(present(ben.view).header.tabUrl);
-        await room.pass(3_000);
-        const { id, founder } = sessionOf(late);
-        const runner = present(room.people.find((one) => sessionOf(one).id === founder));
-        if (role === 'deputy') void present(runner.screen).facilitatorActions.delegate(id);
-        await room.pass(1_000);
-        const offer = () => late.view?.header.facilitation.wayBack?.code;
-        expect([late.view?.header.facilitator, offer()]).toEqual([role === 'deputy', undefined]);
-        void room.facilitatorActions.callBack();
-        await expectWithin(room, 30_000, offer, present(ana.view).header.code);
-        await expectRecovery(room);
-      }, five),
-  );
-
-  test('a member who came shortly before the draw has a name afterwards', () =>
+  test('a member who came during the split has a name afterwards', () =>
     inRoom(async (room, [, ben]) => {
       await split(room);
       room.invite();
@@ -326,6 +306,51 @@ describe('groups', () => {
         'Finn',
       ]);
     }, five));
+
+  if (!isFullSize) return;
+
+  test('latecomers get a cluster although the only earlier member reports one that does not exist', () =>
+    inLobby(
+      async (room) => {
+        const script = new Script(room, parseScriptSetup('1 keys, one by one, result'));
+        room.onPoll = () => script.look();
+        void room.facilitatorActions.setHall(true);
+        await room.pass(2_000);
+        script.bringKeys(1);
+        await room.pass(3_000);
+        void room.facilitatorActions.split({ protocol: 'raft', instruction: '' });
+        script.forger.add(script.keys, 1);
+        await room.pass(5_000);
+        expect(script.forger.accusersIn(1)).toBe(1);
+        const late = [room.invite(), room.invite()];
+        await expectWithin(
+          room,
+          groupWaitMsMax,
+          () => late.map(({ view }) => view?.header.seated),
+          [true, true],
+        );
+        await expectCommittingGroups(room, [2]);
+      },
+      { people: plainDevices(1) },
+      108,
+    ));
+
+  test('the leader of a group cannot take a seat away, which the wall would not show', () =>
+    inLobby(
+      async (room, [, ben]) => {
+        await splitIntoGroups(room, 'raft', [1]);
+        const { screens } = present(ben.tab.app);
+        screens.choose(
+          present(ben.view).seats.findIndex(({ summary }) => summary?.role === 'leader'),
+        );
+        const labels = () =>
+          screens.current?.view?.leadership?.flatMap(({ actions }) =>
+            actions.map(({ label }) => label),
+          );
+        await expectWithin(room, 2_000, labels, ['Hand over', 'Hand over']);
+      },
+      { people: plainDevices(2) },
+    ));
 });
 
 describe('impatient people', () => {

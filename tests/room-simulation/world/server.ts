@@ -6,6 +6,7 @@ import type { WebSocket } from 'ws';
 import type { UpgradeRequest } from '#signaling/network/socket-scheduler.ts';
 import type { LanAddress } from '#signaling/rules/lan-address.ts';
 import { signalingLimits, signalingSocketPath } from '#signaling/rules/messages.ts';
+import { workCostsInBytes, type SocketMeter } from '#signaling/server/budgets.ts';
 import type { ServerPlatform } from '#signaling/server/platform.ts';
 import { createSignalingServer } from '#signaling/server/server.ts';
 import type { Socket, SocketEvents } from '#runtime/platform/platform.ts';
@@ -23,7 +24,10 @@ const messageTooBig = 1009;
 class ServerSocket extends EventEmitter {
   readonly OPEN = 1;
   readyState = 1;
+  /** `null` unless the server has accepted it. */
+  meter: SocketMeter | null = null;
   readonly #link: SimulatedSocket;
+  readonly #unread: (() => void)[] = [];
 
   constructor(link: SimulatedSocket) {
     super();
@@ -37,14 +41,32 @@ class ServerSocket extends EventEmitter {
   }
 
   receive(data: Buffer, type: 'text' | 'binary'): void {
-    if (data.length > signalingLimits.messageBytesMax) this.close(messageTooBig);
-    else this.emit('message', data, type === 'binary');
+    if (data.length > signalingLimits.messageBytesMax) return this.close(messageTooBig);
+    this.emit('message', data, type === 'binary');
+    this.meter?.charge(data.length + workCostsInBytes[type === 'binary' ? 'frame' : 'text']);
+  }
+
+  /** Calls `read` in order, once the socket's budgets allow it, as the server's `SocketScheduler` does. */
+  enqueue(read: () => void): void {
+    if (this.#unread.push(read) === 1) this.#drain();
+  }
+
+  #drain(): void {
+    while (this.#unread.length > 0) {
+      const waitMs = this.meter?.takeWaitMs() ?? 0;
+      if (waitMs > 0) return this.#link.server.post(waitMs, () => this.#drain());
+      this.#unread.shift()?.();
+    }
   }
 
   /** A browser answers by itself, also while the page is frozen. */
   ping(): void {
     const { connection, page } = this.#link;
-    connection.back.send(() => page.isAlive && this.#link.toServer(() => this.emit('pong')));
+    const onPong = (): void => {
+      this.emit('pong');
+      this.meter?.charge(workCostsInBytes.frame);
+    };
+    connection.back.send(() => page.isAlive && this.#link.toServer(onPong));
   }
 
   close(code = noStatus): void {
@@ -102,7 +124,7 @@ export class SimulatedSocket implements Socket {
   }
 
   toServer(arrive: () => void, bytes = 0): void {
-    this.connection.out.send(() => this.server.enter(arrive), bytes);
+    this.connection.out.send(() => this.server.enter(() => this.far.enqueue(arrive)), bytes);
   }
 
   toTab(arrive: (events: SocketEvents) => void, bytes = 0): void {
@@ -132,6 +154,8 @@ export class SimulatedServer {
   /** What it tells a page on its own machine, best first. */
   addresses: readonly LanAddress[] = [];
   thread: SimulatedThread;
+  /** Those of the running process, for Prometheus. */
+  metrics: () => string = () => '';
   #http = new EventEmitter();
   #sockets: SimulatedSocket[] = [];
 
@@ -181,17 +205,18 @@ export class SimulatedServer {
     const thread = new SimulatedThread(this.#device);
     const { noteError } = this.#device.scheduler;
     this.#http = new EventEmitter();
-    createSignalingServer({
+    const server = createSignalingServer({
       server: this.#http as HttpServer,
       platform: platformOf(thread),
       log: { info: () => undefined, warn: noteError, error: (_, error) => noteError(error) },
     });
+    this.metrics = () => server.metrics();
     return thread;
   }
 }
 
-const socketOf = ({ stream }: UpgradeRequest): WebSocket =>
-  (stream as Duplex & { socket: WebSocket }).socket;
+const socketOf = ({ stream }: UpgradeRequest) =>
+  (stream as Duplex & { socket: WebSocket & Pick<ServerSocket, 'meter'> }).socket;
 
 function platformOf(thread: SimulatedThread): ServerPlatform {
   const random = thread.device.randomFor('server');
@@ -207,6 +232,7 @@ function platformOf(thread: SimulatedThread): ServerPlatform {
       accept(upgrade, opened) {
         const socket = socketOf(upgrade);
         const meter = opened(socket);
+        socket.meter = meter;
         socket.once('close', () => meter.close());
       },
       refuse: (upgrade, tell) => tell(socketOf(upgrade)),

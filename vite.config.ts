@@ -7,7 +7,7 @@ import { embedPlugin } from './src/lib/app/embed/vite-plugin.ts';
 import { expandMediaQueries } from './src/lib/ui/base/kit/styles/media.ts';
 import { raftApiPlugin } from './src/lib/runtime/sandbox/vite-plugin.ts';
 import { buildTarget } from './src/lib/runtime/version/browsers.mjs';
-import { onDemandChunkPlugins } from './src/lib/runtime/version/vite-plugin.ts';
+import { fileListPlugins } from './src/lib/runtime/version/vite-plugin.ts';
 import { signalingPlugin } from './signaling/vite-plugin.ts';
 
 /** SvelteKit warns of a layout that does not render its children. */
@@ -38,7 +38,7 @@ const workerProgram: Rolldown.CodeSplittingGroup = {
   minSize: 20_000,
 };
 
-/** Makes libsodium one file for all workers. `prefetch-workers.ts` finds it by its name. */
+/** Makes libsodium one file for all workers. The list of a member's files finds it by its name. */
 const sodiumChunk: Plugin = {
   name: 'synod-sodium-chunk',
   // Only Node reaches this call. The bundler's helper for it would make the file differ from worker to worker.
@@ -54,7 +54,8 @@ const sodiumChunk: Plugin = {
   },
 };
 
-const onDemand = onDemandChunkPlugins();
+const version = svelteConfig.kit?.version?.name ?? '';
+const fileLists = fileListPlugins(version);
 /** A slow machine is no reason for a warning. */
 const checks = { bundlerTimings: false };
 
@@ -66,7 +67,7 @@ export default defineConfig({
     embedPlugin(),
     chunkSplittingPlugin(),
     raftApiPlugin(),
-    onDemand.page,
+    fileLists.page,
   ],
   // simple-peer's main entry expects Node's globals; its own browser bundle does not.
   resolve: {
@@ -89,7 +90,7 @@ export default defineConfig({
   },
   worker: {
     format: 'es',
-    plugins: () => [onDemand.worker, sodiumChunk],
+    plugins: () => [fileLists.worker, sodiumChunk],
     rolldownOptions: {
       // Workers share modules, and one worker needs at once what another loads on demand.
       checks: { ...checks, ineffectiveDynamicImport: false },
@@ -97,7 +98,7 @@ export default defineConfig({
     },
   },
   define: {
-    __VERSION__: JSON.stringify(svelteConfig.kit?.version?.name),
+    __VERSION__: JSON.stringify(version),
     __CODE_VERSION__: JSON.stringify(computeCodeVersion()),
   },
   build: {

@@ -115,7 +115,8 @@ export class SimulatedRoom {
   /** Somebody new opens the room's link: to take part, or as a screen that only watches. */
   invite(traits: Partial<DeviceTraits> = {}, route: 'r' | 'watch' = 'r'): Person {
     const isFree = (name: string) => this.people.every((person) => person.name !== name);
-    const name = personNames.slice(this.people.length).find(isFree) as string;
+    const name =
+      personNames.slice(this.people.length).find(isFree) ?? `Guest ${this.people.length}`;
     const { lecturer, guest } = this.world.venue;
     const usual = this.people.length === 0 ? lecturer : guest;
     const browser = this.world.addBrowser(name, { ...usual, ...traits });

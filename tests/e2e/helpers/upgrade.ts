@@ -9,6 +9,7 @@ import type { Page } from '@playwright/test';
 import { listFilesUnder } from '#cli/setup/files.mjs';
 import { createSiteHandler } from '#signaling/network/site.ts';
 import { createSignalingServer } from '#signaling/server/server.ts';
+import { memberFilesPathOf } from '#runtime/version/member-files.ts';
 import { freePort } from '../../setup/server-process.ts';
 import { expect } from './expect.ts';
 
@@ -38,6 +39,7 @@ function writeNextBuild(folder: string): void {
   const renamed = (text: string): string =>
     text
       .replaceAll(nameEnd, (end) => (ends.has(end) ? end.replace('.', '-next.') : end))
+      .replaceAll(memberFilesPathOf(version), memberFilesPathOf(nextVersion))
       .replaceAll(version, nextVersion);
   for (const file of files) {
     const before = readFileSync(file, 'utf8');

@@ -2,13 +2,16 @@
  * The pages of the hall. They need a lecturer's tab beside them, and only a real tab shows that a guest makes no link and
  * no worker. The rules are in room-simulation/stories/hall.test.ts.
  */
+import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import { memberFilesPathOf, type MemberFiles } from '#runtime/version/member-files.ts';
 import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { enterHall, startHall } from '../helpers/hall.ts';
 import { answerTextOf } from '../../features/workshop/lessons/lesson-text.ts';
 import { expectEpoch, buttonNamed, press } from '../helpers/room.ts';
+import { builtVersion } from '../helpers/upgrade.ts';
 import { projectorViewport } from '../helpers/wall.ts';
 import { pressInSlideMenu, pressNext } from '../helpers/slide-foot.ts';
 
@@ -40,9 +43,26 @@ const costOf = (page: Page) =>
     made: Object.keys(sessionStorage)
       .filter((key) => key.startsWith('made '))
       .sort(),
-    hasMemberCode: globalThis.synod.memberCode !== null,
+    runsMemberCode: globalThis.synod.memberCode !== null,
   }));
-const nothing = { made: [], hasMemberCode: false };
+const nothing = { made: [], runsMemberCode: false };
+
+/** The files of the build that `page` has asked for. */
+const filesOf = (page: Page): Promise<string[]> =>
+  page.evaluate(() =>
+    performance
+      .getEntriesByType('resource')
+      .flatMap(({ name }) => /_app\/immutable\/.*/.exec(name)?.[0] ?? []),
+  );
+
+/** Waits until a guest has fetched the code of members. Resolves to a check that it has needed no other file since. */
+async function expectPrefetch(guest: Page): Promise<() => Promise<void>> {
+  const list = readFileSync(`build/${memberFilesPathOf(builtVersion())}`, 'utf8');
+  const { page, workers } = JSON.parse(list) as MemberFiles;
+  await expect.poll(() => filesOf(guest)).toEqual(expect.arrayContaining([...page, ...workers]));
+  const fetched = new Set(await filesOf(guest));
+  return async () => expect(new Set(await filesOf(guest))).toEqual(fetched);
+}
 
 async function writeAndRaiseHand(guest: Page): Promise<void> {
   await guest.getByLabel('Key').fill('lunch');
@@ -63,18 +83,20 @@ test(
     await enterHall(ben, link, 'Ben');
     await expect(ben.getByRole('heading', { name: 'Ben, you are in.' })).toBeVisible();
     await expect(wall.getByRole('list', { name: /^Who has come/ })).toHaveText('Ben');
-    expect(await costOf(ben)).toEqual(nothing);
     await expectAccessible(ben);
     const screen = await wall.context().newPage();
     await screen.goto(link.replace('/r/', '/watch/'));
     await expect(screen.getByRole('heading', { name: '1 person has come' })).toBeVisible();
     await expect(screen.getByRole('button')).toHaveCount(0);
+    const expectNoOtherFile = await expectPrefetch(ben);
+    expect(await costOf(ben)).toEqual(nothing);
 
     await wall.evaluate(() => globalThis.synod.screen?.facilitatorActions.addBots(3));
     await wall.evaluate(() => globalThis.synod.screen?.facilitatorActions.start());
     await expectEpoch(ben, 1);
     const made = async () => (await costOf(ben)).made;
     await expect.poll(made).toEqual(['made RTCPeerConnection', 'made Worker']);
+    await expectNoOtherFile();
     await openPeople(wall);
     await tap(wall, 'To the hall: Ben');
     await expect(ben.getByText('What the cluster has agreed on')).toBeVisible();

@@ -35,7 +35,7 @@ test.each([
   }
   await scheduler.run(100_000);
   const bytes = 12 * 1_300_000;
-  expect(world.accessPoint.air.bytes).toBe(bytes);
+  expect(world.accessPointAt(0).air.bytes).toBe(bytes);
   expect(arrivals.map((ms) => (ms / (bytes / kBps)).toFixed(1))).toEqual(Array(12).fill('1.0'));
 });
 
@@ -45,7 +45,7 @@ test('devices on a cable, and the tabs of one phone, do not use the air', async 
   send(new SimulatedConnection(phone, phone), 1e6);
   send(new SimulatedConnection(device(classroom.lecturer), world.server.thread.device), 1e6);
   await scheduler.run(100);
-  expect([arrivals.length, world.accessPoint.air.bytes]).toEqual([2, 0]);
+  expect([arrivals.length, world.accessPointAt(0).air.bytes]).toEqual([2, 0]);
 });
 
 test('a lost packet is sent again after 400 ms, doubling', async () => {

@@ -1,6 +1,7 @@
 /** What the tabs of one browser share: IndexedDB, notes, Web Locks and broadcast channels. */
 import * as fakeIndexedDb from 'fake-indexeddb';
 import type { WebLocks, KeyValueStorage, TabChannel } from '#runtime/platform/platform.ts';
+import type { SimulatedCodeCache } from './code-cache.ts';
 import type { SimulatedDevice } from './device.ts';
 import type { SimulatedThread } from './thread.ts';
 
@@ -56,6 +57,7 @@ function abortUncommitted(db: IDBDatabase): void {
 
 export class SimulatedBrowser {
   readonly device: SimulatedDevice;
+  readonly code: SimulatedCodeCache;
   readonly notes = new Map<string, string>();
   #factory = new fakeIndexedDb.IDBFactory();
   /** The open connections to its databases, with their threads. */
@@ -64,8 +66,9 @@ export class SimulatedBrowser {
   #locks: LockRequest[] = [];
   readonly #channels = new Set<OpenChannel>();
 
-  constructor(device: SimulatedDevice) {
+  constructor(device: SimulatedDevice, code: SimulatedCodeCache) {
     this.device = device;
+    this.code = code;
   }
 
   /** IndexedDB for `thread`. Its connections close when it ends. */

@@ -40,6 +40,8 @@ export interface DeviceTraits {
   readonly runsServer: boolean;
   /** Its rates on the Wi-Fi, in kB/s. `null`: it is on a cable. */
   readonly link: { readonly upKBps: number; readonly downKBps: number } | null;
+  /** The number of its access point. A cable without a limit joins them. */
+  readonly accessPoint: number;
   /** `null`: its threads are never busy. */
   readonly processor: ProcessorCosts | null;
 }
@@ -52,6 +54,7 @@ export const defaultDeviceTraits: DeviceTraits = {
   isSecure: true,
   runsServer: false,
   link: null,
+  accessPoint: 0,
   processor: null,
 };
 
@@ -98,13 +101,17 @@ export class SimulatedDevice {
 
   constructor(
     name: string,
-    world: { scheduler: VirtualScheduler; seed: number; accessPoint: AccessPoint },
+    world: {
+      scheduler: VirtualScheduler;
+      seed: number;
+      accessPointAt(number: number): AccessPoint;
+    },
     traits: DeviceTraits,
   ) {
     this.name = name;
     this.scheduler = world.scheduler;
     this.traits = traits;
-    this.accessPoint = world.accessPoint;
+    this.accessPoint = world.accessPointAt(traits.accessPoint);
     this.uplink = traits.link && new Bottleneck(world.scheduler, traits.link.upKBps);
     this.downlink = traits.link && new Bottleneck(world.scheduler, traits.link.downKBps);
     this.#seed = world.seed;

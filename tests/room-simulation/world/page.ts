@@ -48,6 +48,7 @@ export class SimulatedPage {
         return socket;
       },
       fetch: () => this.#fetchAddresses(),
+      prefetchMemberCode: (signal) => browser.code.prefetch(signal),
       href: () => tab.href,
       isReloaded: () => isReloaded,
       reload: () => thread.post(0, () => tab.reload()),
@@ -58,7 +59,8 @@ export class SimulatedPage {
         return () => this.#listeners.delete(listener);
       },
       persistStorage: () => Promise.resolve(false),
-      startWorker: (program) => startWorker(thread, program, (own) => this.#platformOf(own)),
+      startWorker: (program) =>
+        startWorker(thread, program, browser.code, (own) => this.#platformOf(own)),
       createPorts: () =>
         SimulatedPort.pair(thread, thread) as unknown as [MessagePort, MessagePort],
       webRtc: this.#webRtc(),
@@ -89,7 +91,12 @@ export class SimulatedPage {
       load: (importing) =>
         new Promise((resolve, reject) => {
           const load = (): void => scheduler.waitFor(importing().then(resolve, reject));
-          thread.post(random.between(5, 200), load);
+          const { code } = this.#browser;
+          code.load('page', () => {
+            thread.post(random.between(5, 200), load);
+            // The page of a room asks for these as soon as it is drawn.
+            code.load('workers');
+          });
         }),
       warn: (text) => scheduler.noteError(`${name} warns: ${text}`),
       reportError: scheduler.noteError,

@@ -5,7 +5,7 @@ import type { SimulatedDevice } from './device.ts';
 import type { VirtualScheduler } from './scheduler.ts';
 
 export interface WifiConfig {
-  /** What the access point carries for all devices together, in kB/s. A packet between two phones counts once. */
+  /** What the access point carries for all devices together, in kB/s. A packet between two of its phones counts once. */
   readonly airKBps: number;
   /** From device to device, without the time in queues. Each packet draws its delay from this range. */
   readonly delayMsMin: number;
@@ -66,6 +66,8 @@ interface Packet {
 
 /** One direction of a connection of which at least one end is on the Wi-Fi. */
 export class WifiPipe implements Pipe {
+  /** All that it has sent, with headers and retransmissions. */
+  bytes = 0;
   readonly #connection: SimulatedConnection;
   readonly #scheduler: VirtualScheduler;
   readonly #wifi: WifiConfig;
@@ -85,7 +87,8 @@ export class WifiPipe implements Pipe {
     this.#connection = connection;
     this.#scheduler = from.scheduler;
     this.#wifi = from.accessPoint;
-    this.#path = [from.uplink, from.accessPoint.air, to.downlink].filter((hop) => hop !== null);
+    const airs = new Set([from, to].map(({ uplink, accessPoint }) => uplink && accessPoint.air));
+    this.#path = [from.uplink, ...airs, to.downlink].filter((hop) => hop !== null);
     this.#random = random;
   }
 
@@ -115,6 +118,7 @@ export class WifiPipe implements Pipe {
     if (!this.#connection.isPassable) return this.#backOff(0);
     for (const packet of this.#unsent.splice(0, queuedPacketsMax - this.#queued)) {
       this.#queued++;
+      this.bytes += packet.bytes;
       packet.onSent?.();
       this.#forward(packet, 0);
     }

@@ -11,6 +11,7 @@ import {
   type EpochConfig,
   type ToClientWorker,
 } from '#runtime/tab/worker-messages.ts';
+import type { SimulatedCodeCache } from './code-cache.ts';
 import type { AnsweredGet } from './device.ts';
 import { SimulatedThread } from './thread.ts';
 
@@ -136,19 +137,22 @@ const programs: Readonly<Record<WorkerKind, Program>> = {
 export function startWorker(
   page: SimulatedThread,
   program: WorkerKind,
+  code: SimulatedCodeCache,
   platformOf: (thread: SimulatedThread) => Platform,
 ): WorkerHandle {
   const thread = new SimulatedThread(page.device, page);
   const [outer, inner] = SimulatedPort.pair(page, thread);
   const loadMs = page.device.randomFor(`${program} worker`).between(10, 150);
-  thread.post(loadMs, () => {
+  const run = (): void => {
     const receive = programs[program](
       platformOf(thread),
       (message, transfer) => inner.postMessage(message, transfer),
       thread,
     );
     inner.onmessage = ({ data }) => receive(data);
-  });
+  };
+  // The clock's program fits one packet, and does not wait for the others.
+  code.load(program === 'clock' ? 'page' : 'workers', () => thread.post(loadMs, run));
   if (!page.isAlive) thread.end();
   const terminate = (): void => {
     thread.end();

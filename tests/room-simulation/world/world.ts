@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto';
 import type { InspectedReplica } from '#runtime/tab/replica/replica-process.ts';
 import { SimulatedBrowser } from './browser.ts';
+import { SimulatedCodeCache } from './code-cache.ts';
 import { SimulatedDevice, defaultDeviceTraits, type DeviceTraits } from './device.ts';
 import { SimulatedKeys } from './keys.ts';
 import { VirtualScheduler } from './scheduler.ts';
@@ -13,7 +14,6 @@ import { Bottleneck, type AccessPoint } from './wifi.ts';
 export class SimulatedWorld {
   readonly seed: number;
   readonly venue: Venue;
-  readonly accessPoint: AccessPoint;
   readonly scheduler = new VirtualScheduler();
   readonly keys = new SimulatedKeys();
   readonly server: SimulatedServer;
@@ -21,23 +21,32 @@ export class SimulatedWorld {
   readonly attempts: SimulatedPeerConnection[] = [];
   /** Those with a browser. */
   readonly devices: SimulatedDevice[] = [];
+  readonly #accessPoints: AccessPoint[] = [];
   readonly #trace = createHash('sha1');
 
   constructor(seed: number, venue: Venue = venues.ideal) {
     this.seed = seed;
     this.venue = venue;
-    this.accessPoint = { ...venue.wifi, air: new Bottleneck(this.scheduler, venue.wifi.airKBps) };
     this.server = new SimulatedServer(
       this,
       new SimulatedDevice('server', this, defaultDeviceTraits),
     );
   }
 
+  accessPointAt(number: number): AccessPoint {
+    const { wifi } = this.venue;
+    return (this.#accessPoints[number] ??= {
+      ...wifi,
+      air: new Bottleneck(this.scheduler, wifi.airKBps),
+    });
+  }
+
   /** A browser on a new device. `name` must be new too. */
   addBrowser(name: string, traits: Partial<DeviceTraits> = {}): SimulatedBrowser {
     const device = new SimulatedDevice(name, this, { ...defaultDeviceTraits, ...traits });
     this.devices.push(device);
-    return new SimulatedBrowser(device);
+    const code = new SimulatedCodeCache(device, this.server.thread.device, this.venue.code);
+    return new SimulatedBrowser(device, code);
   }
 
   /** The true state of every replica that runs now. */

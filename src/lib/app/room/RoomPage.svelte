@@ -29,7 +29,7 @@
   import RemoteScreen from '#features/workshop/ui/remote/RemoteScreen.svelte';
   import RoomSlide from './RoomSlide.svelte';
   import SlideFoot from './SlideFoot.svelte';
-  import { prefetchWorkers } from '#runtime/tab/prefetch-workers.ts';
+  import { prefetchWorkers } from '#runtime/version/prefetch.ts';
   import { setTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import TabTitle from './TabTitle.svelte';
   import RunningRoom from './RunningRoom.svelte';

@@ -5,6 +5,7 @@ import {
   openBroadcastChannel,
   tabStorage,
 } from '#runtime/tab/storage/site-data.ts';
+import { prefetchMemberCode } from '#runtime/version/prefetch.ts';
 import { browserThreadPlatform } from './browser-thread.ts';
 import type { PagePlatform, Socket, SocketEvents } from './platform.ts';
 
@@ -26,6 +27,7 @@ export const browserPagePlatform: PagePlatform = {
   openChannel: openBroadcastChannel,
   openSocket,
   fetch: (url) => fetch(url),
+  prefetchMemberCode,
   href: () => location.href,
   isReloaded() {
     const [load] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];

@@ -71,6 +71,8 @@ export interface PagePlatform extends Platform {
   /** Opens a WebSocket. Never calls back before it returns. */
   openSocket(url: string, events: SocketEvents): Socket;
   fetch(url: URL): Promise<Pick<Response, 'status' | 'json'>>;
+  /** Puts the code of members into the browser's cache, and runs none of it. Rejects after a failure or an abort. */
+  prefetchMemberCode(signal: AbortSignal): Promise<void>;
   /** The address of the page. */
   href(): string;
   /** Whether this page came by a reload of its tab. */

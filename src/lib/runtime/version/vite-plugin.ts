@@ -2,9 +2,12 @@
  * Lists the files of the build that only somebody who writes or runs code needs: the editor, TypeScript, the judge and
  * the sandbox. The browser's copy gets them only when they are used, so it downloads 2.5 MB instead of 4.8 MB (gzip).
  * The same holds for libsodium: of the browsers that can make a copy, only older ones need it.
+ *
+ * It also lists the files that a member needs, which tabs download ahead of their use.
  */
 import { posix } from 'node:path';
 import type { Plugin, Rolldown } from 'vite';
+import { memberFilesPathOf, type MemberFiles } from './member-files.ts';
 
 /** A lazy import of one of these modules is an on-demand entry. What the rest imports statically stays in the copy. */
 const onDemand =
@@ -20,14 +23,44 @@ function isOnDemandEntry({ facadeModuleId, moduleIds }: Rolldown.OutputChunk): b
 const outlineOf = (chunk: Rolldown.OutputChunk) => ({
   isEntry: chunk.isEntry,
   isOnDemandEntry: isOnDemandEntry(chunk),
+  modules: [...chunk.moduleIds, chunk.facadeModuleId ?? ''],
   code: chunk.code,
   staticImports: [...chunk.imports, ...(chunk.viteMetadata?.importedCss ?? [])],
   lazyImports: [...chunk.dynamicImports],
 });
 type Chunk = ReturnType<typeof outlineOf>;
 
+const hallModules = [/\/pages\/EnterRoom\.svelte$/, /\/shell\/app\.svelte\.ts$/];
+/** A running room loads the pictures of its protocol at once. These are the usual protocols; Raft has no picture. */
+const memberModules = [
+  /\/room\/member-bundle\.ts$/,
+  /\/protocols\/pbft\/(SlotMatrix\.svelte|wall\.ts)$/,
+  /\/protocols\/hotstuff\/(ChainedTree\.svelte|wall\.ts)$/,
+];
+const workerModules = [/\/clock\.worker\.ts$/, /\/client\.worker\.ts$/, /\/replica\.worker\.ts$/];
+
+function memberFilesOf(chunks: ReadonlyMap<string, Chunk>): MemberFiles {
+  function chunksWith(module: RegExp): string[] {
+    const found = [...chunks].filter(([, { modules }]) => modules.some((id) => module.test(id)));
+    if (found.length === 0) throw new Error(`The build has no module ${module}.`);
+    return found.map(([path]) => path);
+  }
+  function filesFor(modules: readonly RegExp[]): string[] {
+    const paths = new Set(modules.flatMap(chunksWith));
+    for (const path of paths)
+      for (const other of chunks.get(path)?.staticImports ?? []) paths.add(other);
+    return [...paths];
+  }
+  const inHall = filesFor(hallModules);
+  return {
+    page: filesFor(memberModules).filter((path) => !inHall.includes(path)),
+    workers: filesFor(workerModules),
+    sodium: [...chunks.keys()].filter((path) => path.includes('/libsodium-')),
+  };
+}
+
 /** @returns a plugin for the page's build, and one for the builds of its workers */
-export function onDemandChunkPlugins(): { page: Plugin; worker: Plugin } {
+export function fileListPlugins(version: string): { page: Plugin; worker: Plugin } {
   /** The chunks of the page and of all workers, by their paths. */
   const chunks = new Map<string, Chunk>();
 
@@ -45,7 +78,7 @@ export function onDemandChunkPlugins(): { page: Plugin; worker: Plugin } {
   }
 
   const page: Plugin = {
-    name: 'synod-on-demand',
+    name: 'synod-file-lists',
     apply: 'build',
     applyToEnvironment: ({ name }) => name === 'client',
     generateBundle: {
@@ -68,11 +101,16 @@ export function onDemandChunkPlugins(): { page: Plugin; worker: Plugin } {
         }
         const source = JSON.stringify(paths.filter((path) => !needed.has(path)));
         this.emitFile({ type: 'asset', fileName: '_app/on-demand.json', source });
+        this.emitFile({
+          type: 'asset',
+          fileName: memberFilesPathOf(version),
+          source: JSON.stringify(memberFilesOf(chunks)),
+        });
       },
     },
   };
   const worker: Plugin = {
-    name: 'synod-on-demand-workers',
+    name: 'synod-file-lists-workers',
     generateBundle: { order: 'post', handler: (_options, bundle) => collect(bundle) },
   };
   return { page, worker };

@@ -2,6 +2,7 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { admissionOf } from '#signaling/rules/signed-policy.ts';
+import { scheduleCodePrefetch } from '#runtime/hall/code-prefetch.ts';
 import type { HallContent, HallContentSchemas } from '#runtime/hall/content.ts';
 import { HallGuest } from '#runtime/hall/guest.ts';
 import { linksSurviveSleepMs } from '#runtime/tab/lifecycle.ts';
@@ -45,6 +46,8 @@ export class HallEntry<View extends HallContent> {
   readonly #signaling: SignalingClient;
   readonly #guest: HallGuest<View>;
   readonly #stopPolling: () => void;
+  /** `null` for a screen that only watches. */
+  readonly #stopPrefetch: (() => void) | null;
   /** By the wall clock, which goes on while the device sleeps. */
   #seenAt: number;
   #isShown = false;
@@ -76,6 +79,7 @@ export class HallEntry<View extends HallContent> {
       store: seat,
       isWatching: !wantsSeat,
     });
+    this.#stopPrefetch = wantsSeat ? scheduleCodePrefetch(platform, this.#guest) : null;
     connection.on((event) => this.#onSignaling(event));
   }
 
@@ -119,6 +123,7 @@ export class HallEntry<View extends HallContent> {
   disconnect(): void {
     this.#isClosed = true;
     this.#stopPolling();
+    this.#stopPrefetch?.();
     this.#guest.close();
     this.#signaling.close();
   }

@@ -1,0 +1,89 @@
+/** Guests of a hall download the code of members in the background. */
+import { expect, test } from 'vitest';
+import type { Agenda } from '#features/workshop/lessons/agenda.ts';
+import { isFullSize } from '../../setup/suite-size.ts';
+import type { Person } from '../person.ts';
+import { SimulatedRoom } from '../simulated-room.ts';
+import { venues } from '../world/venue.ts';
+import { splitIntoGroups } from './helpers/groups.ts';
+import { becomeWall, pressNext, startLesson } from './helpers/lessons.ts';
+import { guestOf, viewOf } from './helpers/screen.ts';
+import { screenWaitMsMax, waitFor } from './helpers/story.ts';
+
+/** A phone needs several seconds for it. */
+const code = { page: Array.from({ length: 20 }, () => 30_000), workers: [30_000] };
+const agenda: Agenda = {
+  version: 1,
+  title: 'Quiz',
+  items: [{ type: 'question', text: 'Of five?', answers: ['Two', 'Three'], right: 1, why: '' }],
+};
+
+const hasCode = ({ browser }: Person): boolean => browser.code.isComplete;
+const hasBegun = ({ device }: Person): boolean => (device.downlink?.bytes ?? 0) > 30_000;
+
+function inHall(story: (room: SimulatedRoom) => Promise<void>): Promise<void> {
+  const open = async (room: SimulatedRoom): Promise<void> => {
+    await room.open({ people: [{}], bots: 0 });
+    void room.facilitatorActions.setHall(true);
+    await becomeWall(room);
+    await story(room);
+  };
+  return SimulatedRoom.play(1, open, { ...venues.classroom, code });
+}
+
+/** Only the invitation on the wall says that the room has a hall. */
+function scan(room: SimulatedRoom, route: 'r' | 'watch' = 'r'): Person {
+  const person = room.invite();
+  const { hash } = new URL(viewOf(room.founder).header.inviteUrl);
+  person.tab.address = hash.replace('/r/', `/${route}/`);
+  return person;
+}
+
+const ask = (room: SimulatedRoom) => startLesson(room, room.founder, { agenda, index: 0 });
+
+async function voteAndGoOn(room: SimulatedRoom, voters: readonly Person[]): Promise<void> {
+  for (const guest of voters.map(guestOf)) {
+    const { turn } = await waitFor(room, screenWaitMsMax, () => guest.state.view.lesson?.question);
+    guest.vote({ turn, answer: 1 });
+    await waitFor(room, 3_000, () => guest.state.own.vote);
+  }
+  await pressNext(room, room.founder, 'Go on');
+}
+
+test('a question interrupts the download, the code does not run, and a screen fetches none', () =>
+  inHall(async (room) => {
+    const ben = scan(room);
+    const screen = scan(room, 'watch');
+    await waitFor(room, screenWaitMsMax, () => hasBegun(ben));
+    await ask(room);
+    await room.pass(15_000);
+    expect(hasCode(ben)).toBe(false);
+    await voteAndGoOn(room, [ben]);
+    await waitFor(room, screenWaitMsMax, () => hasCode(ben));
+    expect([ben.tab.app?.memberCode, hasBegun(screen)]).toEqual([null, false]);
+  }));
+
+if (isFullSize) {
+  test('the downloads of a hall are spread, also after a long question', () =>
+    inHall(async (room) => {
+      await ask(room);
+      const guests = Array.from({ length: 20 }, () => scan(room));
+      await room.pass(40_000);
+      expect(guests.filter(hasBegun)).toHaveLength(0);
+      await voteAndGoOn(room, guests);
+      await room.pass(15_000);
+      expect(guests.filter(hasBegun).length).toBeLessThan(12);
+      await waitFor(room, 35_000, () => guests.every(hasCode));
+    }));
+
+  test('a failed download shows nothing, is tried again, and does not keep a phone from its group', () =>
+    inHall(async (room) => {
+      const [ben, cleo] = [scan(room), scan(room)];
+      for (const { browser } of [ben, cleo]) browser.code.refusesPrefetch = true;
+      await room.pass(15_000);
+      expect([hasCode(ben), ben.place?.at, ben.tab.app?.problem]).toEqual([false, 'hall', '']);
+      ben.browser.code.refusesPrefetch = false;
+      await waitFor(room, 30_000, () => hasCode(ben));
+      await splitIntoGroups(room, 'raft', [1, 1]);
+    }));
+}

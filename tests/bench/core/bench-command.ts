@@ -13,7 +13,7 @@ const list = benchmarkNames.map((name) => `  ${name.padEnd(14)}${benchmarks[name
 const commandsHelp = 'commands per measurement';
 const filesHelp = "students' files of each kind for the judge (default: all)";
 const situationsHelp =
-  'venue: some of burst, long-values, no-wasm, relay, crash, stall, writing, latecomer, catch-up';
+  'venue: some of burst, long-values, no-wasm, relay, crash, stall, writing, latecomer, catch-up; groups: some of code, no-code, half-code, no-hall';
 
 export const benchCommand = () =>
   defineSubcommand('bench', {
@@ -28,7 +28,8 @@ export const benchCommand = () =>
     .addOption(integerOption('--commands <count>', commandsHelp, [1, 1e9]).default(40_000))
     .addOption(integerOption('--files <count>', filesHelp, [1, 1_000]))
     .addOption(integersOption('--seats <counts>', 'venue: sizes of rooms (default: 7,25)', [5, 31]))
-    .addOption(seedsOption('venue: one room for each seed (default: 1..3)'))
+    .addOption(integersOption('--people <counts>', 'groups: phones (default: 20,200)', [2, 448]))
+    .addOption(seedsOption('one room for each seed (default: 1..3 for venue, 1 for groups)'))
     .addOption(listOption('--situations <names>', situationsHelp))
     .option('--json', 'one JSON object at the end instead of the tables')
     .action(async (names, options) => {

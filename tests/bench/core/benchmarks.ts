@@ -37,6 +37,10 @@ export const protocolBenchmarks = {
     summary: 'whole rooms of cheap phones on one Wi-Fi, in simulated time',
     load: async () => (await import('../venue/venue.ts')).measureVenue,
   },
+  groups: {
+    summary: 'a hall of such phones splits into groups and returns, in simulated time',
+    load: async () => (await import('../groups/groups.ts')).measureGroups,
+  },
 } satisfies Record<string, Benchmark>;
 
 export const benchmarks = {

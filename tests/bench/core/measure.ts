@@ -7,9 +7,10 @@ export interface BenchOptions {
   readonly commands: number;
   /** The judge gets only so many students' files of each kind; by default, all. */
   readonly files?: number;
-  /** For `venue`; it has its own defaults. */
+  /** For `venue` and `groups`; they have their own defaults. */
   readonly protocol?: readonly ProtocolName[] | undefined;
   readonly seats?: readonly number[];
+  readonly people?: readonly number[];
   readonly seeds?: SeedRange;
   readonly situations?: readonly string[];
   /** Whether the protocol with this name in the registry is to be measured. */

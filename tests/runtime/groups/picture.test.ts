@@ -102,6 +102,13 @@ describe('[T4] the picture of a group', () => {
     expect(picture().seats[3]?.liar).toBeNull();
   });
 
+  test('convicts nobody by two keys that are faster than the others', () => {
+    const { say, picture } = committing(5);
+    for (const n of [0, 1, 2]) say(n, null);
+    for (const n of [3, 4]) say(n, { convicted: [0] });
+    expect(picture().seats[0]?.liar).toBeNull();
+  });
+
   test('is not taken over by more keys that came later', () => {
     const { say, picture, problem } = committing(3, 4);
     const before = picture();

@@ -91,11 +91,15 @@ export function groupPictureOf(group: BreakoutGroup, context: GroupPictureContex
     id ? seated.get(id)?.replicas.find((one) => one.seat === seat) : undefined,
   );
   const witnessesMin = Math.min(2, new Set(owners).size);
+  // Also those who still load the code: faster keys must not be a majority meanwhile.
+  const heard = members.filter(
+    ({ id, isLate }) => seated.has(id) || (!isLate && context.statusOf(id)),
+  ).length;
   const seats = cluster.seats.map((id, seat): GroupSeatPicture => {
     const witnesses = [...seated.values()].filter(({ convicted }) =>
       convicted.includes(seat),
     ).length;
-    const isConvicted = witnesses >= witnessesMin && witnesses > seated.size / 2;
+    const isConvicted = witnesses >= witnessesMin && witnesses > heard / 2;
     return {
       name: id && nameOf(id),
       condition: replicas[seat]?.condition ?? unreportedCondition(owners[seat]),

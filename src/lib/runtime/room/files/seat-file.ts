@@ -58,8 +58,10 @@ const recordSchema = v.strictObject({
 });
 type FileRecord = v.InferOutput<typeof recordSchema>;
 
+const recordKey = (code: string): string => `file/${code}`;
+
 export interface SeatFileOptions {
-  readonly seat: Pick<Seat, 'get' | 'put'>;
+  readonly seat: Pick<Seat, 'get' | 'put' | 'room'>;
   readonly code: string;
   /** Reads the draft of this browser, and rejects if the code for that does not load. Absent for a bot. */
   readonly draft?: () => Promise<StudentDraft | null>;
@@ -75,11 +77,14 @@ export class SeatFile {
     this.#options = options;
   }
 
-  /** Reads what the seat has stored. */
+  /** Reads what the seat has stored. A group begins with the file of the big room. */
   async load(): Promise<void> {
-    const stored = await this.#options.seat.get(this.#key);
-    const record = v.safeParse(recordSchema, stored.ok ? stored.value : undefined);
-    if (record.success) this.#record = record.output;
+    const { seat, code } = this.#options;
+    for (const room of new Set([seat.room, code])) {
+      const stored = await seat.get(recordKey(room));
+      const record = v.safeParse(recordSchema, stored.ok ? stored.value : undefined);
+      if (record.success) this.#record = record.output;
+    }
   }
 
   async readDraft(): Promise<void> {
@@ -126,10 +131,6 @@ export class SeatFile {
   /** A disk that cannot store it halts the replica, which then says why. */
   #save(record: FileRecord): void {
     this.#record = record;
-    void this.#options.seat.put(this.#key, record);
-  }
-
-  get #key(): string {
-    return `file/${this.#options.code}`;
+    void this.#options.seat.put(recordKey(this.#options.code), record);
   }
 }

@@ -232,8 +232,7 @@ function openingOf(random: SeededRandom, { opening = [] }: Theme): readonly Fuzz
   ];
 }
 
-export const seedHasGroups = (seed: number): boolean =>
-  new SeededRandom(seed, 'has groups').chance(200);
+const seedHasGroups = (seed: number): boolean => new SeededRandom(seed, 'has groups').chance(200);
 
 /** Once a room with groups has split, these count as acts of its theme. */
 const actsBesideGroups: readonly FuzzActionName[] = [

@@ -78,7 +78,8 @@ if (isFullSize) {
 
   test('a failed download shows nothing, is tried again, and does not keep a phone from its group', () =>
     inHall(async (room) => {
-      const [ben, cleo] = [scan(room), scan(room)];
+      const ben = scan(room);
+      const cleo = scan(room);
       for (const { browser } of [ben, cleo]) browser.code.refusesPrefetch = true;
       await room.pass(15_000);
       expect([hasCode(ben), ben.place?.at, ben.tab.app?.problem]).toEqual([false, 'hall', '']);

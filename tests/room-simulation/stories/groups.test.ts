@@ -146,6 +146,16 @@ describe.each(bySuiteSize({ quick: ['hall'], full: ['hall', 'links'] }))('over t
       await expectOnScreens(room, room.people, isBack, true);
     }));
 
+  test('bots replace people who have left with the quorum, but nobody who has cut the links', () =>
+    inGroups(async (room, [, ...leavers], [, ...cutters]) => {
+      for (const { tab } of leavers) tab.close();
+      for (const person of cutters) performAction(person, { type: 'cutAll' });
+      await room.pass(45_000);
+      expect(statesOn(room.founder)).toEqual(['no quorum', 'no quorum']);
+      await room.pass(45_000);
+      expect(statesOn(room.founder)).toEqual(['commits', 'no quorum']);
+    }));
+
   test('a screen that only watches gets the board, and no place', () =>
     inGroups(async (room) => {
       const screen = room.invite({}, 'watch');

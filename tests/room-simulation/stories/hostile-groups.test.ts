@@ -86,6 +86,31 @@ if (isFullSize) {
       expect(sessionOf(second).relays.messenger.linked()).toEqual([sessionOf(first).id]);
     }));
 
+  test('a person whom the first member calls a bot keeps the name on the wall', () =>
+    inGroup(async (room, first, second) => {
+      const { configStore, run, options } = sessionOf(first);
+      const { genesis } = present(run);
+      const roster = genesis.roster.map((seat, i) => ({ ...seat, name: `Bot ${i}` }));
+      void signGenesis({ ...genesis, epoch: 9, roster }, options.seat.signer).then((signed) =>
+        configStore.update(() => ({ genesis: signed })),
+      );
+      await room.pass(5_000);
+      expect(second.view?.header.epoch).toBe(9);
+      await expectCommittingGroups(room, [3, 2]);
+    }));
+
+  test('a person who has moved cannot become a screen, to get the board and more moves', () =>
+    inLobby(async (room, [, ben]) => {
+      const inBigRoom = sessionOf(ben);
+      await splitIntoGroups(room, 'raft', [1, 1]);
+      const number = groupStateOn(ben)?.place?.number === 1 ? 2 : 1;
+      ben.tab.app?.groupActions?.choose(number);
+      await room.pass(2_000);
+      inBigRoom.setWantsSeat(false);
+      await room.pass(2_000);
+      expect(groupStateOn(ben)).toMatchObject({ place: { number }, board: null });
+    }));
+
   test('a first member who starts no cluster is replaced', () =>
     inGroup(async (room, first, second) => {
       const old = sessionOf(first);

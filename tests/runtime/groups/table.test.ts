@@ -43,8 +43,9 @@ describe('the draw', () => {
 
   test('gives the places to the earliest people, and the largest table fits its message', () => {
     const { table, editor } = drawn(1_500);
-    expect(editor.people.toSorted()).toEqual(roster(448));
-    expect(editor.people).not.toEqual(roster(448));
+    const placed = editor.people.map(({ id }) => id);
+    expect(placed.toSorted()).toEqual(roster(448));
+    expect(placed).not.toEqual(roster(448));
     expect(editor.addLatecomer(r(2_000))).toBe(false);
     for (const group of table.groups) group.former = roster(groupLimits.formerMax);
     expect(v.is(groupTableSchema, table)).toBe(true);

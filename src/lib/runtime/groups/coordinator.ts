@@ -234,9 +234,11 @@ export class GroupCoordinator {
 
   /** Returns how many people find no place. */
   #assignPlaces(editor: GroupTableEditor): number {
-    for (const id of editor.people) {
-      const role = this.#attendees.get(id)?.role ?? 'person';
-      if (role !== 'person' || !this.#isAdmitted(id)) editor.remove(id);
+    for (const { id, moves, isLate } of editor.people) {
+      const role = this.#attendees.get(id)?.role;
+      // The draw may take a screen for a person. Anybody else would leave and return to get around the limit on moves.
+      const isDrawnScreen = role === 'screen' && moves === 0 && !isLate;
+      if (role === 'facilitator' || isDrawnScreen || !this.#isAdmitted(id)) editor.remove(id);
     }
     let unplaced = 0;
     for (const id of idsWithRole(this.#attendees, 'person')) {
@@ -296,7 +298,9 @@ export class GroupCoordinator {
 
   /** Answers each new status, and tells each tab what has changed for it. */
   #answer(editor: GroupTableEditor): void {
-    const screens = idsWithRole(this.#attendees, 'screen').slice(0, groupLimits.screensMax);
+    const screens = idsWithRole(this.#attendees, 'screen')
+      .filter((id) => !editor.groupOf(id))
+      .slice(0, groupLimits.screensMax);
     const places = new Map(
       editor.table.groups.map((group) => [group, this.#placeIn(editor.table, group)]),
     );

@@ -33,7 +33,7 @@ export class GroupReporter {
 
   /** To be called about twice a second. */
   report(): GroupReport {
-    const { code, session, bots } = this.#handle;
+    const { code, session, bots, group } = this.#handle;
     const { run, roomConfig, forensics } = session;
     for (const member of bots.sessions) this.#watch(member);
     if (!run) return { code, cluster: null };
@@ -43,7 +43,10 @@ export class GroupReporter {
       code,
       cluster: {
         id: cluster,
-        seats: run.genesis.roster.map(({ id, name }) => (v.is(botNameSchema, name) ? null : id)),
+        // The first member writes the names of the roster.
+        seats: run.genesis.roster.map(({ id, name }) =>
+          v.is(botNameSchema, name) && !group?.members.includes(id) ? null : id,
+        ),
         replicas: bots.sessions.flatMap((member) =>
           member.run?.setting.cluster === cluster && voters.includes(member.id)
             ? this.#replicaReport(member, member.run)

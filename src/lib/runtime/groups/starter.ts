@@ -12,11 +12,15 @@ const gatherMs = 8_000;
 /** People who come and go within this time, in ms, cause one epoch together. */
 const settleMs = 2_000;
 
+/** Bots replace absent people once the others have been no quorum for this long, in ms. */
+const absenceMsMax = 60_000;
+
 export class GroupStarter {
   readonly #handle: RoomHandle;
   readonly #group: GroupMembership;
   /** Since when the seats are not as they should be. */
   #wrongSince: number | null = null;
+  #noQuorumSince: number | null = null;
   #isOrdering = false;
 
   constructor(handle: RoomHandle, group: GroupMembership) {
@@ -31,7 +35,11 @@ export class GroupStarter {
     this.#followOrders();
     const now = options.clock.now();
     const hasQuorum = this.#hasQuorum();
-    const isRight = this.#areSeatsRight() && (hasQuorum || !roomConfig?.next);
+    // A tab that does not hear the coordinator either may be the one that is absent.
+    const isDeserted = !hasQuorum && this.#group.isCoordinatorHere();
+    this.#noQuorumSince = isDeserted ? (this.#noQuorumSince ?? now) : null;
+    const mayWait = !roomConfig?.next && now - (this.#noQuorumSince ?? now) < absenceMsMax;
+    const isRight = this.#areSeatsRight() && (hasQuorum || mayWait);
     this.#wrongSince = isRight ? null : (this.#wrongSince ?? now);
     if (this.#wrongSince === null) return;
     const isGathered = !run && this.#group.members.every((id) => this.#isHere(id));

@@ -86,8 +86,8 @@ export class GroupTableEditor {
       for (const { id } of group.members) this.#groupOf.set(id, group);
   }
 
-  get people(): readonly MemberId[] {
-    return [...this.#groupOf.keys()];
+  get people(): readonly Member[] {
+    return this.table.groups.flatMap(({ members }) => members);
   }
 
   groupOf(id: MemberId): BreakoutGroup | undefined {

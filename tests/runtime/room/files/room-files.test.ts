@@ -28,12 +28,13 @@ const run = {
 } as unknown as EpochRun;
 
 /** Ben's, after a load of his page. */
-async function loaded(): Promise<RoomFiles> {
+async function loaded(code = 'K7PQ2X'): Promise<RoomFiles> {
   const made = new RoomFiles({
     platform: browserThreadPlatform,
     self: ben,
-    code: 'K7PQ2X',
+    code,
     seat: {
+      room: 'K7PQ2X',
       get: (key) => Promise.resolve({ ok: true, value: stored.get(key) }),
       put: (key, value) => (stored.set(key, value), Promise.resolve({ ok: true })),
     },
@@ -60,6 +61,11 @@ beforeEach(async () => {
 test('only rooms know the protocol of files', () => {
   expect(roomProtocolNames.filter((name) => !isBuiltIn(name))).toEqual(['own']);
   expect(protocolNames).toEqual(roomProtocolNames.filter(isBuiltIn));
+});
+
+test('a group begins with the file that was chosen in the big room', async () => {
+  files.choose({ ...sampleFileChoice, source: 'chosen' });
+  expect(await (await loaded('AAAAAA')).sourceIn('second')).toBe('chosen');
 });
 
 test('a seat runs its draft, and reports its stages but not its text', async () => {

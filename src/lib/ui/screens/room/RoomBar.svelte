@@ -99,6 +99,11 @@
   }
 
   @media (--phone) {
+    /* In a group, no button stands before the status. */
+    h1 + :global(:not(button)) {
+      margin-left: var(--s3);
+    }
+
     .code {
       padding-inline: var(--s2);
     }

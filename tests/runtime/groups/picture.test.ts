@@ -72,6 +72,13 @@ describe('[T4] the picture of a group', () => {
     expect(picture()).toMatchObject({ state: 'stalled', leader: null });
   });
 
+  test('does not commit in a cluster that one member makes up, and its absent first member is replaced', () => {
+    const { say, statuses, picture, problem } = committing();
+    statuses.delete(r(0));
+    for (const n of [1, 2]) say(n, null);
+    expect([picture().state, problem()]).toEqual(['starting', 'is gone']);
+  });
+
   test('is silent if only strangers speak for it', () => {
     const { say, statuses, picture } = committing();
     statuses.clear();

@@ -122,7 +122,7 @@ function stateOf(
     seats.filter((seat) => seat.condition === condition).length;
   const up = running.length + count('starting');
   if (up + count('unknown') < quorum) return 'no quorum';
-  if (running.filter(({ commits }) => commits).length > running.length / 2) return 'commits';
+  if (running.filter(({ commits }) => commits).length > up / 2) return 'commits';
   if (up < quorum) return 'no quorum';
   return running.length < quorum ? 'starting' : 'stalled';
 }
@@ -139,8 +139,8 @@ function leaderOf(running: readonly GroupReplicaReport[]): number | null {
  *
  * - `never came`: the others are in the group's room, and nobody has seen it there.
  * - `is gone`: it reports no cluster, and the group does not commit, or somebody needs a seat.
- * - `gives no seats`: most of those who were there from the start have none. Each of them gets one try. If none of them
- *   reports, two latecomers or more count instead.
+ * - `gives no seats`: most of the others have none. Each of them gets one try. Latecomers alone count only if they are two
+ *   or more, and nobody else reports.
  */
 export function firstMemberProblem(
   group: BreakoutGroup,
@@ -152,12 +152,15 @@ export function firstMemberProblem(
   const others = rest.filter(({ id }) => reports.has(id));
   if (!first || others.length === 0) return null;
   if (!reports.has(first.id) && others.every(({ id }) => !reports.get(id))) return 'never came';
-  if (!reports.get(first.id)) return state !== 'commits' || unseated > 0 ? 'is gone' : null;
-  const early = others.filter(({ isLate }) => !isLate);
-  const witnesses = early.length === 0 && others.length > 1 ? others : early;
-  const leftOut = witnesses.filter(
+  const leftOut = others.filter(
     ({ id }) => !reports.get(id)?.seats.includes(id) && !reports.get(id)?.isNext,
   );
-  const isMajority = leftOut.length > witnesses.length / 2;
+  if (!reports.get(first.id))
+    return state !== 'commits' || unseated > 0 || leftOut.length > 0 ? 'is gone' : null;
+  const early = others.filter(({ isLate }) => !isLate).length;
+  const earlyLeftOut = leftOut.filter(({ isLate }) => !isLate).length;
+  const countsLatecomers = earlyLeftOut > 0 || (early === 0 && others.length > 1);
+  const isMajority =
+    earlyLeftOut > early / 2 || (countsLatecomers && leftOut.length > others.length / 2);
   return isMajority && leftOut.some(({ hasFailed }) => !hasFailed) ? 'gives no seats' : null;
 }

@@ -156,6 +156,13 @@ describe.each(bySuiteSize({ quick: ['hall'], full: ['hall', 'links'] }))('over t
       expect(statesOn(room.founder)).toEqual(['commits', 'no quorum']);
     }));
 
+  test('a removal of many takes their phones out of their groups', () =>
+    inGroups(async (room, [, ...removed]) => {
+      void room.facilitatorActions.removeAll(removed.map((person) => sessionOf(person).id));
+      await expectOnScreens(room, removed, ({ sessions }) => sessions.length, 0);
+      await expectCommittingGroups(room, [1, 3]);
+    }));
+
   test('a screen that only watches gets the board, and no place', () =>
     inGroups(async (room) => {
       const screen = room.invite({}, 'watch');
@@ -181,8 +188,10 @@ describe.each(bySuiteSize({ quick: ['hall'], full: ['hall', 'links'] }))('over t
 test('a running room splits, changes the protocol of its groups, and goes on where it was', () =>
   inRoom(async (room, [ana, ben, cleo]) => {
     await writeKey(room, ben, 'before');
+    const inBigRoom = room.people.map(sessionOf);
     await splitIntoGroups(room, 'raft', [1, 1]);
     expect(ben.tab.address).toMatch(`#/r/${viewOf(ana).header.code}`);
+    expect(inBigRoom.map(({ freeze }) => freeze.frozen)).toEqual([true, true, true]);
     void room.facilitatorActions.setGroupProtocol('pbft');
     await expectOnScreens(
       room,

@@ -26,7 +26,6 @@ const prefetchMsMax = 900_000;
 const countedMs = 15_000;
 
 const phonesIn = (room: SimulatedRoom): Person[] => room.people.slice(1);
-const groupsOn = ({ tab }: Person) => tab.app?.screens.groups ?? null;
 const isInHall = ({ place }: Person): boolean =>
   place?.at === 'hall' && place.handle.guest.state.isHostReachable;
 
@@ -69,7 +68,7 @@ async function gather(room: SimulatedRoom, { situation, people }: SplitSetup): P
 /** Reads the worker itself, and no report: this person's replica has executed a command in its present group. */
 function hasCommitted(phone: Person): boolean {
   const session = phone.screen?.session;
-  if (!session || session.options.code !== groupsOn(phone)?.place?.code) return false;
+  if (!session || session.options.code !== phone.groups?.place?.code) return false;
   return [...phone.device.replicas].some((replica) => {
     const { id, cluster, executedAt = 0 } = replica.inspect() ?? {};
     return id === session.id && cluster === session.run?.setting.cluster && executedAt > 0;
@@ -77,7 +76,7 @@ function hasCommitted(phone: Person): boolean {
 }
 
 const peopleCommittingOn = (wall: Person): number =>
-  (groupsOn(wall)?.board?.groups ?? [])
+  (wall.groups?.board?.groups ?? [])
     .flatMap(({ state, seats }) => (state === 'commits' ? seats : []))
     .filter(({ name, condition }) => name !== null && condition === 'running').length;
 
@@ -108,7 +107,7 @@ async function split(room: SimulatedRoom, { protocol, progress }: SplitSetup) {
     const ms = room.now - began;
     const committed = phones.filter(hasCommitted).length;
     progress(`${Math.floor(ms / 1_000)} s after the press, ${committed} have committed`);
-    for (const { code, number } of phones.flatMap((phone) => groupsOn(phone)?.place ?? []))
+    for (const { code, number } of phones.flatMap((phone) => phone.groups?.place ?? []))
       rooms.set(code, number);
     if (committed === phones.length) committedMs = Math.min(committedMs, ms);
     if (peopleCommittingOn(room.founder) === phones.length) wallMs = Math.min(wallMs, ms);
@@ -122,7 +121,7 @@ async function split(room: SimulatedRoom, { protocol, progress }: SplitSetup) {
 async function callBack(room: SimulatedRoom, { situation }: SplitSetup): Promise<number> {
   const hasHall = situation !== 'no-hall';
   const isBack = (phone: Person): boolean =>
-    !groupsOn(phone) && (!hasHall || (isInHall(phone) && phone.device.replicas.size === 0));
+    !phone.groups && (!hasHall || (isInHall(phone) && phone.device.replicas.size === 0));
   void room.facilitatorActions.callBack();
   const ms = await timeUntil(room, () => phonesIn(room).every(isBack));
   return hasHall ? ms : ms + (await allWrite(room, 'raft')).ms;

@@ -9,7 +9,6 @@ import { performAction, writeKey } from './helpers/actions.ts';
 import {
   expectCommittingGroups,
   groupPicturesOn,
-  groupStateOn,
   groupWaitMsMax,
   peopleInGroup,
   splitIntoGroups,
@@ -28,7 +27,7 @@ import {
 type Three = readonly [Person, Person, Person];
 const hasKey = (key: string) => (viewer: Person) => storeKeysOn(viewer)?.includes(key);
 const statesOn = (viewer: Person) => groupPicturesOn(viewer).map(({ state }) => state);
-const codeOf = (person: Person) => groupStateOn(person)?.place?.code;
+const codeOf = (person: Person) => person.groups?.place?.code;
 const namesOn = ({ view }: Person) => view?.seats.map(({ name }) => name) ?? [];
 
 describe.each(bySuiteSize({ quick: ['hall'], full: ['hall', 'links'] }))('over the %s', (way) => {
@@ -55,16 +54,11 @@ describe.each(bySuiteSize({ quick: ['hall'], full: ['hall', 'links'] }))('over t
       const { seats, leader } = present(groupPicturesOn(founder)[0]);
       const leading = viewOf(one[0]).seats.find(({ summary }) => summary?.role === 'leader');
       expect(seats[present(leader)]?.name).toBe(present(leading).name);
-      expect(JSON.stringify(groupStateOn(one[0]))).not.toContain(codeOf(two[0]));
-      expect(groupStateOn(one[0])?.board).toBeNull();
+      expect(JSON.stringify(one[0].groups)).not.toContain(codeOf(two[0]));
+      expect(one[0].groups?.board).toBeNull();
 
       void facilitatorActions.instructGroups('Crash your leader');
-      await expectOnScreens(
-        room,
-        room.people,
-        (on) => groupStateOn(on)?.instruction,
-        'Crash your leader',
-      );
+      await expectOnScreens(room, room.people, (on) => on.groups?.instruction, 'Crash your leader');
       performAction(one[1], { type: 'crash' });
       performAction(one[2], { type: 'cutAll' });
       await expectOnScreens(room, [founder], statesOn, ['no quorum', 'commits']);
@@ -84,12 +78,7 @@ describe.each(bySuiteSize({ quick: ['hall'], full: ['hall', 'links'] }))('over t
       await writeKey(room, one[1], 'one', screenWaitMsMax);
       await writeKey(room, two[1], 'two', screenWaitMsMax);
       two[2].tab.app?.groupActions?.choose(9);
-      await expectOnScreens(
-        room,
-        [two[2]],
-        (on) => groupStateOn(on)?.request?.refusal,
-        'no such group',
-      );
+      await expectOnScreens(room, [two[2]], (on) => on.groups?.request?.refusal, 'no such group');
       two[2].tab.app?.groupActions?.choose(1);
       await expectCommittingGroups(room, [4, 2]);
       const late = room.invite();
@@ -142,7 +131,7 @@ describe.each(bySuiteSize({ quick: ['hall'], full: ['hall', 'links'] }))('over t
       await room.pass(5_000);
       for (const person of room.people) person.comeBack();
       const isBack = (on: Person) =>
-        !groupStateOn(on) && (on.guest !== null || on.view?.header.group === null);
+        !on.groups && (on.guest !== null || on.view?.header.group === null);
       await expectOnScreens(room, room.people, isBack, true);
     }));
 
@@ -167,7 +156,7 @@ describe.each(bySuiteSize({ quick: ['hall'], full: ['hall', 'links'] }))('over t
     inGroups(async (room) => {
       const screen = room.invite({}, 'watch');
       await expectCommittingGroups(room, [3, 3], screen);
-      expect(groupStateOn(screen)?.place).toBeNull();
+      expect(screen.groups?.place).toBeNull();
     }));
 
   test('a person who wipes the disk comes back to the same group', () =>

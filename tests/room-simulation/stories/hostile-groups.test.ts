@@ -9,7 +9,6 @@ import type { SimulatedRoom } from '../simulated-room.ts';
 import { performAction } from './helpers/actions.ts';
 import {
   expectCommittingGroups,
-  groupStateOn,
   groupWaitMsMax,
   peopleInGroup,
   splitIntoGroups,
@@ -103,12 +102,12 @@ if (isFullSize) {
     inLobby(async (room, [, ben]) => {
       const inBigRoom = sessionOf(ben);
       await splitIntoGroups(room, 'raft', [1, 1]);
-      const number = groupStateOn(ben)?.place?.number === 1 ? 2 : 1;
+      const number = ben.groups?.place?.number === 1 ? 2 : 1;
       ben.tab.app?.groupActions?.choose(number);
       await room.pass(2_000);
       inBigRoom.setWantsSeat(false);
       await room.pass(2_000);
-      expect(groupStateOn(ben)).toMatchObject({ place: { number }, board: null });
+      expect(ben.groups).toMatchObject({ place: { number }, board: null });
     }));
 
   test('a first member who starts no cluster is replaced', () =>
@@ -118,7 +117,7 @@ if (isFullSize) {
       const isInNewRoom = () => first.sessions[0] !== old && first.sessions[0]?.founder === old.id;
       for (let ms = 0; ms < 5_000 && !isInNewRoom(); ms++) await room.pass(1);
       vi.spyOn(sessionOf(first).configStore, 'updateWithDoor').mockResolvedValue();
-      await waitFor(room, groupWaitMsMax, () => groupStateOn(second)?.place?.founder !== old.id);
+      await waitFor(room, groupWaitMsMax, () => second.groups?.place?.founder !== old.id);
       await expectCommittingGroups(room, [3, 2]);
     }));
 

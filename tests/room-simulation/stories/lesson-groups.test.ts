@@ -12,7 +12,7 @@ import { Attendee, lessonShownTo } from '../lectures/attendee.ts';
 import type { Person } from '../person.ts';
 import { SimulatedRoom } from '../simulated-room.ts';
 import { venues, type VenueName } from '../world/venue.ts';
-import { groupStateOn, peopleInGroup, splitIntoGroups } from './helpers/groups.ts';
+import { peopleInGroup, splitIntoGroups } from './helpers/groups.ts';
 import {
   becomeWall,
   giveLecturerCommand,
@@ -71,12 +71,12 @@ const expectSplit = (room: SimulatedRoom, phones: readonly Person[]) =>
   expectOnScreens(
     room,
     phones,
-    (one) => one.view?.header.group && groupStateOn(one)?.instruction,
+    (one) => one.view?.header.group && one.groups?.instruction,
     plan.instruction,
   );
 
 function expectItem(room: SimulatedRoom, phones: readonly Person[], index: number) {
-  const shown = () => phones.map((one) => !groupStateOn(one) && lessonShownTo(one)?.place?.index);
+  const shown = () => phones.map((one) => !one.groups && lessonShownTo(one)?.place?.index);
   return expectWithin(
     room,
     2 * screenWaitMsMax,
@@ -153,7 +153,7 @@ describe.each(bySuiteSize({ quick: ['hall'], full: ['hall', 'links'] }))(
           await expectSplit(room, phones);
           await room.pass(ms);
           await pressNext(room, wall, returnLabel);
-          await expectOnScreens(room, room.people, groupStateOn, null);
+          await expectOnScreens(room, room.people, ({ groups }) => groups, null);
         };
         await splitFor(0);
         await startLesson(room, wall, { agenda, index: 2 });
@@ -186,12 +186,12 @@ async function interrupt(room: SimulatedRoom): Promise<void> {
     return { turn, phase, cast, votes, results };
   };
   void room.facilitatorActions.split(plan);
-  await waitFor(room, screenWaitMsMax, () => groupStateOn(wall));
+  await waitFor(room, screenWaitMsMax, () => wall.groups);
   const before = state();
   await room.pass(4_000);
   expect(state()).toEqual(before);
   await pressNext(room, wall, returnLabel);
-  await expectOnScreens(room, [wall], groupStateOn, null);
+  await expectOnScreens(room, [wall], ({ groups }) => groups, null);
 }
 
 /** Plays the running lesson, and interrupts each phase once: in the room’s own cluster, and in a simulated one. */

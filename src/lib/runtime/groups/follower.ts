@@ -140,7 +140,7 @@ export class GroupFollower {
     this.#isClosed = true;
     this.#target = null;
     this.#stopTicks?.();
-    this.entry?.leave(reason, 'kept');
+    this.entry?.room.leave(reason, 'kept');
   }
 
   #update(): void {
@@ -200,7 +200,10 @@ export class GroupFollower {
     this.entry = null;
     this.#target = null;
     if (entry) this.#options.emit({ type: 'inGroup', handle: null });
-    entry?.leave(place ? 'it was drawn into another group' : 'it was called back', 'forgotten');
+    entry?.room.leave(
+      place ? 'it was drawn into another group' : 'it was called back',
+      'forgotten',
+    );
     if (order && place) void this.#enter(order, place);
   }
 
@@ -217,7 +220,7 @@ export class GroupFollower {
       onInside: (handle) => emit({ type: 'inGroup', handle }),
       onTick: () => this.#update(),
     });
-    await this.entry.start();
+    await this.entry.room.start();
   }
 
   #sendStatus(order: GroupOrder): void {

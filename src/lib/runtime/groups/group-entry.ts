@@ -4,7 +4,6 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { defaultProtocol, type RoomProtocolName } from '#protocols/registry.ts';
 import { initialOpenDoor } from '#signaling/rules/signed-policy.ts';
-import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
 import { initialRoomConfig, type SignedRoomConfig } from '#runtime/room/config/room-config.ts';
 import {
   RoomEntry,
@@ -95,10 +94,6 @@ export class GroupEntry implements GroupMembership {
     return isAllowedInGroup(config, this);
   }
 
-  start(): Promise<void> {
-    return this.room.start();
-  }
-
   obey(order: GroupOrder, place: GroupPlace): void {
     if (isSame([order, place], [this.order, this.place])) return;
     const before = this.members;
@@ -106,10 +101,6 @@ export class GroupEntry implements GroupMembership {
     this.place = place;
     this.#moderate();
     if (!isSame(before, this.members)) this.room.reviewLinks();
-  }
-
-  leave(reason: CloseReason, bots: 'kept' | 'forgotten'): void {
-    this.room.leave(reason, bots);
   }
 
   /** Any other key gets a drawn name, so that the first member cannot put a text into the roster. */

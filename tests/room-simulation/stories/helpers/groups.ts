@@ -7,15 +7,13 @@ import { expectWithin } from './story.ts';
 /** Time for a group to start, also if it must first be formed anew, in ms. */
 export const groupWaitMsMax = 45_000;
 
-export const groupStateOn = ({ groups }: Person) => groups;
-
-export const groupPicturesOn = (viewer: Person) => groupStateOn(viewer)?.board?.groups ?? [];
+export const groupPicturesOn = (viewer: Person) => viewer.groups?.board?.groups ?? [];
 
 /** The people who are told that they are in this group, its first member first. */
 export function peopleInGroup(room: SimulatedRoom, number: number): Person[] {
-  const isFirst = (one: Person) => groupStateOn(one)?.place?.founder === one.memberId;
+  const isFirst = (one: Person) => one.groups?.place?.founder === one.memberId;
   return room.people
-    .filter((one) => groupStateOn(one)?.place?.number === number)
+    .filter((one) => one.groups?.place?.number === number)
     .sort((a, b) => Number(isFirst(b)) - Number(isFirst(a)));
 }
 

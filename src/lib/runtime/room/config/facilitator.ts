@@ -29,6 +29,9 @@ import { groupLimits } from '#runtime/groups/messages.ts';
 /** What all groups run, and the line that their phones show. */
 export type GroupPlan = Pick<NonNullable<RoomConfig['split']>, 'protocol' | 'instruction'>;
 
+const instructionLineOf = (typed: string): string =>
+  shorten(typed.trim(), groupLimits.instructionCharactersMax);
+
 /** Relays end when so few people have been present for this long, in ms. A network that fails is often back by then. */
 const fewPresentMs = 40_000;
 
@@ -172,7 +175,7 @@ export class Facilitator {
   /** Splits the room into groups. If it is split already, the people stay in theirs. */
   split({ protocol, instruction }: GroupPlan): Promise<void> {
     const id = randomBelowOf(this.#session.options.platform)(2 ** 32);
-    const line = shorten(instruction.trim(), groupLimits.instructionCharactersMax);
+    const line = instructionLineOf(instruction);
     return this.#update(({ split }) => ({
       split: { id, heals: 0, ...split, protocol, instruction: line },
     }));
@@ -180,7 +183,7 @@ export class Facilitator {
 
   /** Changes the line on the phones of all groups. An empty one clears it. */
   instructGroups(instruction: string): Promise<void> {
-    const line = shorten(instruction.trim(), groupLimits.instructionCharactersMax);
+    const line = instructionLineOf(instruction);
     return this.#update(({ split }) => ({ split: split && { ...split, instruction: line } }));
   }
 

@@ -260,13 +260,13 @@ hold('one bounded map evicts the oldest entries', evictionFindings, {
 hold('an import has one spelling', importSpellingFindings, {
   bad: [
     ['protocols/raft/replica.ts', `import { a } from '../shared/contract/ids.ts';`],
-    ['protocols/raft/testing/bugs.ts', `import { a } from '#protocols/raft/rules.ts';`],
+    ['protocols/raft/faults/bugs.ts', `import { a } from '#protocols/raft/rules.ts';`],
     ['src/lib/ui/screens/room/a.ts', `import { a } from '../../base/kit/keys.ts';`],
     ['src/routes/+page.svelte', svelte(`import { a } from '$lib/ui/base/kit/keys.ts';`)],
   ],
   good: [
     ['protocols/raft/replica.ts', `import { a } from '#protocols/shared/contract/ids.ts';`],
-    ['protocols/raft/testing/bugs.ts', `import { a } from '../rules.ts';`],
+    ['protocols/raft/faults/bugs.ts', `import { a } from '../rules.ts';`],
     ['protocols/registry.ts', `import { a } from './raft/protocol.ts';`],
     ['src/lib/ui/screens/room/a.ts', `import { a } from '#ui/base/kit/shortcuts.ts';`],
   ],
@@ -297,7 +297,7 @@ hold('a handler says what it does, and cites its source', handlerFindings, {
       'function once() {}',
     ].map(inPbft),
     [
-      'protocols/pbft/testing/x.ts',
+      'protocols/pbft/faults/x.ts',
       '/** Checks each vote that a replica sends. */ function onSend() {}',
     ],
     ['src/lib/runtime/room/x.ts', 'function onVote() {}'],

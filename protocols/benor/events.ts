@@ -5,7 +5,7 @@ import {
   number,
   optional,
   type NoteOf,
-} from '#protocols/shared/contract/events.ts';
+} from '#protocols/shared/contract/display/events.ts';
 import { instanceEvents, valueField } from '#protocols/shared/instances/events.ts';
 import { reasons } from './reasons.ts';
 import { instances } from './setting.ts';

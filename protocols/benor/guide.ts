@@ -1,5 +1,5 @@
 /** The prose of Ben-Or’s page. */
-import type { Guide } from '#protocols/shared/contract/guide.ts';
+import type { Guide } from '#protocols/shared/contract/display/guide.ts';
 
 export const benOrGuide: Guide = {
   idea: 'The replicas choose between two values, without a leader and without timeouts. In each phase, all report their value. A replica that hears one value from a majority of all proposes it. A replica that hears f + 1 proposals decides; one that hears a single proposal adopts its value; any other flips a coin. Sooner or later the coins agree, so it ends with probability 1. No deterministic protocol can promise an end if messages may take any time and one replica may crash. But the expected number of phases can grow exponentially with n.',

@@ -1,6 +1,6 @@
 /** The messages of Ben-Or. The protocol needs no signatures; Synod adds them so that two-faced votes leave evidence. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import { bitSchema } from '#protocols/shared/contract/instances.ts';
 import { signedSchema, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 

@@ -1,8 +1,8 @@
 /** Ben-Or as the registry knows it. */
-import { signedRequestSchema } from '#protocols/shared/contract/client.ts';
+import { signedRequestSchema } from '#protocols/shared/contract/service/client.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';
-import type { SizeView, Terms } from '#protocols/shared/contract/terms.ts';
-import { seconds } from '#protocols/shared/contract/words.ts';
+import type { SizeView, Terms } from '#protocols/shared/contract/display/terms.ts';
+import { seconds } from '#protocols/shared/contract/display/words.ts';
 import { instanceTerms } from '#protocols/shared/instances/terms.ts';
 import { benOrEvents, type BenOrNote } from './events.ts';
 import { accountability } from './evidence.ts';
@@ -93,7 +93,7 @@ export const benOr: Protocol<BenOrMessage, BenOrState, BenOrNote> = {
   operations: ['propose', 'toss'],
   create: (context) => createReplica(context),
   guide: async () => (await import('./guide.ts')).benOrGuide,
-  harness: async () => (await import('./testing/index.ts')).benOrHarness,
+  harness: async () => (await import('./faults/index.ts')).benOrHarness,
   detail: detailSchema,
   summarize,
   summarizeMessage,

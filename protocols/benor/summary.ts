@@ -1,9 +1,9 @@
 /** A Ben-Or replica and its messages as a screen shows them, and how its messages are counted. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
-import type { Counts } from '#protocols/shared/contract/counts.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
+import type { Counts } from '#protocols/shared/contract/display/counts.ts';
 import { bitSchema } from '#protocols/shared/contract/instances.ts';
-import type { Frozen, MessageSummary, ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { Frozen, MessageSummary, ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { announcersOf, summarizeSeries } from '#protocols/shared/instances/series.ts';
 import type { BenOrMessage } from './messages.ts';
 import { counted, phaseOf, resultsMax, steps, type BenOrState } from './state.ts';

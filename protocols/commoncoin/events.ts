@@ -1,5 +1,5 @@
 /** What a replica tells the screens. */
-import { eventTable, type NoteOf } from '#protocols/shared/contract/events.ts';
+import { eventTable, type NoteOf } from '#protocols/shared/contract/display/events.ts';
 import { instanceEvents } from '#protocols/shared/instances/events.ts';
 import { agreementEvents } from '#protocols/shared/kit/agreement/events.ts';
 import { reasons } from './reasons.ts';

@@ -1,5 +1,5 @@
 /** The prose of the page of the agreement with a common coin. */
-import type { Guide } from '#protocols/shared/contract/guide.ts';
+import type { Guide } from '#protocols/shared/contract/display/guide.ts';
 
 export const commonCoinGuide: Guide = {
   idea: 'The replicas choose between two values, although some lie and messages take any time. In each round, they first drop any value that no honest replica holds. Then they open a coin that is the same for all, and that nobody can see before an honest replica gives its share. If one value is left and the coin shows it, they decide. If both are left, they take the coin’s. So the expected number of rounds is constant. Synod adds the CONF step, which was found to be necessary after the paper.',

@@ -1,6 +1,6 @@
 /** The messages of the agreements, and one that asks for lost ones. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import {
   agreementMessageSchemas,
   type AgreementMessage,

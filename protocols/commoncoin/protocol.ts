@@ -1,9 +1,9 @@
 /** The agreement with a common coin as the registry knows it. */
-import { signedRequestSchema } from '#protocols/shared/contract/client.ts';
+import { signedRequestSchema } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
-import type { SizeView, Terms } from '#protocols/shared/contract/terms.ts';
+import type { SizeView, Terms } from '#protocols/shared/contract/display/terms.ts';
 import { instanceTerms } from '#protocols/shared/instances/terms.ts';
 import { sharesNeeded } from '#protocols/shared/kit/signatures/threshold.ts';
 import { coinEvents, type CoinNote } from './events.ts';
@@ -79,7 +79,7 @@ export const commonCoin: Protocol<CoinMessage, CoinState, CoinNote> = {
   operations: ['propose', 'toss'],
   create: (context) => createReplica(context),
   guide: async () => (await import('./guide.ts')).commonCoinGuide,
-  harness: async () => (await import('./testing/index.ts')).coinHarness,
+  harness: async () => (await import('./faults/index.ts')).coinHarness,
   detail: detailSchema,
   summarize,
   summarizeMessage,

@@ -1,5 +1,5 @@
 /** The purpose of each rule, in plain words. */
-import type { Reasons } from '#protocols/shared/contract/events.ts';
+import type { Reasons } from '#protocols/shared/contract/display/events.ts';
 import type { CoinNote } from './events.ts';
 
 const lesson = 'one-coin-for-all';

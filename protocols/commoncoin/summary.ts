@@ -1,7 +1,7 @@
 /** A replica and its messages as a screen shows them, and how its messages are counted. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
-import type { Counts } from '#protocols/shared/contract/counts.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
+import type { Counts } from '#protocols/shared/contract/display/counts.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { bitSchema, type Bit } from '#protocols/shared/contract/instances.ts';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
@@ -10,7 +10,7 @@ import {
   type Frozen,
   type MessageSummary,
   type ReplicaSummary,
-} from '#protocols/shared/contract/summary.ts';
+} from '#protocols/shared/contract/display/summary.ts';
 import { summarizeSeries, type InstanceProgress } from '#protocols/shared/instances/series.ts';
 import type { Agreement, AgreementRound } from '#protocols/shared/kit/agreement/agreement.ts';
 import { sharesNeeded } from '#protocols/shared/kit/signatures/threshold.ts';

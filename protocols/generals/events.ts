@@ -8,7 +8,7 @@ import {
   replica,
   replicas,
   type NoteOf,
-} from '#protocols/shared/contract/events.ts';
+} from '#protocols/shared/contract/display/events.ts';
 import type { Instances } from '#protocols/shared/contract/instances.ts';
 import { instanceEvents, valueField } from '#protocols/shared/instances/events.ts';
 import { reasons } from './reasons.ts';

@@ -1,5 +1,5 @@
 /** The prose of the page of the Byzantine generals. */
-import type { Guide } from '#protocols/shared/contract/guide.ts';
+import type { Guide } from '#protocols/shared/contract/display/guide.ts';
 
 export const generalsGuide: Guide = {
   idea: 'A commander orders attack or retreat. All honest lieutenants must do the same, and must obey if the commander is honest. So each lieutenant tells the others what it was told, and then follows the majority. Without signatures, one liar needs four generals and two rounds: among three, nobody can tell who lies. With signed orders, any number of liars can be tolerated. Both algorithms assume that every honest message arrives within a known time.',

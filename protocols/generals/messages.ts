@@ -1,6 +1,6 @@
 /** The one message of the generals, oral or signed. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import { bitSchema } from '#protocols/shared/contract/instances.ts';
 import { signedSchema, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import type { Order } from './rules.ts';

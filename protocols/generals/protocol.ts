@@ -1,9 +1,9 @@
 /** The Byzantine generals as the registry knows them. */
-import { signedRequestSchema } from '#protocols/shared/contract/client.ts';
+import { signedRequestSchema } from '#protocols/shared/contract/service/client.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';
-import type { SizeView, Terms } from '#protocols/shared/contract/terms.ts';
+import type { SizeView, Terms } from '#protocols/shared/contract/display/terms.ts';
 import { delayBoundOf } from '#protocols/shared/contract/timing.ts';
-import { seconds } from '#protocols/shared/contract/words.ts';
+import { seconds } from '#protocols/shared/contract/display/words.ts';
 import { instanceTerms } from '#protocols/shared/instances/terms.ts';
 import { generalsEvents, instances, type GeneralsNote } from './events.ts';
 import { accountability } from './evidence.ts';
@@ -78,7 +78,7 @@ export const generals: Protocol<OrderMessage, GeneralsState, GeneralsNote> = {
   operations: ['propose'],
   create: (context) => createReplica(context),
   guide: async () => (await import('./guide.ts')).generalsGuide,
-  harness: async () => (await import('./testing/index.ts')).generalsHarness,
+  harness: async () => (await import('./faults/index.ts')).generalsHarness,
   detail: detailSchema,
   summarize,
   summarizeMessage,

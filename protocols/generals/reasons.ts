@@ -1,5 +1,5 @@
 /** The answers to "Why?" at the events of the generals. */
-import type { Reasons } from '#protocols/shared/contract/events.ts';
+import type { Reasons } from '#protocols/shared/contract/display/events.ts';
 import type { GeneralsNote } from './events.ts';
 
 const lesson = 'whom-do-you-believe';

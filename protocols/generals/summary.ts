@@ -1,7 +1,7 @@
 /** What screens show of a general and of its messages. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
-import type { Counts } from '#protocols/shared/contract/counts.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
+import type { Counts } from '#protocols/shared/contract/display/counts.ts';
 import { bitSchema } from '#protocols/shared/contract/instances.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import {
@@ -9,7 +9,7 @@ import {
   type Frozen,
   type MessageSummary,
   type ReplicaSummary,
-} from '#protocols/shared/contract/summary.ts';
+} from '#protocols/shared/contract/display/summary.ts';
 import { delayBoundOf } from '#protocols/shared/contract/timing.ts';
 import { wordFor } from './events.ts';
 import { roundsMax, type OrderMessage } from './messages.ts';

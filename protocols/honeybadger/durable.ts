@@ -5,7 +5,7 @@
  * lost; the others repeat that.
  */
 import * as v from 'valibot';
-import { signedRequestSchema } from '#protocols/shared/contract/client.ts';
+import { signedRequestSchema } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { DurableState, Write } from '#protocols/shared/contract/replica.ts';
 import { agreementKey, recoverAgreements } from '#protocols/shared/kit/agreement/agreement.ts';

@@ -1,5 +1,5 @@
 /** The prose of HoneyBadger’s page. */
-import type { Guide } from '#protocols/shared/contract/guide.ts';
+import type { Guide } from '#protocols/shared/contract/display/guide.ts';
 
 export const honeyBadgerGuide: Guide = {
   idea: 'Nobody leads, and no timeout decides anything. For each slot, every replica encrypts a batch of commands, and sends it to all by a reliable broadcast. For each batch, one agreement with a common coin decides whether it is taken. At least n − f batches are. Only then do the replicas decrypt them together, so an attacker cannot hold back a batch for what it contains. The protocol goes on as fast as messages arrive, however slow that is.',

@@ -1,6 +1,6 @@
 /** The messages of HoneyBadger and their schemas. The paper's epoch is a slot here, and `n` is its number. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import {
   agreementMessageSchemas,

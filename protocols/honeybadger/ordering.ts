@@ -1,7 +1,7 @@
 /** One slot from its start to its execution: the batch, the common subset, and the decryption (HBR1, HBR4 to HBR10). */
-import type { SignedRequest } from '#protocols/shared/contract/client.ts';
+import type { SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { summarizeBatch } from '#protocols/shared/contract/summary.ts';
+import { summarizeBatch } from '#protocols/shared/contract/display/summary.ts';
 import { giveInput } from '#protocols/shared/kit/agreement/agreement.ts';
 import { sayWithShare } from '#protocols/shared/kit/signatures/aggregate.ts';
 import { type Batch, requestKey } from '#protocols/shared/kit/requests/signed-batch.ts';

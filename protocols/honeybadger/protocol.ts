@@ -1,10 +1,10 @@
 /** HoneyBadgerBFT as the registry knows it. */
-import { signedRequestSchema } from '#protocols/shared/contract/client.ts';
+import { signedRequestSchema } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
-import { byzantineTerms, crashTerms, type Terms } from '#protocols/shared/contract/terms.ts';
-import { seconds } from '#protocols/shared/contract/words.ts';
+import { byzantineTerms, crashTerms, type Terms } from '#protocols/shared/contract/display/terms.ts';
+import { seconds } from '#protocols/shared/contract/display/words.ts';
 import { answersTimer } from '#protocols/shared/kit/answers.ts';
 import { executedAbove } from '#protocols/shared/slots/execution.ts';
 import { badgerEvents, type BadgerNote } from './events.ts';
@@ -108,7 +108,7 @@ export const honeyBadger: Protocol<BadgerMessage, BadgerState, BadgerNote> = {
   operations: [],
   create: (context) => createReplica(context),
   guide: async () => (await import('./guide.ts')).honeyBadgerGuide,
-  harness: async () => (await import('./testing/index.ts')).badgerHarness,
+  harness: async () => (await import('./faults/index.ts')).badgerHarness,
   detail: detailSchema,
   summarize,
   executedAbove,

@@ -3,7 +3,7 @@
  * of BFT Protocols" (2016), Figures 1, 2 and 4. HB numbers are those of the README. A test can replace a rule and see
  * what breaks.
  */
-import type { SignedRequest } from '#protocols/shared/contract/client.ts';
+import type { SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import { ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { byzantineQuorum, faultsTolerated } from '#protocols/shared/contract/quorum.ts';

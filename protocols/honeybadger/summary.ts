@@ -1,7 +1,7 @@
 /** What screens show of HoneyBadger, and how its messages are counted. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
-import type { Counts, CountSorter, MessageCounts } from '#protocols/shared/contract/counts.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
+import type { Counts, CountSorter, MessageCounts } from '#protocols/shared/contract/display/counts.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import {
   logTailMax,
@@ -13,7 +13,7 @@ import {
   type ReplicaSummary,
   batchSummarySchema,
   summarizeBatch,
-} from '#protocols/shared/contract/summary.ts';
+} from '#protocols/shared/contract/display/summary.ts';
 import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
 import { historyOf } from '#protocols/shared/slots/execution.ts';
 import { voters } from '#protocols/shared/slots/messages.ts';

@@ -1,7 +1,7 @@
 /** The pool: clients' requests, which every replica keeps until they are executed (C17, C18, H8). */
-import type { ClientMessage, SignedRequest } from '#protocols/shared/contract/client.ts';
+import type { ClientMessage, SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { RequestOutcome } from '#protocols/shared/contract/sessions.ts';
+import type { RequestOutcome } from '#protocols/shared/contract/service/sessions.ts';
 import { firstBatch, type Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { leaderOf } from './rules.ts';
 import { beginningOf, type HotStuff, note, othersThan } from './state.ts';

@@ -7,7 +7,7 @@
  * - `block/<16 digits of the height>/<digest>`: each accepted block above it. These blocks show what is committed.
  */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import { readAs, readAt, readBack } from '#protocols/shared/kit/damage.ts';
 import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';

@@ -14,7 +14,7 @@ import {
   quoted,
   type NoteOf,
   type ReasonOf,
-} from '#protocols/shared/contract/events.ts';
+} from '#protocols/shared/contract/display/events.ts';
 import { reasons } from './reasons.ts';
 
 const events = {

@@ -1,5 +1,5 @@
 /** The prose of the pages of the three forms of HotStuff. */
-import type { Guide, Paper, UseSource } from '#protocols/shared/contract/guide.ts';
+import type { Guide, Paper, UseSource } from '#protocols/shared/contract/display/guide.ts';
 
 const paper: Paper = {
   title: 'HotStuff: BFT Consensus in the Lens of Blockchain',

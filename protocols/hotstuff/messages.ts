@@ -5,7 +5,7 @@ import {
   aggregateSchema,
   sharedSchema,
 } from '#protocols/shared/kit/signatures/aggregate.ts';
-import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';

@@ -3,7 +3,7 @@ import { answersTimer, mayAnswer } from '#protocols/shared/kit/answers.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { fetchTimer } from '#protocols/shared/kit/helper-turns.ts';
 import { probeTimer } from '#protocols/shared/kit/probes.ts';
-import type { Outage } from '#protocols/shared/contract/outage.ts';
+import type { Outage } from '#protocols/shared/contract/display/outage.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
 import { type Chain, countableVote } from './certificates.ts';

@@ -2,16 +2,16 @@
 import * as basicRules from './basic.ts';
 import * as chainedRules from './chained.ts';
 import * as jolteonRules from './jolteon.ts';
-import { signedRequestSchema } from '#protocols/shared/contract/client.ts';
-import type { Counts } from '#protocols/shared/contract/counts.ts';
+import { signedRequestSchema } from '#protocols/shared/contract/service/client.ts';
+import type { Counts } from '#protocols/shared/contract/display/counts.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';
 import {
   byzantineTerms,
   type LetterMeaning,
   type Terms,
-} from '#protocols/shared/contract/terms.ts';
-import { seconds } from '#protocols/shared/contract/words.ts';
+} from '#protocols/shared/contract/display/terms.ts';
+import { seconds } from '#protocols/shared/contract/display/words.ts';
 import { byzantineQuorum, faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import { executedAbove } from './execution.ts';
 import { hotStuffEvents, type HotStuffNote } from './events.ts';
@@ -209,7 +209,7 @@ function protocolOf(name: string, title: string, options: Form): HotStuffProtoco
     operations: [],
     create: (context) => createReplica(context, rules),
     guide: async () => (await import('./guide.ts'))[guide],
-    harness: async () => (await import('./testing/index.ts'))[harness],
+    harness: async () => (await import('./faults/index.ts'))[harness],
     relevanceOf,
     detail: detailSchema,
     summarize,

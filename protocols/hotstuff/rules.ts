@@ -3,12 +3,12 @@
  * and when a view ends. H numbers are those of basic HotStuff, C numbers those of chained HotStuff in this folder's
  * README. What a replica votes for, locks and commits is in `chained.ts`, `jolteon.ts` and `basic.ts`.
  */
-import type { ClientRequest } from '#protocols/shared/contract/client.ts';
+import type { ClientRequest } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
-import type { Service } from '#protocols/shared/contract/service.ts';
-import type { RequestOutcome } from '#protocols/shared/contract/sessions.ts';
+import type { Service } from '#protocols/shared/contract/service/service.ts';
+import type { RequestOutcome } from '#protocols/shared/contract/service/sessions.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import {
   agreedIn,

@@ -6,10 +6,10 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Switch } from '#protocols/shared/contract/switches.ts';
 import type { Rotation } from './chained.ts';
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import { cutIntoPieces, type Pieces, withDigests } from '#protocols/shared/kit/certified-state.ts';
 import { digestSchema, sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
-import { serviceCheckpointSchema, type Service } from '#protocols/shared/contract/service.ts';
+import { serviceCheckpointSchema, type Service } from '#protocols/shared/contract/service/service.ts';
 import { parseSlices } from '#protocols/shared/kit/encoding/slices.ts';
 import type { Node } from './certificates.ts';
 

@@ -1,13 +1,13 @@
 /** What screens show of HotStuff, and what its messages are counted as. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type {
   MessageCounts,
   CountedKind,
   CountFormula,
   Counts,
   CountSorter,
-} from '#protocols/shared/contract/counts.ts';
+} from '#protocols/shared/contract/display/counts.ts';
 import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
 import { Deduplicator } from '#protocols/shared/kit/collections/deduplicator.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -23,7 +23,7 @@ import {
   writerOf,
   batchSummarySchema,
   summarizeBatch,
-} from '#protocols/shared/contract/summary.ts';
+} from '#protocols/shared/contract/display/summary.ts';
 import { signersOf, type Node } from './certificates.ts';
 import type { Certificate, HotStuffMessage, Timeout, Vote } from './messages.ts';
 import { isLaterPhase, leaderOf } from './rules.ts';

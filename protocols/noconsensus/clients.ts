@@ -1,6 +1,6 @@
 /** The replica that gets a request reads and writes for its client. Dynamo calls it the coordinator. */
-import type { Result, StampedRequest } from '#protocols/shared/contract/client.ts';
-import { executionOf } from '#protocols/shared/contract/commands.ts';
+import type { Result, StampedRequest } from '#protocols/shared/contract/service/client.ts';
+import { executionOf } from '#protocols/shared/contract/service/commands.ts';
 import { ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';

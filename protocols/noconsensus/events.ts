@@ -1,5 +1,5 @@
 /** What a replica without consensus tells the screens. */
-import { writerSchema } from '#protocols/shared/contract/client.ts';
+import { writerSchema } from '#protocols/shared/contract/service/client.ts';
 import {
   commandsField,
   countField,
@@ -9,8 +9,8 @@ import {
   type NoteOf,
   number,
   replica,
-} from '#protocols/shared/contract/events.ts';
-import { seconds } from '#protocols/shared/contract/words.ts';
+} from '#protocols/shared/contract/display/events.ts';
+import { seconds } from '#protocols/shared/contract/display/words.ts';
 
 /** By how many ms one stamp is higher than another. */
 const lead: Field<number> = {

@@ -1,5 +1,5 @@
 /** The prose of the page of the store without consensus. */
-import type { Guide } from '#protocols/shared/contract/guide.ts';
+import type { Guide } from '#protocols/shared/contract/display/guide.ts';
 
 export const noConsensusGuide: Guide = {
   idea: 'There is no leader and no log. A client stamps each write with its own clock, and gives it to any replica. That replica stores it, answers at once, and sends it to the others. For each key, the highest stamp wins. Replicas keep comparing their copies, so these become equal after a partition. Until then both sides answer: reads can be old, two buyers can get the same car, and a write can vanish after it was acknowledged.',

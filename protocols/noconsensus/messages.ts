@@ -1,9 +1,9 @@
 /** The messages between replicas, with the schemas that check them. */
 import * as v from 'valibot';
-import { clientIdSchema, integerSchema } from '#protocols/shared/contract/client.ts';
-import { keyField, valueField } from '#protocols/shared/contract/commands.ts';
+import { clientIdSchema, integerSchema } from '#protocols/shared/contract/service/client.ts';
+import { keyField, valueField } from '#protocols/shared/contract/service/commands.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import type { Frozen } from '#protocols/shared/contract/summary.ts';
+import type { Frozen } from '#protocols/shared/contract/display/summary.ts';
 
 /** The parts into which a repair divides the keys (NC7). */
 export const bucketCount = 16;

@@ -1,8 +1,8 @@
 /** The store without consensus as the registry knows it. */
-import { stampedRequestSchema } from '#protocols/shared/contract/client.ts';
+import { stampedRequestSchema } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';
-import { crashTerms, type SizeView, type Terms } from '#protocols/shared/contract/terms.ts';
+import { crashTerms, type SizeView, type Terms } from '#protocols/shared/contract/display/terms.ts';
 import { storeEvents, type StoreNote } from './events.ts';
 import { messageSchema, type StoreMessage } from './messages.ts';
 import { createReplica } from './replica.ts';
@@ -76,7 +76,7 @@ export const noConsensus: Protocol<StoreMessage, StoreState, StoreNote> = {
   operations: [],
   create: (context) => createReplica(context),
   guide: async () => (await import('./guide.ts')).noConsensusGuide,
-  harness: async () => (await import('./testing/index.ts')).noConsensusHarness,
+  harness: async () => (await import('./faults/index.ts')).noConsensusHarness,
   detail: detailSchema,
   summarize,
   summarizeMessage,

@@ -1,5 +1,5 @@
 /** One replica: hands each event to its handler. */
-import { isStamped } from '#protocols/shared/contract/client.ts';
+import { isStamped } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { Event, Replica } from '#protocols/shared/contract/replica.ts';

@@ -2,8 +2,8 @@
 import { ownerOf } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
-import { textBytesOf } from '#protocols/shared/contract/share-bytes.ts';
-import { memberBytesMax } from '#protocols/shared/contract/state-machine.ts';
+import { textBytesOf } from '#protocols/shared/contract/service/share-bytes.ts';
+import { memberBytesMax } from '#protocols/shared/contract/service/state-machine.ts';
 import type { Switch } from '#protocols/shared/contract/switches.ts';
 import { ancestorsMax, type Stamp, type Version } from './messages.ts';
 

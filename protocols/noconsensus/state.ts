@@ -1,5 +1,5 @@
 /** The state of one replica, and the step that its handlers share. */
-import type { Result, StampedRequest } from '#protocols/shared/contract/client.ts';
+import type { Result, StampedRequest } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { Effect } from '#protocols/shared/contract/replica.ts';

@@ -1,10 +1,10 @@
 /** Makes a replica of a Raft file. It supplies what the file leaves out: clients, redirects, sessions and execution. */
-import { type ClientRequest, isQuery } from '#protocols/shared/contract/client.ts';
+import { type ClientRequest, isQuery } from '#protocols/shared/contract/service/client.ts';
 import { ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { Effect, Event, Replica, Write } from '#protocols/shared/contract/replica.ts';
 import { FileError } from '#protocols/shared/contract/sandbox.ts';
-import type { RequestOutcome } from '#protocols/shared/contract/sessions.ts';
+import type { RequestOutcome } from '#protocols/shared/contract/service/sessions.ts';
 import type { FileAction, FileCall, FileStatus, FileStep, OpenFile, RunningFile } from './calls.ts';
 import type { OwnMessage } from './messages.ts';
 import type { OwnNote } from './protocol.ts';

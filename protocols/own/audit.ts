@@ -6,7 +6,7 @@
  * check depends on the truth of a received message, so a peer that lies cannot make a right file break a rule.
  */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
 import type { DurableState, Effect, Event, Write } from '#protocols/shared/contract/replica.ts';
 import type { OwnMessage } from './messages.ts';

@@ -4,7 +4,7 @@
  * term, so it needs no old vote, and no leader still counts on what the old file has confirmed.
  */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { DurableState, Effect, Write } from '#protocols/shared/contract/replica.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import type { OwnMessage } from './messages.ts';

@@ -1,6 +1,6 @@
 /** The messages of students' files. They are fixed, because checkers read them and different files must work together. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 
 /** A client's request as JSON. Escapes can make each character of its key and its two values six times as long. */

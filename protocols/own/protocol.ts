@@ -1,16 +1,16 @@
 /** All that pages and workers know of `own` without running a file. It must stay small: everybody loads it. */
-import { clientRequestSchema } from '#protocols/shared/contract/client.ts';
+import { clientRequestSchema } from '#protocols/shared/contract/service/client.ts';
 import {
   epochEnded,
   event,
   eventTable,
   type NoteOf,
   number,
-} from '#protocols/shared/contract/events.ts';
+} from '#protocols/shared/contract/display/events.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
-import { crashTerms } from '#protocols/shared/contract/terms.ts';
+import { crashTerms } from '#protocols/shared/contract/display/terms.ts';
 import { type OwnMessage, ownMessageSchema } from './messages.ts';
 import type { OwnState } from './state.ts';
 import { summarize, summarizeMessage } from './summary.ts';

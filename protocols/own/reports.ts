@@ -1,6 +1,6 @@
 /** Reads what the runtime says from inside the sandbox. The file can forge all of it, so a schema checks every part. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import { ownCommandSchema, ownEntrySchema, ownMessageSchema } from './messages.ts';
 

@@ -1,8 +1,8 @@
 /** The outline of `own` in a room: a summary also says what its replica does wrong. Everybody loads it. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { ProtocolOutline } from '#protocols/shared/contract/protocol.ts';
-import { placesSchema, type ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import { placesSchema, type ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { OwnMessage } from './messages.ts';
 import { ownOutline, type OwnNote } from './protocol.ts';
 import type { OwnState } from './state.ts';

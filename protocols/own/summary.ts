@@ -6,7 +6,7 @@ import {
   type ReplicaSummary,
   summarizeBatch,
   writerOf,
-} from '#protocols/shared/contract/summary.ts';
+} from '#protocols/shared/contract/display/summary.ts';
 import type { OwnEntry, OwnMessage } from './messages.ts';
 import { entryIn, fieldIn, lengthIn } from './records.ts';
 import { type OwnState, requestIn } from './state.ts';

@@ -3,10 +3,10 @@
  * compete for slots, the fastest would win them all, so the winners also propose for the losers (SP10). None of this is
  * in the papers.
  */
-import type { ClientRequest } from '#protocols/shared/contract/client.ts';
+import type { ClientRequest } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import type { Share } from '#protocols/shared/contract/rights.ts';
+import type { Share } from '#protocols/shared/contract/service/rights.ts';
 import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { listBytesMax, requestBytes } from '#protocols/shared/kit/requests/batches.ts';
 import { hasRoomInPool } from '#protocols/shared/kit/requests/request-pool.ts';

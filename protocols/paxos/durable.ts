@@ -3,7 +3,7 @@
  * Up to the slot in `decided`, the votes have the chosen values.
  */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { DurableState, Json, Write } from '#protocols/shared/contract/replica.ts';
 import { readAs, readAt } from '#protocols/shared/kit/damage.ts';
 import { slicesOf } from '#protocols/shared/kit/encoding/slices.ts';

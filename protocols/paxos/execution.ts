@@ -1,7 +1,7 @@
 /** The learner ("Paxos Made Simple", §2.3): it keeps decided slots, executes them in order (MP7), and answers clients. */
-import type { ClientRequest } from '#protocols/shared/contract/client.ts';
-import { isRepeat } from '#protocols/shared/contract/service.ts';
-import type { RequestOutcome } from '#protocols/shared/contract/sessions.ts';
+import type { ClientRequest } from '#protocols/shared/contract/service/client.ts';
+import { isRepeat } from '#protocols/shared/contract/service/service.ts';
+import type { RequestOutcome } from '#protocols/shared/contract/service/sessions.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { requestKey } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { closeProposal } from './multi/leader-change.ts';
@@ -17,7 +17,7 @@ import {
 } from './state.ts';
 import { summarizeValue } from './summary.ts';
 import { askForHelp, removeWanted, withdraw } from './clients.ts';
-import { writerOf } from '#protocols/shared/contract/summary.ts';
+import { writerOf } from '#protocols/shared/contract/display/summary.ts';
 
 /** §2.3: these votes are chosen. Executes every slot that now follows without a gap. */
 export function learn(paxos: Paxos, chosen: readonly Vote[]): void {

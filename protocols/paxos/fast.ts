@@ -2,7 +2,7 @@
  * What "Fast Paxos" adds to Multi-Paxos: a value goes from its contact straight to the acceptors, and their votes go to
  * everybody. Sections are those of that paper. Its *round* is a step of a ballot here; the README says why.
  */
-import type { ReasonOf } from '#protocols/shared/contract/events.ts';
+import type { ReasonOf } from '#protocols/shared/contract/display/events.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { accept } from './acceptor.ts';
 import { mayReport, sendDecidedUpTo } from './catching-up.ts';

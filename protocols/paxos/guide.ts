@@ -1,5 +1,5 @@
 /** The prose of the pages of the three forms of Paxos. */
-import type { Guide, Paper } from '#protocols/shared/contract/guide.ts';
+import type { Guide, Paper } from '#protocols/shared/contract/display/guide.ts';
 
 const madeSimple: Paper = {
   title: 'Paxos Made Simple',

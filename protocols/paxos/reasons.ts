@@ -1,6 +1,6 @@
 /** Why a Paxos replica refuses or gives up something: the purpose of each rule, in plain words. */
-import type { Why } from '#protocols/shared/contract/events.ts';
-import { sharedReasons } from '#protocols/shared/contract/reasons.ts';
+import type { Why } from '#protocols/shared/contract/display/events.ts';
+import { sharedReasons } from '#protocols/shared/contract/display/reasons.ts';
 
 const carry = 'whose-value-wins';
 const duel = 'two-stubborn-proposers';

@@ -3,7 +3,7 @@ import {
   isQuery,
   type ClientMessage,
   type ClientRequest,
-} from '#protocols/shared/contract/client.ts';
+} from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { DurableState, Event, Replica, Ticks } from '#protocols/shared/contract/replica.ts';

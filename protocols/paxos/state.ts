@@ -1,5 +1,5 @@
 /** The state of one replica, which is acceptor, proposer and learner at once; and the effects that all parts need. */
-import type { ClientRequest } from '#protocols/shared/contract/client.ts';
+import type { ClientRequest } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { Effect, Ticks } from '#protocols/shared/contract/replica.ts';

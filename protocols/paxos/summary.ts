@@ -1,8 +1,8 @@
 /** What screens show of a Paxos replica and of its messages, and how they count the messages. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { Counts, CountSorter } from '#protocols/shared/contract/counts.ts';
+import type { Counts, CountSorter } from '#protocols/shared/contract/display/counts.ts';
 import {
   logTailMax,
   textSchema,
@@ -14,7 +14,7 @@ import {
   type ReplicaSummary,
   batchSummarySchema,
   summarizeBatch,
-} from '#protocols/shared/contract/summary.ts';
+} from '#protocols/shared/contract/display/summary.ts';
 import type { PaxosMessage, Value } from './messages.ts';
 import * as rules from './rules.ts';
 import { deedsMax, ownerOf, type Deed, type PaxosState } from './state.ts';

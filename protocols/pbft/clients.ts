@@ -4,9 +4,9 @@ import {
   type ClientQuery,
   isQuery,
   type SignedRequest,
-} from '#protocols/shared/contract/client.ts';
+} from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { strangers } from '#protocols/shared/contract/rights.ts';
+import { strangers } from '#protocols/shared/contract/service/rights.ts';
 import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { forwardTo } from '#protocols/shared/kit/requests/signed-requests.ts';
 import { onForwarded, takeRequests } from '#protocols/shared/slots/clients.ts';

@@ -6,7 +6,7 @@
  * made it leave a view (P25).
  */
 import * as v from 'valibot';
-import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import { readAs, readAt, readBack } from '#protocols/shared/kit/damage.ts';
 import type { DurableState, Json, Write } from '#protocols/shared/contract/replica.ts';
 import {

@@ -10,7 +10,7 @@ import {
   replica,
   type NoteOf,
   type ReasonOf,
-} from '#protocols/shared/contract/events.ts';
+} from '#protocols/shared/contract/display/events.ts';
 import { slotEvents } from '#protocols/shared/slots/events.ts';
 import { reasons } from './reasons.ts';
 

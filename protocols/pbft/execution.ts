@@ -1,5 +1,5 @@
 /** Execution of committed slots, decisions that arrive with their proof, and tentative execution. */
-import type { RequestOutcome } from '#protocols/shared/contract/sessions.ts';
+import type { RequestOutcome } from '#protocols/shared/contract/service/sessions.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { checkpointIfDue } from '#protocols/shared/slots/checkpoints.ts';

@@ -1,6 +1,6 @@
 /** The messages of PBFT and their schemas. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { type Batch, batchSchema } from '#protocols/shared/kit/requests/signed-batch.ts';

@@ -1,7 +1,7 @@
 /** The normal case (§4.2): pre-prepare, prepare, commit. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Relevance } from '#protocols/shared/contract/protocol.ts';
-import { summarizeBatch } from '#protocols/shared/contract/summary.ts';
+import { summarizeBatch } from '#protocols/shared/contract/display/summary.ts';
 import { toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { executeReady, executeTentatively, onDecided } from './execution.ts';
 import { waitForBatch } from './clients.ts';

@@ -1,6 +1,6 @@
 /** Every timer of a replica, and how long it runs. */
-import type { ClientRequest, SignedRequest } from '#protocols/shared/contract/client.ts';
-import { absentInARow, type Outage } from '#protocols/shared/contract/outage.ts';
+import type { ClientRequest, SignedRequest } from '#protocols/shared/contract/service/client.ts';
+import { absentInARow, type Outage } from '#protocols/shared/contract/display/outage.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { answersTimer } from '#protocols/shared/kit/answers.ts';
 import { fetchTimer } from '#protocols/shared/kit/helper-turns.ts';

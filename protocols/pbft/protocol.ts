@@ -1,14 +1,14 @@
 /** PBFT as the registry knows it. */
 import * as v from 'valibot';
-import { clientQuerySchema, signedRequestSchema } from '#protocols/shared/contract/client.ts';
+import { clientQuerySchema, signedRequestSchema } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import {
   byzantineTerms,
   type LetterMeaning,
   type Terms,
   viewTerms,
-} from '#protocols/shared/contract/terms.ts';
-import { seconds } from '#protocols/shared/contract/words.ts';
+} from '#protocols/shared/contract/display/terms.ts';
+import { seconds } from '#protocols/shared/contract/display/words.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';
 import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
 import { executedAbove } from '#protocols/shared/slots/execution.ts';
@@ -140,7 +140,7 @@ export const pbft: Protocol<PbftMessage, PbftState, PbftNote> = {
   operations: [],
   create: (context) => createReplica(context),
   guide: async () => (await import('./guide.ts')).pbftGuide,
-  harness: async () => (await import('./testing/index.ts')).pbftHarness,
+  harness: async () => (await import('./faults/index.ts')).pbftHarness,
   relevanceOf,
   detail: detailSchema,
   summarize,

@@ -6,7 +6,7 @@
  * needed.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { RequestOutcome } from '#protocols/shared/contract/sessions.ts';
+import type { RequestOutcome } from '#protocols/shared/contract/service/sessions.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import type { NewViewRefusal, PrePrepareRefusal, ViewChangeRefusal } from './events.ts';
 import {

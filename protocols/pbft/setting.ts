@@ -1,5 +1,5 @@
 /** What all replicas of one cluster agree on beforehand, and the arithmetic that follows from it. */
-import type { ReadMode } from '#protocols/shared/contract/client.ts';
+import type { ReadMode } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { byzantineQuorum, faultsTolerated } from '#protocols/shared/contract/quorum.ts';

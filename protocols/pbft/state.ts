@@ -1,9 +1,9 @@
 /** The state of one PBFT replica, as plain data. Handlers change it; checkers and screens read it. */
-import type { ClientQuery, SignedRequest } from '#protocols/shared/contract/client.ts';
+import type { ClientQuery, SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { Effect } from '#protocols/shared/contract/replica.ts';
-import type { RequestOutcome } from '#protocols/shared/contract/sessions.ts';
+import type { RequestOutcome } from '#protocols/shared/contract/service/sessions.ts';
 import { NumberTable } from '#protocols/shared/kit/collections/number-table.ts';
 import { RequestPool } from '#protocols/shared/kit/requests/request-pool.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';

@@ -1,12 +1,12 @@
 /** What screens show of PBFT, and how its messages are counted. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type {
   MessageCounts,
   Counts,
   CountSorter,
   Received,
-} from '#protocols/shared/contract/counts.ts';
+} from '#protocols/shared/contract/display/counts.ts';
 import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
 import { Deduplicator } from '#protocols/shared/kit/collections/deduplicator.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -24,7 +24,7 @@ import {
   batchSummarySchema,
   summarizeBatch,
   type BatchSummary,
-} from '#protocols/shared/contract/summary.ts';
+} from '#protocols/shared/contract/display/summary.ts';
 import { summarizeSlotMessage } from '#protocols/shared/slots/summary.ts';
 import { historyOf } from '#protocols/shared/slots/execution.ts';
 import type { Commit, PbftMessage, Prepare } from './messages.ts';

@@ -1,6 +1,6 @@
 /** What Raft keeps on the disk besides log and snapshot: `term` and `vote`. */
 import * as v from 'valibot';
-import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { DurableState, Write } from '#protocols/shared/contract/replica.ts';
 import { damage } from '#protocols/shared/kit/damage.ts';

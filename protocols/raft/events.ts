@@ -15,7 +15,7 @@ import {
   replica,
   replicas,
   type RequestTurn,
-} from '#protocols/shared/contract/events.ts';
+} from '#protocols/shared/contract/display/events.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
 import { logEvents } from '#protocols/shared/log/events.ts';

@@ -1,5 +1,5 @@
 /** The prose of Raft’s page. */
-import type { Guide } from '#protocols/shared/contract/guide.ts';
+import type { Guide } from '#protocols/shared/contract/display/guide.ts';
 
 export const raftGuide: Guide = {
   idea: 'A majority elects one leader for a term. The leader appends each command to its log, and copies it to the followers. An entry of its own term is committed once a majority has stored it, and so are all entries before it. If the leader falls silent, a follower stands for the next term. Nobody votes for a candidate whose log is behind their own, so every new leader has all committed entries.',

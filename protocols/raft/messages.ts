@@ -1,7 +1,7 @@
 /** The messages of Raft: their fields, their schemas, and the binary form of the frequent ones. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
-import { wellFormed } from '#protocols/shared/contract/commands.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
+import { wellFormed } from '#protocols/shared/contract/service/commands.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import {
   constant,

@@ -1,10 +1,10 @@
 /** Raft as the registry knows it. */
 import * as v from 'valibot';
-import { clientQuerySchema, clientRequestSchema } from '#protocols/shared/contract/client.ts';
+import { clientQuerySchema, clientRequestSchema } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
-import { crashTerms } from '#protocols/shared/contract/terms.ts';
+import { crashTerms } from '#protocols/shared/contract/display/terms.ts';
 import { logReads } from '#protocols/shared/log/messages.ts';
 import { raftEvents, type RaftNote, turnOf } from './events.ts';
 import { codec, messageSchema, type RaftMessage } from './messages.ts';
@@ -62,7 +62,7 @@ export const raft: Protocol<RaftMessage, RaftState, RaftNote> = {
   operations: ['transferLeadership', 'changeMembership'],
   create: (context) => createReplica(context),
   guide: async () => (await import('./guide.ts')).raftGuide,
-  harness: async () => (await import('./testing/index.ts')).raftHarness,
+  harness: async () => (await import('./faults/index.ts')).raftHarness,
   summarize,
   summarizeMessage,
 };

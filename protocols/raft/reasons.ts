@@ -1,6 +1,6 @@
 /** Why a Raft replica refuses, removes or gives up something: the purpose of each rule, in plain words. */
-import type { Reasons, Why } from '#protocols/shared/contract/events.ts';
-import { sharedReasons } from '#protocols/shared/contract/reasons.ts';
+import type { Reasons, Why } from '#protocols/shared/contract/display/events.ts';
+import { sharedReasons } from '#protocols/shared/contract/display/reasons.ts';
 import type { RaftNote } from './events.ts';
 
 const oldTerm: Why = {

@@ -4,9 +4,9 @@ import type {
   CountSorter,
   MessageCounts,
   Received,
-} from '#protocols/shared/contract/counts.ts';
+} from '#protocols/shared/contract/display/counts.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { MessageSummary, ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { MessageSummary, ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { summarizeForClients, summarizeLog } from '#protocols/shared/log/summary.ts';
 import type { AppendEntries, RaftMessage } from './messages.ts';
 import { followersOf, type RaftState } from './state.ts';

@@ -5,7 +5,7 @@
  * its height.
  */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { DurableState } from '#protocols/shared/contract/replica.ts';
 import { readAs, readAt, readBack } from '#protocols/shared/kit/damage.ts';
 import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';

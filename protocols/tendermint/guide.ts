@@ -1,5 +1,5 @@
 /** The prose of Tendermint’s page. */
-import type { Guide } from '#protocols/shared/contract/guide.ts';
+import type { Guide } from '#protocols/shared/contract/display/guide.ts';
 
 export const tendermintGuide: Guide = {
   idea: 'The replicas decide one block after the other, and propose in turn. Each round has two votes. A replica that sees a quorum of prevotes for a block locks that block, and precommits it. A quorum of precommits decides. A locked replica prevotes for another block only if that has a newer quorum of prevotes, so a decision is never undone. There is no separate view change: votes for nothing end a round, and the next replica proposes.',

@@ -1,12 +1,12 @@
 /** Tendermint as the registry knows it. */
-import { signedRequestSchema } from '#protocols/shared/contract/client.ts';
+import { signedRequestSchema } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { absentInARow, type Outage } from '#protocols/shared/contract/outage.ts';
+import { absentInARow, type Outage } from '#protocols/shared/contract/display/outage.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';
 import { byzantineQuorum, faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
-import { byzantineTerms, type Terms } from '#protocols/shared/contract/terms.ts';
-import { seconds } from '#protocols/shared/contract/words.ts';
+import { byzantineTerms, type Terms } from '#protocols/shared/contract/display/terms.ts';
+import { seconds } from '#protocols/shared/contract/display/words.ts';
 import { answersTimer } from '#protocols/shared/kit/answers.ts';
 import { executedAbove } from '#protocols/shared/slots/execution.ts';
 import { statusTimer } from './catching-up.ts';
@@ -137,7 +137,7 @@ export const tendermint: Protocol<TendermintMessage, TendermintState, Tendermint
   operations: [],
   create: (context) => createReplica(context),
   guide: async () => (await import('./guide.ts')).tendermintGuide,
-  harness: async () => (await import('./testing/index.ts')).tendermintHarness,
+  harness: async () => (await import('./faults/index.ts')).tendermintHarness,
   relevanceOf,
   detail: detailSchema,
   summarize,

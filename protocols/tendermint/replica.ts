@@ -1,5 +1,5 @@
 /** One Tendermint replica: passes each event to its handler and returns the effects. */
-import { type ClientMessage, isQuery } from '#protocols/shared/contract/client.ts';
+import { type ClientMessage, isQuery } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { DurableState, Event, Replica } from '#protocols/shared/contract/replica.ts';

@@ -1,6 +1,6 @@
 /** The rounds of one height: propose, prevote, precommit, decide. Lines are those of the paper's Algorithm 1. */
-import type { SignedRequest } from '#protocols/shared/contract/client.ts';
-import { summarizeBatch } from '#protocols/shared/contract/summary.ts';
+import type { SignedRequest } from '#protocols/shared/contract/service/client.ts';
+import { summarizeBatch } from '#protocols/shared/contract/display/summary.ts';
 import { firstBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { checkpointIfDue } from '#protocols/shared/slots/checkpoints.ts';

@@ -1,7 +1,7 @@
 /** What screens show of Tendermint, and how its messages are counted. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
-import type { Counts, CountSorter, MessageCounts } from '#protocols/shared/contract/counts.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
+import type { Counts, CountSorter, MessageCounts } from '#protocols/shared/contract/display/counts.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import {
@@ -15,7 +15,7 @@ import {
   writerOf,
   batchSummarySchema,
   summarizeBatch,
-} from '#protocols/shared/contract/summary.ts';
+} from '#protocols/shared/contract/display/summary.ts';
 import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';

@@ -11,7 +11,7 @@ import {
   replica,
   replicas,
   type RequestTurn,
-} from '#protocols/shared/contract/events.ts';
+} from '#protocols/shared/contract/display/events.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { logEvents } from '#protocols/shared/log/events.ts';
 import { reasons } from './reasons.ts';

@@ -1,5 +1,5 @@
 /** The prose of the page of Viewstamped Replication. */
-import type { Guide } from '#protocols/shared/contract/guide.ts';
+import type { Guide } from '#protocols/shared/contract/display/guide.ts';
 
 export const vrGuide: Guide = {
   idea: 'The replicas are the primary in turn: the number of the view says whose turn it is. The primary numbers each command, and sends it to the backups. The command is committed once a majority has it. If the primary falls silent, the others move to the next view. Its primary collects the logs of a majority, and continues the most recent one. The paper needs no disk: a replica that restarts gets its log back from the others. Here that is a switch.',

@@ -1,5 +1,5 @@
 /** The normal case (§4.1): the primary orders requests, the backups acknowledge them, and all execute. */
-import type { ClientRequest } from '#protocols/shared/contract/client.ts';
+import type { ClientRequest } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { majorityReached } from '#protocols/shared/contract/quorum.ts';
 import { beginCopy } from '#protocols/shared/log/catching-up.ts';

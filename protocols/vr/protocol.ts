@@ -1,13 +1,13 @@
 /** Viewstamped Replication as the registry knows it. */
 import * as v from 'valibot';
-import { clientQuerySchema, clientRequestSchema } from '#protocols/shared/contract/client.ts';
+import { clientQuerySchema, clientRequestSchema } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { absentInARow, type Outage } from '#protocols/shared/contract/outage.ts';
+import { absentInARow, type Outage } from '#protocols/shared/contract/display/outage.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
-import { crashTerms, type Terms, viewTerms } from '#protocols/shared/contract/terms.ts';
-import { seconds } from '#protocols/shared/contract/words.ts';
+import { crashTerms, type Terms, viewTerms } from '#protocols/shared/contract/display/terms.ts';
+import { seconds } from '#protocols/shared/contract/display/words.ts';
 import { transfersTimer } from '#protocols/shared/log/transfers.ts';
 import { turnOf, vrEvents, type VrNote } from './events.ts';
 import { codec, messageSchema, type VrMessage } from './messages.ts';
@@ -116,7 +116,7 @@ export const vr: Protocol<VrMessage, VrState, VrNote> = {
   operations: ['transferLeadership'],
   create: (context) => createReplica(context),
   guide: async () => (await import('./guide.ts')).vrGuide,
-  harness: async () => (await import('./testing/index.ts')).vrHarness,
+  harness: async () => (await import('./faults/index.ts')).vrHarness,
   detail: detailSchema,
   summarize,
   summarizeMessage,

@@ -1,6 +1,6 @@
 /** Why a VR replica refuses, removes or asks for something: the purpose of each rule, in plain words. */
-import type { Reasons } from '#protocols/shared/contract/events.ts';
-import { sharedReasons } from '#protocols/shared/contract/reasons.ts';
+import type { Reasons } from '#protocols/shared/contract/display/events.ts';
+import { sharedReasons } from '#protocols/shared/contract/display/reasons.ts';
 import type { VrNote } from './events.ts';
 
 const lesson = 'whose-log';

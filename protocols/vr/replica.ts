@@ -1,7 +1,7 @@
 /** One VR replica: passes each event to its handler and returns the effects. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
-import type { ReasonOf } from '#protocols/shared/contract/events.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
+import type { ReasonOf } from '#protocols/shared/contract/display/events.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type {

@@ -1,5 +1,5 @@
 /** The state of one VR replica (Fig. 2 of the paper), its timers, its label on the disk, and the steps that all parts share. */
-import type { ClientRequest } from '#protocols/shared/contract/client.ts';
+import type { ClientRequest } from '#protocols/shared/contract/service/client.ts';
 import type { ClientId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { Effect, Write } from '#protocols/shared/contract/replica.ts';

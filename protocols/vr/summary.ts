@@ -1,7 +1,7 @@
 /** A VR replica and its messages as a screen shows them, and how many messages VR sends. */
 import * as v from 'valibot';
-import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
-import type { Counts } from '#protocols/shared/contract/counts.ts';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
+import type { Counts } from '#protocols/shared/contract/display/counts.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import {
@@ -10,7 +10,7 @@ import {
   type Frozen,
   type MessageSummary,
   type ReplicaSummary,
-} from '#protocols/shared/contract/summary.ts';
+} from '#protocols/shared/contract/display/summary.ts';
 import { entryAt, type Log } from '#protocols/shared/log/log.ts';
 import type { ForClients } from '#protocols/shared/log/messages.ts';
 import {

@@ -2,7 +2,7 @@
  * The view change (§4.2): the replicas leave a view, and the next primary chooses the best log of a majority. It
  * fetches that log (`state-transfer.ts`) and starts the view (`new-primary.ts`). The backups fetch the log from there.
  */
-import type { ReasonOf } from '#protocols/shared/contract/events.ts';
+import type { ReasonOf } from '#protocols/shared/contract/display/events.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { isMajority } from '#protocols/shared/contract/quorum.ts';

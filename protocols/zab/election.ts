@@ -5,7 +5,7 @@
  * The best history wins, even if its replica cannot reach a majority. So after a round that gave no leader, a replica
  * votes only for a candidate that has shown by an *invitation* that a majority would follow it (ZB10).
  */
-import type { ReasonOf } from '#protocols/shared/contract/events.ts';
+import type { ReasonOf } from '#protocols/shared/contract/display/events.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { isMajority, majority } from '#protocols/shared/contract/quorum.ts';

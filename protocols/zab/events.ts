@@ -7,7 +7,7 @@ import {
   oneOfField,
   replica,
   type NoteOf,
-} from '#protocols/shared/contract/events.ts';
+} from '#protocols/shared/contract/display/events.ts';
 import { logEvents } from '#protocols/shared/log/events.ts';
 import { reasons } from './reasons.ts';
 

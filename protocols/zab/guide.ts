@@ -1,5 +1,5 @@
 /** The prose of Zab’s page. */
-import type { Guide } from '#protocols/shared/contract/guide.ts';
+import type { Guide } from '#protocols/shared/contract/display/guide.ts';
 
 export const zabGuide: Guide = {
   idea: 'The replicas elect a leader, which begins a new epoch. Before it serves anybody, it makes the logs of a majority equal to its own, and that commits its whole log. Then it proposes commands in order, and commits each when a majority has stored it. So all commands of one leader come before those of the next. ZooKeeper needs this primary order, because each of its changes is computed from the state before it.',

@@ -1,11 +1,11 @@
 /** Zab as the registry knows it. */
 import * as v from 'valibot';
-import { clientQuerySchema, clientRequestSchema } from '#protocols/shared/contract/client.ts';
+import { clientQuerySchema, clientRequestSchema } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
-import { crashTerms, type Terms } from '#protocols/shared/contract/terms.ts';
-import { seconds } from '#protocols/shared/contract/words.ts';
+import { crashTerms, type Terms } from '#protocols/shared/contract/display/terms.ts';
+import { seconds } from '#protocols/shared/contract/display/words.ts';
 import { transfersTimer } from '#protocols/shared/log/transfers.ts';
 import { zabEvents, type ZabNote } from './events.ts';
 import { codec, messageSchema, type ZabMessage } from './messages.ts';
@@ -65,7 +65,7 @@ export const zab: Protocol<ZabMessage, ZabState, ZabNote> = {
   operations: [],
   create: (context) => createReplica(context),
   guide: async () => (await import('./guide.ts')).zabGuide,
-  harness: async () => (await import('./testing/index.ts')).zabHarness,
+  harness: async () => (await import('./faults/index.ts')).zabHarness,
   detail: detailSchema,
   summarize,
   summarizeMessage,

@@ -1,5 +1,5 @@
 /** Why a Zab replica refuses, removes or gives up something. */
-import { sharedReasons } from '#protocols/shared/contract/reasons.ts';
+import { sharedReasons } from '#protocols/shared/contract/display/reasons.ts';
 
 export const reasons = {
   ...sharedReasons,

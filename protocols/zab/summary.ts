@@ -1,9 +1,9 @@
 /** A Zab replica and its messages as a screen shows them, and how its messages are counted. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
-import type { Counts } from '#protocols/shared/contract/counts.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
+import type { Counts } from '#protocols/shared/contract/display/counts.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { MessageSummary, ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { MessageSummary, ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { ForClients } from '#protocols/shared/log/messages.ts';
 import { summarizeForClients, summarizeLog } from '#protocols/shared/log/summary.ts';
 import { supportersOf } from './election.ts';

@@ -19,7 +19,7 @@ import {
   type StoredFormat,
 } from '#runtime/version/formats.ts';
 import { extractSavedRun } from '#ui/screens/saved-run/workshop-file.ts';
-import { agendaVersion, type Agenda } from '#features/workshop/lessons/agenda.ts';
+import { agendaVersion, type Agenda } from '#features/workshop/lessons/agenda/agenda.ts';
 import {
   readAgendaFile,
   parseAgendaLink,

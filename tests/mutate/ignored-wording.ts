@@ -27,7 +27,7 @@ export interface SyntaxPath {
   readonly hub: { getCode(): string; readonly file: { readonly opts: { filename: string } } };
 }
 
-/** The functions of `contract/events.ts` whose texts are parts of a sentence. */
+/** The functions of `contract/display/events.ts` whose texts are parts of a sentence. */
 const sayers = new Set(['event', 'count', 'flag', 'optional', 'replicas']);
 const eventLabels = new Set(['rule', 'stepOf', 'sumsUp']);
 

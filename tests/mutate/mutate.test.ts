@@ -47,7 +47,7 @@ test('the seed decides which changes are drawn', () => {
   expect(sampleMutants(mutants, 5, 1)).not.toEqual(sampleMutants(mutants, 5, 2));
 });
 
-test('every protocol has a row, with tests of its own and without its code for testing', async () => {
+test('every protocol has a row, with tests of its own and without its faults', async () => {
   const subjects = await allMutationSubjects();
   const covered = new Set(
     subjects.filter(({ name }) => name !== 'shared/client').flatMap(({ protocols }) => protocols),
@@ -55,7 +55,7 @@ test('every protocol has a row, with tests of its own and without its code for t
   expect(protocolNames.filter((name) => !covered.has(name))).toEqual(['small']);
   const raft = subjects.find(({ name }) => name === 'raft');
   expect(raft?.files).toContain('protocols/raft/rules.ts');
-  expect(present(raft).files).not.toContain('protocols/raft/testing/bugs.ts');
+  expect(present(raft).files).not.toContain('protocols/raft/faults/bugs.ts');
   expect(raft?.ownTests).toContain('tests/protocols/raft/election.test.ts');
   expect(raft?.otherTests).toContain('tests/protocols/conformance.test.ts');
 });

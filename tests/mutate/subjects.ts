@@ -34,7 +34,7 @@ function filesIn(folder: string): string[] {
 }
 
 const honestFiles = (folder: string): string[] =>
-  filesIn(`protocols/${folder}`).filter((path) => !/\/testing(\/|\.ts$)/.test(path));
+  filesIn(`protocols/${folder}`).filter((path) => !/\/faults(\/|\.ts$)/.test(path));
 
 /** For each folder with a `protocol.ts`, the names in the registry of the protocols that it exports. */
 async function protocolsByFolder(): Promise<Map<string, string[]>> {

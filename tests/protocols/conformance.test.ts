@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import * as v from 'valibot';
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { Effect, Event } from '#protocols/shared/contract/replica.ts';
-import { clientReplySchema } from '#protocols/shared/contract/client.ts';
+import { clientReplySchema } from '#protocols/shared/contract/service/client.ts';
 import { instancesSummarySchema } from '#protocols/shared/contract/instances.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { votersMinOf, withSwitch } from '#protocols/shared/contract/switches.ts';

@@ -12,9 +12,9 @@ import {
   quoted,
   replica,
   replicas,
-} from '#protocols/shared/contract/events.ts';
-import type { Command } from '#protocols/shared/contract/commands.ts';
-import { summarizeBatch } from '#protocols/shared/contract/summary.ts';
+} from '#protocols/shared/contract/display/events.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
+import { summarizeBatch } from '#protocols/shared/contract/display/summary.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { hotStuffEvents } from '#protocols/hotstuff/events.ts';
 import { pbftEvents } from '#protocols/pbft/events.ts';

@@ -1,8 +1,8 @@
 /** The fuzzer's oracle finds faults that are planted in the product, and raises no false alarm. */
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { pbft } from '#protocols/pbft/protocol.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
-import { KeyValueStore } from '#protocols/shared/contract/state-machine.ts';
+import { Service } from '#protocols/shared/contract/service/service.ts';
+import { KeyValueStore } from '#protocols/shared/contract/service/state-machine.ts';
 import type { GroupClusterReport, GroupReplicaReport } from '#runtime/groups/messages.ts';
 import { GroupReporter } from '#runtime/groups/reporter.ts';
 import { hallWriteLimits } from '#runtime/hall/write-queue.ts';

@@ -110,7 +110,7 @@ function handlerAt(node: ts.Node): ts.Node | null {
 /** Handlers of protocols that do not say what they do, or where that comes from. Code for tests has no paper to cite. */
 export function handlerFindings(source: ParsedSource): string[] {
   if (!isProtocol(source.path)) return [];
-  const needsCitation = !/\/(testing|checking)[/.]/.test(source.path);
+  const needsCitation = !/\/(faults|checking)[/.]/.test(source.path);
   const findings: string[] = [];
   for (const node of syntaxNodesOf(source.tree)) {
     const handler = handlerAt(node);

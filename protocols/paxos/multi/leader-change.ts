@@ -1,5 +1,5 @@
 /** How a replica follows a new leader or forgets the old one, and how a leader steps down. The papers leave this open. */
-import type { ReasonOf } from '#protocols/shared/contract/events.ts';
+import type { ReasonOf } from '#protocols/shared/contract/display/events.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import type { PaxosNote } from '../events.ts';

@@ -1,6 +1,6 @@
 /** Lies to clients, and about clients' requests (G11, G12, G13). */
 import type { BehaviourKind } from '#protocols/shared/checking/behaviour.ts';
-import type { ClientReply, Result } from '#protocols/shared/contract/client.ts';
+import type { ClientReply, Result } from '#protocols/shared/contract/service/client.ts';
 import type { ClientId } from '#protocols/shared/contract/ids.ts';
 import type { Event } from '#protocols/shared/contract/replica.ts';
 import { withRequests } from './edits.ts';

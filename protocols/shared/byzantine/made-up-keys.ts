@@ -1,16 +1,16 @@
 /**
  * Lies with requests that are signed correctly, under the liar's own key or under keys that it has made up (G22, G23).
- * No check of a message can refuse them. Only the service can, when it executes them (`contract/rights.ts`).
+ * No check of a message can refuse them. Only the service can, when it executes them (`contract/service/rights.ts`).
  *
  * The liar sends its requests to its victims, and gives them to its own replica, which proposes them like any others.
  * Each burst follows a command of a person, so a room at rest stays at rest (K22).
  */
 import type { BehaviourKind } from '#protocols/shared/checking/behaviour.ts';
-import type { Command } from '#protocols/shared/contract/commands.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import { ownerOf, type MemberId } from '#protocols/shared/contract/ids.ts';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import type { Effect } from '#protocols/shared/contract/replica.ts';
-import { seatsForOrder } from '#protocols/shared/contract/rights.ts';
+import { seatsForOrder } from '#protocols/shared/contract/service/rights.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import type { RequestDraft } from '#protocols/shared/kit/signatures/request-jobs.ts';
 import { send, victimsOf } from './edits.ts';

@@ -1,6 +1,6 @@
 /** Twins (Bano et al., 2020): two honest replicas with one identity (G9), or one that lost its memory (G10). */
 import type { BehaviourKind, Lie, LiarContext } from '#protocols/shared/checking/behaviour.ts';
-import type { ClientMessage } from '#protocols/shared/contract/client.ts';
+import type { ClientMessage } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Effect, Event } from '#protocols/shared/contract/replica.ts';
 import { accomplicesOf, halfOf } from './edits.ts';

@@ -7,7 +7,7 @@ import {
   isQuery,
   type ClientRequest,
   type SignedRequest,
-} from '#protocols/shared/contract/client.ts';
+} from '#protocols/shared/contract/service/client.ts';
 import type { Effect, Event } from '#protocols/shared/contract/replica.ts';
 import type { Timing } from '#protocols/shared/contract/timing.ts';
 import { requestKey, type Batch } from '#protocols/shared/kit/requests/signed-batch.ts';

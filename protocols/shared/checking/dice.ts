@@ -2,7 +2,7 @@
  * A command that is not deterministic: `put key = random()`. Honest replicas store this value like any other text. A
  * planted bug makes each replica roll for it, and a lesson lets a client roll before it sends the command.
  */
-import type { Command } from '#protocols/shared/contract/commands.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
 
 export const randomCall = 'random()';
 

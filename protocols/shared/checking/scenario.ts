@@ -1,6 +1,6 @@
 /** Scripts with captions, for people who watch them. They stop where there is something to see. */
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { Script, ScriptStep } from './schedule.ts';
 
 export interface Stop {

@@ -4,14 +4,14 @@
  * of the roster, clients from 0; in network addresses, clients come after the machines.
  */
 import * as v from 'valibot';
-import { commandSchema, readModes, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { commandSchema, readModes, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import { behaviourSchema } from './behaviour.ts';
 import { clockSchema } from '#protocols/shared/contract/device-clock.ts';
 import { diskFaultSchema } from '#protocols/shared/contract/disk-fault.ts';
 import { bitSchema } from '#protocols/shared/contract/instances.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { initialRightsSchema } from '#protocols/shared/contract/rights.ts';
-import { storeSnapshotSchema } from '#protocols/shared/contract/state-machine.ts';
+import { initialRightsSchema } from '#protocols/shared/contract/service/rights.ts';
+import { storeSnapshotSchema } from '#protocols/shared/contract/service/state-machine.ts';
 import { paceSchema } from '#protocols/shared/contract/timing.ts';
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(limits.integerMax));

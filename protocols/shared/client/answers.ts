@@ -1,5 +1,5 @@
 /** The answers of each replica to one request, and when they make the result certain (PBFT's P1). */
-import type { ClientReply } from '#protocols/shared/contract/client.ts';
+import type { ClientReply } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 
 /** How many equal answers of distinct replicas a client waits for. */

@@ -11,8 +11,8 @@ import type {
   ClientRequest,
   ReadMode,
   Result,
-} from '#protocols/shared/contract/client.ts';
-import { isOrder, type Command } from '#protocols/shared/contract/commands.ts';
+} from '#protocols/shared/contract/service/client.ts';
+import { isOrder, type Command } from '#protocols/shared/contract/service/commands.ts';
 import { Answers } from './answers.ts';
 import { Directory } from './directory.ts';
 import { addTo, isForAll, newPending, type Pending } from './pending.ts';

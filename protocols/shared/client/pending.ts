@@ -4,7 +4,7 @@ import {
   isQuery,
   type ClientMessage,
   type ClientQuery,
-} from '#protocols/shared/contract/client.ts';
+} from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 
 export interface Pending<R extends ClientMessage = ClientMessage> {

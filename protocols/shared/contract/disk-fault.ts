@@ -1,6 +1,6 @@
 /** What a person can make wrong with the disk of one device. `host/faulty-storage.ts` makes it happen. */
 import * as v from 'valibot';
-import { integerSchema } from './client.ts';
+import { integerSchema } from './service/client.ts';
 
 /** The longest time for a write, in ms. */
 const writeMsMax = 5_000;

@@ -4,8 +4,8 @@
  * clients and no store.
  */
 import * as v from 'valibot';
-import { integerSchema, replicaIdSchema } from './client.ts';
-import { foreignText } from './foreign-text.ts';
+import { integerSchema, replicaIdSchema } from './service/client.ts';
+import { foreignText } from './display/foreign-text.ts';
 import { limits } from './limits.ts';
 
 export const bitSchema = v.pipe(integerSchema, v.picklist([0, 1]));

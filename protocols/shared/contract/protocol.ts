@@ -1,20 +1,20 @@
 /** The interface of a protocol: everything that the host, the room and the simulator need from it. */
 import type { GenericSchema } from 'valibot';
 import type { Codec } from '#protocols/shared/kit/encoding/binary.ts';
-import type { Counts } from './counts.ts';
-import type { ClientMessage, ReadMode } from './client.ts';
+import type { Counts } from './display/counts.ts';
+import type { ClientMessage, ReadMode } from './service/client.ts';
 import type { TestHarness } from '#protocols/shared/checking/harness.ts';
-import type { EventTable, LeaderRequest, RequestTurn } from './events.ts';
-import type { Guide } from './guide.ts';
+import type { EventTable, LeaderRequest, RequestTurn } from './display/events.ts';
+import type { Guide } from './display/guide.ts';
 import type { Accountability } from '#protocols/shared/kit/evidence/evidence.ts';
-import type { Service } from './service.ts';
+import type { Service } from './service/service.ts';
 import type { ReplicaId } from './ids.ts';
 import type { Instances } from './instances.ts';
-import type { Outage } from './outage.ts';
+import type { Outage } from './display/outage.ts';
 import type { OperatorRequest, Replica, Ticks } from './replica.ts';
-import type { MessageSummary, ReplicaSummary } from './summary.ts';
+import type { MessageSummary, ReplicaSummary } from './display/summary.ts';
 import type { Switch } from './switches.ts';
-import type { Terms } from './terms.ts';
+import type { Terms } from './display/terms.ts';
 import type { Timing, TimingModel } from './timing.ts';
 
 /** What a new replica is created with. */

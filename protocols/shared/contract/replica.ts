@@ -8,8 +8,8 @@ import type {
   SignRequests,
 } from '#protocols/shared/kit/signatures/request-jobs.ts';
 import type { ThresholdAnswer, ThresholdJob } from '#protocols/shared/kit/signatures/threshold.ts';
-import type { ClientMessage, ClientReply, Result } from './client.ts';
-import type { Command, StoreCommand } from './commands.ts';
+import type { ClientMessage, ClientReply, Result } from './service/client.ts';
+import type { Command, StoreCommand } from './service/commands.ts';
 import type { ClientId, ReplicaId } from './ids.ts';
 import type { Bit } from './instances.ts';
 

@@ -5,7 +5,7 @@ import {
   oneOfField,
   type Field,
   type NoteOf,
-} from '#protocols/shared/contract/events.ts';
+} from '#protocols/shared/contract/display/events.ts';
 import { bitSchema, type Bit, type Instances } from '#protocols/shared/contract/instances.ts';
 
 /** A field that shows a value as its word. */

@@ -12,7 +12,7 @@ import type {
   InstanceSummary,
   InstancesSummary,
   ReplicaSummary,
-} from '#protocols/shared/contract/summary.ts';
+} from '#protocols/shared/contract/display/summary.ts';
 import type { InstanceNote } from './events.ts';
 
 /** The effects of the step so far. Those of any protocol fit. */

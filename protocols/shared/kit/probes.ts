@@ -4,7 +4,7 @@
  * a fault. So if the PROBE returns first, no answer is on its way. A liar can only end its own turn with it.
  */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { type Answering, mayAnswer, periodOf } from './answers.ts';

@@ -4,7 +4,7 @@
  * newer than the log. The protocol puts `Wanted` and `CatchUpPart` into its own messages, and decides who may answer.
  */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Write } from '#protocols/shared/contract/replica.ts';

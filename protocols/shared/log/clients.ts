@@ -6,7 +6,7 @@ import {
   type ClientMessage,
   type ClientRequest,
   isQuery,
-} from '#protocols/shared/contract/client.ts';
+} from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ForClients } from './messages.ts';
 import { askNewLeader, onQueries, onReadIndex, onReadIndexResponse, updateReads } from './reads.ts';

@@ -1,5 +1,5 @@
 /** What the layer tells the screens. */
-import type { Refusal } from '#protocols/shared/contract/client.ts';
+import type { Refusal } from '#protocols/shared/contract/service/client.ts';
 import {
   countField,
   epochEnded,
@@ -11,7 +11,7 @@ import {
   repeated,
   replica,
   quoted,
-} from '#protocols/shared/contract/events.ts';
+} from '#protocols/shared/contract/display/events.ts';
 
 const refusal = (verb: string, leader: string) =>
   oneOfField({

@@ -1,12 +1,12 @@
 /** R22: executes committed entries in order and once, then answers the clients. A snapshot stands for many entries. */
 import * as v from 'valibot';
-import type { ClientRequest, Result } from '#protocols/shared/contract/client.ts';
+import type { ClientRequest, Result } from '#protocols/shared/contract/service/client.ts';
 import { ownerOf } from '#protocols/shared/contract/ids.ts';
 import {
   isRepeat,
   type ServiceCheckpoint,
   serviceCheckpointSchema,
-} from '#protocols/shared/contract/service.ts';
+} from '#protocols/shared/contract/service/service.ts';
 import { requestKey } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { entryAt } from './log.ts';
 import { answerAll, type Replies, addReply } from './requests.ts';

@@ -1,6 +1,6 @@
 /** The log in memory, and the configurations in it. Only Raft changes its configuration within an epoch. */
 import * as v from 'valibot';
-import { type ClientRequest, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { type ClientRequest, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { listBytesMax, requestBytes } from '#protocols/shared/kit/requests/batches.ts';

@@ -8,9 +8,9 @@ import {
   clientRequestSchema,
   integerSchema,
   type ReadMode,
-} from '#protocols/shared/contract/client.ts';
+} from '#protocols/shared/contract/service/client.ts';
 import type { Codec } from '#protocols/shared/kit/encoding/binary.ts';
-import { type Command, commandOps, fieldsOf } from '#protocols/shared/contract/commands.ts';
+import { type Command, commandOps, fieldsOf } from '#protocols/shared/contract/service/commands.ts';
 import type { ClientId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import {

@@ -1,7 +1,7 @@
 /** A snapshot travels in pieces of its text: the sender cuts them, and the receiver collects them in order. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
-import { wellFormed } from '#protocols/shared/contract/commands.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
+import { wellFormed } from '#protocols/shared/contract/service/commands.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { sliceOf } from '#protocols/shared/kit/encoding/slices.ts';
 

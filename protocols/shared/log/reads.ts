@@ -2,7 +2,7 @@
  * Reads outside the log (dissertation §6.4). The replica that receives a query asks the leader for a read index, and
  * answers from its own state once it has applied that entry. The leader does the same with its own queries.
  */
-import type { ClientQuery, Refusal } from '#protocols/shared/contract/client.ts';
+import type { ClientQuery, Refusal } from '#protocols/shared/contract/service/client.ts';
 import { type MemberId, ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { ReadIndex, ReadIndexResponse } from './messages.ts';

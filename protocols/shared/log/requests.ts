@@ -2,10 +2,10 @@
  * Clients' requests (§8). A request waits in a pool until a leader is known and its member has its turn (K11). Then a
  * follower forwards it, and the leader orders it. Both keep it until it is answered (R41).
  */
-import type { ClientRequest, Refusal } from '#protocols/shared/contract/client.ts';
+import type { ClientRequest, Refusal } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import type { RequestOutcome } from '#protocols/shared/contract/sessions.ts';
+import type { RequestOutcome } from '#protocols/shared/contract/service/sessions.ts';
 import {
   cutIntoBatches,
   replyBytes,

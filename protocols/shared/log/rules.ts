@@ -1,8 +1,8 @@
 /** The rules of the layer. Each protocol's `rules.ts` exports them too, so that a test can replace one. */
-import type { ClientRequest } from '#protocols/shared/contract/client.ts';
+import type { ClientRequest } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
-import type { RequestOutcome } from '#protocols/shared/contract/sessions.ts';
+import { Service } from '#protocols/shared/contract/service/service.ts';
+import type { RequestOutcome } from '#protocols/shared/contract/service/sessions.ts';
 import { lastIndexOf, type Log } from './log.ts';
 import type { LogState } from './state.ts';
 export { entryWrites } from './durable.ts';

@@ -6,7 +6,7 @@ import {
   writerOf,
   summarizeBatch,
   type BatchSummary,
-} from '#protocols/shared/contract/summary.ts';
+} from '#protocols/shared/contract/display/summary.ts';
 import { lastIndexOf, latestConfiguration, type Log, type LogEntry } from './log.ts';
 import type { ForClients } from './messages.ts';
 import type { LogState } from './state.ts';

@@ -2,8 +2,8 @@
  * A program of a client, such as a lock or a transfer. Like a core, it is pure: events go in, and effects come out. It
  * uses the store only through `get` and `cas`, so it runs under every protocol with a log.
  */
-import type { Result } from '#protocols/shared/contract/client.ts';
-import type { StoreCommand } from '#protocols/shared/contract/commands.ts';
+import type { Result } from '#protocols/shared/contract/service/client.ts';
+import type { StoreCommand } from '#protocols/shared/contract/service/commands.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 
 /** A `get` goes through the log. */

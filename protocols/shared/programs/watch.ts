@@ -1,5 +1,5 @@
 /** Watches: the changes of some keys, in the order of the log, as the device's own replica commits them (WT1 to WT5). */
-import type { StoreChange, Service } from '#protocols/shared/contract/service.ts';
+import type { StoreChange, Service } from '#protocols/shared/contract/service/service.ts';
 
 export type WatchEvent =
   /** The entry at `index` changed `key`. `null`: it deleted the key. */

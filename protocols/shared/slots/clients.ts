@@ -1,6 +1,6 @@
 /** Signed requests of clients: a replica keeps them until they execute, and answers them (P1 to P3). */
-import type { ClientMessage, SignedRequest } from '#protocols/shared/contract/client.ts';
-import type { RequestOutcome } from '#protocols/shared/contract/sessions.ts';
+import type { ClientMessage, SignedRequest } from '#protocols/shared/contract/service/client.ts';
+import type { RequestOutcome } from '#protocols/shared/contract/service/sessions.ts';
 import { committedOutcome, type SlotsCore } from './state.ts';
 import { hasClientSignature } from '#protocols/shared/kit/requests/signed-requests.ts';
 

@@ -3,7 +3,7 @@
  * pieces, and `checkpoint/<16 digits>` the replica's own later checkpoints. `stopped` says why it stopped signing.
  */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { DurableState, Json, Write } from '#protocols/shared/contract/replica.ts';
 import { readAs, readAt } from '#protocols/shared/kit/damage.ts';

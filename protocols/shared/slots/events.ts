@@ -11,7 +11,7 @@ import {
   repeated,
   replica,
   quoted,
-} from '#protocols/shared/contract/events.ts';
+} from '#protocols/shared/contract/display/events.ts';
 
 interface Words {
   /** Of the protocol. */

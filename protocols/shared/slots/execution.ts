@@ -1,9 +1,9 @@
 /** Execution of decided batches in order, their history, and the resulting state as text. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { ExecutedSlot } from '#protocols/shared/contract/protocol.ts';
-import { type Service, serviceCheckpointSchema } from '#protocols/shared/contract/service.ts';
-import type { RequestOutcome } from '#protocols/shared/contract/sessions.ts';
+import { type Service, serviceCheckpointSchema } from '#protocols/shared/contract/service/service.ts';
+import type { RequestOutcome } from '#protocols/shared/contract/service/sessions.ts';
 import { cutIntoPieces, withDigests } from '#protocols/shared/kit/certified-state.ts';
 import { digestSchema, sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';

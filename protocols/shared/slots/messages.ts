@@ -1,6 +1,6 @@
 /** The layer's messages and their schemas. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { digester, digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
 import {

@@ -1,8 +1,8 @@
 /** The layer's rules as pure functions. A protocol's `rules.ts` exports them too, so that tests can replace them. */
-import type { ClientRequest } from '#protocols/shared/contract/client.ts';
+import type { ClientRequest } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import type { Service, ServiceCheckpoint } from '#protocols/shared/contract/service.ts';
-import type { RequestOutcome } from '#protocols/shared/contract/sessions.ts';
+import type { Service, ServiceCheckpoint } from '#protocols/shared/contract/service/service.ts';
+import type { RequestOutcome } from '#protocols/shared/contract/service/sessions.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import type { Checkpoint } from './messages.ts';

@@ -1,9 +1,9 @@
 /** The layer's share of a replica's state, and what the layer needs from a protocol. */
-import type { ClientRequest, SignedRequest } from '#protocols/shared/contract/client.ts';
+import type { ClientRequest, SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { Effect } from '#protocols/shared/contract/replica.ts';
-import type { RequestOutcome } from '#protocols/shared/contract/sessions.ts';
+import type { RequestOutcome } from '#protocols/shared/contract/service/sessions.ts';
 import type { Answered } from '#protocols/shared/kit/answers.ts';
 import type { Pieces } from '#protocols/shared/kit/certified-state.ts';
 import { NumberTable } from '#protocols/shared/kit/collections/number-table.ts';

@@ -1,5 +1,5 @@
 /** The layer's share of what screens show. */
-import type { MessageSummary } from '#protocols/shared/contract/summary.ts';
+import type { MessageSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { SlotMessage } from './messages.ts';
 
 export function summarizeSlotMessage({ type: name }: SlotMessage): MessageSummary {

@@ -1,7 +1,7 @@
 /** The measured clusters: replicas connected by plain function calls, under constant load. */
 import { clientId, type MemberId } from '#protocols/shared/contract/ids.ts';
-import type { ClientRequest } from '#protocols/shared/contract/client.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
+import type { ClientRequest } from '#protocols/shared/contract/service/client.ts';
+import { Service } from '#protocols/shared/contract/service/service.ts';
 
 export interface BenchLoad {
   /** Commands in one event for the leader. */

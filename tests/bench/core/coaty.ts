@@ -7,8 +7,8 @@
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
-import type { ClientRequest } from '#protocols/shared/contract/client.ts';
-import type { Service } from '#protocols/shared/contract/service.ts';
+import type { ClientRequest } from '#protocols/shared/contract/service/client.ts';
+import type { Service } from '#protocols/shared/contract/service/service.ts';
 import {
   serviceForLoad,
   ClosedLoopLoad,

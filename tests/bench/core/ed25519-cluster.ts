@@ -4,7 +4,7 @@
  */
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import type { SignedRequest } from '#protocols/shared/contract/client.ts';
+import type { SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import { clientId, type ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { memberIdOf } from '#protocols/shared/contract/keys.ts';
 import type { SigningDomain } from '#protocols/shared/kit/signatures/signed.ts';

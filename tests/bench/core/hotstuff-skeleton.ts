@@ -3,9 +3,9 @@
  * leader proposes, and all vote to the next leader, who counts and proposes. A block is executed and answered once
  * enough blocks follow it. There are no digests, signatures or certificates.
  */
-import type { ClientRequest } from '#protocols/shared/contract/client.ts';
+import type { ClientRequest } from '#protocols/shared/contract/service/client.ts';
 import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
-import type { Service } from '#protocols/shared/contract/service.ts';
+import type { Service } from '#protocols/shared/contract/service/service.ts';
 import {
   serviceForLoad,
   ClosedLoopLoad,

@@ -2,9 +2,9 @@
  * A lower bound for JavaScript: only the messages of PBFT in a fault-free view, without any safety. There are no
  * digests, signatures or checkpoints. Votes are counted, and committed batches are executed in order and answered.
  */
-import type { ClientRequest } from '#protocols/shared/contract/client.ts';
+import type { ClientRequest } from '#protocols/shared/contract/service/client.ts';
 import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
-import type { Service } from '#protocols/shared/contract/service.ts';
+import type { Service } from '#protocols/shared/contract/service/service.ts';
 import {
   serviceForLoad,
   ClosedLoopLoad,

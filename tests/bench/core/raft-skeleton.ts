@@ -2,8 +2,8 @@
  * A lower bound for JavaScript: only the messages of Raft in a fault-free term, without any safety. The leader appends
  * and sends; a follower appends and acknowledges; the leader counts, executes and answers.
  */
-import type { ClientRequest } from '#protocols/shared/contract/client.ts';
-import type { Service } from '#protocols/shared/contract/service.ts';
+import type { ClientRequest } from '#protocols/shared/contract/service/client.ts';
+import type { Service } from '#protocols/shared/contract/service/service.ts';
 import {
   serviceForLoad,
   ClosedLoopLoad,

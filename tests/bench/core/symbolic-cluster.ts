@@ -3,7 +3,7 @@
  * unless a message has no effect. Digests are real. Writes finish at once, and no timer fires. Replicas pass the same
  * objects to each other, but each core computes all hashes itself.
  */
-import type { SignedRequest } from '#protocols/shared/contract/client.ts';
+import type { SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import { ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Event, KeyAnswer, Replica } from '#protocols/shared/contract/replica.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';

@@ -1,6 +1,6 @@
 /** Two banks under random faults, and their planted bugs. */
 import { expect, test } from 'vitest';
-import { bankBugs } from '#features/banks/program/testing/bugs.ts';
+import { bankBugs } from '#features/banks/program/faults/bugs.ts';
 import { honestClockSkew } from '#features/banks/device/phone.ts';
 import { runBanksFuzz } from '#features/banks/simulation/fuzz-run.ts';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';

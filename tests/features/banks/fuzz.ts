@@ -1,6 +1,6 @@
 /** `npm run lab -- fuzz-banks`: transfers and audits between two clusters under random faults. */
 import { hasLog } from '#protocols/shared/contract/protocol.ts';
-import { bankBugs, type BankBug } from '#features/banks/program/testing/bugs.ts';
+import { bankBugs, type BankBug } from '#features/banks/program/faults/bugs.ts';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import { runBanksFuzz, type BanksFuzzOptions } from '#features/banks/simulation/fuzz-run.ts';
 import { printLines, showProgress } from '#cli/command-support.ts';

@@ -1,6 +1,6 @@
 /** Late answers, refused commands that still execute, and texts that a person has written into the lock's key. */
 import { expect, test } from 'vitest';
-import type { Result } from '#protocols/shared/contract/client.ts';
+import type { Result } from '#protocols/shared/contract/service/client.ts';
 import { slowDisk } from '#protocols/shared/contract/disk-fault.ts';
 import {
   PrintPageProgram,

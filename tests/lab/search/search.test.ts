@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { runCampaign } from '#runtime/simulator/campaign.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
+import { Service } from '#protocols/shared/contract/service/service.ts';
 import { parseSimulateArgs } from '../../cli/parse-command-line.ts';
 import { present } from '../../setup/present.ts';
 import { isFullSize } from '../../setup/suite-size.ts';

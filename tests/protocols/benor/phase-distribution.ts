@@ -2,7 +2,7 @@
 import { lastPhaseChances } from '#protocols/benor/chances.ts';
 import { createReplica } from '#protocols/benor/replica.ts';
 import { honest } from '#protocols/benor/rules.ts';
-import { Lockstep, splitter, type Order } from '#protocols/benor/testing/lockstep.ts';
+import { Lockstep, splitter, type Order } from '#protocols/benor/faults/lockstep.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 

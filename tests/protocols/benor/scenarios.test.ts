@@ -12,7 +12,7 @@ import {
   inputs,
   split,
   type Move,
-} from '#protocols/benor/testing/schedules.ts';
+} from '#protocols/benor/faults/schedules.ts';
 import { variantNamed } from '#protocols/shared/checking/harness.ts';
 import type { ScriptAction, Script } from '#protocols/shared/checking/schedule.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';

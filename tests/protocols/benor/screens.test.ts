@@ -13,7 +13,7 @@ import type { BenOrMessage, BenOrStatement } from '#protocols/benor/messages.ts'
 import { benOr } from '#protocols/benor/protocol.ts';
 import { thresholdsOf } from '#protocols/benor/rules.ts';
 import { counts } from '#protocols/benor/summary.ts';
-import { summarySchema } from '#protocols/shared/contract/summary.ts';
+import { summarySchema } from '#protocols/shared/contract/display/summary.ts';
 import { votersMinOf } from '#protocols/shared/contract/switches.ts';
 import type { VerificationContext } from '#protocols/shared/kit/evidence/evidence.ts';
 import { r } from '../fixtures/ids.ts';

@@ -2,7 +2,7 @@
 import { printLine, printLines, showProgress } from '#cli/command-support.ts';
 import { createReplica } from '#protocols/commoncoin/replica.ts';
 import { instances, withoutConf } from '#protocols/commoncoin/setting.ts';
-import { Attack, coinSeries, lassoOf } from '#protocols/commoncoin/testing/attack.ts';
+import { Attack, coinSeries, lassoOf } from '#protocols/commoncoin/faults/attack.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 

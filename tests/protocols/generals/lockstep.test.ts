@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { attack, retreat, type Order } from '#protocols/generals/rules.ts';
 import { counts } from '#protocols/generals/summary.ts';
-import { mistakes } from '#protocols/generals/testing/bugs.ts';
-import { play, situationsOf, type Situation } from '#protocols/generals/testing/lockstep.ts';
+import { mistakes } from '#protocols/generals/faults/bugs.ts';
+import { play, situationsOf, type Situation } from '#protocols/generals/faults/lockstep.ts';
 import { subsetsOf } from '#runtime/simulator/faults/healing.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import {

@@ -9,7 +9,7 @@ import type { GeneralsNote } from '#protocols/generals/events.ts';
 import type { OrderMessage } from '#protocols/generals/messages.ts';
 import { instancesKept, type Order } from '#protocols/generals/rules.ts';
 import type { GeneralsState } from '#protocols/generals/state.ts';
-import { ana, attackWith, ben, ida, lie } from '#protocols/generals/testing/schedules.ts';
+import { ana, attackWith, ben, ida, lie } from '#protocols/generals/faults/schedules.ts';
 import { toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
 import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { summarySchema } from '#protocols/shared/contract/summary.ts';
+import { summarySchema } from '#protocols/shared/contract/display/summary.ts';
 import type { GeneralsNote } from '#protocols/generals/events.ts';
 import { accountability } from '#protocols/generals/evidence.ts';
 import type { OrderMessage } from '#protocols/generals/messages.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { stepsAt, type ScriptAction, type Script } from '#protocols/shared/checking/schedule.ts';
 import type { GeneralsState } from '#protocols/generals/state.ts';
-import * as schedules from '#protocols/generals/testing/schedules.ts';
+import * as schedules from '#protocols/generals/faults/schedules.ts';
 import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import type { SeedRunOptions } from '#runtime/simulator/run.ts';

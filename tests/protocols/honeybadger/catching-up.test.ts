@@ -1,6 +1,6 @@
 /** A replica that was away, or is slower than the others, in a simulated cluster. */
 import { expect, test } from 'vitest';
-import { lie } from '#protocols/honeybadger/testing/schedules.ts';
+import { lie } from '#protocols/honeybadger/faults/schedules.ts';
 import { BadgerTestCluster } from './test-cluster.ts';
 import { present } from '../../setup/present.ts';
 

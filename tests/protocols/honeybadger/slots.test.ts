@@ -1,14 +1,14 @@
 /** The rules and scenarios of one slot. The invariants are checked at every step. */
 import { describe, expect, test } from 'vitest';
 import { quietWorld } from '#protocols/shared/checking/schedule.ts';
-import type { SignedRequest } from '#protocols/shared/contract/client.ts';
+import type { SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import { isSealed } from '#protocols/honeybadger/messages.ts';
 import { createReplica } from '#protocols/honeybadger/replica.ts';
 import * as rules from '#protocols/honeybadger/rules.ts';
 import { settingOf } from '#protocols/honeybadger/setting.ts';
 import { counts, messagesPerSlot } from '#protocols/honeybadger/summary.ts';
-import { badgerHarness } from '#protocols/honeybadger/testing/index.ts';
-import { lie, slow } from '#protocols/honeybadger/testing/schedules.ts';
+import { badgerHarness } from '#protocols/honeybadger/faults/index.ts';
+import { lie, slow } from '#protocols/honeybadger/faults/schedules.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { countByKind, sumCounts } from '../fixtures/message-counts.ts';
 import { c, put, roster } from '../fixtures/ids.ts';

@@ -2,7 +2,7 @@
 import type { BadgerNote } from '#protocols/honeybadger/events.ts';
 import type { BadgerMessage } from '#protocols/honeybadger/messages.ts';
 import type { BadgerState } from '#protocols/honeybadger/state.ts';
-import { badgerHarness } from '#protocols/honeybadger/testing/index.ts';
+import { badgerHarness } from '#protocols/honeybadger/faults/index.ts';
 import { TestCluster, type TestClusterOptions } from '../fixtures/test-cluster.ts';
 import { put } from '../fixtures/ids.ts';
 

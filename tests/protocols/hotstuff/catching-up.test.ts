@@ -1,12 +1,12 @@
 /** A replica that was away catches up, whatever was decided meanwhile (C13, C15). Nobody lies, and nothing is lost. */
 import { describe, expect, test } from 'vitest';
-import type { Command } from '#protocols/shared/contract/commands.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import {
   basicHotStuffHarness,
   hotStuffHarness,
   jolteonHarness,
-} from '#protocols/hotstuff/testing/index.ts';
+} from '#protocols/hotstuff/faults/index.ts';
 import { injectStep } from '../fixtures/simulation-driver.ts';
 import { put } from '../fixtures/ids.ts';
 import { HotStuffTestCluster, type HotStuffClusterOptions } from './test-cluster.ts';

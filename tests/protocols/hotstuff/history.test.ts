@@ -5,7 +5,7 @@ import {
   basicHotStuffHarness,
   hotStuffHarness,
   jolteonHarness,
-} from '#protocols/hotstuff/testing/index.ts';
+} from '#protocols/hotstuff/faults/index.ts';
 import { batch } from '../pbft/statements.ts';
 import { HotStuffTestBench } from './test-bench.ts';
 import { blockOf, chain, digestOf } from './statements.ts';

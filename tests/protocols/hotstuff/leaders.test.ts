@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import * as basicRules from '#protocols/hotstuff/basic.ts';
 import * as chainedRules from '#protocols/hotstuff/chained.ts';
-import { bugs } from '#protocols/hotstuff/testing/bugs.ts';
-import { basicHotStuffHarness, hotStuffHarness } from '#protocols/hotstuff/testing/index.ts';
+import { bugs } from '#protocols/hotstuff/faults/bugs.ts';
+import { basicHotStuffHarness, hotStuffHarness } from '#protocols/hotstuff/faults/index.ts';
 import type { Block, Certificate, HotStuffMessage, Phase } from '#protocols/hotstuff/messages.ts';
 import type { Rules } from '#protocols/hotstuff/rules.ts';
 import { r } from '../fixtures/ids.ts';

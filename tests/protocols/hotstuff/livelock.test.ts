@@ -1,12 +1,12 @@
 /** [CS28] The adversary that keeps two-phase HotStuff from deciding for ever, against each rule set. */
 import { describe, expect, test } from 'vitest';
-import type { HotStuffBug } from '#protocols/hotstuff/testing/bugs.ts';
+import type { HotStuffBug } from '#protocols/hotstuff/faults/bugs.ts';
 import {
   basicHotStuffHarness,
   hotStuffHarness,
   jolteonHarness,
-} from '#protocols/hotstuff/testing/index.ts';
-import { Adversary, findLivelock } from '#protocols/hotstuff/testing/livelock.ts';
+} from '#protocols/hotstuff/faults/index.ts';
+import { Adversary, findLivelock } from '#protocols/hotstuff/faults/livelock.ts';
 
 const twoPhases = basicHotStuffHarness.bugs.find(
   ({ name }) => name === 'two-phases',

@@ -1,7 +1,7 @@
 /** CI10: with any f replicas crashed, the committed chain grows. */
 import { describe, expect, test } from 'vitest';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
-import { hotStuffHarness, jolteonHarness } from '#protocols/hotstuff/testing/index.ts';
+import { hotStuffHarness, jolteonHarness } from '#protocols/hotstuff/faults/index.ts';
 import type { Rotation } from '#protocols/hotstuff/rules.ts';
 import { HotStuffTestCluster, harnessWithRotation } from './test-cluster.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';

@@ -5,7 +5,7 @@ import {
   basicHotStuffHarness,
   hotStuffHarness,
   jolteonHarness,
-} from '#protocols/hotstuff/testing/index.ts';
+} from '#protocols/hotstuff/faults/index.ts';
 import { countByKind, sumCounts, type MessageCounts } from '../fixtures/message-counts.ts';
 import { HotStuffTestCluster } from './test-cluster.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';

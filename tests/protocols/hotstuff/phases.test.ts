@@ -1,7 +1,7 @@
 /** Basic HotStuff: its three phases of votes on the bench, number 3 of four, and as a cluster. */
 import { describe, expect, test } from 'vitest';
 import * as basicRules from '#protocols/hotstuff/basic.ts';
-import { basicHotStuffHarness } from '#protocols/hotstuff/testing/index.ts';
+import { basicHotStuffHarness } from '#protocols/hotstuff/faults/index.ts';
 import type { Block, Certificate, HotStuffMessage, Phase } from '#protocols/hotstuff/messages.ts';
 import { r } from '../fixtures/ids.ts';
 import { batch } from '../pbft/statements.ts';

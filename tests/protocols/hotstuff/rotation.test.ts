@@ -1,7 +1,7 @@
 /** C28: the epoch chooses how leaders rotate, and all replicas and forensics follow that. */
 import { describe, expect, test } from 'vitest';
 import { profiles } from '#protocols/shared/contract/timing.ts';
-import { bugs, type HotStuffBug } from '#protocols/hotstuff/testing/bugs.ts';
+import { bugs, type HotStuffBug } from '#protocols/hotstuff/faults/bugs.ts';
 import { basicHotStuff, hotStuff, jolteon } from '#protocols/hotstuff/protocol.ts';
 import { leaderOf } from '#protocols/hotstuff/rules.ts';
 import { r, roster } from '../fixtures/ids.ts';

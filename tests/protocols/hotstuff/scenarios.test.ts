@@ -1,6 +1,6 @@
 /** Scenarios of a whole cluster, with its invariants checked after every step. */
 import { describe, expect, test } from 'vitest';
-import { hotStuffHarness } from '#protocols/hotstuff/testing/index.ts';
+import { hotStuffHarness } from '#protocols/hotstuff/faults/index.ts';
 import type { HotStuffMessage } from '#protocols/hotstuff/messages.ts';
 import { r } from '../fixtures/ids.ts';
 import { HotStuffTestCluster } from './test-cluster.ts';

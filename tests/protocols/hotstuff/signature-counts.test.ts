@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import type { SignedRequest } from '#protocols/shared/contract/client.ts';
+import type { SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import { clientId, type ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
 import { memberIdOf } from '#protocols/shared/contract/keys.ts';

@@ -12,10 +12,10 @@ import {
   type TreeSummary,
 } from '#protocols/hotstuff/summary.ts';
 import { traceBatchSchema } from '#runtime/host/trace-wire.ts';
-import { logTailMax } from '#protocols/shared/contract/summary.ts';
+import { logTailMax } from '#protocols/shared/contract/display/summary.ts';
 import type { Block, HotStuffMessage, Phase } from '#protocols/hotstuff/messages.ts';
 import { genesisDigest } from '#protocols/hotstuff/certificates.ts';
-import { basicHotStuffHarness } from '#protocols/hotstuff/testing/index.ts';
+import { basicHotStuffHarness } from '#protocols/hotstuff/faults/index.ts';
 import { hotStuff } from '#protocols/hotstuff/protocol.ts';
 import type { HotStuffState } from '#protocols/hotstuff/state.ts';
 import { anySize } from '../fixtures/answer-sizes.ts';

@@ -1,6 +1,6 @@
 /** A cluster of HotStuff, driven by hand. */
 import { createReplica } from '#protocols/hotstuff/replica.ts';
-import { hotStuffHarness, type HotStuffHarness } from '#protocols/hotstuff/testing/index.ts';
+import { hotStuffHarness, type HotStuffHarness } from '#protocols/hotstuff/faults/index.ts';
 import * as chainedRules from '#protocols/hotstuff/chained.ts';
 import type { HotStuffMessage } from '#protocols/hotstuff/messages.ts';
 import type { HotStuffNote } from '#protocols/hotstuff/events.ts';

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { quietWorld, type Script, type ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import { detailOf } from '#protocols/noconsensus/summary.ts';
-import { noConsensusHarness } from '#protocols/noconsensus/testing/index.ts';
-import * as schedules from '#protocols/noconsensus/testing/schedules.ts';
+import { noConsensusHarness } from '#protocols/noconsensus/faults/index.ts';
+import * as schedules from '#protocols/noconsensus/faults/schedules.ts';
 import { countDeepStates, runCampaign } from '#runtime/simulator/campaign.ts';
 import { checkClientAnswers, notLinearizableTitle } from '#runtime/simulator/checks/history.ts';
 import { runSeed } from '#runtime/simulator/run.ts';

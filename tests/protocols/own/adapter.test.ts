@@ -4,7 +4,7 @@ import { runSeed } from '#runtime/simulator/run.ts';
 import { type AnyHarness, harnessOf } from '#protocols/shared/checking/harness.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';
 import { clientId } from '#protocols/shared/contract/ids.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
+import { Service } from '#protocols/shared/contract/service/service.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import { OwnReplica } from '#protocols/own/adapter.ts';
 import type { OpenFile } from '#protocols/own/calls.ts';

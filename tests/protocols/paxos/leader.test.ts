@@ -1,6 +1,6 @@
 /** The guards of elections, of the leader and of its followers in Multi-Paxos. */
 import { describe, expect, test } from 'vitest';
-import type { ReadMode } from '#protocols/shared/contract/client.ts';
+import type { ReadMode } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { noop } from '#protocols/paxos/messages.ts';
 import { fastPaxos, multiPaxos, paxos } from '#protocols/paxos/protocol.ts';

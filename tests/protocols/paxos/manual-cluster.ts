@@ -1,6 +1,6 @@
 /** Paxos replicas without time: a test delivers each message and ends each timer. The invariants are always checked. */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
-import type { ClientMessage, ClientReply } from '#protocols/shared/contract/client.ts';
+import type { ClientMessage, ClientReply } from '#protocols/shared/contract/service/client.ts';
 import type { Event, Json } from '#protocols/shared/contract/replica.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import type { PaxosNote } from '#protocols/paxos/events.ts';
@@ -8,8 +8,8 @@ import type { PaxosMessage } from '#protocols/paxos/messages.ts';
 import type { PaxosProtocol } from '#protocols/paxos/protocol.ts';
 import { timers } from '#protocols/paxos/state.ts';
 import { summarizeMessage } from '#protocols/paxos/summary.ts';
-import type { PaxosReplica } from '#protocols/paxos/testing/bugs.ts';
-import { paxosHarness } from '#protocols/paxos/testing/index.ts';
+import type { PaxosReplica } from '#protocols/paxos/faults/bugs.ts';
+import { paxosHarness } from '#protocols/paxos/faults/index.ts';
 import { assertNoViolation } from '../fixtures/simulation-driver.ts';
 import { c, put, r, roster } from '../fixtures/ids.ts';
 import { testService } from '../fixtures/service.ts';

@@ -1,6 +1,6 @@
 /** Multi-Paxos: one ballot for all slots. */
 import { expect, test } from 'vitest';
-import type { ReadMode } from '#protocols/shared/contract/client.ts';
+import type { ReadMode } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { multiPaxos } from '#protocols/paxos/protocol.ts';
 import { timers } from '#protocols/paxos/state.ts';

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { clientId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { logTailMax } from '#protocols/shared/contract/summary.ts';
+import { logTailMax } from '#protocols/shared/contract/display/summary.ts';
 import { Reader, Writer } from '#protocols/shared/kit/encoding/binary.ts';
 import { paxosEvents, type PaxosNote } from '#protocols/paxos/events.ts';
 import { codec, noop, type PaxosMessage } from '#protocols/paxos/messages.ts';

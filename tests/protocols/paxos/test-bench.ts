@@ -3,7 +3,7 @@
  * three, so the ballots 1, 4 and 7 are its own, 2 and 5 are those of replica 2, and 3 and 6 those of replica 0.
  */
 import * as v from 'valibot';
-import type { ClientRequest } from '#protocols/shared/contract/client.ts';
+import type { ClientRequest } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Event, Json } from '#protocols/shared/contract/replica.ts';
 import { paxosEvents, type PaxosNote } from '#protocols/paxos/events.ts';
@@ -16,7 +16,7 @@ import {
 } from '#protocols/paxos/messages.ts';
 import { fastPaxos, multiPaxos, type PaxosProtocol } from '#protocols/paxos/protocol.ts';
 import { timers, type PaxosEffect, type PaxosState } from '#protocols/paxos/state.ts';
-import { paxosHarness } from '#protocols/paxos/testing/index.ts';
+import { paxosHarness } from '#protocols/paxos/faults/index.ts';
 import { c, put, r, request } from '../fixtures/ids.ts';
 import { ReplicaTestBench } from '../fixtures/replica-test-bench.ts';
 

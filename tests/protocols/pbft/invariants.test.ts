@@ -5,7 +5,7 @@ import { toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import type { PbftMessage, ViewChange } from '#protocols/pbft/messages.ts';
 import { digestOf } from '#protocols/shared/slots/messages.ts';
-import { ClusterInvariants } from '#protocols/pbft/testing/invariants.ts';
+import { ClusterInvariants } from '#protocols/pbft/faults/invariants.ts';
 import { initialState, type PbftEffect, type PbftState, slotAt } from '#protocols/pbft/state.ts';
 import { settingOf } from '#protocols/pbft/setting.ts';
 import { c, r, roster } from '../fixtures/ids.ts';

@@ -1,6 +1,6 @@
 /** [PB19] A client sends two commands under one number to different replicas. Tests replica 1 of four, a backup. */
 import { expect, test } from 'vitest';
-import type { ClientReply } from '#protocols/shared/contract/client.ts';
+import type { ClientReply } from '#protocols/shared/contract/service/client.ts';
 import { put } from '../fixtures/ids.ts';
 import type { PbftEffect } from '#protocols/pbft/state.ts';
 import { appliedIndices, PbftTestBench, sentOfType } from './test-bench.ts';

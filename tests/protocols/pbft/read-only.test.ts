@@ -1,7 +1,7 @@
 /** Read-only requests (PBFT §5.1). Tests replica 1 of four alone, a backup, and then a cluster. */
 import { describe, expect, test } from 'vitest';
-import type { ClientQuery } from '#protocols/shared/contract/client.ts';
-import { bugs } from '#protocols/pbft/testing/bugs.ts';
+import type { ClientQuery } from '#protocols/shared/contract/service/client.ts';
+import { bugs } from '#protocols/pbft/faults/bugs.ts';
 import { mayAnswerRead } from '#protocols/pbft/rules.ts';
 import type { PbftEffect } from '#protocols/pbft/state.ts';
 import { c, r } from '../fixtures/ids.ts';

@@ -5,7 +5,7 @@ import {
   type Signed,
   type Statement,
 } from '#protocols/shared/kit/signatures/signed.ts';
-import type { SignedRequest } from '#protocols/shared/contract/client.ts';
+import type { SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
 import type {
   Commit,

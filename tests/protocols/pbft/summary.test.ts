@@ -1,7 +1,7 @@
 /** What screens show of a PBFT replica. Tests replica 1 of four alone, a backup in view 0. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { logTailMax } from '#protocols/shared/contract/summary.ts';
+import { logTailMax } from '#protocols/shared/contract/display/summary.ts';
 import { emptyHistory } from '#protocols/shared/slots/execution.ts';
 import type { PbftMessage } from '#protocols/pbft/messages.ts';
 import { digestOf } from '#protocols/shared/slots/messages.ts';

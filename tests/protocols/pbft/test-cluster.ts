@@ -1,5 +1,5 @@
 /** A PBFT cluster that tests drive step by step. */
-import { pbftHarness } from '#protocols/pbft/testing/index.ts';
+import { pbftHarness } from '#protocols/pbft/faults/index.ts';
 import type { PbftMessage } from '#protocols/pbft/messages.ts';
 import type { PbftNote } from '#protocols/pbft/events.ts';
 import type { PbftState } from '#protocols/pbft/state.ts';

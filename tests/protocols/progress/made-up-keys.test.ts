@@ -2,10 +2,10 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { keysPerBurst } from '#protocols/shared/byzantine/made-up-keys.ts';
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
-import { isOrder } from '#protocols/shared/contract/commands.ts';
+import { isOrder } from '#protocols/shared/contract/service/commands.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { Rights, strangers } from '#protocols/shared/contract/rights.ts';
-import { Sessions } from '#protocols/shared/contract/sessions.ts';
+import { Rights, strangers } from '#protocols/shared/contract/service/rights.ts';
+import { Sessions } from '#protocols/shared/contract/service/sessions.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 import type { AppliedEntry } from '#runtime/simulator/checks/invariant-monitor.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';

@@ -1,7 +1,7 @@
 /** Random messages that the schema accepts, honest or not. */
 import fc from 'fast-check';
-import type { ClientReply, ClientRequest } from '#protocols/shared/contract/client.ts';
-import type { Command } from '#protocols/shared/contract/commands.ts';
+import type { ClientReply, ClientRequest } from '#protocols/shared/contract/service/client.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Configuration, LogEntry } from '#protocols/shared/log/log.ts';
 import { logReads } from '#protocols/shared/log/messages.ts';

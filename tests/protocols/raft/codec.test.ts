@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Reader, Writer } from '#protocols/shared/kit/encoding/binary.ts';
-import type { Command } from '#protocols/shared/contract/commands.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { type AppendEntries, codec, type RaftMessage } from '#protocols/raft/messages.ts';
 import { appendAck, appendRefusal } from '../fixtures/raft-test-bench.ts';

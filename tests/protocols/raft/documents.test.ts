@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { listFilesUnder, listFolder } from '#cli/setup/files.mjs';
-import { bugs } from '#protocols/raft/testing/bugs.ts';
+import { bugs } from '#protocols/raft/faults/bugs.ts';
 
 const folder = new URL('../../../', import.meta.url);
 const read = (path: string): string => readFileSync(new URL(path, folder), 'utf8');
@@ -10,7 +10,7 @@ const readme = read('protocols/raft/README.md');
 const paper = read('protocols/raft/PAPER.md');
 
 /** The text of all tests, and of the schedules whose titles become test titles. */
-const titles = ['tests', 'protocols/raft/testing']
+const titles = ['tests', 'protocols/raft/faults']
   .flatMap(listFilesUnder)
   .filter((path) => path.endsWith('.ts') && path !== 'tests/protocols/raft/documents.test.ts')
   .map(read)

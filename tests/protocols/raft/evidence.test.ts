@@ -7,7 +7,7 @@ import {
   type RaftStatement,
   type SignedAppend,
   type SignedVote,
-} from '#protocols/raft/testing/byzantine.ts';
+} from '#protocols/raft/faults/byzantine.ts';
 import { r, roster } from '../fixtures/ids.ts';
 
 const verification: VerificationContext = {

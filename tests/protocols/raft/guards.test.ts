@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
-import { compacting } from '#protocols/shared/log/testing.ts';
+import { compacting } from '#protocols/shared/log/faults.ts';
 import { type InstallSnapshot, messageSchema, type RaftMessage } from '#protocols/raft/messages.ts';
 import * as rules from '#protocols/raft/rules.ts';
 import { configurationOf, type RaftEffect } from '#protocols/raft/state.ts';

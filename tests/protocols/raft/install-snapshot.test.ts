@@ -1,7 +1,7 @@
 /** A snapshot goes from a leader to a follower (§7, dissertation chapter 5; R35). */
 import { describe, expect, test } from 'vitest';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { compacting } from '#protocols/shared/log/testing.ts';
+import { compacting } from '#protocols/shared/log/faults.ts';
 import type { InstallSnapshot, InstallSnapshotResponse } from '#protocols/raft/messages.ts';
 import * as rules from '#protocols/raft/rules.ts';
 import { slicesOf } from '#protocols/shared/kit/encoding/slices.ts';

@@ -1,7 +1,7 @@
 /** A follower lacks entries that it has acknowledged (R42). */
 import { expect, test } from 'vitest';
 import { quietWorld } from '#protocols/shared/checking/schedule.ts';
-import { raftHarness } from '#protocols/raft/testing/index.ts';
+import { raftHarness } from '#protocols/raft/faults/index.ts';
 import { Simulation } from '#runtime/simulator/simulation.ts';
 import {
   appendAck,

@@ -1,6 +1,6 @@
 /** Messages per decision between distinct replicas, exactly. */
 import { describe, expect, test } from 'vitest';
-import type { ReadMode } from '#protocols/shared/contract/client.ts';
+import type { ReadMode } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { messagesPer } from '#protocols/raft/summary.ts';
 import { countByKind, sumCounts, type MessageCounts } from '../fixtures/message-counts.ts';

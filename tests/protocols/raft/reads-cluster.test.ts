@@ -1,6 +1,6 @@
 /** Reads without the log in whole clusters, also at deposed leaders (R36 to R40). */
 import { describe, expect, test } from 'vitest';
-import type { ReadMode } from '#protocols/shared/contract/client.ts';
+import type { ReadMode } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import * as honest from '#protocols/raft/rules.ts';
 import { r } from '../fixtures/ids.ts';

@@ -1,7 +1,7 @@
 /** K11: small refusals of a follower do not draw the same entries or pieces without limit. */
 import { describe, expect, test } from 'vitest';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { compacting } from '#protocols/shared/log/testing.ts';
+import { compacting } from '#protocols/shared/log/faults.ts';
 import * as rules from '#protocols/raft/rules.ts';
 import type { RaftEffect } from '#protocols/raft/state.ts';
 import {

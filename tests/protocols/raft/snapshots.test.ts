@@ -5,7 +5,7 @@ import { applyWrites } from '#runtime/host/storage.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { lastIndexOf } from '#protocols/shared/log/log.ts';
-import { compacting } from '#protocols/shared/log/testing.ts';
+import { compacting } from '#protocols/shared/log/faults.ts';
 import type { RaftState } from '#protocols/raft/state.ts';
 import * as rules from '#protocols/raft/rules.ts';
 import { append, RaftTestBench, noteEffectsOf } from '../fixtures/raft-test-bench.ts';

@@ -12,15 +12,15 @@ import {
   clientRequestSchema,
   integerSchema,
   isQuery,
-} from '#protocols/shared/contract/client.ts';
+} from '#protocols/shared/contract/service/client.ts';
 import {
   epochEnded,
   event,
   eventTable,
   number,
   type NoteOf,
-} from '#protocols/shared/contract/events.ts';
-import type { Guide } from '#protocols/shared/contract/guide.ts';
+} from '#protocols/shared/contract/display/events.ts';
+import type { Guide } from '#protocols/shared/contract/display/guide.ts';
 import { harnessOf } from '#protocols/shared/checking/harness.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
@@ -31,8 +31,8 @@ import {
   logTailMax,
   type ReplicaSummary,
   summarizeBatch,
-} from '#protocols/shared/contract/summary.ts';
-import { crashTerms } from '#protocols/shared/contract/terms.ts';
+} from '#protocols/shared/contract/display/summary.ts';
+import { crashTerms } from '#protocols/shared/contract/display/terms.ts';
 import { type Answered, answersTimer, mayGive } from '#protocols/shared/kit/answers.ts';
 
 const voteSchema = v.strictObject({

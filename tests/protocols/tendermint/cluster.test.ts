@@ -5,8 +5,8 @@ import { quietWorld, type Script, type ScriptStep } from '#protocols/shared/chec
 import type { TendermintMessage } from '#protocols/tendermint/messages.ts';
 import type { TendermintNote } from '#protocols/tendermint/events.ts';
 import { messagesPer } from '#protocols/tendermint/summary.ts';
-import { tendermintHarness } from '#protocols/tendermint/testing/index.ts';
-import { Adversary, findLivelock } from '#protocols/tendermint/testing/livelock.ts';
+import { tendermintHarness } from '#protocols/tendermint/faults/index.ts';
+import { Adversary, findLivelock } from '#protocols/tendermint/faults/livelock.ts';
 import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
 import { runSeed } from '#runtime/simulator/run.ts';
 import { countByKind, sumCounts } from '../fixtures/message-counts.ts';

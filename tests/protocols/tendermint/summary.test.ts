@@ -1,7 +1,7 @@
 /** What screens get to see of a Tendermint replica, of its messages and of its statements. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { logTailMax } from '#protocols/shared/contract/summary.ts';
+import { logTailMax } from '#protocols/shared/contract/display/summary.ts';
 import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
 import { digestOf } from '#protocols/shared/slots/messages.ts';
 import type { TendermintNote } from '#protocols/tendermint/events.ts';

@@ -13,7 +13,7 @@ import type { VrNote } from '#protocols/vr/events.ts';
 import type { VrMessage } from '#protocols/vr/messages.ts';
 import { vr } from '#protocols/vr/protocol.ts';
 import type { VrState } from '#protocols/vr/state.ts';
-import { vrHarness } from '#protocols/vr/testing/index.ts';
+import { vrHarness } from '#protocols/vr/faults/index.ts';
 import {
   crash,
   formerLife,
@@ -26,7 +26,7 @@ import {
   suspect,
   unwrittenPrepare,
   write,
-} from '#protocols/vr/testing/schedules.ts';
+} from '#protocols/vr/faults/schedules.ts';
 import { testService } from '../fixtures/service.ts';
 
 const { electionTicksMin, electionTicksMax } = profiles.fast;

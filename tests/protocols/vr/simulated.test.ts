@@ -13,7 +13,7 @@ import {
   scriptOf,
   suspect,
   write,
-} from '#protocols/vr/testing/schedules.ts';
+} from '#protocols/vr/faults/schedules.ts';
 import { nonEmpty } from '../../setup/present.ts';
 import { runScriptExpectingLies } from '../../runtime/simulator/checked-runs.ts';
 

@@ -5,7 +5,7 @@ import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
 import { logKey } from '#protocols/shared/log/durable.ts';
 import { LogTestBench, catchUpPart, snapshotPart } from '../fixtures/log-test-bench.ts';
 import { vr } from '#protocols/vr/protocol.ts';
-import { vrHarness } from '#protocols/vr/testing/index.ts';
+import { vrHarness } from '#protocols/vr/faults/index.ts';
 import { anySize } from '../fixtures/answer-sizes.ts';
 import { put, r, request } from '../fixtures/ids.ts';
 import {

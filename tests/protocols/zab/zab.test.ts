@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { stepsAt, type Script } from '#protocols/shared/checking/schedule.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
-import { zabHarness } from '#protocols/zab/testing/index.ts';
-import * as schedules from '#protocols/zab/testing/schedules.ts';
+import { zabHarness } from '#protocols/zab/faults/index.ts';
+import * as schedules from '#protocols/zab/faults/schedules.ts';
 import { simulationModes, runScript } from '#runtime/simulator/run.ts';
 import { measureProtocol } from '#features/reference/explore/comparison/measure-protocol.ts';
 import { comparisonFaults } from '#features/reference/explore/comparison/faults.ts';

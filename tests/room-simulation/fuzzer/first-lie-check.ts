@@ -2,7 +2,7 @@
  * Somebody presses *Lie…* and *Start lying* in a room without faults, while people write. The lie must happen, or its
  * sentence must name what it really waits for. That is judged by the cores in their workers, and not by a screen.
  */
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import { redrawDelayMsMax } from '#ui/base/kit/redraw-scheduler.ts';

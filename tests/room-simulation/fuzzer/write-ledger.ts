@@ -1,5 +1,5 @@
 /** The writes of a room's people: which were acknowledged, and which stores must have them. */
-import type { Served } from '#protocols/shared/contract/client.ts';
+import type { Served } from '#protocols/shared/contract/service/client.ts';
 import { detailOf } from '#protocols/pbft/summary.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { clusterIdOf, genesisDigest, type Genesis } from '#runtime/room/epoch/genesis.ts';

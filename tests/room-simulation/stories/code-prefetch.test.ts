@@ -1,6 +1,6 @@
 /** Guests of a hall download the code of members in the background. */
 import { expect, test } from 'vitest';
-import type { Agenda } from '#features/workshop/lessons/agenda.ts';
+import type { Agenda } from '#features/workshop/lessons/agenda/agenda.ts';
 import { isFullSize } from '../../setup/suite-size.ts';
 import type { Person } from '../person.ts';
 import { SimulatedRoom } from '../simulated-room.ts';

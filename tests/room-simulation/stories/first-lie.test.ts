@@ -1,7 +1,7 @@
 /** Somebody presses *Lie…* and *Start lying* in a room that writes by itself, and types nothing. */
 import { describe, expect, test } from 'vitest';
 import type { ProtocolName } from '#protocols/registry.ts';
-import { logTailMax } from '#protocols/shared/contract/summary.ts';
+import { logTailMax } from '#protocols/shared/contract/display/summary.ts';
 import { disputedEntryOf } from '#ui/cluster/headline/dispute.ts';
 import { harmIn } from '#ui/cluster/headline/harm.ts';
 import { lieDrawnMs } from '#ui/cluster/lies/drawn-lie.ts';

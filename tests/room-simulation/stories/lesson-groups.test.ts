@@ -2,10 +2,10 @@
 import { describe, expect, test } from 'vitest';
 import { openPrinter } from '#features/printer/ui/controller.ts';
 import { lessonChannelOf } from '#features/workshop/activity.ts';
-import type { Agenda } from '#features/workshop/lessons/agenda.ts';
+import type { Agenda } from '#features/workshop/lessons/agenda/agenda.ts';
 import { aNewDiskLesson } from '#features/workshop/lessons/content/crashes/a-new-disk.ts';
-import { emptyLessonProgress } from '#features/workshop/lessons/lesson-runner.ts';
-import { initialLessonRun } from '#features/workshop/lessons/run-transitions.ts';
+import { emptyLessonProgress } from '#features/workshop/lessons/runner/lesson-runner.ts';
+import { initialLessonRun } from '#features/workshop/lessons/runner/run-transitions.ts';
 import { present } from '../../setup/present.ts';
 import { bySuiteSize, isFullSize } from '../../setup/suite-size.ts';
 import { Attendee, lessonShownTo } from '../lectures/attendee.ts';

@@ -1,7 +1,7 @@
 /** Lessons, the remote and the printer in a room with a hall. Ana's screen is the wall. */
 import { expect, test } from 'vitest';
 import { openPrinter } from '#features/printer/ui/controller.ts';
-import type { Agenda } from '#features/workshop/lessons/agenda.ts';
+import type { Agenda } from '#features/workshop/lessons/agenda/agenda.ts';
 import { whoseValueWinsLesson } from '#features/workshop/lessons/content/crashes/whose-value-wins.ts';
 import { present } from '../../setup/present.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';

@@ -1,7 +1,7 @@
 /** A lecturer's own agenda in a room, led from the wall, with a clicker, or from a phone. */
 import { describe, expect, test } from 'vitest';
-import type { Agenda, AgendaItem } from '#features/workshop/lessons/agenda.ts';
-import { commandRefusalLabels } from '#features/workshop/lessons/commands.ts';
+import type { Agenda, AgendaItem } from '#features/workshop/lessons/agenda/agenda.ts';
+import { commandRefusalLabels } from '#features/workshop/lessons/runner/commands.ts';
 import { threeOfFiveLesson } from '#features/workshop/lessons/content/crashes/three-of-five.ts';
 import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { lecturerNotesOf } from '#features/workshop/ui/remote/lecturer-notes.ts';

@@ -1,7 +1,7 @@
 /** Nothing of a removed key stays, however many there are, and a roll call finds those who came among the students. */
 import { expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { Agenda } from '#features/workshop/lessons/agenda.ts';
+import type { Agenda } from '#features/workshop/lessons/agenda/agenda.ts';
 import { whoseValueWinsLesson } from '#features/workshop/lessons/content/crashes/whose-value-wins.ts';
 import { csvByPerson } from '#features/workshop/ui/results/csv.ts';
 import { policyLimits } from '#signaling/rules/signed-policy.ts';

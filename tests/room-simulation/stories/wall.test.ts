@@ -1,6 +1,6 @@
 /** A lecturer's laptop becomes a wall by itself, and its person can change that at any time. */
 import { afterEach, expect, test } from 'vitest';
-import type { Agenda } from '#features/workshop/lessons/agenda.ts';
+import type { Agenda } from '#features/workshop/lessons/agenda/agenda.ts';
 import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { setPendingAgenda } from '#features/workshop/ui/lessons/agendas/stored-agendas.ts';
 import { present } from '../../setup/present.ts';

@@ -1,6 +1,6 @@
 /** A room that writes by itself: its turns, its rest, and what it leaves to people. */
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import type { Command } from '#protocols/shared/contract/commands.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import { ownerOf } from '#protocols/shared/contract/ids.ts';
 import { hasLog } from '#protocols/shared/contract/protocol.ts';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';

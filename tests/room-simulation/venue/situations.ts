@@ -1,8 +1,8 @@
 /** What a class does to a room, and how long the room then takes. All times are ms of virtual time. */
 import { createHash } from 'node:crypto';
-import type { Command } from '#protocols/shared/contract/commands.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import { familyOf, type ProtocolName } from '#protocols/registry.ts';
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { epochChoiceOf } from '../fuzzer/acts/facilitator.ts';
 import type { Person } from '../person.ts';
 import { RoomFailure, SimulatedRoom } from '../simulated-room.ts';

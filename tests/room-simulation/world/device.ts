@@ -1,5 +1,5 @@
 /** A phone, a laptop or the server's machine: its clocks, its sleep, and its place in the network. */
-import type { Served } from '#protocols/shared/contract/client.ts';
+import type { Served } from '#protocols/shared/contract/service/client.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import type { ReplicaProcess } from '#runtime/tab/replica/replica-process.ts';
 import type { EpochConfig } from '#runtime/tab/worker-messages.ts';

@@ -1,5 +1,5 @@
 /** Workers and their ports. The programs are the real ones. */
-import type { Command } from '#protocols/shared/contract/commands.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import type { Platform, WorkerHandle, WorkerKind } from '#runtime/platform/platform.ts';
 import type { SettledCommand } from '#runtime/tab/client/client-machine.ts';
 import { ClientProcess } from '#runtime/tab/client/client-process.ts';

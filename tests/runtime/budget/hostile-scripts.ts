@@ -8,7 +8,7 @@ import {
 } from '#protocols/shared/checking/schedule.ts';
 import { storedFormats } from '#runtime/version/formats.ts';
 import { r } from '../../protocols/fixtures/ids.ts';
-import { noRights } from '#protocols/shared/contract/rights.ts';
+import { noRights } from '#protocols/shared/contract/service/rights.ts';
 
 export function scriptWith(more: Partial<Script> = {}, world: Partial<ScriptWorld> = {}): Script {
   const plain = { title: 't', protocol: 'raft', bug: null, steps: [], until: 1_000 };

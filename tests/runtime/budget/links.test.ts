@@ -13,7 +13,7 @@ import { harnessOf, sampleProtocols } from '../../protocols/fixtures/harnesses.t
 import { playTimeline } from '../../ui/screens/alone/timeline-helpers.ts';
 import { linkPayloadOf, scriptWith, repeatedStep, putStep } from './hostile-scripts.ts';
 import { isFullSize, bySuiteSize } from '../../setup/suite-size.ts';
-import { noRights } from '#protocols/shared/contract/rights.ts';
+import { noRights } from '#protocols/shared/contract/service/rights.ts';
 
 /** Of the link's format, and of its protocol. */
 const version = `${storedFormats.scriptLink.version}.3`;

@@ -1,7 +1,7 @@
 /** Who writes, and how much of the store the hall gets, when many want to. */
 import { describe, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { KeyValueStore } from '#protocols/shared/contract/state-machine.ts';
+import { KeyValueStore } from '#protocols/shared/contract/service/state-machine.ts';
 import type { HallStore } from '#runtime/hall/connection.ts';
 import { hallLimits, type HallPut, type HallWriteAvailability } from '#runtime/hall/messages.ts';
 import { HallStoreSpace } from '#runtime/hall/store-space.ts';

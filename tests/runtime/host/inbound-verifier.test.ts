@@ -1,6 +1,6 @@
 /** An `InboundVerifier` checks messages before the host gets them, and no sender waits for another's signatures. */
 import { describe, expect, test } from 'vitest';
-import type { SignedRequest } from '#protocols/shared/contract/client.ts';
+import type { SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import { clientId, type MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Signed, Statement } from '#protocols/shared/kit/signatures/signed.ts';

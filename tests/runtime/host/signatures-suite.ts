@@ -3,7 +3,7 @@ import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { ed25519 } from '@noble/curves/ed25519.js';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import type { ClientRequest, SignedRequest } from '#protocols/shared/contract/client.ts';
+import type { ClientRequest, SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import { clientId } from '#protocols/shared/contract/ids.ts';
 import { memberIdOf } from '#protocols/shared/contract/keys.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';

@@ -1,6 +1,6 @@
 /** Statements are signed before they leave, and before the replica receives its own. */
 import { describe, expect, test } from 'vitest';
-import type { SignedRequest } from '#protocols/shared/contract/client.ts';
+import type { SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Effect } from '#protocols/shared/contract/replica.ts';
 import {

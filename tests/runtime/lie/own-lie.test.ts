@@ -5,7 +5,7 @@ import { declaredLies, ownLieId } from '#protocols/shared/checking/behaviour.ts'
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Effect } from '#protocols/shared/contract/replica.ts';
 import type { FileFailure } from '#protocols/shared/contract/sandbox.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
+import { Service } from '#protocols/shared/contract/service/service.ts';
 import { timingOf } from '#protocols/shared/contract/timing.ts';
 import { notYetSigned } from '#protocols/shared/kit/signatures/signed.ts';
 import { protocolNamed } from '#protocols/registry.ts';

@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Event } from '#protocols/shared/contract/replica.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
+import { Service } from '#protocols/shared/contract/service/service.ts';
 import { protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import { descriptionText } from '#runtime/tab/message-description.ts';
 import { findRecordedStep } from '#runtime/replay/recorded-step.ts';

@@ -1,8 +1,8 @@
 /** Merges histories of several clocks (I16). Uncertainty about a clock can hide violations, but never create one. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Served } from '#protocols/shared/contract/client.ts';
-import type { Command } from '#protocols/shared/contract/commands.ts';
+import type { Served } from '#protocols/shared/contract/service/client.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import { checkLinearizability } from '#protocols/shared/checking/linearizability/index.ts';
 import type { RecordedOperation } from '#runtime/tab/client/client-history.ts';
 import {

@@ -1,6 +1,6 @@
 /** Clients that leave or are refused never block the others, in any protocol that has clients. */
 import { describe, expect, test } from 'vitest';
-import type { Command } from '#protocols/shared/contract/commands.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { quietWorld } from '#protocols/shared/checking/schedule.ts';
 import { harnessOf, logProtocols, sampleProtocols } from '../../protocols/fixtures/harnesses.ts';

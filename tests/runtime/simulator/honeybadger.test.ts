@@ -1,7 +1,7 @@
 /** The lies of HoneyBadger, and the evidence that they leave. */
 import { expect, test } from 'vitest';
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
-import { lie, scriptOf, write } from '#protocols/honeybadger/testing/schedules.ts';
+import { lie, scriptOf, write } from '#protocols/honeybadger/faults/schedules.ts';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
 import { runScriptExpectingLies } from './checked-runs.ts';
 import { present } from '../../setup/present.ts';

@@ -7,7 +7,7 @@ import {
   basicHotStuffHarness,
   hotStuffHarness,
   jolteonHarness,
-} from '#protocols/hotstuff/testing/index.ts';
+} from '#protocols/hotstuff/faults/index.ts';
 import { r } from '../../protocols/fixtures/ids.ts';
 import { HotStuffTestCluster } from '../../protocols/hotstuff/test-cluster.ts';
 import { present } from '../../setup/present.ts';

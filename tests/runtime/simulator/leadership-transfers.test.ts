@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
-import { first, hurries } from '#protocols/raft/testing/schedules.ts';
+import { first, hurries } from '#protocols/raft/faults/schedules.ts';
 import { putRequestSteps } from './fixtures.ts';
 import { runAndCollectNotes, type CollectedNote } from './collect-notes.ts';
 

@@ -8,7 +8,7 @@ import { parseSimulateArgs } from '../../cli/parse-command-line.ts';
 import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
 import type { SimulationMode } from '#runtime/simulator/run.ts';
 import { drawSwarm, recoverableSwarm } from '#runtime/simulator/faults/swarm.ts';
-import { first } from '#protocols/raft/testing/schedules.ts';
+import { first } from '#protocols/raft/faults/schedules.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import { runHonestRaft, raftHarness, putRequestSteps } from './fixtures.ts';

@@ -9,7 +9,7 @@ import {
   answer,
   scriptOf,
   write,
-} from '#protocols/paxos/testing/schedules.ts';
+} from '#protocols/paxos/faults/schedules.ts';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
 import { runScriptExpectingLies, startLieStep } from './checked-runs.ts';
 

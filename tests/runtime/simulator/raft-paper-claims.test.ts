@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { Simulation } from '#runtime/simulator/simulation.ts';
 import { quietWorld, type ScriptStep } from '#protocols/shared/checking/schedule.ts';
-import { first } from '#protocols/raft/testing/schedules.ts';
+import { first } from '#protocols/raft/faults/schedules.ts';
 import { raftHarness, runRaftScript, putRequestSteps } from './fixtures.ts';
 import { nonEmpty } from '../../setup/present.ts';
 

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { checkClientHistory, countStaleReads } from '#runtime/simulator/checks/history.ts';
 import { runScript } from '#runtime/simulator/run.ts';
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
-import { first, hurries, inOrder } from '#protocols/raft/testing/schedules.ts';
+import { first, hurries, inOrder } from '#protocols/raft/faults/schedules.ts';
 import { raftHarness, runRaftScript, raftScriptOf } from './fixtures.ts';
 
 /** Client i first tries machine i. */

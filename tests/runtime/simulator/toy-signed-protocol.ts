@@ -9,12 +9,12 @@ import {
   isQuery,
   signedRequestSchema,
   type SignedRequest,
-} from '#protocols/shared/contract/client.ts';
-import { eventTable } from '#protocols/shared/contract/events.ts';
+} from '#protocols/shared/contract/service/client.ts';
+import { eventTable } from '#protocols/shared/contract/display/events.ts';
 import { harnessOf } from '#protocols/shared/checking/harness.ts';
-import { crashTerms } from '#protocols/shared/contract/terms.ts';
+import { crashTerms } from '#protocols/shared/contract/display/terms.ts';
 import type { Protocol, ReplicaContext } from '#protocols/shared/contract/protocol.ts';
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { byzantineQuorum, faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import type { Effect, Event, Replica } from '#protocols/shared/contract/replica.ts';
 import { toBeSigned, signedSchema, type Signed } from '#protocols/shared/kit/signatures/signed.ts';

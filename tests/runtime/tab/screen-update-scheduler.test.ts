@@ -1,6 +1,6 @@
 /** What others do to a replica must not make its trace so large that honest tabs mute it. */
 import { expect, test } from 'vitest';
-import { Service } from '#protocols/shared/contract/service.ts';
+import { Service } from '#protocols/shared/contract/service/service.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import { raft } from '#protocols/raft/protocol.ts';
 import { sectionOfBody } from '#runtime/room/guard/sections.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { clientId, type ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
+import { Service } from '#protocols/shared/contract/service/service.ts';
 import type { TracedEffect, TraceEvent } from '#runtime/host/trace.ts';
 import { StorePublisher, storeEntriesPublishedMax } from '#runtime/tab/replica/store-publisher.ts';
 

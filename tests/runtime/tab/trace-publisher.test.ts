@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
+import { Service } from '#protocols/shared/contract/service/service.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import { raft } from '#protocols/raft/protocol.ts';
 import type { RaftNote } from '#protocols/raft/events.ts';

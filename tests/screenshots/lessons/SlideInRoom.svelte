@@ -1,6 +1,6 @@
 <script lang="ts">
   import LessonSlide from '#features/workshop/ui/lessons/slide/LessonSlide.svelte';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import type { PlayedSlide } from './played-slides.ts';
 
   /** A slide as `RoomSlide` shows it. The room's own buttons need a room, so others take their space. */

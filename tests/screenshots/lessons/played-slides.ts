@@ -4,7 +4,7 @@ import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import type { LessonRun } from '#features/workshop/lessons/messages.ts';
 import { ownAnswer } from '#features/workshop/lessons/public-view.ts';
 import { publicLessonRun } from '#features/workshop/lessons/roles/secret-roles.ts';
-import { withScenariosSimulated } from '#features/workshop/lessons/simulated-steps.ts';
+import { withScenariosSimulated } from '#features/workshop/lessons/runner/simulated-steps.ts';
 import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';
 import {
   ownRoleView,

@@ -1,5 +1,5 @@
 /** Collects from the session's events what this tab's replica did, and which leaders the others' traces show. */
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { RaftNote } from '#protocols/raft/events.ts';
 import type { TraceBatch } from '#runtime/host/trace-wire.ts';
 import type { RoomSession } from '#runtime/room/session.ts';

@@ -21,8 +21,8 @@
  * An order, such as `stop`, belongs to no key and is ignored. A call and an answer in the same tick overlap, since the clock is too coarse
  * to order them.
  */
-import type { Result } from '#protocols/shared/contract/client.ts';
-import { type Command, textsIn } from '#protocols/shared/contract/commands.ts';
+import type { Result } from '#protocols/shared/contract/service/client.ts';
+import { type Command, textsIn } from '#protocols/shared/contract/service/commands.ts';
 import { Budget } from './budget.ts';
 import { stepsOf, isRegisterCommand } from './model.ts';
 import { replayKey, replayedWitness } from './replay.ts';

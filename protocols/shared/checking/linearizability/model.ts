@@ -2,8 +2,8 @@
  * The history of one key as steps of a register. Each answered operation tells two things: which value it found, and
  * which it left. Values are numbered, so that the search compares integers.
  */
-import { type Result, wasExecuted } from '#protocols/shared/contract/client.ts';
-import type { Command } from '#protocols/shared/contract/commands.ts';
+import { type Result, wasExecuted } from '#protocols/shared/contract/service/client.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import type { HistoryOperation } from './index.ts';
 
 /** The content of the key: its value, or `null` if it is absent. */

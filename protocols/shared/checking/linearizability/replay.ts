@@ -7,7 +7,7 @@ import {
   executionOf,
   type StoreCommand,
   textsIn,
-} from '#protocols/shared/contract/commands.ts';
+} from '#protocols/shared/contract/service/commands.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import type { Budget } from './budget.ts';
 import type { HistoryOperation } from './index.ts';

@@ -1,6 +1,6 @@
 /** Describes a violation for people: who did what when, and which answer cannot be explained. */
-import { type Result, wasExecuted } from '#protocols/shared/contract/client.ts';
-import { describeCommand } from '#protocols/shared/contract/command-text.ts';
+import { type Result, wasExecuted } from '#protocols/shared/contract/service/client.ts';
+import { describeCommand } from '#protocols/shared/contract/service/command-text.ts';
 import {
   type Command,
   fieldIn,
@@ -8,7 +8,7 @@ import {
   isStoreError,
   storeErrors,
   textsIn,
-} from '#protocols/shared/contract/commands.ts';
+} from '#protocols/shared/contract/service/commands.ts';
 import type { HistoryOperation } from './index.ts';
 import type { ViolationWitness } from './witness.ts';
 

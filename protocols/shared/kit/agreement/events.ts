@@ -6,7 +6,7 @@ import {
   replicas,
   type Field,
   type NoteOf,
-} from '#protocols/shared/contract/events.ts';
+} from '#protocols/shared/contract/display/events.ts';
 import { bitSchema, type Bit, type Instances } from '#protocols/shared/contract/instances.ts';
 
 /** @param words what people call the values 0 and 1 */

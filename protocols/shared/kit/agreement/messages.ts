@@ -1,6 +1,6 @@
 /** The messages of the binary agreement. Each is one signed statement, which names its instance and its round. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { bitSchema as bit, type Bit } from '#protocols/shared/contract/instances.ts';
 import { sayWithShare } from '../signatures/aggregate.ts';

@@ -4,10 +4,10 @@
  * `accountable_safety`), so no honest replica can be convicted.
  */
 import * as v from 'valibot';
-import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { ExecutedSlot } from '#protocols/shared/contract/protocol.ts';
-import type { ReplicaSummary, BatchSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaSummary, BatchSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { Signed, SigningDomain, Statement } from '../signatures/signed.ts';
 
 /** The epoch whose statements are judged. */

@@ -3,7 +3,7 @@
  * each replica considers decided and by which votes, and the evidence.
  */
 import * as v from 'valibot';
-import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import {
   evidenceSchema,
   type Accountability,

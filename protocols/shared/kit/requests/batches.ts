@@ -6,8 +6,8 @@ import {
   isQuery,
   type ClientMessage,
   type ClientReply,
-} from '#protocols/shared/contract/client.ts';
-import { fieldIn, fieldsOf } from '#protocols/shared/contract/commands.ts';
+} from '#protocols/shared/contract/service/client.ts';
+import { fieldIn, fieldsOf } from '#protocols/shared/contract/service/commands.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 
 /** The most bytes that JSON text uses for one UTF-16 code unit, as in `\u0001`. */

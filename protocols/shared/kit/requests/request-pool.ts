@@ -1,13 +1,13 @@
 /**
  * The requests that a replica knows and has not executed. K11: every member with a grant has a share of the pool, all
- * strangers have one together (`contract/rights.ts`), and the shares take turns. So further sessions or keys bring
+ * strangers have one together (`contract/service/rights.ts`), and the shares take turns. So further sessions or keys bring
  * nobody more.
  */
-import type { ClientRequest, SignedRequest } from '#protocols/shared/contract/client.ts';
+import type { ClientRequest, SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import type { ClientId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { type Share, strangers } from '#protocols/shared/contract/rights.ts';
-import type { Service } from '#protocols/shared/contract/service.ts';
+import { type Share, strangers } from '#protocols/shared/contract/service/rights.ts';
+import type { Service } from '#protocols/shared/contract/service/service.ts';
 import { NumberTable } from '../collections/number-table.ts';
 
 /** Identifies a request among those of all clients. */

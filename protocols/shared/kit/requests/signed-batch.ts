@@ -1,17 +1,17 @@
 /** Batches of signed client requests that are ordered together. */
 import * as v from 'valibot';
 import { listBytesMax, requestBytes, sumOverTexts } from './batches.ts';
-import { type Command, fieldIn, fieldsOf } from '#protocols/shared/contract/commands.ts';
+import { type Command, fieldIn, fieldsOf } from '#protocols/shared/contract/service/commands.ts';
 import type { Writer } from '../encoding/binary.ts';
 import { integerBlock, textBlock, writeHex } from '../encoding/binary-blocks.ts';
 import {
   signedRequestSchema,
   type ClientRequest,
   type SignedRequest,
-} from '#protocols/shared/contract/client.ts';
+} from '#protocols/shared/contract/service/client.ts';
 import { memberIdLength } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { encodedBytesOf } from '#protocols/shared/contract/share-bytes.ts';
+import { encodedBytesOf } from '#protocols/shared/contract/service/share-bytes.ts';
 
 /** Requests that are ordered as one unit. */
 export type Batch = readonly SignedRequest[];

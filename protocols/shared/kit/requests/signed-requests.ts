@@ -3,13 +3,13 @@ import {
   isQuery,
   type ClientMessage,
   type SignedRequest,
-} from '#protocols/shared/contract/client.ts';
-import type { epochEnded, NoteOf, repeated } from '#protocols/shared/contract/events.ts';
+} from '#protocols/shared/contract/service/client.ts';
+import type { epochEnded, NoteOf, repeated } from '#protocols/shared/contract/display/events.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Effect } from '#protocols/shared/contract/replica.ts';
-import { isRepeat, type Service } from '#protocols/shared/contract/service.ts';
-import type { RequestOutcome } from '#protocols/shared/contract/sessions.ts';
-import { writerOf } from '#protocols/shared/contract/summary.ts';
+import { isRepeat, type Service } from '#protocols/shared/contract/service/service.ts';
+import type { RequestOutcome } from '#protocols/shared/contract/service/sessions.ts';
+import { writerOf } from '#protocols/shared/contract/display/summary.ts';
 import { firstBatch, type Batch } from './signed-batch.ts';
 
 /** Whether a client's message is a request that carries its signature. The host has checked that signature. */

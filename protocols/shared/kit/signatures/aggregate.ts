@@ -7,7 +7,7 @@
  * of each signer that it signed, and convicts like an ordinary signature (Boneh, Drijvers and Neven, 2018).
  */
 import * as v from 'valibot';
-import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { notYetSigned, signatureSchema, type Signed, type Statement } from './signed.ts';

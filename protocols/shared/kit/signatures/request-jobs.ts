@@ -2,7 +2,7 @@
  * The job with which a lie has requests signed. No honest core asks for it. It is a job, so that a recording has the
  * signatures, and a replay needs no key.
  */
-import type { ClientRequest, SignedRequest } from '#protocols/shared/contract/client.ts';
+import type { ClientRequest, SignedRequest } from '#protocols/shared/contract/service/client.ts';
 
 /** A request whose client is not named yet: its id derives from the key. */
 export interface RequestDraft extends Omit<ClientRequest, 'client'> {

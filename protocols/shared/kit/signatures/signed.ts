@@ -9,7 +9,7 @@ import {
   replicaIdSchema,
   type ClientRequest,
   type SignedRequest,
-} from '#protocols/shared/contract/client.ts';
+} from '#protocols/shared/contract/service/client.ts';
 import { canonical } from '../encoding/canonical.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import Wordmark from '#ui/base/kit/Wordmark.svelte';
+  import Wordmark from '#ui/base/kit/graphics/Wordmark.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** Fills a frame that has nothing to play. `why` is a sentence. */

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import ClusterSketch from '#ui/base/kit/ClusterSketch.svelte';
+  import ClusterSketch from '#ui/base/kit/graphics/ClusterSketch.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { featuredScenarios } from './featured-scenarios.ts';
 </script>

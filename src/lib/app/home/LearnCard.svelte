@@ -1,6 +1,6 @@
 <script lang="ts">
   import ActionCard from '#ui/screens/entry/ActionCard.svelte';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { readCourseProgress } from '#features/workshop/ui/learn/progress.ts';
 

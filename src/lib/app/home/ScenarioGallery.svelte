@@ -1,7 +1,7 @@
 <script lang="ts">
   import { loadScenarioGalleries, type ScenarioLink } from '#ui/screens/alone/scenarios.ts';
   import { pluralize } from '#ui/base/kit/text/amounts.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** The scenarios of all protocols, and the schedules of their planted bugs. */

@@ -1,5 +1,5 @@
 /** The scenarios on the first page. It must show them without the protocols' code, so a test checks these copies. */
-import type { ClusterSketchData } from '#ui/base/kit/cluster-sketch.ts';
+import type { ClusterSketchData } from '#ui/base/kit/graphics/cluster-sketch.ts';
 
 export interface FeaturedScenario {
   /** Its address is `#/scenarios/<protocol>/<name>`. */

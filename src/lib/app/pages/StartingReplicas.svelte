@@ -1,5 +1,5 @@
 <script lang="ts">
-  import Wordmark from '#ui/base/kit/Wordmark.svelte';
+  import Wordmark from '#ui/base/kit/graphics/Wordmark.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** `awaitedTabs`: how many tabs have not connected yet. */

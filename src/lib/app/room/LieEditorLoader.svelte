@@ -1,6 +1,6 @@
 <script lang="ts">
   import { isBuiltIn } from '#protocols/registry.ts';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import type { RoomActions, RoomView } from '#ui/screens/room/room-view.ts';
 
   /** Loads the editor for a lie of this tab's replica. */

@@ -20,7 +20,7 @@
   import { presentGuestNames } from '#ui/screens/lobby/lobby-text.ts';
   import StartButton from '#ui/screens/lobby/StartButton.svelte';
   import WallLobby from '#ui/screens/lobby/WallLobby.svelte';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import RoomNotes from '#ui/cluster/status/RoomNotes.svelte';
   import { setRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import LessonPicker from '#features/workshop/ui/lessons/picker/LessonPicker.svelte';
@@ -33,7 +33,7 @@
   import { setTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import TabTitle from './TabTitle.svelte';
   import RunningRoom from './RunningRoom.svelte';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import { setSplitSheetOpener } from '#ui/screens/groups/split-sheet-context.ts';
   import { getApp } from '#app/shell/app-context.ts';
   import ActivityStartButtons from '#ui/screens/room/ActivityStartButtons.svelte';

@@ -11,7 +11,7 @@
   import SceneTraffic from '#features/workshop/ui/lessons/slide/SceneTraffic.svelte';
   import WorkshopSummary from '#features/workshop/ui/lessons/room/WorkshopSummary.svelte';
   import FreezeButton from '#ui/panels/facilitator/FreezeButton.svelte';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import PeopleButton from '#ui/panels/people/PeopleButton.svelte';
   import RoomNotes from '#ui/cluster/status/RoomNotes.svelte';

@@ -6,8 +6,8 @@
   import StepCommandButtons from '#features/workshop/ui/lessons/room/StepCommandButtons.svelte';
   import NotesButton from '#features/workshop/ui/remote/NotesButton.svelte';
   import RemoteButton from '#features/workshop/ui/remote/RemoteButton.svelte';
-  import Menu from '#ui/base/kit/Menu.svelte';
-  import MenuGroup from '#ui/base/kit/MenuGroup.svelte';
+  import Menu from '#ui/base/kit/overlays/Menu.svelte';
+  import MenuGroup from '#ui/base/kit/overlays/MenuGroup.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { getPeopleSheetOpener } from '#ui/panels/people/people-sheet-context.ts';
   import PeopleButton from '#ui/panels/people/PeopleButton.svelte';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { GroupState } from '#runtime/groups/follower.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
-  import Menu from '#ui/base/kit/Menu.svelte';
-  import ThemeToggle from '#ui/base/kit/ThemeToggle.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
+  import Menu from '#ui/base/kit/overlays/Menu.svelte';
+  import ThemeToggle from '#ui/base/kit/controls/ThemeToggle.svelte';
   import RoomNotes from '#ui/cluster/status/RoomNotes.svelte';
   import PeopleButton from '#ui/panels/people/PeopleButton.svelte';
   import GroupControls from '#ui/screens/groups/GroupControls.svelte';

@@ -65,10 +65,10 @@ import type { SignalingView } from '#ui/cluster/status/signaling-view.ts';
 import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
 import { createTextFilter, type ForeignTextFilter } from '#ui/cluster/model/foreign/text-filter.ts';
 import type { HistoryVerdict } from '#protocols/shared/checking/linearizability/index.ts';
-import { commandSchema } from '#protocols/shared/contract/client.ts';
+import { commandSchema } from '#protocols/shared/contract/service/client.ts';
 import { ForeignTextTagger } from '#ui/cluster/model/foreign/text-tagger.ts';
 import { missingHiddenFingerprints } from '#ui/cluster/model/foreign/hideable-texts.ts';
-import { isolated } from '#protocols/shared/contract/words.ts';
+import { isolated } from '#protocols/shared/contract/display/words.ts';
 import type { MemberPlatform } from '#runtime/platform/platform.ts';
 
 /** An idle screen takes a picture this often, in ms, to spare batteries. */

@@ -1,6 +1,6 @@
 /** What the browser's tab says about its replica: a title and an icon. People read both while the tab is hidden. */
 import { protocolNamed } from '#protocols/registry.ts';
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import type { SessionEvent } from '#runtime/room/session-events.ts';

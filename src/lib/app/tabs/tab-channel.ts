@@ -4,7 +4,7 @@
  * link from outside leads to an invitation.
  */
 import * as v from 'valibot';
-import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
 
 const ticket = v.string();

@@ -1,5 +1,5 @@
 /** One member's part in the banks of a lesson: a player's client, and Hill Bank in the presenter's tab. */
-import type { Result } from '#protocols/shared/contract/client.ts';
+import type { Result } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { ProgramCommand } from '#protocols/shared/programs/program.ts';
 import { RateLimiter } from '#runtime/mesh/rate-limiter.ts';

@@ -5,8 +5,8 @@
  */
 import * as v from 'valibot';
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
-import type { Served } from '#protocols/shared/contract/client.ts';
-import type { Command, StoreCommand } from '#protocols/shared/contract/commands.ts';
+import type { Served } from '#protocols/shared/contract/service/client.ts';
+import type { Command, StoreCommand } from '#protocols/shared/contract/service/commands.ts';
 import { clockSchema, trueClock } from '#protocols/shared/contract/device-clock.ts';
 import { diskFaultSchema } from '#protocols/shared/contract/disk-fault.ts';
 import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';

@@ -1,6 +1,6 @@
 /** The faults of one link. The mesh, the reports between tabs, lessons and screens all use this one shape. */
 import * as v from 'valibot';
-import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 
 /** A cut `in` acts on what arrives from `peer`. All other faults act on what is sent to it. */

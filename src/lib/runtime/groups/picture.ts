@@ -3,7 +3,7 @@
  * about the cluster needs most of those who have a seat (T4). Pure.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { shorten } from '#protocols/shared/contract/words.ts';
+import { shorten } from '#protocols/shared/contract/display/words.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import type { RoomProtocolName } from '#protocols/registry.ts';
 import { unknownName } from '#runtime/room/moderation/name-table.ts';

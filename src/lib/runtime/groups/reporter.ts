@@ -1,7 +1,7 @@
 /** Makes a tab's report of its group. It says what the tab's own replicas have done, and needs no screen. */
 import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { botNameSchema } from '#runtime/room/config/room-config.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';

@@ -1,6 +1,6 @@
 /** Who is in which group. Only the facilitators have this table, and only the coordinator changes it. Pure. */
 import * as v from 'valibot';
-import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { RoomProtocolName } from '#protocols/registry.ts';
 import { roomCodeSchema } from '#signaling/rules/messages.ts';

@@ -4,7 +4,7 @@
  * (ui/cluster/scene). Like all texts of a lesson, its texts have mentions in the place of names until a screen gets them.
  */
 import * as v from 'valibot';
-import type { Frozen } from '#protocols/shared/contract/summary.ts';
+import type { Frozen } from '#protocols/shared/contract/display/summary.ts';
 
 export const sceneLimits = {
   seatsMax: 10,

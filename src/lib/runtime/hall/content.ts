@@ -3,8 +3,8 @@
  * give a guest its schemas. The hall reads only the fields that stand here.
  */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
-import type { Frozen } from '#protocols/shared/contract/summary.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
+import type { Frozen } from '#protocols/shared/contract/display/summary.ts';
 import { sceneLimits, type ClusterScene } from './cluster-scene.ts';
 
 interface LessonContent {

@@ -1,7 +1,7 @@
 /** The guests of a hall, as a facilitator's tab knows them: from the server, from their own word, and from its disk. */
 import * as v from 'valibot';
 import { hexToBytes } from '@noble/hashes/utils.js';
-import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { memberIdOf } from '#protocols/shared/contract/keys.ts';
 import { policyLimits } from '#signaling/rules/signed-policy.ts';

@@ -2,7 +2,7 @@
  * The hall in a member's tab. Every facilitator's tab knows the guests; the one that is the host talks with them. In
  * any other tab, and in a room without a hall, it does nothing.
  */
-import type { Result } from '#protocols/shared/contract/client.ts';
+import type { Result } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { admissionOf, type SignedPolicy } from '#signaling/rules/signed-policy.ts';

@@ -1,8 +1,8 @@
 /** What the host and the guests of a hall send each other. Each message has a rule in message-table.ts. */
 import * as v from 'valibot';
-import { integerSchema, resultSchema } from '#protocols/shared/contract/client.ts';
-import { wellFormed } from '#protocols/shared/contract/commands.ts';
-import { textSchema, type Frozen } from '#protocols/shared/contract/summary.ts';
+import { integerSchema, resultSchema } from '#protocols/shared/contract/service/client.ts';
+import { wellFormed } from '#protocols/shared/contract/service/commands.ts';
+import { textSchema, type Frozen } from '#protocols/shared/contract/display/summary.ts';
 import { delegationSchema } from '#signaling/rules/signed-policy.ts';
 import { roomCodeSchema } from '#signaling/rules/messages.ts';
 import {

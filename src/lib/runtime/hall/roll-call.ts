@@ -3,8 +3,8 @@
  * Guests of the hall and members share it.
  */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
-import type { Frozen } from '#protocols/shared/contract/summary.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
+import type { Frozen } from '#protocols/shared/contract/display/summary.ts';
 
 /** A key that guesses the code can tell all others. With five tries each, 2,000 keys succeed once in 10,000 times. */
 export const rollCallDigits = 8;

@@ -2,7 +2,7 @@
  * The hall's writes, which the host's client sends to the cluster. They wait in one queue, one of each guest, and go
  * in small batches, one at a time. So the hall adds at most one batch in two seconds, however large it is.
  */
-import type { Result } from '#protocols/shared/contract/client.ts';
+import type { Result } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Clock } from '#runtime/tab/clock.ts';
 import type {

@@ -1,8 +1,8 @@
 /** The writes that a lying disk has acknowledged and keeps in memory, and what screens learn of them. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { Json, Write } from '#protocols/shared/contract/replica.ts';
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { applyWrites } from './storage.ts';
 
 export const unstoredWritesSchema = v.strictObject({

@@ -13,7 +13,7 @@
 import * as v from 'valibot';
 import { integerBlock } from '#protocols/shared/kit/encoding/binary-blocks.ts';
 import { Reader, Writer, type Codec } from '#protocols/shared/kit/encoding/binary.ts';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';
 import type { Envelope } from './environment.ts';

@@ -2,7 +2,7 @@
  * The environment of one replica, as its host sees it. The tab and the simulator each implement it, and the host works
  * the same in both. All times are milliseconds on the machine's own clock.
  */
-import type { ClientMessage, ClientReply } from '#protocols/shared/contract/client.ts';
+import type { ClientMessage, ClientReply } from '#protocols/shared/contract/service/client.ts';
 import type { ClientId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type {
   JobResult,

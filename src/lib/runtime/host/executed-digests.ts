@@ -3,9 +3,9 @@
  * different entries of one term, and no rule of a protocol for crashes notices that.
  */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
-import type { Service } from '#protocols/shared/contract/service.ts';
-import { shortDigestSchema } from '#protocols/shared/contract/summary.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
+import type { Service } from '#protocols/shared/contract/service/service.ts';
+import { shortDigestSchema } from '#protocols/shared/contract/display/summary.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import type { TracedEffect } from './trace.ts';
 

@@ -1,14 +1,14 @@
 /** The value of one field of a message, in short. It stays data until a screen has moderated its foreign text. */
 import * as v from 'valibot';
-import { shortCommand } from '#protocols/shared/contract/command-text.ts';
-import { foreignText } from '#protocols/shared/contract/foreign-text.ts';
+import { shortCommand } from '#protocols/shared/contract/service/command-text.ts';
+import { foreignText } from '#protocols/shared/contract/display/foreign-text.ts';
 import {
   commandsSummarySchema,
   type Frozen,
   moreText,
   shortDigestSchema,
-} from '#protocols/shared/contract/summary.ts';
-import { shorten } from '#protocols/shared/contract/words.ts';
+} from '#protocols/shared/contract/display/summary.ts';
+import { shorten } from '#protocols/shared/contract/display/words.ts';
 import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
 
 export const fieldValueSchema = v.variant('type', [

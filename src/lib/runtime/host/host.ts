@@ -10,7 +10,7 @@
  * - After lost time (a closed lid, a pause) the core gets one `wake`, not a burst of timeouts (K13).
  * - Only the timers follow the rate of the device's clock. Lost time and the trace are in true time (CK4).
  */
-import type { ClientMessage } from '#protocols/shared/contract/client.ts';
+import type { ClientMessage } from '#protocols/shared/contract/service/client.ts';
 import type { ClockRate } from '#protocols/shared/contract/device-clock.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type {

@@ -1,9 +1,9 @@
 /** Describes a message for screens, even a malformed one of a liar (G6). */
 import * as v from 'valibot';
-import { commandSchema } from '#protocols/shared/contract/client.ts';
-import type { Command } from '#protocols/shared/contract/commands.ts';
+import { commandSchema } from '#protocols/shared/contract/service/client.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import type { MessageSummary } from '#protocols/shared/contract/summary.ts';
+import type { MessageSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';
 
 const malformed: MessageSummary = { name: 'malformed', term: null, shape: 'request', heavy: true };

@@ -1,6 +1,6 @@
 /** Collects the messages of one turn, so that all messages for one peer travel in one frame. */
 import type { ClientId, ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { ClientReply } from '#protocols/shared/contract/client.ts';
+import type { ClientReply } from '#protocols/shared/contract/service/client.ts';
 import type { AddressedReply, Envelope, OutgoingMessages } from './environment.ts';
 
 export class ReplicaOutbox<M> {

@@ -2,7 +2,7 @@
  * Decides when the messages of one turn leave. Those before the first write leave as soon as they are signed, the
  * others once the write is durable (K2). Disk and signer work in parallel.
  */
-import type { ClientReply } from '#protocols/shared/contract/client.ts';
+import type { ClientReply } from '#protocols/shared/contract/service/client.ts';
 import type { ClientId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Write } from '#protocols/shared/contract/replica.ts';
 import { ReplicaOutbox } from './outbox.ts';

@@ -1,5 +1,5 @@
 /** The event loop around one program of a client. A tab and the simulator each give it a {@link ProgramDevice}. */
-import type { Result } from '#protocols/shared/contract/client.ts';
+import type { Result } from '#protocols/shared/contract/service/client.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type {
   Program,

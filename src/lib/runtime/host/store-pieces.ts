@@ -1,5 +1,5 @@
 /** The store with which one epoch ends and the next begins, in pieces that a tab can check one by one. */
-import type { StoreSnapshot } from '#protocols/shared/contract/state-machine.ts';
+import type { StoreSnapshot } from '#protocols/shared/contract/service/state-machine.ts';
 import { cutIntoPieces, withDigests, type Pieces } from '#protocols/shared/kit/certified-state.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 

@@ -13,8 +13,8 @@ import {
   replicaIdSchema,
   resultSchema,
   writerSchema,
-} from '#protocols/shared/contract/client.ts';
-import { countedIds } from '#protocols/shared/contract/counts.ts';
+} from '#protocols/shared/contract/service/client.ts';
+import { countedIds } from '#protocols/shared/contract/display/counts.ts';
 import { bitSchema } from '#protocols/shared/contract/instances.ts';
 import {
   byReplicaSchema,
@@ -24,11 +24,11 @@ import {
   type ReplicaSummary,
   batchSummarySchema,
   summarizeBatch,
-} from '#protocols/shared/contract/summary.ts';
+} from '#protocols/shared/contract/display/summary.ts';
 import type { ProtocolOutline } from '#protocols/shared/contract/protocol.ts';
 import { ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
-import type { Terms } from '#protocols/shared/contract/terms.ts';
+import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import {
   digestsPerReportMax,
   executedDigestSchema,

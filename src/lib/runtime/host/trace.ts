@@ -1,9 +1,9 @@
 /** The trace: one event per step of a replica. Screens, checkers, exports and replays read only this. */
-import type { ClientMessage, ClientReply, Result } from '#protocols/shared/contract/client.ts';
-import type { Command, StoreCommand } from '#protocols/shared/contract/commands.ts';
+import type { ClientMessage, ClientReply, Result } from '#protocols/shared/contract/service/client.ts';
+import type { Command, StoreCommand } from '#protocols/shared/contract/service/commands.ts';
 import type { ClientId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { JobResult, Job, OperatorRequest, Ticks } from '#protocols/shared/contract/replica.ts';
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 
 /** Names one step of a replica within an epoch. */
 export type ReplicaStepId = readonly [incarnation: number, number: number];

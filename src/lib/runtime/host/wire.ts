@@ -8,7 +8,7 @@ import {
   clientIdSchema,
   type ClientMessage,
   clientReplySchema,
-} from '#protocols/shared/contract/client.ts';
+} from '#protocols/shared/contract/service/client.ts';
 import { ownerOf, type MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { AddressedReply } from './environment.ts';

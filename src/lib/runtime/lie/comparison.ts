@@ -1,10 +1,10 @@
 /** The honest message beside those that a lie sent in its place, field by field, with the differences marked. */
 import * as v from 'valibot';
-import { commandSchema } from '#protocols/shared/contract/client.ts';
-import { foreignText } from '#protocols/shared/contract/foreign-text.ts';
+import { commandSchema } from '#protocols/shared/contract/service/client.ts';
+import { foreignText } from '#protocols/shared/contract/display/foreign-text.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { type Frozen, summarizeBatch } from '#protocols/shared/contract/summary.ts';
-import { shorten } from '#protocols/shared/contract/words.ts';
+import { type Frozen, summarizeBatch } from '#protocols/shared/contract/display/summary.ts';
+import { shorten } from '#protocols/shared/contract/display/words.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import {
   fieldValueOfScalar,

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import { FileError, type FileLife, type Sandbox } from '#protocols/shared/contract/sandbox.ts';
-import { shorten } from '#protocols/shared/contract/words.ts';
+import { shorten } from '#protocols/shared/contract/display/words.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { parseBoundedJson } from '#runtime/budget/bounded-json.ts';
 import type { LieCall } from './comparison.ts';

@@ -7,7 +7,7 @@ import { falseSignature } from '#protocols/shared/byzantine/mutator.ts';
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { FileError } from '#protocols/shared/contract/sandbox.ts';
-import { shorten } from '#protocols/shared/contract/words.ts';
+import { shorten } from '#protocols/shared/contract/display/words.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { isSigned, notYetSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { signatureClaimsIn } from '#runtime/host/crypto/signature-claims.ts';

@@ -1,7 +1,7 @@
 /** Finds one step in a recording, and the state of the replica before and after it. */
 import * as v from 'valibot';
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
-import { type ReplicaSummary, summarySchema } from '#protocols/shared/contract/summary.ts';
+import { type ReplicaSummary, summarySchema } from '#protocols/shared/contract/display/summary.ts';
 import {
   isIncarnationHeader,
   parseSavedRunLine,
@@ -13,7 +13,7 @@ import {
   describeRequests,
   type MessageDescription,
 } from '#runtime/tab/message-description.ts';
-import type { ClientMessage } from '#protocols/shared/contract/client.ts';
+import type { ClientMessage } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { ReplayedIncarnation, type LoadSandbox } from './replayed-incarnation.ts';
 

@@ -1,11 +1,11 @@
 /** Plays one incarnation of a replica again: steps a new core through its events, and compares every effect. */
 import * as v from 'valibot';
 import { declaredLies, type Behaviour } from '#protocols/shared/checking/behaviour.ts';
-import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import { replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { DurableState } from '#protocols/shared/contract/replica.ts';
 import type { Sandbox } from '#protocols/shared/contract/sandbox.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
+import { Service } from '#protocols/shared/contract/service/service.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { inputBudgets } from '#runtime/budget/limits.ts';
 import { faultlessDevice } from '#runtime/controls/actions.ts';

@@ -1,5 +1,5 @@
 /** The report on a replay, as text, for the command and for the page. */
-import type { ClientMessage } from '#protocols/shared/contract/client.ts';
+import type { ClientMessage } from '#protocols/shared/contract/service/client.ts';
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import { safeMessageSummary } from '#runtime/host/message-summary.ts';
 import {

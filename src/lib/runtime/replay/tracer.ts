@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Effect, Ticks } from '#protocols/shared/contract/replica.ts';
-import { summarySchema, type ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import { summarySchema, type ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { protocolNamed, type AnyOutline } from '#protocols/registry.ts';
 import type { DeviceSettings } from '#runtime/controls/actions.ts';
 import { ExecutedDigests } from '#runtime/host/executed-digests.ts';

@@ -5,7 +5,7 @@
  * An invitation has no text, and screens do not show its code. Each member is heard once per absence.
  */
 import * as v from 'valibot';
-import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { roomCodeSchema, signalingLimits } from '#signaling/rules/messages.ts';
 import type { FacilitatorPresence } from './config/facilitator-presence.ts';

@@ -13,7 +13,7 @@ import {
 } from '#runtime/controls/actions.ts';
 import { linkFaultAfter, type LinkFault } from '#runtime/controls/link-fault.ts';
 import type { RoomSession } from './session.ts';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 
 export type ReplicaControlsEvent =
   /** The client has sent a command. Its answer will have this `id`; `null`: there is no epoch, and nothing was sent. */

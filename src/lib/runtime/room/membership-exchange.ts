@@ -6,7 +6,7 @@
 import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { clusterIdSchema } from '#runtime/host/wire.ts';
 import type { EpochConfig } from '#runtime/tab/worker-messages.ts';

@@ -2,10 +2,10 @@
  * The configuration of the running cluster, as far as this tab knows: the epoch's roster, until a newer log changes it.
  */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { configurationSchema, type ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import { configurationSchema, type ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 
 /** A configuration, and the term and index of the last entry of a log in which it is in force. */
 export interface ConfigurationAtLogEnd {

@@ -1,7 +1,7 @@
 /** Messages between the pages of a room over their links, besides consensus. Each has a row in guard/message-table.ts. */
 import * as v from 'valibot';
 import { behaviourSchema } from '#protocols/shared/checking/behaviour.ts';
-import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
 import { signalingLimits } from '#signaling/rules/messages.ts';
 import { groupMessageSchemas } from '#runtime/groups/link-messages.ts';

@@ -1,5 +1,5 @@
 /** Runs a program of a client in a member's tab. `simulator/client-programs.ts` does the same in the simulator. */
-import type { Result } from '#protocols/shared/contract/client.ts';
+import type { Result } from '#protocols/shared/contract/service/client.ts';
 import type { Program } from '#protocols/shared/programs/program.ts';
 import {
   ProgramRunner,

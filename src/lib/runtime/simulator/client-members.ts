@@ -1,7 +1,7 @@
 /** The members that simulated clients belong to. Screens show client i as the person at machine i. */
 import type { ScriptWorld } from '#protocols/shared/checking/schedule.ts';
 import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { InitialRights } from '#protocols/shared/contract/rights.ts';
+import type { InitialRights } from '#protocols/shared/contract/service/rights.ts';
 
 export const memberOfClient = (i: number): MemberId =>
   `c000${i.toString(16).padStart(28, '0')}` as MemberId;

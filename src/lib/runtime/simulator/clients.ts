@@ -8,8 +8,8 @@ import {
   type ReadMode,
   type Result,
   type Served,
-} from '#protocols/shared/contract/client.ts';
-import type { Command } from '#protocols/shared/contract/commands.ts';
+} from '#protocols/shared/contract/service/client.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import { bentTicks, trueTicks, type ClockRate } from '#protocols/shared/contract/device-clock.ts';
 import {
   clientId,

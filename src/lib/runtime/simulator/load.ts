@@ -1,6 +1,6 @@
 /** Clients that go on writing after the healing. No replica may fall behind, and no client may wait for ever (I17). */
 import type { ClientId } from '#protocols/shared/contract/ids.ts';
-import { wasExecuted, type Result } from '#protocols/shared/contract/client.ts';
+import { wasExecuted, type Result } from '#protocols/shared/contract/service/client.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { Simulation } from './simulation.ts';
 

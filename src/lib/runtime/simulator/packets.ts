@@ -1,6 +1,6 @@
 /** The packets of the simulated network, and how a schedule finds one message in them. */
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
-import type { ClientMessage, ClientReply } from '#protocols/shared/contract/client.ts';
+import type { ClientMessage, ClientReply } from '#protocols/shared/contract/service/client.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { Envelope } from '#runtime/host/environment.ts';
 import { envelopePart } from '#runtime/host/envelope-part.ts';

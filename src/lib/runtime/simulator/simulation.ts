@@ -3,15 +3,15 @@ import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { VerificationContext } from '#protocols/shared/kit/evidence/evidence.ts';
 import { ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { AnyHarness, Variant } from '#protocols/shared/checking/harness.ts';
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type {
   Signed,
   SigningDomain,
   SignatureStatus,
 } from '#protocols/shared/kit/signatures/signed.ts';
 import type { ScriptStep, ScriptWorld } from '#protocols/shared/checking/schedule.ts';
-import type { InitialRights } from '#protocols/shared/contract/rights.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
+import type { InitialRights } from '#protocols/shared/contract/service/rights.ts';
+import { Service } from '#protocols/shared/contract/service/service.ts';
 import { clusterTiming, type Timing } from '#protocols/shared/contract/timing.ts';
 import { OverBudgetError } from '#runtime/budget/limits.ts';
 import { falseSharesAmong } from '#runtime/host/crypto/aggregation.ts';

@@ -4,7 +4,7 @@
  * long the run is.
  */
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
-import type { Command } from '#protocols/shared/contract/commands.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { sampleMenu, type SampleItem } from '#runtime/controls/sample-commands.ts';
 import { injectScriptStep } from './faults/inject.ts';

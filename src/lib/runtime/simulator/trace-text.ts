@@ -1,7 +1,7 @@
 /** Describes a run line by line: what each replica received and did. The same script always gives the same text. */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import type { ClientMessage, ClientReply } from '#protocols/shared/contract/client.ts';
+import type { ClientMessage, ClientReply } from '#protocols/shared/contract/service/client.ts';
 import type { TracedCause, TracedEffect, TraceEvent } from '#runtime/host/trace.ts';
 
 type Effect = TracedEffect<unknown, unknown>;

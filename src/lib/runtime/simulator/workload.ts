@@ -1,5 +1,5 @@
 /** Draws the clients' commands: few keys, to cause conflicts, and unique values, to show who wrote what. */
-import type { Command } from '#protocols/shared/contract/commands.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import type { SeededRandom } from './random.ts';

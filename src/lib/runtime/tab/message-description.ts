@@ -3,23 +3,23 @@
  * data, so that a room's screen can moderate it before it becomes text.
  */
 import * as v from 'valibot';
-import { shortCommand, shortenCommand } from '#protocols/shared/contract/command-text.ts';
-import type { Command } from '#protocols/shared/contract/commands.ts';
+import { shortCommand, shortenCommand } from '#protocols/shared/contract/service/command-text.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import {
   type ClientMessage,
   type ClientReply,
   commandSchema,
   isQuery,
-} from '#protocols/shared/contract/client.ts';
-import { foreignText } from '#protocols/shared/contract/foreign-text.ts';
+} from '#protocols/shared/contract/service/client.ts';
+import { foreignText } from '#protocols/shared/contract/display/foreign-text.ts';
 import type { Instances } from '#protocols/shared/contract/instances.ts';
 import {
   type BatchSummary,
   type Frozen,
   moreText,
   summarizeBatch,
-} from '#protocols/shared/contract/summary.ts';
-import { shorten } from '#protocols/shared/contract/words.ts';
+} from '#protocols/shared/contract/display/summary.ts';
+import { shorten } from '#protocols/shared/contract/display/words.ts';
 import {
   fieldValueOfScalar,
   type FieldValue,

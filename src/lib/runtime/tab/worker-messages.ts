@@ -13,9 +13,9 @@ import {
   replicaIdSchema,
   type Result,
   type Served,
-} from '#protocols/shared/contract/client.ts';
-import type { Command } from '#protocols/shared/contract/commands.ts';
-import { foreignText } from '#protocols/shared/contract/foreign-text.ts';
+} from '#protocols/shared/contract/service/client.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
+import { foreignText } from '#protocols/shared/contract/display/foreign-text.ts';
 import type { DeviceSettings } from '#runtime/controls/actions.ts';
 import type { UnstoredWrites } from '#runtime/host/disk-cache.ts';
 import type { SummarizedStep } from '#runtime/host/trace.ts';
@@ -23,9 +23,9 @@ import type { AddressedReply } from '#runtime/host/environment.ts';
 import type { ClientId, MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ExecutedSlot } from '#protocols/shared/contract/protocol.ts';
 import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
-import type { StoreSnapshot } from '#protocols/shared/contract/state-machine.ts';
+import type { StoreSnapshot } from '#protocols/shared/contract/service/state-machine.ts';
 import type { Timing } from '#protocols/shared/contract/timing.ts';
-import { batchSummarySchema, type Frozen } from '#protocols/shared/contract/summary.ts';
+import { batchSummarySchema, type Frozen } from '#protocols/shared/contract/display/summary.ts';
 import type { FileFailure } from '#protocols/shared/contract/sandbox.ts';
 import type { LieComparison } from '#runtime/lie/comparison.ts';
 import type { WatchUpdate } from '#protocols/shared/programs/watch.ts';
@@ -37,7 +37,7 @@ import type { ThresholdKeyDeal } from '#runtime/host/crypto/threshold-bls.ts';
 import type { ClientLoadOptions } from './client/load.ts';
 import type { ManualStep, WaitingInput } from './replica/waiting-input.ts';
 import type { RoomProtocolName } from '#protocols/registry.ts';
-import type { InitialRights } from '#protocols/shared/contract/rights.ts';
+import type { InitialRights } from '#protocols/shared/contract/service/rights.ts';
 
 /** The epoch of a replica or a client. */
 export interface EpochConfig {

@@ -1,7 +1,7 @@
 /** Asks the hall the questions of an agenda: how soon each arrives, and whether every vote counts. */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
-import type { Agenda } from '#features/workshop/lessons/agenda.ts';
+import type { Agenda } from '#features/workshop/lessons/agenda/agenda.ts';
 import { median, type ResultRow } from '../commit-benchmark.ts';
 import { setupTimeoutMs, type LectureTabs } from './lecture-tabs.ts';
 import type { ScriptedGuest } from './scripted-guest.ts';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { createReplica } from '#protocols/benor/replica.ts';
 import { honest, nextValueWithoutCoin } from '#protocols/benor/rules.ts';
-import { Lockstep } from '#protocols/benor/testing/lockstep.ts';
+import { Lockstep } from '#protocols/benor/faults/lockstep.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import {

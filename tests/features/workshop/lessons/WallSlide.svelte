@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { LessonControls } from '#features/workshop/in-room/lesson-controls.svelte.ts';
-  import type { PresenterStatus } from '#features/workshop/lessons/commands.ts';
+  import type { PresenterStatus } from '#features/workshop/lessons/runner/commands.ts';
   import type { LessonRecord, TopScores, Workshop } from '#features/workshop/lessons/messages.ts';
   import PresenterButtons from '#features/workshop/ui/lessons/room/PresenterButtons.svelte';
   import WorkshopSummary from '#features/workshop/ui/lessons/room/WorkshopSummary.svelte';

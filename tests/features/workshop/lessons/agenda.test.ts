@@ -6,7 +6,7 @@ import {
   lessonFromItem,
   withRightAnswer,
   withoutRightAnswer,
-} from '#features/workshop/lessons/agenda-lesson.ts';
+} from '#features/workshop/lessons/agenda/agenda-lesson.ts';
 import {
   agendaLimits,
   slideItemSchema,
@@ -15,9 +15,9 @@ import {
   type AgendaItem,
   type CustomQuestion,
   type SlideItem,
-} from '#features/workshop/lessons/agenda.ts';
+} from '#features/workshop/lessons/agenda/agenda.ts';
 import { Ballots } from '#features/workshop/lessons/votes/ballots.ts';
-import { LessonRunner, emptyLessonProgress } from '#features/workshop/lessons/lesson-runner.ts';
+import { LessonRunner, emptyLessonProgress } from '#features/workshop/lessons/runner/lesson-runner.ts';
 import {
   builtInAgendas,
   lessonNamed,
@@ -25,7 +25,7 @@ import {
   lessons,
 } from '#features/workshop/lessons/content/index.ts';
 import { lessonRecordSchema, type LessonRun } from '#features/workshop/lessons/messages.ts';
-import { initialLessonRun } from '#features/workshop/lessons/run-transitions.ts';
+import { initialLessonRun } from '#features/workshop/lessons/runner/run-transitions.ts';
 import { lessonRecordOf, pollsOf } from '#features/workshop/lessons/lesson-run.ts';
 import { replicaIdOfNumber as id } from '#runtime/simulator/machine.ts';
 import {

@@ -11,7 +11,7 @@ import {
   type LessonAction,
   type LessonStep,
 } from '#features/workshop/lessons/lesson.ts';
-import type { LessonParticipant } from '#features/workshop/lessons/participant.ts';
+import type { LessonParticipant } from '#features/workshop/lessons/participant/participant.ts';
 import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';
 import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { playLessonUntil } from './play-lesson.ts';

@@ -1,23 +1,23 @@
 /** A lecturer's presses against the real lesson runner: what a second press, a late one and *Back* can do. */
 import { describe, expect, test } from 'vitest';
 import { Ballots } from '#features/workshop/lessons/votes/ballots.ts';
-import type { StepCommand } from '#features/workshop/lessons/commands.ts';
-import { LessonRunner, emptyLessonProgress } from '#features/workshop/lessons/lesson-runner.ts';
+import type { StepCommand } from '#features/workshop/lessons/runner/commands.ts';
+import { LessonRunner, emptyLessonProgress } from '#features/workshop/lessons/runner/lesson-runner.ts';
 import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import {
   lessonPhases,
   type LessonPage,
   type LessonRun,
 } from '#features/workshop/lessons/messages.ts';
-import { initialLessonRun } from '#features/workshop/lessons/run-transitions.ts';
+import { initialLessonRun } from '#features/workshop/lessons/runner/run-transitions.ts';
 import {
   countdownMsMin,
   commandRefusalOf,
   pageDisplayMsMin,
   type LecturerCommandContext,
-} from '#features/workshop/lessons/command-rules.ts';
-import { adjacentLessonPages, appendLessonPage } from '#features/workshop/lessons/page-history.ts';
-import { StepDurations } from '#features/workshop/lessons/step-durations.ts';
+} from '#features/workshop/lessons/runner/command-rules.ts';
+import { adjacentLessonPages, appendLessonPage } from '#features/workshop/lessons/runner/page-history.ts';
+import { StepDurations } from '#features/workshop/lessons/runner/step-durations.ts';
 import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
 import { formatAgendaClock } from '#features/workshop/ui/remote/agenda-clock.ts';
 

@@ -5,7 +5,7 @@ import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two
 import { lessonNamed, lessons } from '#features/workshop/lessons/content/index.ts';
 import type { Lesson, LessonStep } from '#features/workshop/lessons/lesson.ts';
 import { hasSecretCards, lessonStepOf } from '#features/workshop/lessons/lesson-run.ts';
-import { emptyLessonProgress, lessonTimeoutsMs } from '#features/workshop/lessons/lesson-runner.ts';
+import { emptyLessonProgress, lessonTimeoutsMs } from '#features/workshop/lessons/runner/lesson-runner.ts';
 import {
   lessonPageSchema,
   type LessonRun,
@@ -15,9 +15,9 @@ import {
   observeCluster,
   type CollectedLessonReports,
   type LastReplicaReport,
-} from '#features/workshop/lessons/observed-cluster.ts';
+} from '#features/workshop/lessons/reports/observed-cluster.ts';
 import { publicLessonViewSchema } from '#features/workshop/lessons/public-view.ts';
-import { LessonStringTable } from '#features/workshop/lessons/replica-report.ts';
+import { LessonStringTable } from '#features/workshop/lessons/reports/replica-report.ts';
 import { areRolesSecret, publicLessonRun } from '#features/workshop/lessons/roles/secret-roles.ts';
 import { buildLessonScene } from '#features/workshop/lessons/scenes/build-scene.ts';
 import { barsPanel, tallyPanel } from '#features/workshop/lessons/scenes/charts.ts';
@@ -27,7 +27,7 @@ import {
   reviewsAfter,
   senselessOutcome,
   stepOutcomeOf,
-} from '#features/workshop/lessons/step-outcome.ts';
+} from '#features/workshop/lessons/runner/step-outcome.ts';
 import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';
 import { publicLessonView, viewWithNames } from '#features/workshop/ui/lessons/view.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';

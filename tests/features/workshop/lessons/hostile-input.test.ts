@@ -8,7 +8,7 @@ import { oneListLesson } from '#features/workshop/lessons/content/basics/one-lis
 import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { whoTakesOverLesson } from '#features/workshop/lessons/content/crashes/who-takes-over.ts';
 import { whoTalksLesson } from '#features/workshop/lessons/content/byzantine/who-talks.ts';
-import { lessonTimeoutsMs } from '#features/workshop/lessons/lesson-runner.ts';
+import { lessonTimeoutsMs } from '#features/workshop/lessons/runner/lesson-runner.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import {
   lessonLimits,
@@ -19,11 +19,11 @@ import {
   type LessonRun,
 } from '#features/workshop/lessons/messages.ts';
 import { audienceVoteSchema } from '#runtime/hall/content.ts';
-import { enterLessonStep, initialLessonRun } from '#features/workshop/lessons/run-transitions.ts';
+import { enterLessonStep, initialLessonRun } from '#features/workshop/lessons/runner/run-transitions.ts';
 import {
   unknownStringPlaceholder,
   LessonStringTable,
-} from '#features/workshop/lessons/replica-report.ts';
+} from '#features/workshop/lessons/reports/replica-report.ts';
 import {
   playerActOf,
   lessonPlayersOf,

@@ -7,7 +7,7 @@ import {
   LessonRunner,
   lessonTimeoutsMs,
   type LessonRunnerInput,
-} from '#features/workshop/lessons/lesson-runner.ts';
+} from '#features/workshop/lessons/runner/lesson-runner.ts';
 import {
   lessonLimits,
   type LessonReport,

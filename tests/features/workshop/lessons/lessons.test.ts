@@ -2,14 +2,14 @@
 import { basename } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { listFilesUnder } from '#cli/setup/files.mjs';
-import { applicationOf } from '#features/workshop/lessons/applications.ts';
+import { applicationOf } from '#features/workshop/lessons/applications/applications.ts';
 import { chapterTitles } from '#features/workshop/lessons/chapters.ts';
 import { builtInAgendas, lessons } from '#features/workshop/lessons/content/index.ts';
 import { agendaMinutes } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
 import { assignRoles } from '#features/workshop/lessons/roles/assign-roles.ts';
 import type { LessonAction, Lesson } from '#features/workshop/lessons/lesson.ts';
 import { lessonActionsOf } from '#features/workshop/lessons/lesson-run.ts';
-import { emptyLessonProgress } from '#features/workshop/lessons/lesson-runner.ts';
+import { emptyLessonProgress } from '#features/workshop/lessons/runner/lesson-runner.ts';
 import { publicLessonView } from '#features/workshop/ui/lessons/view.ts';
 import { r } from '../../../protocols/fixtures/ids.ts';
 import { sceneMismatches, resultWithSceneOf, type ResultWithScene } from './scene-mismatches.ts';

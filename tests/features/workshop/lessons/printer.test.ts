@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { logTailMax } from '#protocols/shared/contract/summary.ts';
+import { logTailMax } from '#protocols/shared/contract/display/summary.ts';
 import { assignRoles } from '#features/workshop/lessons/roles/assign-roles.ts';
 import { whoHasThePrinterLesson } from '#features/workshop/lessons/content/practice/who-has-the-printer.ts';
 import { whoIsHereLesson } from '#features/workshop/lessons/content/practice/who-is-here.ts';

@@ -4,7 +4,7 @@ import { isSame } from '#protocols/shared/kit/same.ts';
 import { lessonStepOf } from '#features/workshop/lessons/lesson-run.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import type { LessonPage, LessonRun, Workshop } from '#features/workshop/lessons/messages.ts';
-import { earlierPagesOfRun } from '#features/workshop/lessons/page-history.ts';
+import { earlierPagesOfRun } from '#features/workshop/lessons/runner/page-history.ts';
 import { areRolesSecret, publicLessonRun } from '#features/workshop/lessons/roles/secret-roles.ts';
 import { withoutPastScenes } from '#features/workshop/lessons/scenes/past-scenes.ts';
 import { sceneBeforeQuestion } from '#features/workshop/lessons/scenes/question-scene.ts';

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { listFolder } from '#cli/setup/files.mjs';
 import { theDiskThatLiedLesson } from '#features/workshop/lessons/content/incidents/the-disk-that-lied.ts';
 import { lessons } from '#features/workshop/lessons/content/index.ts';
-import { emptyLessonProgress } from '#features/workshop/lessons/lesson-runner.ts';
+import { emptyLessonProgress } from '#features/workshop/lessons/runner/lesson-runner.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import { realWorldCaseSchema } from '#features/workshop/lessons/real-world-case.ts';
 import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';

@@ -1,9 +1,9 @@
 /** Compares the picture of a result, as screens draw it, with its sentence. It knows no lesson, so it checks new ones too. */
 import { render } from 'svelte/server';
 import * as v from 'valibot';
-import { textsIn } from '#protocols/shared/contract/commands.ts';
+import { textsIn } from '#protocols/shared/contract/service/commands.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import { emptyLessonProgress } from '#features/workshop/lessons/lesson-runner.ts';
+import { emptyLessonProgress } from '#features/workshop/lessons/runner/lesson-runner.ts';
 import { lessons } from '#features/workshop/lessons/content/index.ts';
 import { publicLessonViewSchema } from '#features/workshop/lessons/public-view.ts';
 import { lessonActionsOf } from '#features/workshop/lessons/lesson-run.ts';

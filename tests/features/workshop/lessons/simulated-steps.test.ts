@@ -4,10 +4,10 @@ import { ClusterSimulation } from '#features/workshop/in-room/cluster-simulation
 import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { lessons } from '#features/workshop/lessons/content/index.ts';
 import { isStepRunning, lessonRolesOf, pollsOf } from '#features/workshop/lessons/lesson-run.ts';
-import { LessonRunner } from '#features/workshop/lessons/lesson-runner.ts';
+import { LessonRunner } from '#features/workshop/lessons/runner/lesson-runner.ts';
 import { unexpectedOutcome, type Lesson } from '#features/workshop/lessons/lesson.ts';
 import type { LessonRun } from '#features/workshop/lessons/messages.ts';
-import { initialLessonRun } from '#features/workshop/lessons/run-transitions.ts';
+import { initialLessonRun } from '#features/workshop/lessons/runner/run-transitions.ts';
 import { Ballots } from '#features/workshop/lessons/votes/ballots.ts';
 import { AloneLessonPlayer } from '#features/workshop/ui/lessons/alone/alone-lesson-player.svelte.ts';
 import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';

@@ -1,11 +1,11 @@
 /** What a slide says, and what a wall leaves out. lessons.test.ts counts the words of every lesson. */
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { lessonFromItem } from '#features/workshop/lessons/agenda-lesson.ts';
-import type { SlideItem } from '#features/workshop/lessons/agenda.ts';
+import { lessonFromItem } from '#features/workshop/lessons/agenda/agenda-lesson.ts';
+import type { SlideItem } from '#features/workshop/lessons/agenda/agenda.ts';
 import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { lessons } from '#features/workshop/lessons/content/index.ts';
 import { lessonRecordOf, lessonRolesOf } from '#features/workshop/lessons/lesson-run.ts';
-import { emptyLessonProgress } from '#features/workshop/lessons/lesson-runner.ts';
+import { emptyLessonProgress } from '#features/workshop/lessons/runner/lesson-runner.ts';
 import {
   roleAct,
   secretCardAct,
@@ -13,7 +13,7 @@ import {
   type LessonStep,
 } from '#features/workshop/lessons/lesson.ts';
 import type { LessonRun, Workshop } from '#features/workshop/lessons/messages.ts';
-import { initialLessonRun } from '#features/workshop/lessons/run-transitions.ts';
+import { initialLessonRun } from '#features/workshop/lessons/runner/run-transitions.ts';
 import { withoutPastScenes } from '#features/workshop/lessons/scenes/past-scenes.ts';
 import { publicLessonView, viewWithNames } from '#features/workshop/ui/lessons/view.ts';
 import { lecturerNotesOf } from '#features/workshop/ui/remote/lecturer-notes.ts';

@@ -7,7 +7,7 @@ import {
   ballotsSchema,
   type StoredBallots,
 } from '#features/workshop/lessons/votes/ballots.ts';
-import { LessonRunner, lessonTimeoutsMs } from '#features/workshop/lessons/lesson-runner.ts';
+import { LessonRunner, lessonTimeoutsMs } from '#features/workshop/lessons/runner/lesson-runner.ts';
 import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import {
   lessonLimits,
@@ -18,7 +18,7 @@ import {
   initialLessonRun,
   restartLessonStep,
   rewindLessonStep,
-} from '#features/workshop/lessons/run-transitions.ts';
+} from '#features/workshop/lessons/runner/run-transitions.ts';
 import { publicLessonViewSchema } from '#features/workshop/lessons/public-view.ts';
 import { ModerationFixture } from '../../../runtime/room/moderation-fixture.ts';
 import { lessonRolesOf, voteRoundOf, voteStateOf } from '#features/workshop/lessons/lesson-run.ts';

@@ -8,7 +8,7 @@ import { expect, test } from 'vitest';
 import { trustNobodyLesson } from '#features/workshop/lessons/content/byzantine/trust-nobody.ts';
 import { lessons } from '#features/workshop/lessons/content/index.ts';
 import { lessonClusterOf } from '#features/workshop/lessons/lesson-run.ts';
-import { LessonStringTable } from '#features/workshop/lessons/replica-report.ts';
+import { LessonStringTable } from '#features/workshop/lessons/reports/replica-report.ts';
 import { MessageRecorder } from '#features/workshop/lessons/walk-throughs/message-recorder.ts';
 import {
   messageRecordingSchema,

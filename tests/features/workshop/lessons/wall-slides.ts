@@ -2,14 +2,14 @@
 import type { ComponentProps } from 'svelte';
 import { render } from 'svelte/server';
 import { lessonHasCluster, lessonStepOf } from '#features/workshop/lessons/lesson-run.ts';
-import { emptyLessonProgress } from '#features/workshop/lessons/lesson-runner.ts';
+import { emptyLessonProgress } from '#features/workshop/lessons/runner/lesson-runner.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import type { LessonRun, TopScores, VoteState } from '#features/workshop/lessons/messages.ts';
 import {
   isSimulatedStep,
   simulatedSource,
   withScenariosSimulated,
-} from '#features/workshop/lessons/simulated-steps.ts';
+} from '#features/workshop/lessons/runner/simulated-steps.ts';
 import { publicLessonView, viewWithNames } from '#features/workshop/ui/lessons/view.ts';
 import { r } from '../../../protocols/fixtures/ids.ts';
 import { uncountedName, visibleWordsIn, type VisibleWords } from './visible-words.ts';

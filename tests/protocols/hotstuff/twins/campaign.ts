@@ -1,5 +1,5 @@
 /** Many scenarios of Twins, each drawn from a seed of its own. */
-import { withPaperPacemaker } from '#protocols/hotstuff/testing/bugs.ts';
+import { withPaperPacemaker } from '#protocols/hotstuff/faults/bugs.ts';
 import * as basic from '#protocols/hotstuff/basic.ts';
 import * as chained from '#protocols/hotstuff/chained.ts';
 import * as jolteon from '#protocols/hotstuff/jolteon.ts';

@@ -4,7 +4,7 @@
  * can arrive, all timers fire, or the bare pacemaker ends the view for all. If neither side has a quorum to give up a
  * view, timeouts cross the split after all: otherwise the run would stop there.
  */
-import type { SignedRequest } from '#protocols/shared/contract/client.ts';
+import type { SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import type { ClientId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Event, Replica } from '#protocols/shared/contract/replica.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';

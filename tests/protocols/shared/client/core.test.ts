@@ -11,7 +11,7 @@ import {
   type ClientEffect,
   type ClientReply,
   type Result,
-} from '#protocols/shared/contract/client.ts';
+} from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { c, put, r, roster } from '../../fixtures/ids.ts';

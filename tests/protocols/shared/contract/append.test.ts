@@ -4,11 +4,11 @@ import { checkLinearizability } from '#protocols/shared/checking/linearizability
 import { tellWitness } from '#protocols/shared/checking/linearizability/text.ts';
 import { quietWorld } from '#protocols/shared/checking/schedule.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { KeyValueStore } from '#protocols/shared/contract/state-machine.ts';
+import { KeyValueStore } from '#protocols/shared/contract/service/state-machine.ts';
 import { Simulation } from '#runtime/simulator/simulation.ts';
 import { harnessOf, logProtocols } from '../../fixtures/harnesses.ts';
 import { answeredOp, get, registerKey, ok, pendingOp } from '../../fixtures/histories.ts';
-import { strangers } from '#protocols/shared/contract/rights.ts';
+import { strangers } from '#protocols/shared/contract/service/rights.ts';
 
 const append = (value: string) => ({ op: 'append', key: registerKey, value }) as const;
 

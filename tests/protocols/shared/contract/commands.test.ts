@@ -6,13 +6,13 @@ import {
   checkLinearizability,
   type HistoryOperation,
 } from '#protocols/shared/checking/linearizability/index.ts';
-import { commandSchema } from '#protocols/shared/contract/client.ts';
-import { batchSummarySchema, summarizeBatch } from '#protocols/shared/contract/summary.ts';
+import { commandSchema } from '#protocols/shared/contract/service/client.ts';
+import { batchSummarySchema, summarizeBatch } from '#protocols/shared/contract/display/summary.ts';
 import {
   describeCommand,
   partsOfWording,
   shortCommand,
-} from '#protocols/shared/contract/command-text.ts';
+} from '#protocols/shared/contract/service/command-text.ts';
 import {
   type Command,
   commandOps,
@@ -25,10 +25,10 @@ import {
   textsIn,
   withTexts,
   wordingOf,
-} from '#protocols/shared/contract/commands.ts';
+} from '#protocols/shared/contract/service/commands.ts';
 import { memberIdLength } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { KeyValueStore } from '#protocols/shared/contract/state-machine.ts';
+import { KeyValueStore } from '#protocols/shared/contract/service/state-machine.ts';
 import { Reader, Writer } from '#protocols/shared/kit/encoding/binary.ts';
 import { requestBytes } from '#protocols/shared/kit/requests/batches.ts';
 import { writeBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
@@ -37,7 +37,7 @@ import { parseCommand } from '#ui/panels/controls/commands/parse-command.ts';
 import { answeredOp, isLinearizableByBruteForce, pendingOp } from '../../fixtures/histories.ts';
 import { c } from '../../fixtures/ids.ts';
 import { nonEmpty } from '../../../setup/present.ts';
-import { strangers } from '#protocols/shared/contract/rights.ts';
+import { strangers } from '#protocols/shared/contract/service/rights.ts';
 
 /** The command whose field number `i` was typed as `textFor(i)`. Digits suit keys, values and numbers alike. */
 function commandOf<Op extends Command['op']>(op: Op, textFor = (i: number) => `1${i}`) {

@@ -1,11 +1,11 @@
 /** T10: orders need the founder or enough seats, and made-up keys take nothing from members with a grant. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import type { Command } from '#protocols/shared/contract/commands.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import { clientId, ownerOf, type MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { type InitialRights, strangers } from '#protocols/shared/contract/rights.ts';
-import { Service, serviceCheckpointSchema } from '#protocols/shared/contract/service.ts';
+import { type InitialRights, strangers } from '#protocols/shared/contract/service/rights.ts';
+import { Service, serviceCheckpointSchema } from '#protocols/shared/contract/service/service.ts';
 import { nonEmpty } from '../../../setup/present.ts';
 import { c, put, r, roster } from '../../fixtures/ids.ts';
 

@@ -2,14 +2,14 @@
 import fc from 'fast-check';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import type { ClientRequest } from '#protocols/shared/contract/client.ts';
-import type { Command } from '#protocols/shared/contract/commands.ts';
+import type { ClientRequest } from '#protocols/shared/contract/service/client.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { serviceCheckpointSchema } from '#protocols/shared/contract/service.ts';
+import { serviceCheckpointSchema } from '#protocols/shared/contract/service/service.ts';
 import { c, put, request } from '../../fixtures/ids.ts';
 import { arbitraryCommand } from '../../raft/arbitrary.ts';
 import { testService } from '../../fixtures/service.ts';
-import { strangers } from '#protocols/shared/contract/rights.ts';
+import { strangers } from '#protocols/shared/contract/service/rights.ts';
 
 function requestOf(seq: number, ackedBelow: number, command: Command): ClientRequest {
   return { client: c(0), seq, ackedBelow, command };

@@ -1,10 +1,10 @@
 /** The client table: every member keeps its share, whatever the others do. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import type { Command } from '#protocols/shared/contract/commands.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import { clientId, ownerOf, type ClientId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { serviceCheckpointSchema } from '#protocols/shared/contract/service.ts';
+import { serviceCheckpointSchema } from '#protocols/shared/contract/service/service.ts';
 import { c, put } from '../../fixtures/ids.ts';
 import { nonEmpty } from '../../../setup/present.ts';
 import { testService } from '../../fixtures/service.ts';

@@ -1,7 +1,7 @@
 /** The series of instances that the protocols without a log share. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { eventTable } from '#protocols/shared/contract/events.ts';
+import { eventTable } from '#protocols/shared/contract/display/events.ts';
 import type { Bit, Instances } from '#protocols/shared/contract/instances.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Effect, Json } from '#protocols/shared/contract/replica.ts';

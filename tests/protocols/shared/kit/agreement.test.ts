@@ -1,7 +1,7 @@
 /** The guards of one binary agreement, on one party. The rules are those of `protocols/commoncoin/README.md`. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { eventTable } from '#protocols/shared/contract/events.ts';
+import { eventTable } from '#protocols/shared/contract/display/events.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { JobResult, Json } from '#protocols/shared/contract/replica.ts';

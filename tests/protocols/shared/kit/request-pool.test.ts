@@ -1,12 +1,12 @@
 /** K11: the pool of waiting requests has a share for each member, and the members take turns. */
 import { describe, expect, test } from 'vitest';
-import type { SignedRequest } from '#protocols/shared/contract/client.ts';
+import type { SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import { clientId, ownerOf } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { RequestPool, type Shares } from '#protocols/shared/kit/requests/request-pool.ts';
 import { c, put } from '../../fixtures/ids.ts';
 import { signedRequest } from '../../pbft/statements.ts';
-import { strangers } from '#protocols/shared/contract/rights.ts';
+import { strangers } from '#protocols/shared/contract/service/rights.ts';
 
 /** `b2` is request 2 of member b, and `b2'` that of its second session. */
 function named(name: string): SignedRequest {

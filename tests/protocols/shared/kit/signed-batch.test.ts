@@ -1,7 +1,7 @@
 /** The digest of a batch, which votes refer to. */
 import { describe, expect, test } from 'vitest';
-import type { SignedRequest } from '#protocols/shared/contract/client.ts';
-import type { Command } from '#protocols/shared/contract/commands.ts';
+import type { SignedRequest } from '#protocols/shared/contract/service/client.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import { digester } from '#protocols/shared/kit/encoding/digest.ts';
 import { writeBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { signedRequest } from '../../pbft/statements.ts';

@@ -27,7 +27,7 @@ import {
 import type { LogEntry } from '#protocols/shared/log/log.ts';
 import { collect, pieceOf } from '#protocols/shared/log/pieces.ts';
 import type { Snapshot } from '#protocols/shared/log/state.ts';
-import { compacting } from '#protocols/shared/log/testing.ts';
+import { compacting } from '#protocols/shared/log/faults.ts';
 import { anySize } from '../../fixtures/answer-sizes.ts';
 import { c, put, r, request } from '../../fixtures/ids.ts';
 import {

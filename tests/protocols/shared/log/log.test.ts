@@ -1,7 +1,7 @@
 /** The log in memory and on the disk, its execution and its snapshots. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import type { Command } from '#protocols/shared/contract/commands.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import { listBytesMax } from '#protocols/shared/kit/requests/batches.ts';

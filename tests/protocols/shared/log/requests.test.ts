@@ -1,6 +1,6 @@
 /** A replica keeps requests until they are answered (R41), and members take turns (K11). Raft drives the layer here. */
 import { describe, expect, test } from 'vitest';
-import type { ClientReply, ClientRequest } from '#protocols/shared/contract/client.ts';
+import type { ClientReply, ClientRequest } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { requestBytes } from '#protocols/shared/kit/requests/batches.ts';

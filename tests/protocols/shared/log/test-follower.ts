@@ -1,6 +1,6 @@
 /** The layer without a protocol: a follower whose effects are collected. */
 import * as v from 'valibot';
-import { eventTable } from '#protocols/shared/contract/events.ts';
+import { eventTable } from '#protocols/shared/contract/display/events.ts';
 import type { Effect, Json, Write } from '#protocols/shared/contract/replica.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import { logEvents, type LogNote } from '#protocols/shared/log/events.ts';

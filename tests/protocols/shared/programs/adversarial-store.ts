@@ -2,9 +2,9 @@
  * A store without replicas that does the worst that a program must expect: commands and answers are late, a refused
  * command may still execute, and epochs end. The simulator has no epochs, and a take or a transfer costs it a thousand events.
  */
-import type { Result } from '#protocols/shared/contract/client.ts';
+import type { Result } from '#protocols/shared/contract/service/client.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
-import { KeyValueStore } from '#protocols/shared/contract/state-machine.ts';
+import { KeyValueStore } from '#protocols/shared/contract/service/state-machine.ts';
 import type { Program, ProgramCommand } from '#protocols/shared/programs/program.ts';
 import {
   ProgramRunner,
@@ -14,7 +14,7 @@ import {
 } from '#runtime/host/program-runner.ts';
 import { EventQueue } from '#runtime/simulator/event-queue.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
-import { strangers } from '#protocols/shared/contract/rights.ts';
+import { strangers } from '#protocols/shared/contract/service/rights.ts';
 
 export class RandomScheduler {
   readonly queue = new EventQueue();

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Command } from '#protocols/shared/contract/commands.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import { clientId } from '#protocols/shared/contract/ids.ts';
 import { ChangeFeed, KeyWatch } from '#protocols/shared/programs/watch.ts';
 import { r } from '../../fixtures/ids.ts';

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { quietWorld } from '#protocols/shared/checking/schedule.ts';
-import type { ClientMessage } from '#protocols/shared/contract/client.ts';
+import type { ClientMessage } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { answer, takeRequests } from '#protocols/shared/slots/clients.ts';

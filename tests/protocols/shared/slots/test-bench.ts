@@ -1,6 +1,6 @@
 /** The slot layer of replica 1 of four, under a protocol that decides whatever the test says. K = 2, L = 4. */
 import * as v from 'valibot';
-import { eventTable } from '#protocols/shared/contract/events.ts';
+import { eventTable } from '#protocols/shared/contract/display/events.ts';
 import type { Effect, Json } from '#protocols/shared/contract/replica.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';

@@ -1,6 +1,6 @@
 /** What is really so in one group, and where its picture differs. It reads tabs and workers, and never a report. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { shorten } from '#protocols/shared/contract/words.ts';
+import { shorten } from '#protocols/shared/contract/display/words.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { groupLimits, type GroupPicture, type GroupSeatPicture } from '#runtime/groups/messages.ts';
 import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';

@@ -1,5 +1,5 @@
 /** A question to the room, which the script answers first. */
-import type { Agenda } from '#features/workshop/lessons/agenda.ts';
+import type { Agenda } from '#features/workshop/lessons/agenda/agenda.ts';
 import { ownAnswer, type OwnAnswer } from '#features/workshop/lessons/public-view.ts';
 import type { Person } from '../../person.ts';
 import { RoomFailure } from '../../simulated-room.ts';

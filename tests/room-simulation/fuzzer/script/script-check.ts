@@ -2,7 +2,7 @@
  * The end of a room with a script. The faults end, and the script does its worst: the earlier people must still write
  * and vote. Then the founder removes it, and nothing of it may be left.
  */
-import type { LecturerCommand } from '#features/workshop/lessons/commands.ts';
+import type { LecturerCommand } from '#features/workshop/lessons/runner/commands.ts';
 import type { Person } from '../../person.ts';
 import { RoomFailure, type SimulatedRoom } from '../../simulated-room.ts';
 import { tellLies } from '../acts/script.ts';

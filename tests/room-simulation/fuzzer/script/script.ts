@@ -1,5 +1,5 @@
 /** One guest with many keys: a few whole tabs, and any number of sockets. It knows all that the wall shows. */
-import type { Command } from '#protocols/shared/contract/commands.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { guestMessageRules } from '#runtime/hall/message-table.ts';

@@ -1,6 +1,6 @@
 /** Leads lessons and takes part in them. Each function calls what the component of that button calls. */
 import { expect } from 'vitest';
-import type { LecturerCommand, StepCommand } from '#features/workshop/lessons/commands.ts';
+import type { LecturerCommand, StepCommand } from '#features/workshop/lessons/runner/commands.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import { remoteInvitationUrl } from '#ui/base/addresses/invitation-params.ts';
 import type { LessonChoice } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';

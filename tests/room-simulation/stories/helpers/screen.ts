@@ -1,6 +1,6 @@
 /** Reads what the screen of a person shows: the view that its components draw. */
 import { expect } from 'vitest';
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
 import { isSeatAlive, isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';

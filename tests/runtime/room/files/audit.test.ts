@@ -1,6 +1,6 @@
 /** The audit of a file in a room: it finds the broken rule, and never blames a right file. */
 import { expect, test } from 'vitest';
-import { Service } from '#protocols/shared/contract/service.ts';
+import { Service } from '#protocols/shared/contract/service/service.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import type { OwnMessage } from '#protocols/own/messages.ts';
 import type { Breach } from '#protocols/own/room-outline.ts';

@@ -1,6 +1,6 @@
 /** What a file does not do for progress. `audit.test.ts` shows that no right file is named. */
 import { expect, test } from 'vitest';
-import { Service } from '#protocols/shared/contract/service.ts';
+import { Service } from '#protocols/shared/contract/service/service.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import type { Duty } from '#protocols/own/room-outline.ts';
 import { RoomReplica } from '#protocols/own/room-replica.ts';

@@ -1,7 +1,7 @@
 /** One seat runs one file after another on the same disk. */
 import { expect, test } from 'vitest';
 import type { Json } from '#protocols/shared/contract/replica.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
+import { Service } from '#protocols/shared/contract/service/service.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import type { OwnEntry, OwnMessage } from '#protocols/own/messages.ts';
 import { logIn } from '#protocols/own/records.ts';

@@ -2,7 +2,7 @@
 import { clientId, type ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Effect, Event, Json } from '#protocols/shared/contract/replica.ts';
 import type { CompiledFile, Sandbox } from '#protocols/shared/contract/sandbox.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
+import { Service } from '#protocols/shared/contract/service/service.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import type { OwnMessage } from '#protocols/own/messages.ts';
 import type { Breach, Duty } from '#protocols/own/room-outline.ts';

@@ -1,6 +1,6 @@
 /** Finds the places of a schema at which a sender chooses the size. */
 import type * as v from 'valibot';
-import { clientIdSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { clientIdSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 
 interface Node {
   readonly type: string;

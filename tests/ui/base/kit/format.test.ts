@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { eraColour } from '#ui/base/kit/colours.ts';
+import { eraColour } from '#ui/base/kit/graphics/colours.ts';
 import { formatLastSeen } from '#ui/base/kit/text/amounts.ts';
 import { formatDuration, formatLatency } from '#ui/base/kit/text/durations.ts';
 import { distinctInitialsOf, initialsOf, formatShortList } from '#ui/base/kit/text/names.ts';

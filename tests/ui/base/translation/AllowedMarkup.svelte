@@ -1,6 +1,6 @@
 <script lang="ts">
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import type { AllowedMarkupState } from './allowed-markup-state.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { describeCommand, shortCommand } from '#protocols/shared/contract/command-text.ts';
-import { fieldsOf, storeOps, type Command } from '#protocols/shared/contract/commands.ts';
+import { describeCommand, shortCommand } from '#protocols/shared/contract/service/command-text.ts';
+import { fieldsOf, storeOps, type Command } from '#protocols/shared/contract/service/commands.ts';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import { simulatedMemberNames } from '#ui/screens/alone/scenarios.ts';
 import { splitAtGlossaryWords } from '#ui/base/kit/glossary/glossary.ts';

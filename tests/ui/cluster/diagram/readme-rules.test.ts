@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { listFolder } from '#cli/setup/files.mjs';
-import type { RuleChoice } from '#protocols/shared/contract/guide.ts';
+import type { RuleChoice } from '#protocols/shared/contract/display/guide.ts';
 import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import { selectReadmeRules, findRuleText } from '#ui/cluster/diagram/readme-rules.ts';
 import { nonEmpty, present } from '../../../setup/present.ts';

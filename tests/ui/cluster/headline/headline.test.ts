@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { protocolNamed, type RoomProtocolName, roomProtocolNames } from '#protocols/registry.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import { captionOf, headlineOf } from '#ui/cluster/headline/headline.ts';

@@ -1,7 +1,7 @@
 /** A screen shows no effect before its cause, uses one clock, and does not wait long for a silent replica. */
 import { describe, expect, test } from 'vitest';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
 import { noReplicaSettings } from '#runtime/controls/actions.ts';
 import type { MachineReport } from '#runtime/room/messages.ts';

@@ -1,7 +1,7 @@
 /** What makes a screen redraw, and the dots it draws. */
 import { beforeEach, describe, expect, test } from 'vitest';
 import { profiles } from '#protocols/shared/contract/timing.ts';
-import type { MessageSummary } from '#protocols/shared/contract/summary.ts';
+import type { MessageSummary } from '#protocols/shared/contract/display/summary.ts';
 import { noReplicaSettings } from '#runtime/controls/actions.ts';
 import type { WireTraceEvent } from '#runtime/host/trace-wire.ts';
 import type { SeatUpdate } from '#ui/cluster/model/events/causal-order.ts';

@@ -1,6 +1,6 @@
 /** Sample seats, summaries and faults for tests. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { EntrySummary, ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { EntrySummary, ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { noReplicaSettings } from '#runtime/controls/actions.ts';
 import { type LinkFault, noLinkFault } from '#runtime/controls/link-fault.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';

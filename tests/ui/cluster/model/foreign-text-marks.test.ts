@@ -10,10 +10,10 @@ import {
   commandSchema,
   replicaIdSchema,
   writerSchema,
-} from '#protocols/shared/contract/client.ts';
-import { event, eventTable, number } from '#protocols/shared/contract/events.ts';
-import { foreignText, markOf } from '#protocols/shared/contract/foreign-text.ts';
-import { textSchema } from '#protocols/shared/contract/summary.ts';
+} from '#protocols/shared/contract/service/client.ts';
+import { event, eventTable, number } from '#protocols/shared/contract/display/events.ts';
+import { foreignText, markOf } from '#protocols/shared/contract/display/foreign-text.ts';
+import { textSchema } from '#protocols/shared/contract/display/summary.ts';
 import { traceBatchSchema } from '#runtime/host/trace-wire.ts';
 import { lieComparisonSchema } from '#runtime/lie/comparison.ts';
 import { machineReportSchema } from '#runtime/room/messages.ts';

@@ -1,20 +1,20 @@
 /** Names, keys and values on their way to a screen: tagged when they come, and filtered when they are shown. */
 import * as v from 'valibot';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { type Command, commandOps, fieldsOf } from '#protocols/shared/contract/commands.ts';
+import { type Command, commandOps, fieldsOf } from '#protocols/shared/contract/service/commands.ts';
 import { storeReportPartsMax, storeReportSchema } from '#runtime/room/messages.ts';
 import { buildStoreReport } from '#runtime/room/status-reports.ts';
 import { StorePublisher } from '#runtime/tab/replica/store-publisher.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
+import { Service } from '#protocols/shared/contract/service/service.ts';
 import {
   entrySchema,
   messageSummarySchema,
   summarizeBatch,
   summarySchema,
-} from '#protocols/shared/contract/summary.ts';
+} from '#protocols/shared/contract/display/summary.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
-import { commandSchema, resultSchema } from '#protocols/shared/contract/client.ts';
-import { shortCommand } from '#protocols/shared/contract/command-text.ts';
+import { commandSchema, resultSchema } from '#protocols/shared/contract/service/client.ts';
+import { shortCommand } from '#protocols/shared/contract/service/command-text.ts';
 import { checkLinearizability } from '#protocols/shared/checking/linearizability/index.ts';
 import { tellWitness } from '#protocols/shared/checking/linearizability/text.ts';
 import { storeEvents } from '#protocols/noconsensus/events.ts';

@@ -1,7 +1,7 @@
 /** The outcome of a request to a leader, as its sender reads it. */
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
 import type { RaftNote } from '#protocols/raft/events.ts';
 import type { WireTraceEvent } from '#runtime/host/trace-wire.ts';

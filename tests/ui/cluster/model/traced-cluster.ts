@@ -4,7 +4,7 @@
  */
 import { clientId, type ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
+import { Service } from '#protocols/shared/contract/service/service.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import type { RaftMessage } from '#protocols/raft/messages.ts';
 import type { RaftNote } from '#protocols/raft/events.ts';

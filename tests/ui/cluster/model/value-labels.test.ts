@@ -1,8 +1,8 @@
 /** A value has one colour, in every picture and on every screen. */
 import { describe, expect, test } from 'vitest';
-import { summarizeBatch } from '#protocols/shared/contract/summary.ts';
+import { summarizeBatch } from '#protocols/shared/contract/display/summary.ts';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
-import { valueColour } from '#ui/base/kit/colours.ts';
+import { valueColour } from '#ui/base/kit/graphics/colours.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import {
   filteredValueColour,

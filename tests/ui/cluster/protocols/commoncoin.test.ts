@@ -1,6 +1,6 @@
 /** What the pictures of the common coin say at the stops of its scenarios. */
 import { expect, test } from 'vitest';
-import { attack, falseShare, partTicks } from '#protocols/commoncoin/testing/schedules.ts';
+import { attack, falseShare, partTicks } from '#protocols/commoncoin/faults/schedules.ts';
 import type { Script } from '#protocols/shared/checking/schedule.ts';
 import { describeCoin, coinRoundsOf } from '#ui/cluster/protocols/commoncoin/rounds.ts';
 import { playTimeline } from '../../screens/alone/timeline-helpers.ts';

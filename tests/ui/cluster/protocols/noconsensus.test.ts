@@ -1,12 +1,12 @@
 /** What the screens show of a cluster without consensus. */
 import { expect, test } from 'vitest';
 import type { Script } from '#protocols/shared/checking/schedule.ts';
-import { clockAhead, twoLunches } from '#protocols/noconsensus/testing/schedules.ts';
+import { clockAhead, twoLunches } from '#protocols/noconsensus/faults/schedules.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { memberOfClient } from '#runtime/simulator/client-members.ts';
 import { machineViewsOf } from '#ui/screens/alone/simulated-picture.ts';
 import { clockForecast } from '#ui/panels/controls/device/clock-forecast.ts';
-import { seatColour } from '#ui/base/kit/colours.ts';
+import { seatColour } from '#ui/base/kit/graphics/colours.ts';
 import { emptyPeopleDirectory } from '#ui/cluster/model/people-context.ts';
 import {
   describeConvergence,

@@ -1,6 +1,6 @@
 /** The table of ballots and acceptors, at the moments of the scenarios. */
 import { expect, test } from 'vitest';
-import { scenarios } from '#protocols/paxos/testing/scenarios.ts';
+import { scenarios } from '#protocols/paxos/faults/scenarios.ts';
 import {
   currentSlotOf,
   ballotGridOf,

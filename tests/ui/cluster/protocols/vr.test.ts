@@ -1,10 +1,10 @@
 /** The picture of a view change shows what the new primary compared. */
 import { expect, test } from 'vitest';
-import type { EntrySummary } from '#protocols/shared/contract/summary.ts';
+import type { EntrySummary } from '#protocols/shared/contract/display/summary.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
 import { logComparisonOf, operationLabelsOf } from '#ui/cluster/protocols/vr/log-comparison.ts';
 import { playTimeline } from '../../screens/alone/timeline-helpers.ts';
-import { longestLoses } from '#protocols/vr/testing/schedules.ts';
+import { longestLoses } from '#protocols/vr/faults/schedules.ts';
 
 async function pictureAt(at: number, bug: string | null = null) {
   const { moments } = (await playTimeline({ ...longestLoses, bug })).run;

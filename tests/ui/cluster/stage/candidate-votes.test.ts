@@ -1,7 +1,7 @@
 /** The votes that screens show of a candidate, under every protocol. */
 import { expect, test } from 'vitest';
 import { quietWorld } from '#protocols/shared/checking/schedule.ts';
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import { Simulation } from '#runtime/simulator/simulation.ts';
 import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';

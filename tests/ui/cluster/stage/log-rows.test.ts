@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { EntrySummary } from '#protocols/shared/contract/summary.ts';
+import type { EntrySummary } from '#protocols/shared/contract/display/summary.ts';
 import { logColumns } from '#ui/cluster/stage/log/columns.ts';
 import { logRows, versionLabelsOf } from '#ui/cluster/stage/log/log-rows.ts';
 import { logEntryFixture, testMemberId, seatFixture, summaryFixture } from '../model/fixtures.ts';

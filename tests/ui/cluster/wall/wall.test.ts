@@ -1,7 +1,7 @@
 /** What a wall shows of a running cluster. */
 import { describe, expect, test } from 'vitest';
 import { quietWorld, stepsAt, type Script } from '#protocols/shared/checking/schedule.ts';
-import { logTailMax, type ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import { logTailMax, type ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 import { simulatedPicture } from '#ui/screens/alone/simulated-picture.ts';
 import { disputedEntryOf } from '#ui/cluster/headline/dispute.ts';

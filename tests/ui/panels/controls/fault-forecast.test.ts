@@ -1,7 +1,7 @@
 /** The forecast of a crash says how long commands will wait. The simulator shows whether they do. */
 import { describe, expect, test } from 'vitest';
 import { quietWorld } from '#protocols/shared/checking/schedule.ts';
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import { Simulation } from '#runtime/simulator/simulation.ts';

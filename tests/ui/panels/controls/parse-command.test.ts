@@ -5,7 +5,7 @@ import {
   sampleCommandsFor,
 } from '#ui/panels/controls/commands/parse-command.ts';
 import { radioGroupStep, clickerAction, keyAction, timeBarAction } from '#ui/base/kit/shortcuts.ts';
-import { readModes, type Served } from '#protocols/shared/contract/client.ts';
+import { readModes, type Served } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { nonEmpty } from '../../../setup/present.ts';
 

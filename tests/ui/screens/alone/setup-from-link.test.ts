@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { figureEight } from '#protocols/raft/testing/schedules.ts';
+import { figureEight } from '#protocols/raft/faults/schedules.ts';
 import { scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
 import { setupFromLink } from '#ui/screens/alone/scenarios.ts';
 import { playTimeline } from './timeline-helpers.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import { afterFirstPaint } from '../after-first-paint.ts';
 
   /** The place of the running cluster. Its size does not depend on its content, so nothing moves when that has loaded. */

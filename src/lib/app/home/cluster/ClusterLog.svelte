@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { describeCommand } from '#protocols/shared/contract/command-text.ts';
-  import { eraColour } from '#ui/base/kit/colours.ts';
+  import { describeCommand } from '#protocols/shared/contract/service/command-text.ts';
+  import { eraColour } from '#ui/base/kit/graphics/colours.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import type { DemoEntryView } from './demo-cluster.ts';

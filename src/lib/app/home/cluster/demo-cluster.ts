@@ -3,9 +3,9 @@
  * past, so it can run for any time.
  */
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
-import type { Command } from '#protocols/shared/contract/commands.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
-import type { EntrySummary, ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { EntrySummary, ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { safeMessageSummary } from '#runtime/host/message-summary.ts';
 import { Membership } from '#runtime/room/membership.ts';

@@ -1,7 +1,7 @@
 /** What a lesson tells a player's bank client, and what that client reports. A report has only numbers. */
 import * as v from 'valibot';
 import { balanceMax, type BankIndex } from '#features/banks/program/account-encoding.ts';
-import type { Frozen } from '#protocols/shared/contract/summary.ts';
+import type { Frozen } from '#protocols/shared/contract/display/summary.ts';
 
 /** A lesson has two accounts in each bank. */
 export const lessonAccounts = 4;

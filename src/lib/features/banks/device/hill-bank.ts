@@ -15,7 +15,7 @@ import {
 } from '#features/banks/program/account-encoding.ts';
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import { quietWorld } from '#protocols/shared/checking/schedule.ts';
-import type { Result } from '#protocols/shared/contract/client.ts';
+import type { Result } from '#protocols/shared/contract/service/client.ts';
 import type { ProgramCommand } from '#protocols/shared/programs/program.ts';
 import { Simulation } from '#runtime/simulator/simulation.ts';
 import { hillBankReplicas, lessonAccounts } from './bank-client-report.ts';

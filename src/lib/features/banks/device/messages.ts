@@ -1,8 +1,8 @@
 /** The messages between the players of a lesson and Hill Bank. Their texts are never shown, so need no moderation. */
 import * as v from 'valibot';
 import { encodedAccountLength } from '#features/banks/program/account-encoding.ts';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
-import type { Frozen } from '#protocols/shared/contract/summary.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
+import type { Frozen } from '#protocols/shared/contract/display/summary.ts';
 import type { ActivityMessage } from '#runtime/room/activity.ts';
 import { allowedSenders } from '#runtime/room/guard/message-rule.ts';
 

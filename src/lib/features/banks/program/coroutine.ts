@@ -2,7 +2,7 @@
  * A transfer is a sequence of steps, so it is written as a generator that yields what it waits for. {@link programFromCoroutine}
  * turns such a coroutine into a program. It stays pure: time and answers come only from the program's events.
  */
-import { wasExecuted, type Result } from '#protocols/shared/contract/client.ts';
+import { wasExecuted, type Result } from '#protocols/shared/contract/service/client.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type {
   Moment,

@@ -7,7 +7,7 @@ import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { bankRules } from '#features/banks/program/rules.ts';
-import type { BankBug } from '#features/banks/program/testing/bugs.ts';
+import type { BankBug } from '#features/banks/program/faults/bugs.ts';
 import { bankIndices, type BankIndex } from '#features/banks/program/account-encoding.ts';
 import { defaultBankSwitches } from '#features/banks/program/ledger.ts';
 import { honestClockSkew, type BankPhone } from '#features/banks/device/phone.ts';

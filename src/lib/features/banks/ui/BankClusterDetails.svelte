@@ -4,7 +4,7 @@
     bankNames,
     type BankIndex,
   } from '#features/banks/program/account-encoding.ts';
-  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
+  import SegmentedControl from '#ui/base/kit/controls/SegmentedControl.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import type { SimulatedBanksModel } from './simulated-model.svelte.ts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { BankSwitches } from '#features/banks/program/ledger.ts';
-  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
+  import SegmentedControl from '#ui/base/kit/controls/SegmentedControl.svelte';
   import { formatDuration } from '#ui/base/kit/text/durations.ts';
 
   /** The switches of both banks. */

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { bankIndices, bankNames } from '#features/banks/program/account-encoding.ts';
   import { protocolNamed } from '#protocols/registry.ts';
-  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
+  import SegmentedControl from '#ui/base/kit/controls/SegmentedControl.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { bankProtocols, type BankProtocolName } from './view.ts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { setGlossarySubject } from '#ui/base/kit/glossary/subject-context.ts';
-  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
+  import SegmentedControl from '#ui/base/kit/controls/SegmentedControl.svelte';
   import type { SimulatedBanksModel } from './simulated-model.svelte.ts';
   import BankClusterDetails from './BankClusterDetails.svelte';
   import BanksOverview from './BanksOverview.svelte';

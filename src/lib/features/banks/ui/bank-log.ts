@@ -1,6 +1,6 @@
 /** One simulated bank from the inside: its replicas, and the writes in its log, in words. */
-import type { Command } from '#protocols/shared/contract/commands.ts';
-import { seconds } from '#protocols/shared/contract/words.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
+import { seconds } from '#protocols/shared/contract/display/words.ts';
 import {
   decodeAccount,
   parseLedgerKey,

@@ -1,5 +1,5 @@
 /** The pictures of two banks, as panels of a scene. Lessons and free play make them from the same reports. */
-import { seconds } from '#protocols/shared/contract/words.ts';
+import { seconds } from '#protocols/shared/contract/display/words.ts';
 import type {
   BankClientReport,
   ReportedTransfer,

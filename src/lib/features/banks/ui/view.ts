@@ -1,5 +1,5 @@
 /** What the page of free play shows, and its sentences. */
-import { seconds } from '#protocols/shared/contract/words.ts';
+import { seconds } from '#protocols/shared/contract/display/words.ts';
 import type { OwnTransfer, BankPhone } from '#features/banks/device/phone.ts';
 import type { AuditResult } from '#features/banks/program/auditor.ts';
 import type { TransferOutcome, TellerStep } from '#features/banks/program/teller.ts';

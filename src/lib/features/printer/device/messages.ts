@@ -1,8 +1,8 @@
 /** The messages between the print clients and the print server. None has a text, so none needs moderation. */
 import * as v from 'valibot';
-import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import type { Frozen } from '#protocols/shared/contract/summary.ts';
+import type { Frozen } from '#protocols/shared/contract/display/summary.ts';
 import type { ActivityMessage } from '#runtime/room/activity.ts';
 import { allowedSenders } from '#runtime/room/guard/message-rule.ts';
 import { ttlMsMax } from '#features/printer/program/lock-encoding.ts';

@@ -1,8 +1,8 @@
 /** The facilitator's side: the printer (LK9 to LK11, LK13), the sweeper of sessions, and the board that all screens show. */
 import * as v from 'valibot';
-import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { Frozen } from '#protocols/shared/contract/summary.ts';
+import type { Frozen } from '#protocols/shared/contract/display/summary.ts';
 import { CreateLockProgram } from '#features/printer/program/create-lock.ts';
 import type { KeyObservation } from '#features/printer/program/lock.ts';
 import {

@@ -1,5 +1,5 @@
 /** The printer's first command. It reads the lock (LK11), and creates the key while the store has room for it (LK17). */
-import { wasExecuted } from '#protocols/shared/contract/client.ts';
+import { wasExecuted } from '#protocols/shared/contract/service/client.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { Program, ProgramEffect, ProgramEvent } from '#protocols/shared/programs/program.ts';
 import { encodeFreeLock, printerLockKey } from './lock-encoding.ts';

@@ -2,7 +2,7 @@
  * A lock with a time to live, as a part of a program: LK1 to LK8, LK14 and LK15. Kubernetes elects its controllers this
  * way (`client-go/tools/leaderelection`). In etcd the cluster ends a lease; here the waiter does.
  */
-import type { Result } from '#protocols/shared/contract/client.ts';
+import type { Result } from '#protocols/shared/contract/service/client.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import type {

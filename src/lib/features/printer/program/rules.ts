@@ -1,4 +1,4 @@
-/** The rules on which the safety of the lock and of the printer depends. `testing/bugs.ts` replaces them one by one. */
+/** The rules on which the safety of the lock and of the printer depends. `faults/bugs.ts` replaces them one by one. */
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { ProgramCommand } from '#protocols/shared/programs/program.ts';
 import { encodeFreeLock, encodeHeldLock, type HeldLock } from './lock-encoding.ts';

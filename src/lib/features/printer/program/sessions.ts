@@ -2,7 +2,7 @@
  * A session is a lock that nobody else wants: its device renews it while it is awake, and a sweeper frees it after T.
  * It resembles an ephemeral node of ZooKeeper. But that node belongs to a session, which the cluster itself ends.
  */
-import type { Result } from '#protocols/shared/contract/client.ts';
+import type { Result } from '#protocols/shared/contract/service/client.ts';
 import type {
   Moment,
   Program,

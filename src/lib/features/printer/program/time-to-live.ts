@@ -1,6 +1,6 @@
 /** How long the lock and the sessions last without a renewal. It follows from the genesis, so all devices agree on it. */
 import { ticksOfSilence } from '#protocols/shared/client/core.ts';
-import type { Outage } from '#protocols/shared/contract/outage.ts';
+import type { Outage } from '#protocols/shared/contract/display/outage.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { Timing } from '#protocols/shared/contract/timing.ts';
 import type { AnyOutline } from '#protocols/registry.ts';

@@ -1,6 +1,6 @@
 /** All planted bugs of the printer: those of the lock's rules, and three in how the parts are put together. */
 import { lockRules } from '#features/printer/program/rules.ts';
-import { lockBugs } from '#features/printer/program/testing/bugs.ts';
+import { lockBugs } from '#features/printer/program/faults/bugs.ts';
 import { printerLockKey, lockTokenOf } from '#features/printer/program/lock-encoding.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 import type { Simulation } from '#runtime/simulator/simulation.ts';

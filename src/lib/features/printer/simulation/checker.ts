@@ -2,9 +2,9 @@
  * Checks LKI1, LKI2, LKI3, LKI5 and LK10 from outside, by the true clock. `fuzz-run.ts` checks LKI4 and LKI6, and
  * `lone-holder.ts` LKI7 and LKI8.
  */
-import { isOrder } from '#protocols/shared/contract/commands.ts';
+import { isOrder } from '#protocols/shared/contract/service/commands.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
-import { KeyValueStore } from '#protocols/shared/contract/state-machine.ts';
+import { KeyValueStore } from '#protocols/shared/contract/service/state-machine.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { lockStateOf, printerLockKey } from '#features/printer/program/lock-encoding.ts';
 import type { WatchEvent } from '#protocols/shared/programs/watch.ts';
@@ -12,7 +12,7 @@ import type { PrintClient } from '#features/printer/device/print-client.ts';
 import { lockWatchKeyPrefixes } from '#features/printer/device/device.ts';
 import type { PrintServerState } from '#features/printer/device/print-server.ts';
 import type { Simulation } from '#runtime/simulator/simulation.ts';
-import { strangers } from '#protocols/shared/contract/rights.ts';
+import { strangers } from '#protocols/shared/contract/service/rights.ts';
 
 type Change = Extract<WatchEvent, { type: 'change' }>;
 

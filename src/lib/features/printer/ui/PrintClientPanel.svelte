@@ -2,11 +2,11 @@
   import type { Snippet } from 'svelte';
   import { clockRates, type ClockRate } from '#protocols/shared/contract/device-clock.ts';
   import type { PrintClientView } from '#features/printer/device/print-client.ts';
-  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
+  import SegmentedControl from '#ui/base/kit/controls/SegmentedControl.svelte';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
-  import Disclosure from '#ui/base/kit/Disclosure.svelte';
-  import Icon from '#ui/base/kit/Icon.svelte';
-  import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
+  import Disclosure from '#ui/base/kit/layout/Disclosure.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
+  import ScrollRegion from '#ui/base/kit/layout/ScrollRegion.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { formatClockRate } from '#ui/cluster/model/seat-text.ts';
   import SessionList from './SessionList.svelte';

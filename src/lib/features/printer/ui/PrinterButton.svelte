@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { PrinterConfig } from '#features/printer/device/messages.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import type { StartButtonProps } from '#ui/screens/room/activity-controller.svelte.ts';
   import { openPrinter } from './controller.ts';
   import type { RoomPrinterModel } from './room-model.svelte.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
-  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
+  import SegmentedControl from '#ui/base/kit/controls/SegmentedControl.svelte';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import { setGlossarySubject } from '#ui/base/kit/glossary/subject-context.ts';
   import { printerDictionary } from './glossary.ts';

@@ -7,8 +7,8 @@
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import { setGlossarySubject } from '#ui/base/kit/glossary/subject-context.ts';
   import { printerDictionary } from './glossary.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
+  import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import SlideLayout from '#ui/cluster/stage/SlideLayout.svelte';
   import PrintClientPanel from './PrintClientPanel.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { PrinterStatusBoard } from '#features/printer/device/messages.ts';
-  import { fitToHeight } from '#ui/base/kit/fit-to-height.ts';
+  import { fitToHeight } from '#ui/base/kit/layout/fit-to-height.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import PrintedPages from '#ui/cluster/scene/panels/PrintedPages.svelte';
   import LockBeliefBars from './LockBeliefBars.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { printerGuards, type PrinterSwitches } from '#features/printer/device/messages.ts';
-  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
+  import SegmentedControl from '#ui/base/kit/controls/SegmentedControl.svelte';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import { printerGuardLabels } from './view.ts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import SegmentedControl from '#ui/base/kit/controls/SegmentedControl.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import type { SimulatedPrinterModel } from './simulated-model.svelte.ts';
   import PrintClientPanel from './PrintClientPanel.svelte';

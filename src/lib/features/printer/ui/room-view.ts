@@ -1,6 +1,6 @@
 /** What one member's screen shows of the printer. */
 import { hasLog } from '#protocols/shared/contract/protocol.ts';
-import { isolated } from '#protocols/shared/contract/words.ts';
+import { isolated } from '#protocols/shared/contract/display/words.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { emptyScene, type ClusterScene } from '#runtime/hall/cluster-scene.ts';
 import { emptyPrinterBoard } from '#features/printer/device/messages.ts';

@@ -1,7 +1,7 @@
 /** What the screens of the printer show, in a room and alone, and their sentences. */
 import type { ClockRate } from '#protocols/shared/contract/device-clock.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { list } from '#protocols/shared/contract/words.ts';
+import { list } from '#protocols/shared/contract/display/words.ts';
 import { linesPerPage } from '#features/printer/program/paper.ts';
 import {
   isLockHolderOf,
@@ -18,7 +18,7 @@ import type {
   PrinterGuard,
 } from '#features/printer/device/messages.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
-import { personColour } from '#ui/base/kit/colours.ts';
+import { personColour } from '#ui/base/kit/graphics/colours.ts';
 
 export interface PrinterUsers {
   /** In the order of the ring. */

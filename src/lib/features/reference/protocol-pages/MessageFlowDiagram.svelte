@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { seconds } from '#protocols/shared/contract/words.ts';
+  import { seconds } from '#protocols/shared/contract/display/words.ts';
   import type { MessageFlow, FlowParticipant, FlowStep } from './message-flow.ts';
   import { messageCountsIn, describeFlowStep, type FlowLane } from './message-flow-text.ts';
-  import { watchWidth } from '#ui/base/kit/watch-width.ts';
+  import { watchWidth } from '#ui/base/kit/layout/watch-width.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { messageNameParts } from '#ui/cluster/diagram/message-name.ts';
   import PhaseArrows from '#ui/cluster/diagram/PhaseArrows.svelte';

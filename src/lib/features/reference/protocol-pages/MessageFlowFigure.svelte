@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
-  import type { Guide } from '#protocols/shared/contract/guide.ts';
+  import type { Guide } from '#protocols/shared/contract/display/guide.ts';
   import { scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
-  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import SegmentedControl from '#ui/base/kit/controls/SegmentedControl.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { flowFaultsOf, recordMessageFlow, type FlowFault } from './message-flow.ts';
   import { flowFaultTitle, flowLanesOf, messageMeaningsIn } from './message-flow-text.ts';

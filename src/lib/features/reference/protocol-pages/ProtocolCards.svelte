@@ -1,7 +1,7 @@
 <script lang="ts">
   import { protocolNamed } from '#protocols/registry.ts';
-  import ClusterSketch from '#ui/base/kit/ClusterSketch.svelte';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import ClusterSketch from '#ui/base/kit/graphics/ClusterSketch.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { protocolAddress, protocolGroups, clusterSketchOf } from './groups.ts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { familyOf, protocolNamed, type ProtocolName } from '#protocols/registry.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Page from '#ui/base/site/Page.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { loadProtocolArticle } from './article.ts';

@@ -5,7 +5,7 @@
     comparisonAddress,
     comparisonPresets,
   } from '#features/reference/explore/comparison/side-by-side.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Page from '#ui/base/site/Page.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { protocolAddress } from './groups.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { RuleChoice } from '#protocols/shared/contract/guide.ts';
+  import type { RuleChoice } from '#protocols/shared/contract/display/guide.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { loadProtocolRules } from '#ui/cluster/diagram/rule-text.ts';
   import type { ReadmeRule } from '#ui/cluster/diagram/readme-rules.ts';

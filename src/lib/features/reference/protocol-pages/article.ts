@@ -1,6 +1,6 @@
 /** What the page of a protocol says. Only the guide is written by hand; the rest follows from the code that runs. */
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
-import type { Guide } from '#protocols/shared/contract/guide.ts';
+import type { Guide } from '#protocols/shared/contract/display/guide.ts';
 import { familyOf, protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import { lessons } from '#features/workshop/lessons/content/index.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';

@@ -1,6 +1,6 @@
 /** The protocols of the registry, grouped by the faults that they tolerate. */
 import { families, protocolNamed, type Family, type ProtocolName } from '#protocols/registry.ts';
-import type { ClusterSketchData } from '#ui/base/kit/cluster-sketch.ts';
+import type { ClusterSketchData } from '#ui/base/kit/graphics/cluster-sketch.ts';
 
 export interface ProtocolGroup {
   readonly title: string;

@@ -1,6 +1,6 @@
 /** The figures of a protocol, computed from its quorums, its formulas and a simulated run. */
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
-import type { Guide } from '#protocols/shared/contract/guide.ts';
+import type { Guide } from '#protocols/shared/contract/display/guide.ts';
 import { seatsEnough, type AnyProtocol, type ProtocolName } from '#protocols/registry.ts';
 import { recordMessageFlow } from './message-flow.ts';
 

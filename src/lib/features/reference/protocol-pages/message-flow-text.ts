@@ -1,5 +1,5 @@
 /** The labels and captions of a message flow's diagram. */
-import type { Guide } from '#protocols/shared/contract/guide.ts';
+import type { Guide } from '#protocols/shared/contract/display/guide.ts';
 import type { AnyProtocol } from '#protocols/registry.ts';
 import type {
   MessageFlow,

@@ -7,8 +7,8 @@ import {
   type ScriptAction,
   type ScriptStep,
 } from '#protocols/shared/checking/schedule.ts';
-import type { CountSorter } from '#protocols/shared/contract/counts.ts';
-import type { Guide } from '#protocols/shared/contract/guide.ts';
+import type { CountSorter } from '#protocols/shared/contract/display/counts.ts';
+import type { Guide } from '#protocols/shared/contract/display/guide.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { seatsEnough, type AnyProtocol, type ProtocolName } from '#protocols/registry.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';

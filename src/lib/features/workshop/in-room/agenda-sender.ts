@@ -4,7 +4,7 @@
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { lessonChannelOf } from '#features/workshop/activity.ts';
-import type { Agenda } from '#features/workshop/lessons/agenda.ts';
+import type { Agenda } from '#features/workshop/lessons/agenda/agenda.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import type { LessonCipher } from './lesson-cipher.ts';
 

@@ -1,6 +1,6 @@
 /** Sets up the cluster and the application of a lesson, and gives the room an ordinary cluster afterwards. */
 import { defaultProtocol } from '#protocols/registry.ts';
-import type { LessonRunner } from '#features/workshop/lessons/lesson-runner.ts';
+import type { LessonRunner } from '#features/workshop/lessons/runner/lesson-runner.ts';
 import { isLieAction } from '#features/workshop/lessons/roles/assign-roles.ts';
 import { publicSeatOrderOf } from '#features/workshop/lessons/roles/secret-roles.ts';
 import { lessonActionsOf, lessonClusterOf } from '#features/workshop/lessons/lesson-run.ts';

@@ -3,8 +3,8 @@
  * players. So questions, results and pictures reach the screens as those of any other step do.
  */
 import { isStepRunning } from '#features/workshop/lessons/lesson-run.ts';
-import type { LessonRunner, LessonRunnerInput } from '#features/workshop/lessons/lesson-runner.ts';
-import { simulatedEpoch } from '#features/workshop/lessons/simulated-steps.ts';
+import type { LessonRunner, LessonRunnerInput } from '#features/workshop/lessons/runner/lesson-runner.ts';
+import { simulatedEpoch } from '#features/workshop/lessons/runner/simulated-steps.ts';
 import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';
 
 /** With these two, the run does not depend on the room or on the timers of the tab. */

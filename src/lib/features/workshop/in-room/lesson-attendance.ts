@@ -1,7 +1,7 @@
 /** Who is here to play and to vote, as the presenter's tab knows it. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { RoleCandidate } from '#features/workshop/lessons/lesson-run.ts';
-import type { LessonRunnerInput } from '#features/workshop/lessons/lesson-runner.ts';
+import type { LessonRunnerInput } from '#features/workshop/lessons/runner/lesson-runner.ts';
 import type { LessonRun } from '#features/workshop/lessons/messages.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 

@@ -11,12 +11,12 @@ import { deflateSync, inflateSync } from 'fflate';
 import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { sharedSecretOf } from '#runtime/host/crypto/key-agreement.ts';
-import { agendaSchema, type Agenda } from '#features/workshop/lessons/agenda.ts';
+import { agendaSchema, type Agenda } from '#features/workshop/lessons/agenda/agenda.ts';
 import { ballotsSchema, type StoredBallots } from '#features/workshop/lessons/votes/ballots.ts';
 import {
   versionedCommandSchema,
   type VersionedCommand,
-} from '#features/workshop/lessons/commands.ts';
+} from '#features/workshop/lessons/runner/commands.ts';
 import {
   lessonLimits,
   lessonReportSchema,

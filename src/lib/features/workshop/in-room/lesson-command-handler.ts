@@ -1,6 +1,6 @@
 /** Handles the lecturer's commands in the presenter's tab: it builds the status, and checks and executes each command. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import {
@@ -9,7 +9,7 @@ import {
   type PresenterStatus,
   type LecturerCommand,
   type VersionedCommand,
-} from '#features/workshop/lessons/commands.ts';
+} from '#features/workshop/lessons/runner/commands.ts';
 import { lessonOf } from '#features/workshop/lessons/content/index.ts';
 import type { LessonPage, LessonRun } from '#features/workshop/lessons/messages.ts';
 import {
@@ -19,15 +19,15 @@ import {
   pageDisplayMsMin,
   nextCommandRefusalOf,
   type LecturerCommandContext,
-} from '#features/workshop/lessons/command-rules.ts';
+} from '#features/workshop/lessons/runner/command-rules.ts';
 import {
   adjacentLessonPages,
   lessonPageHistorySchema,
   appendLessonPage,
-} from '#features/workshop/lessons/page-history.ts';
+} from '#features/workshop/lessons/runner/page-history.ts';
 import { isUnexpectedResult } from '#features/workshop/lessons/lesson-run.ts';
-import { simulatedEpoch } from '#features/workshop/lessons/simulated-steps.ts';
-import { StepDurations } from '#features/workshop/lessons/step-durations.ts';
+import { simulatedEpoch } from '#features/workshop/lessons/runner/simulated-steps.ts';
+import { StepDurations } from '#features/workshop/lessons/runner/step-durations.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import { publicItemTitleOf } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
 import { nextAgendaItem, type WorkshopController } from './workshop-controller.ts';

@@ -10,7 +10,7 @@ import {
   type PresenterStatus,
   type LecturerCommand,
   type VersionedCommand,
-} from '#features/workshop/lessons/commands.ts';
+} from '#features/workshop/lessons/runner/commands.ts';
 import type { LessonMessage } from '#features/workshop/lessons/messages.ts';
 import { lessonChannelOf } from '#features/workshop/activity.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';

@@ -1,5 +1,5 @@
 /** What the presenter's tab sends of its workshop. */
-import { withoutRightAnswer } from '#features/workshop/lessons/agenda-lesson.ts';
+import { withoutRightAnswer } from '#features/workshop/lessons/agenda/agenda-lesson.ts';
 import { lessonOf } from '#features/workshop/lessons/content/index.ts';
 import { sortedById } from '#features/workshop/lessons/lesson-run.ts';
 import type { Workshop } from '#features/workshop/lessons/messages.ts';

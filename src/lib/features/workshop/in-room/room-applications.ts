@@ -9,7 +9,7 @@ import {
   printerApplicationClient,
   type ApplicationClient,
   type ApplicationSettings,
-} from '#features/workshop/lessons/applications.ts';
+} from '#features/workshop/lessons/applications/applications.ts';
 import { lessonOf } from '#features/workshop/lessons/content/index.ts';
 import { lessonClusterOf } from '#features/workshop/lessons/lesson-run.ts';
 import type { LessonRun } from '#features/workshop/lessons/messages.ts';

@@ -5,15 +5,15 @@
  */
 import * as v from 'valibot';
 import { lessonChannelOf } from '#features/workshop/activity.ts';
-import type { Agenda } from '#features/workshop/lessons/agenda.ts';
+import type { Agenda } from '#features/workshop/lessons/agenda/agenda.ts';
 import { lessonNamed, lessonOf } from '#features/workshop/lessons/content/index.ts';
-import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
-import { emptyLessonProgress } from '#features/workshop/lessons/lesson-runner.ts';
+import { emptyLessonProgress } from '#features/workshop/lessons/runner/lesson-runner.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
-import type { LessonReplica } from '#features/workshop/lessons/lesson-replica.ts';
+import type { LessonReplica } from '#features/workshop/lessons/participant/lesson-replica.ts';
 import {
   savedParticipantSchema,
   workshopSchema,
@@ -24,7 +24,7 @@ import {
   type LessonRun,
   type Workshop,
 } from '#features/workshop/lessons/messages.ts';
-import { LessonParticipant } from '#features/workshop/lessons/participant.ts';
+import { LessonParticipant } from '#features/workshop/lessons/participant/participant.ts';
 import { withKnownScenes } from '#features/workshop/lessons/scenes/past-scenes.ts';
 import { verdictSummaryOf, type PublicLessonView } from '#features/workshop/lessons/public-view.ts';
 import { withMentionsResolved } from '#features/workshop/lessons/lesson-run.ts';

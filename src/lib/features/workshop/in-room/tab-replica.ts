@@ -7,7 +7,7 @@ import type {
   LessonReplica,
   AnswerCallback,
   ProtocolEvent,
-} from '#features/workshop/lessons/lesson-replica.ts';
+} from '#features/workshop/lessons/participant/lesson-replica.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 
 interface Hooks {

@@ -2,8 +2,8 @@
  * A facilitator's side of lessons in a room: it assigns the roles, starts the epochs, and drives the lesson runner.
  * Only the presenter does so. Another facilitator takes over by changing the room config, which also settles a tie.
  */
-import { lessonFromItem, withRightAnswer } from '#features/workshop/lessons/agenda-lesson.ts';
-import type { Agenda, AgendaItem, GroupsItem } from '#features/workshop/lessons/agenda.ts';
+import { lessonFromItem, withRightAnswer } from '#features/workshop/lessons/agenda/agenda-lesson.ts';
+import type { Agenda, AgendaItem, GroupsItem } from '#features/workshop/lessons/agenda/agenda.ts';
 import { lessonOf } from '#features/workshop/lessons/content/index.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
@@ -12,12 +12,12 @@ import {
   LessonRunner,
   emptyLessonProgress,
   type LessonRunnerInput,
-} from '#features/workshop/lessons/lesson-runner.ts';
+} from '#features/workshop/lessons/runner/lesson-runner.ts';
 import {
   initialLessonRun,
   restartInterruptedStep,
   restartLessonStep,
-} from '#features/workshop/lessons/run-transitions.ts';
+} from '#features/workshop/lessons/runner/run-transitions.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import {
   lessonLimits,
@@ -42,7 +42,7 @@ import {
   isSimulatedStep,
   restartStepSimulated,
   withScenariosSimulated,
-} from '#features/workshop/lessons/simulated-steps.ts';
+} from '#features/workshop/lessons/runner/simulated-steps.ts';
 import type { ClusterScene } from '#runtime/hall/cluster-scene.ts';
 import { publicLessonRun } from '#features/workshop/lessons/roles/secret-roles.ts';
 import {

@@ -1,5 +1,5 @@
 /** What a file in `content/` consists of. In every text, `{L}` stands for the name of whoever plays the role L. */
-import type { Served } from '#protocols/shared/contract/client.ts';
+import type { Served } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
 import type { ProfileName } from '#protocols/shared/contract/timing.ts';
@@ -12,8 +12,8 @@ import type {
 } from '#runtime/controls/actions.ts';
 import type { LinkFault } from '#runtime/controls/link-fault.ts';
 import type { PrinterStatusBoard } from '#features/printer/device/messages.ts';
-import type { ApplicationAction, ApplicationSettings } from './applications.ts';
-import type { VotingState } from './held-votes.ts';
+import type { ApplicationAction, ApplicationSettings } from './applications/applications.ts';
+import type { VotingState } from './reports/held-votes.ts';
 import type {
   LessonProtocolEventName,
   ReportedProtocolEvent,

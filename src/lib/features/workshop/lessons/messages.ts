@@ -5,15 +5,15 @@
  * Only the presenter sends sentences. A report has numbers and ids (T6).
  */
 import * as v from 'valibot';
-import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import { bitSchema } from '#protocols/shared/contract/instances.ts';
-import { logTailMax, textSchema, type Frozen } from '#protocols/shared/contract/summary.ts';
+import { logTailMax, textSchema, type Frozen } from '#protocols/shared/contract/display/summary.ts';
 import { bankClientReportSchema } from '#features/banks/device/bank-client-report.ts';
 import type { ActivityMessage } from '#runtime/room/activity.ts';
 import { allowedSenders } from '#runtime/room/guard/message-rule.ts';
 import { nameSchema } from '#signaling/rules/names.ts';
-import { agendaSchema, agendaPositionSchema, slideItemSchema } from './agenda.ts';
-import { lessonCommandMessages } from './commands.ts';
+import { agendaSchema, agendaPositionSchema, slideItemSchema } from './agenda/agenda.ts';
+import { lessonCommandMessages } from './runner/commands.ts';
 import { messageRecordingSchema } from './walk-throughs/recorded-message.ts';
 import { voteAnswersMax } from '#runtime/hall/content.ts';
 import { sceneReplaySchema, clusterSceneSchema } from '#runtime/hall/cluster-scene.ts';

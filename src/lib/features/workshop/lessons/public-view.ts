@@ -3,10 +3,10 @@
  * protocol. Nothing in it grows with the number of people.
  */
 import * as v from 'valibot';
-import { applicationNames } from './applications.ts';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
-import { textSchema, type Frozen } from '#protocols/shared/contract/summary.ts';
-import { agendaPositionSchema, agendaItemRouteSchema } from './agenda.ts';
+import { applicationNames } from './applications/applications.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
+import { textSchema, type Frozen } from '#protocols/shared/contract/display/summary.ts';
+import { agendaPositionSchema, agendaItemRouteSchema } from './agenda/agenda.ts';
 import {
   topScoresSchema,
   lessonLimits,

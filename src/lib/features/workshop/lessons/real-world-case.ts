@@ -1,6 +1,6 @@
 /** What a lesson stands for in the world. The hall gets it from the presenter, so it has a schema. */
 import * as v from 'valibot';
-import { textSchema, type Frozen } from '#protocols/shared/contract/summary.ts';
+import { textSchema, type Frozen } from '#protocols/shared/contract/display/summary.ts';
 
 const realSystemSchema = v.strictObject({
   /** Its name, which is not translated: `MongoDB`, `MySQL at GitHub`. */

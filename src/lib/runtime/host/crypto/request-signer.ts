@@ -3,7 +3,7 @@ import {
   isQuery,
   type ClientMessage,
   type ClientRequest,
-} from '#protocols/shared/contract/client.ts';
+} from '#protocols/shared/contract/service/client.ts';
 import { isPromise, type MaybePromise, type Signer } from './signer.ts';
 
 export class RequestSigner {

@@ -4,7 +4,7 @@ import {
   statementsOf,
   type Aggregate,
 } from '#protocols/shared/kit/signatures/aggregate.ts';
-import type { SignedRequest } from '#protocols/shared/contract/client.ts';
+import type { SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSigned, isSignedRequest, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 

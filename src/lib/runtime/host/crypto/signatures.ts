@@ -1,7 +1,7 @@
 /** Signs and verifies the statements and requests of one epoch with Ed25519, in a tab. */
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { bytesToHex, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
-import type { SignedRequest } from '#protocols/shared/contract/client.ts';
+import type { SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import { ownerOf, type MemberId } from '#protocols/shared/contract/ids.ts';
 import { isAcceptableKey, memberIdOf } from '#protocols/shared/contract/keys.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';

@@ -1,5 +1,5 @@
 /** The host's interface for signatures: Ed25519 in a tab, a cheap keyed hash in the simulator. */
-import type { ClientRequest, SignedRequest } from '#protocols/shared/contract/client.ts';
+import type { ClientRequest, SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Aggregate, AggregateJob } from '#protocols/shared/kit/signatures/aggregate.ts';
 import type { KeyAnswer } from '#protocols/shared/contract/replica.ts';

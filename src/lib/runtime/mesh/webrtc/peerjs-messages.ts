@@ -3,7 +3,7 @@
  * checked against a schema first, and unknown fields are removed.
  */
 import * as v from 'valibot';
-import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import { candidateCharactersMax, sdpCharactersMax } from '../signaling.ts';
 
 const idSchema = v.pipe(v.string(), v.maxLength(64));

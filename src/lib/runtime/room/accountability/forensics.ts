@@ -6,7 +6,7 @@
 import { declaredLies, ownLieId, type Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { FileFailure } from '#protocols/shared/contract/sandbox.ts';
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { transcriptLines } from '#protocols/shared/kit/evidence/transcript.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { MaybePromise } from '#runtime/host/crypto/signer.ts';

@@ -6,7 +6,7 @@
  */
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { initialMembersMax } from '#protocols/shared/contract/rights.ts';
+import { initialMembersMax } from '#protocols/shared/contract/service/rights.ts';
 import { switchesProblem } from '#protocols/shared/contract/switches.ts';
 import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';

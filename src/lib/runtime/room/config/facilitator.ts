@@ -3,7 +3,7 @@ import { defaultRoomSwitches, protocolNamed, type RoomProtocolName } from '#prot
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { withSwitch } from '#protocols/shared/contract/switches.ts';
 import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
-import { shorten } from '#protocols/shared/contract/words.ts';
+import { shorten } from '#protocols/shared/contract/display/words.ts';
 import { policySignerOf, type Door } from '#signaling/rules/signed-policy.ts';
 import {
   activityConfigOf,

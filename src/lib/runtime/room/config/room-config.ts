@@ -8,11 +8,11 @@ import type { HelloSigner } from '#runtime/mesh/hello.ts';
 import * as v from 'valibot';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { paceSchema } from '#protocols/shared/contract/timing.ts';
-import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { canonical } from '#protocols/shared/kit/encoding/canonical.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
-import { idsSchema, shortDigestSchema } from '#protocols/shared/contract/summary.ts';
+import { idsSchema, shortDigestSchema } from '#protocols/shared/contract/display/summary.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { defaultRoomSwitches, defaultProtocol } from '#protocols/registry.ts';
 import {

@@ -1,6 +1,6 @@
 /** What devices report to each other before the first epoch: what they can do, and what they measured. */
 import * as v from 'valibot';
-import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { LinkStatus, MeshTransport } from '#runtime/mesh/transport.ts';

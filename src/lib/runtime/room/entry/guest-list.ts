@@ -3,7 +3,7 @@
  * without sockets that have left the server. A facilitator's seat stores it, because a lock admits only those on the list.
  */
 import * as v from 'valibot';
-import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { policyLimits } from '#signaling/rules/signed-policy.ts';
 import type { RoomSession } from '../session.ts';

@@ -6,7 +6,7 @@
  * links are WebRTC, prove both keys, and enforce the door.
  */
 import * as v from 'valibot';
-import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { memberSchema, type PresentMember } from '#signaling/rules/messages.ts';
 import type { MeshSignaling } from '#runtime/mesh/signaling.ts';

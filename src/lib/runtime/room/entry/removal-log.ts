@@ -3,7 +3,7 @@
  * facilitator undo the last removal, also after a reload. The door alone decides who is removed.
  */
 import * as v from 'valibot';
-import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { RoomSession } from '../session.ts';
 

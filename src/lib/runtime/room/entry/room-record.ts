@@ -1,6 +1,6 @@
 /** What a seat stores about each room that it was in, to find it again after a reload. */
 import * as v from 'valibot';
-import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import { buildVersion } from '#runtime/version/version.ts';
 import { peerServerConfigSchema, type PeerServerConfig } from './rendezvous.ts';
 import type { Seat } from '../seats/seats.ts';

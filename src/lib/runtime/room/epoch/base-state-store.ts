@@ -8,7 +8,7 @@ import type { Json } from '#protocols/shared/contract/replica.ts';
 import {
   storeSnapshotSchema,
   type StoreSnapshot,
-} from '#protocols/shared/contract/state-machine.ts';
+} from '#protocols/shared/contract/service/state-machine.ts';
 import type { Pieces } from '#protocols/shared/kit/certified-state.ts';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { parseSlices } from '#protocols/shared/kit/encoding/slices.ts';

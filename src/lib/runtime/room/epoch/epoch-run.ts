@@ -2,10 +2,10 @@
  * One epoch on this tab: its client and its replica. A latecomer who wants a seat has a replica too. That one is silent
  * until a leader sends it entries, at first as a learner.
  */
-import type { ReadMode } from '#protocols/shared/contract/client.ts';
-import type { Command } from '#protocols/shared/contract/commands.ts';
+import type { ReadMode } from '#protocols/shared/contract/service/client.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import type { ClientId, ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { StoreSnapshot } from '#protocols/shared/contract/state-machine.ts';
+import type { StoreSnapshot } from '#protocols/shared/contract/service/state-machine.ts';
 import { faultlessDevice, type DeviceSettings } from '#runtime/controls/actions.ts';
 import type { HistoryPage } from '#runtime/tab/client/client-history.ts';
 import { ClientMachine, type ClientMachineEvent } from '#runtime/tab/client/client-machine.ts';

@@ -2,11 +2,11 @@
 import * as v from 'valibot';
 import { canonical } from '#protocols/shared/kit/encoding/canonical.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
-import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import { digestSchema, sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { sharesNeeded } from '#protocols/shared/kit/signatures/threshold.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { initialRightsSchema } from '#protocols/shared/contract/rights.ts';
+import { initialRightsSchema } from '#protocols/shared/contract/service/rights.ts';
 import { switchesProblem, votersMinOf } from '#protocols/shared/contract/switches.ts';
 import { paceSchema, clusterTiming, type Timing } from '#protocols/shared/contract/timing.ts';
 import { protocolNamed, roomProtocolNames, type RoomProtocolName } from '#protocols/registry.ts';

@@ -9,7 +9,7 @@ import {
   integerSchema,
   resultSchema,
   readModes,
-} from '#protocols/shared/contract/client.ts';
+} from '#protocols/shared/contract/service/client.ts';
 import { ownerOf, type ClientId, type MemberId } from '#protocols/shared/contract/ids.ts';
 import { cutIntoBatches } from '#protocols/shared/kit/requests/batches.ts';
 import { clusterIdSchema } from '#runtime/host/wire.ts';

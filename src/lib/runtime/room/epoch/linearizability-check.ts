@@ -3,7 +3,7 @@
  * one order that explains all answers.
  */
 import type { ClientId, MemberId } from '#protocols/shared/contract/ids.ts';
-import type { Served } from '#protocols/shared/contract/client.ts';
+import type { Served } from '#protocols/shared/contract/service/client.ts';
 import type {
   HistoryOperation,
   HistoryVerdict,

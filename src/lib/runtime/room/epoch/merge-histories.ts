@@ -8,7 +8,7 @@
  * are missing. If one order explains a history, it also explains every beginning of it. Operations in flight at that
  * moment count as unanswered.
  */
-import type { Served } from '#protocols/shared/contract/client.ts';
+import type { Served } from '#protocols/shared/contract/service/client.ts';
 import type { HistoryOperation } from '#protocols/shared/checking/linearizability/index.ts';
 import type { RecordedOperation } from '#runtime/tab/client/client-history.ts';
 

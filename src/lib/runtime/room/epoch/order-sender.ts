@@ -1,11 +1,11 @@
 /**
- * Sends this member's orders to the running cluster (`protocols/shared/contract/rights.ts`): a `grant` for each
+ * Sends this member's orders to the running cluster (`protocols/shared/contract/service/rights.ts`): a `grant` for each
  * latecomer, a `withdraw` for each removed member, and the `stop` of an epoch that waits. The founder sends them. A seat
  * sends them in the founder's place, and only for what it has seen itself: a proved key, or a signed room config.
  */
 import * as v from 'valibot';
-import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
-import type { Order } from '#protocols/shared/contract/commands.ts';
+import { replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
+import type { Order } from '#protocols/shared/contract/service/commands.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { hasLog } from '#protocols/shared/contract/protocol.ts';

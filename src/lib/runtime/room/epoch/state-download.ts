@@ -7,8 +7,8 @@
  * narrow link, so their number doubles in each period. After a period in which nothing came, everybody is asked.
  */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
-import { wellFormed } from '#protocols/shared/contract/commands.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
+import { wellFormed } from '#protocols/shared/contract/service/commands.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { isPiece, type Pieces } from '#protocols/shared/kit/certified-state.ts';

@@ -1,6 +1,6 @@
 /** What members send each other about students' files. A seat's own file never leaves its tab, except in a recording. */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import { sourceCharactersMax } from '#protocols/shared/contract/sandbox.ts';
 import { clusterIdSchema } from '#runtime/host/wire.ts';
 

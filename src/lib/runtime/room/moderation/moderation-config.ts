@@ -2,7 +2,7 @@
  * What the facilitator has ordered about names and values. It is part of the room config, and has no text of a guest.
  */
 import * as v from 'valibot';
-import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { nameSchema } from '#signaling/rules/names.ts';

@@ -4,7 +4,7 @@
  * vouches for the newest texts of people who are not removed. A text that it has forgotten stays hidden.
  */
 import * as v from 'valibot';
-import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import type { ClientCommand } from '#runtime/controls/actions.ts';

@@ -4,7 +4,7 @@
  * no more. The words that a room writes by itself are ours, and are not listed.
  */
 import * as v from 'valibot';
-import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { isSampleText } from '#runtime/controls/sample-commands.ts';

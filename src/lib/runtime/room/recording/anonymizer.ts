@@ -9,8 +9,8 @@ import {
   clientReplySchema,
   commandSchema,
   resultSchema,
-} from '#protocols/shared/contract/client.ts';
-import { commandOps, fieldsOf } from '#protocols/shared/contract/commands.ts';
+} from '#protocols/shared/contract/service/client.ts';
+import { commandOps, fieldsOf } from '#protocols/shared/contract/service/commands.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isBuiltIn, protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import type { Genesis } from '../epoch/genesis.ts';

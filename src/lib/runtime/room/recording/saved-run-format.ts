@@ -4,9 +4,9 @@
  */
 import * as v from 'valibot';
 import { behaviourSchema } from '#protocols/shared/checking/behaviour.ts';
-import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { storeSnapshotSchema } from '#protocols/shared/contract/state-machine.ts';
+import { storeSnapshotSchema } from '#protocols/shared/contract/service/state-machine.ts';
 import { nameSchema } from '#signaling/rules/names.ts';
 import { parseBoundedJson } from '#runtime/budget/bounded-json.ts';
 import { inputBudgets } from '#runtime/budget/limits.ts';

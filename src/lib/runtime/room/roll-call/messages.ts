@@ -1,6 +1,6 @@
 /** A roll call in the room config, and its messages between members. None of them contains the code. */
 import * as v from 'valibot';
-import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
 import { rollCallAttemptEntries, rollCallReceiptSchema } from '#runtime/hall/roll-call.ts';
 

@@ -5,7 +5,7 @@
  * Any member may send it. A false one keeps the room writing, or makes it write fewer keys or give no inputs.
  */
 import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaAction } from '#runtime/controls/actions.ts';
 import { sampleKeys } from '#runtime/controls/sample-commands.ts';
 import type { Clock } from '#runtime/tab/clock.ts';

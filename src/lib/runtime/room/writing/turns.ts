@@ -1,5 +1,5 @@
 /** Who writes in a turn of the room, and what. Turns are numbered from 0. */
-import type { Command } from '#protocols/shared/contract/commands.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Timing } from '#protocols/shared/contract/timing.ts';
 import { sampleMenu, type SampleItem } from '#runtime/controls/sample-commands.ts';

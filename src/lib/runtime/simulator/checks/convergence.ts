@@ -1,7 +1,7 @@
 /** I17: once a core of the cluster is healed for good, it converges within a time limit and stays converged. */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import { SimulatedLoad } from '../load.ts';

@@ -1,6 +1,6 @@
 /** Checks the clients' answers against the executed log (I14, I16). */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
-import { wasExecuted } from '#protocols/shared/contract/client.ts';
+import { wasExecuted } from '#protocols/shared/contract/service/client.ts';
 import { tellWitness } from '#protocols/shared/checking/linearizability/text.ts';
 import { checkLinearizability } from '#protocols/shared/checking/linearizability/index.ts';
 import type { ClientCall } from '../clients.ts';

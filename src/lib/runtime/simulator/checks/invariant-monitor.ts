@@ -1,11 +1,11 @@
 /** Runs the protocol's checker on every step of every replica. */
 import type { Checker, Violation } from '#protocols/shared/checking/checker.ts';
-import type { Result } from '#protocols/shared/contract/client.ts';
-import type { Command } from '#protocols/shared/contract/commands.ts';
+import type { Result } from '#protocols/shared/contract/service/client.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { AnyHarness, DeepState, Milestone } from '#protocols/shared/checking/harness.ts';
 import type { Effect, Event, Replica } from '#protocols/shared/contract/replica.ts';
-import type { InitialRights } from '#protocols/shared/contract/rights.ts';
+import type { InitialRights } from '#protocols/shared/contract/service/rights.ts';
 import type { OutgoingMessages } from '#runtime/host/environment.ts';
 import { RequestLoopCheck } from './request-loops.ts';
 import { ReplyMatchesRequestCheck } from './reply-matches-request.ts';

@@ -4,7 +4,7 @@ import {
   executionOf,
   type StoreCommand,
   textsIn,
-} from '#protocols/shared/contract/commands.ts';
+} from '#protocols/shared/contract/service/commands.ts';
 import type { AppliedEntry } from './invariant-monitor.ts';
 
 /** `null`: no value. */

@@ -1,5 +1,5 @@
 /**
- * T10, for every protocol with a log: checks the rights of `protocols/shared/contract/rights.ts` from outside, by the
+ * T10, for every protocol with a log: checks the rights of `protocols/shared/contract/service/rights.ts` from outside, by the
  * commands that executed and their results.
  *
  * 1. No order takes effect unless the founder or f + 1 seats have sent it.
@@ -9,20 +9,20 @@
  * That no request executes twice is checked in `protocols/shared/checking/service-invariants.ts`.
  */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
-import type { Result } from '#protocols/shared/contract/client.ts';
+import type { Result } from '#protocols/shared/contract/service/client.ts';
 import {
   executionOf,
   isOrder,
   type Order,
   type StoreCommand,
   type StoreWrite,
-} from '#protocols/shared/contract/commands.ts';
+} from '#protocols/shared/contract/service/commands.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import type { Effect } from '#protocols/shared/contract/replica.ts';
-import { strangers, type InitialRights, type Share } from '#protocols/shared/contract/rights.ts';
-import { entryBytesOf } from '#protocols/shared/contract/share-bytes.ts';
+import { strangers, type InitialRights, type Share } from '#protocols/shared/contract/service/rights.ts';
+import { entryBytesOf } from '#protocols/shared/contract/service/share-bytes.ts';
 
 type Effects = readonly Effect<unknown, unknown>[];
 

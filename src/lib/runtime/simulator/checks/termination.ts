@@ -5,7 +5,7 @@
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
-import type { InstancesSummary } from '#protocols/shared/contract/summary.ts';
+import type { InstancesSummary } from '#protocols/shared/contract/display/summary.ts';
 import { injectScriptStep } from '../faults/inject.ts';
 import { SeededRandom } from '../random.ts';
 import type { Simulation } from '../simulation.ts';

@@ -1,5 +1,5 @@
 /** Expands a script's short values to long texts, with the length that its world defines. */
-import { isOrder, type Command, withTexts } from '#protocols/shared/contract/commands.ts';
+import { isOrder, type Command, withTexts } from '#protocols/shared/contract/service/commands.ts';
 import type { ScriptWorld } from '#protocols/shared/checking/schedule.ts';
 import { SeededRandom } from '../random.ts';
 

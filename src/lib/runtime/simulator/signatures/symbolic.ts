@@ -4,8 +4,8 @@
  * object that was decoded from bytes, copied or changed is hashed again.
  */
 import { aggregateOf } from '#protocols/shared/kit/signatures/aggregate.ts';
-import type { ClientRequest, SignedRequest } from '#protocols/shared/contract/client.ts';
-import type { Command } from '#protocols/shared/contract/commands.ts';
+import type { ClientRequest, SignedRequest } from '#protocols/shared/contract/service/client.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import { ownerOf, type ClientId, type MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import {

@@ -2,8 +2,8 @@
  * Records the operations of one client, for the linearizability check. Times are in ms on the worker's own clock. Call
  * times are rounded down and answer times up, so that the real operation always lies between them.
  */
-import type { Result, Served } from '#protocols/shared/contract/client.ts';
-import type { Command } from '#protocols/shared/contract/commands.ts';
+import type { Result, Served } from '#protocols/shared/contract/service/client.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
 
 /** Recorded operations. Later ones are not recorded; the first ones can still be checked without them. */
 export const historyOperationsMax = 4_096;

@@ -1,6 +1,6 @@
 /** The page's interface to the tab's client: commands, results, and the connections to the replicas. */
-import type { ReadMode } from '#protocols/shared/contract/client.ts';
-import type { Command } from '#protocols/shared/contract/commands.ts';
+import type { ReadMode } from '#protocols/shared/contract/service/client.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import {
   clientId,
   type ClientId,

@@ -5,8 +5,8 @@ import {
   type ClientEffect,
   type Result,
   type Served,
-} from '#protocols/shared/contract/client.ts';
-import { type Command, isOrder } from '#protocols/shared/contract/commands.ts';
+} from '#protocols/shared/contract/service/client.ts';
+import { type Command, isOrder } from '#protocols/shared/contract/service/commands.ts';
 import { bentTicks, trueTicks, type ClockRate } from '#protocols/shared/contract/device-clock.ts';
 import { ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { RequestSigner } from '#runtime/host/crypto/request-signer.ts';

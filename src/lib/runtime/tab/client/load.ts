@@ -1,5 +1,5 @@
 /** A steady load from one client: a fixed number of commands in flight, for a fixed time. The worker measures it. */
-import type { Command } from '#protocols/shared/contract/commands.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import type { ClientLoadReport } from '../worker-messages.ts';
 import type { Clock } from '../clock.ts';
 

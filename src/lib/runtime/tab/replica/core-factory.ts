@@ -1,8 +1,8 @@
 /** Creates the cores of one replica: the one that runs in a tab, those that its lies use, and those of a replay. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
-import { Service } from '#protocols/shared/contract/service.ts';
-import type { StoreSnapshot } from '#protocols/shared/contract/state-machine.ts';
+import { Service } from '#protocols/shared/contract/service/service.ts';
+import type { StoreSnapshot } from '#protocols/shared/contract/service/state-machine.ts';
 import type { Sandbox } from '#protocols/shared/contract/sandbox.ts';
 import type { FileWatcher } from '#protocols/own/room-replica.ts';
 import { isBuiltIn, protocolNamed } from '#protocols/registry.ts';

@@ -4,7 +4,7 @@ import type { SlotDigest } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
 import { fileSilenceMsMax, silentFailure } from '#protocols/shared/contract/sandbox.ts';
-import type { StoreSnapshot } from '#protocols/shared/contract/state-machine.ts';
+import type { StoreSnapshot } from '#protocols/shared/contract/service/state-machine.ts';
 import { Watchdog } from '#runtime/budget/watchdog.ts';
 import { faultlessDevice, type DeviceSettings } from '#runtime/controls/actions.ts';
 import type { FrameSection } from '#runtime/mesh/transport.ts';

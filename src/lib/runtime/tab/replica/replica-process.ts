@@ -1,7 +1,7 @@
 /** The program of a replica's worker: the core in its host, with its disk and its trace. */
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import type { Evidence } from '#protocols/shared/kit/evidence/evidence.ts';
-import type { ClientMessage } from '#protocols/shared/contract/client.ts';
+import type { ClientMessage } from '#protocols/shared/contract/service/client.ts';
 import type { DurableState } from '#protocols/shared/contract/replica.ts';
 import type { ExecutedSlot } from '#protocols/shared/contract/protocol.ts';
 import {
@@ -9,9 +9,9 @@ import {
   type FileFailure,
   type Sandbox,
 } from '#protocols/shared/contract/sandbox.ts';
-import type { Service } from '#protocols/shared/contract/service.ts';
+import type { Service } from '#protocols/shared/contract/service/service.ts';
 import { storeDigestOf, storePiecesOf } from '#runtime/host/store-pieces.ts';
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { GenericSchema } from 'valibot';

@@ -2,7 +2,7 @@
  * Decides when a replica's worker sends its page updates for the screens: the trace, and the replica's copy of the store.
  */
 import type { ProtocolOutline } from '#protocols/shared/contract/protocol.ts';
-import type { Service } from '#protocols/shared/contract/service.ts';
+import type { Service } from '#protocols/shared/contract/service/service.ts';
 import type { HostEnvironment } from '#runtime/host/environment.ts';
 import { ExecutedDigests } from '#runtime/host/executed-digests.ts';
 import type { ReplicaHost } from '#runtime/host/host.ts';

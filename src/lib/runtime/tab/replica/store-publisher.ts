@@ -1,13 +1,13 @@
 /** Selects what screens get of a replica's store: the number of keys, and the keys that were written last. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { Result } from '#protocols/shared/contract/client.ts';
+import type { Result } from '#protocols/shared/contract/service/client.ts';
 import {
   isOrder,
   definitionOf,
   textsIn,
   type StoreCommand,
-} from '#protocols/shared/contract/commands.ts';
-import type { Service } from '#protocols/shared/contract/service.ts';
+} from '#protocols/shared/contract/service/commands.ts';
+import type { Service } from '#protocols/shared/contract/service/service.ts';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import type { FromReplicaWorker, ValuePart } from '../worker-messages.ts';

@@ -1,5 +1,5 @@
 /** Feeds the page's watches from the replica's store. The code for that is loaded only when somebody watches. */
-import type { Service } from '#protocols/shared/contract/service.ts';
+import type { Service } from '#protocols/shared/contract/service/service.ts';
 import type { ChangeFeed, WatchUpdate } from '#protocols/shared/programs/watch.ts';
 import type { TracedEffect } from '#runtime/host/trace.ts';
 import type { Platform } from '#runtime/platform/platform.ts';

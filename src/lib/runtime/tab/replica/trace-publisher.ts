@@ -7,7 +7,7 @@
  * sent at once, unless the protocol makes such a note with every decision.
  */
 import type { ProtocolOutline } from '#protocols/shared/contract/protocol.ts';
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { ExecutedDigest } from '#runtime/host/executed-digests.ts';
 import type { LogicalClock } from '#runtime/host/logical-clock.ts';

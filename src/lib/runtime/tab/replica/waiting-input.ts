@@ -1,7 +1,7 @@
 /** Describes the messages and timers that wait for a replica in a frozen room. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';
-import type { MessageSummary } from '#protocols/shared/contract/summary.ts';
+import type { MessageSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { HeldInput } from '#runtime/host/freeze-input-gate.ts';
 import { safeMessageSummary } from '#runtime/host/message-summary.ts';
 import type { RunningTimer } from '#runtime/host/timers.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
-  import Icon from './Icon.svelte';
-  import type { IconName } from './icons.ts';
+  import Icon from './graphics/Icon.svelte';
+  import type { IconName } from './graphics/icons.ts';
 
   /** A short notice under the sentence of a cluster, with at most one button. */
   interface Props {

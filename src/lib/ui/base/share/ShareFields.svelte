@@ -1,6 +1,6 @@
 <script lang="ts">
   import { getShareUrl } from '#ui/base/addresses/site-address-context.ts';
-  import CopyField from '#ui/base/kit/CopyField.svelte';
+  import CopyField from '#ui/base/kit/controls/CopyField.svelte';
   import { embedIframeHtml } from './share-links.ts';
 
   /** The link and the iframe for one address. */

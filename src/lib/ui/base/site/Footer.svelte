@@ -1,5 +1,5 @@
 <script lang="ts">
-  import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
+  import ConfirmButton from '#ui/base/kit/controls/ConfirmButton.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { releaseVersion } from '#runtime/version/version.ts';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import Icon from '#ui/base/kit/Icon.svelte';
-  import ThemeToggle from '#ui/base/kit/ThemeToggle.svelte';
-  import Wordmark from '#ui/base/kit/Wordmark.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
+  import ThemeToggle from '#ui/base/kit/controls/ThemeToggle.svelte';
+  import Wordmark from '#ui/base/kit/graphics/Wordmark.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { siteSections, type SiteSection } from './sections.ts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-  import { eraColour } from '#ui/base/kit/colours.ts';
+  import { eraColour } from '#ui/base/kit/graphics/colours.ts';
   import {
     couldCause,
     type SpaceTimePoint,

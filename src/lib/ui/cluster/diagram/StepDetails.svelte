@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { MessageSummary } from '#protocols/shared/contract/summary.ts';
+  import type { MessageSummary } from '#protocols/shared/contract/display/summary.ts';
   import type { SpaceTimePoint } from '#ui/cluster/model/events/space-time-chart.ts';
   import type { RecordedStepFinder } from './recorded-steps.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';

@@ -1,5 +1,5 @@
 /** Reads the table of rules in the README of a protocol. */
-import type { RuleChoice } from '#protocols/shared/contract/guide.ts';
+import type { RuleChoice } from '#protocols/shared/contract/display/guide.ts';
 
 export interface ReadmeRule {
   /** Such as `R4`. */

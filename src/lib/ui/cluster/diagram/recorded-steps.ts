@@ -1,7 +1,7 @@
 /** Shows the state of a replica at one of its steps, from its recording. Only a facilitator gets that of another tab. */
 import { protocolNamed } from '#protocols/registry.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { summarySchema } from '#protocols/shared/contract/summary.ts';
+import { summarySchema } from '#protocols/shared/contract/display/summary.ts';
 import type { RecordedStep } from '#runtime/replay/recorded-step.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import type { RoomSession } from '#runtime/room/session.ts';

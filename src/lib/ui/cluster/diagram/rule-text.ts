@@ -1,5 +1,5 @@
 /** The texts of the protocols' rules, from the README of each protocol. Loaded only when somebody asks for a rule. */
-import type { RuleChoice } from '#protocols/shared/contract/guide.ts';
+import type { RuleChoice } from '#protocols/shared/contract/display/guide.ts';
 import { selectReadmeRules, findRuleText, type ReadmeRule } from './readme-rules.ts';
 
 const readmes = import.meta.glob<string>('../../../../../protocols/{*,shared/*}/README.md', {

@@ -1,7 +1,7 @@
 /** The sentences of the space–time diagram. */
-import type { Tone } from '#protocols/shared/contract/events.ts';
+import type { Tone } from '#protocols/shared/contract/display/events.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { seconds } from '#protocols/shared/contract/words.ts';
+import { seconds } from '#protocols/shared/contract/display/words.ts';
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import type { RoutineStepsRow, SpaceTimePoint } from '#ui/cluster/model/events/space-time-chart.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';

@@ -2,7 +2,7 @@
   import { onDestroy, untrack } from 'svelte';
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
   import { PlainClock } from '#runtime/tab/clock.ts';
-  import { fitToHeight } from '#ui/base/kit/fit-to-height.ts';
+  import { fitToHeight } from '#ui/base/kit/layout/fit-to-height.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import WhyButton from '#ui/base/kit/glossary/WhyButton.svelte';
   import Text from '#ui/base/translation/Text.svelte';

@@ -1,6 +1,6 @@
 /** Headlines for faults without malice: crashes, cuts, elections, slow links, clocks and disks. `null`: not the case. */
-import type { Why } from '#protocols/shared/contract/events.ts';
-import { isolated } from '#protocols/shared/contract/words.ts';
+import type { Why } from '#protocols/shared/contract/display/events.ts';
+import { isolated } from '#protocols/shared/contract/display/words.ts';
 import { deviceFaults } from '#ui/cluster/model/seat-text.ts';
 import { isVotingSeat, type SeatView } from '#ui/cluster/model/seat-view.ts';
 import { leadershipOf } from './claims.ts';

@@ -1,6 +1,6 @@
 /** What has gone wrong in a cluster although its protocol rules it out. It always names the replicas that report it. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { EntrySummary } from '#protocols/shared/contract/summary.ts';
+import type { EntrySummary } from '#protocols/shared/contract/display/summary.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { describeForkPosition, isForkOfLogs } from '#ui/cluster/model/fork-detector.ts';

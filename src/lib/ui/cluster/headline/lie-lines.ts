@@ -1,5 +1,5 @@
 /** Headlines for lies: the harm that they do, convictions, and lies without a proof. `null`: not the case. */
-import { inSentence } from '#protocols/shared/contract/words.ts';
+import { inSentence } from '#protocols/shared/contract/display/words.ts';
 import { shortPlaceOf } from '#protocols/shared/kit/evidence/evidence.ts';
 import { isBuiltIn } from '#protocols/registry.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';

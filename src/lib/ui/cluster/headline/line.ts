@@ -1,5 +1,5 @@
 /** The words for one situation. headline.ts chooses among them. */
-import type { Why } from '#protocols/shared/contract/events.ts';
+import type { Why } from '#protocols/shared/contract/display/events.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 
 export type HeadlineTopic =

@@ -1,6 +1,6 @@
 /** The parts that headlines share. Each phrase that makes a claim is formed from {@link Situation.claims}. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { isolated } from '#protocols/shared/contract/words.ts';
+import { isolated } from '#protocols/shared/contract/display/words.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 import { instanceSentence } from '#ui/cluster/model/consensus-instances.ts';
 import { isVotingSeat, type SeatView } from '#ui/cluster/model/seat-view.ts';

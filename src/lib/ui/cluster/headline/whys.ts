@@ -1,5 +1,5 @@
 /** The answers to "Why?" below a headline. Each holds for every protocol that can show its headline. */
-import type { Why } from '#protocols/shared/contract/events.ts';
+import type { Why } from '#protocols/shared/contract/display/events.ts';
 
 export const whys = {
   quorum: {

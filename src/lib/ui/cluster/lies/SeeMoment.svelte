@@ -1,5 +1,5 @@
 <script lang="ts">
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import type { StageHistory } from '#ui/cluster/time/stage-history.ts';
   import { getMomentShower, getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
 

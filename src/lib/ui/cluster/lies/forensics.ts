@@ -10,7 +10,7 @@ import type { LieReportMessage, NumberedLie, OwnLieReport } from '#runtime/tab/w
 import type { ProvedFork } from '#runtime/room/accountability/evidence-archive.ts';
 import type { FaultDeclaration } from '#runtime/room/messages.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
-import { list } from '#protocols/shared/contract/words.ts';
+import { list } from '#protocols/shared/contract/display/words.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 import type { ProposalReports } from '#ui/cluster/model/events/proposal-index.ts';
 import {

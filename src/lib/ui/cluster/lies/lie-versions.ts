@@ -1,6 +1,6 @@
 /** What a liar said to whom, in plain words: by its own report, or by the evidence against it. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { BatchSummary } from '#protocols/shared/contract/summary.ts';
+import type { BatchSummary } from '#protocols/shared/contract/display/summary.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import type { LieReport, LieReportMessage } from '#runtime/tab/worker-messages.ts';
 import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import Icon from '#ui/base/kit/Icon.svelte';
-  import type { IconName } from '#ui/base/kit/icons.ts';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
+  import type { IconName } from '#ui/base/kit/graphics/icons.ts';
   import type { LinearizabilityView } from './room-measurements.ts';
   import { formatLatency } from '#ui/base/kit/text/durations.ts';
   import Text from '#ui/base/translation/Text.svelte';

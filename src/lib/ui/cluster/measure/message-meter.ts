@@ -4,8 +4,8 @@
  * is never quiet, a measurement begins some seconds ago. Messages in flight at its start and end then cause a small
  * error.
  */
-import type { Counts } from '#protocols/shared/contract/counts.ts';
-import type { Terms } from '#protocols/shared/contract/terms.ts';
+import type { Counts } from '#protocols/shared/contract/display/counts.ts';
+import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import type { MessageTotals } from '#runtime/host/message-tally.ts';
 
 /** Messages of one kind between replicas. */

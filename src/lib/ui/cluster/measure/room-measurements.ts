@@ -1,11 +1,11 @@
 /** What a room measures about itself: its messages, and whether its clients' histories are linearizable. */
-import type { Served } from '#protocols/shared/contract/client.ts';
+import type { Served } from '#protocols/shared/contract/service/client.ts';
 import { isClientId, ownerOf, type MemberId } from '#protocols/shared/contract/ids.ts';
 import { tellOperations, tellViolation } from '#protocols/shared/checking/linearizability/text.ts';
 import type { HistoryVerdict } from '#protocols/shared/checking/linearizability/index.ts';
-import type { Counts } from '#protocols/shared/contract/counts.ts';
+import type { Counts } from '#protocols/shared/contract/display/counts.ts';
 import { hasLog } from '#protocols/shared/contract/protocol.ts';
-import { list } from '#protocols/shared/contract/words.ts';
+import { list } from '#protocols/shared/contract/display/words.ts';
 import {
   defaultProtocol,
   protocolNamed,

@@ -1,8 +1,8 @@
 /** The commands of an entry or a proposal in words. Their keys and values may be tags, or have passed the filter. */
-import { describeCommand } from '#protocols/shared/contract/command-text.ts';
-import { type Command, withTexts } from '#protocols/shared/contract/commands.ts';
-import { type BatchSummary, moreText } from '#protocols/shared/contract/summary.ts';
-import { inSentence } from '#protocols/shared/contract/words.ts';
+import { describeCommand } from '#protocols/shared/contract/service/command-text.ts';
+import { type Command, withTexts } from '#protocols/shared/contract/service/commands.ts';
+import { type BatchSummary, moreText } from '#protocols/shared/contract/display/summary.ts';
+import { inSentence } from '#protocols/shared/contract/display/words.ts';
 import { markCommandVerbatim } from './foreign/mark-verbatim.ts';
 
 /** A no-op in plain words. Only *Details* has each protocol's own term. */

@@ -1,6 +1,6 @@
 /** Answers to "Why?" for what a screen shows of any protocol. The answers for events are in each protocol's folder. */
-import type { Why } from '#protocols/shared/contract/events.ts';
-import { isolated } from '#protocols/shared/contract/words.ts';
+import type { Why } from '#protocols/shared/contract/display/events.ts';
+import { isolated } from '#protocols/shared/contract/display/words.ts';
 import { isBuiltIn, type RoomProtocolName } from '#protocols/registry.ts';
 import {
   blockingFileOf,

@@ -1,7 +1,7 @@
 /** Messages in flight, for the picture, from the traces of their senders. */
 import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { TraceBatch } from '#runtime/host/trace-wire.ts';
-import type { MessageSummary } from '#protocols/shared/contract/summary.ts';
+import type { MessageSummary } from '#protocols/shared/contract/display/summary.ts';
 
 /** A message in flight, drawn as a dot from seat to seat. */
 export interface InFlightMessage {

@@ -1,6 +1,6 @@
 /** The sides of a cluster whose links are cut, and how a facilitator chooses them. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { Terms } from '#protocols/shared/contract/terms.ts';
+import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import { faultyLinksOf } from './link-faults.ts';
 import {

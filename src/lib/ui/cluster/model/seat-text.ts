@@ -5,8 +5,8 @@ import {
   type ClockSetting,
 } from '#protocols/shared/contract/device-clock.ts';
 import type { DiskFault } from '#protocols/shared/contract/disk-fault.ts';
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
-import type { Terms } from '#protocols/shared/contract/terms.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
+import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import { formatDuration, formatElapsed } from '#ui/base/kit/text/durations.ts';
 import { slownessLabels } from './slowness.ts';
 import type { ReplicaCondition, SeatView } from './seat-view.ts';

@@ -1,7 +1,7 @@
 /** Tracks the state of a seat, from its replica's traces and its page's reports. */
 import { bentTicks, trueTicks, type ClockRate } from '#protocols/shared/contract/device-clock.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { Timing } from '#protocols/shared/contract/timing.ts';
 import {
   noReplicaSettings,

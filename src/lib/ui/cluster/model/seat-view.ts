@@ -5,7 +5,7 @@
  * `performance.now()` on this page unless a comment says otherwise.
  */
 import type { ReplicaId, MemberId } from '#protocols/shared/contract/ids.ts';
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { type ReplicaSettings, noReplicaSettings } from '#runtime/controls/actions.ts';
 import type { UnstoredWrites } from '#runtime/host/disk-cache.ts';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';

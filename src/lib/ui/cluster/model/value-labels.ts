@@ -2,12 +2,12 @@
  * Values that a picture must tell apart, such as two proposals for one slot. Each gets a colour and a short name. The
  * colour follows from the value alone, so it is the same in every picture and on every screen.
  */
-import { fieldIn, fieldsOf } from '#protocols/shared/contract/commands.ts';
-import type { BatchSummary } from '#protocols/shared/contract/summary.ts';
-import { valueColour } from '#ui/base/kit/colours.ts';
+import { fieldIn, fieldsOf } from '#protocols/shared/contract/service/commands.ts';
+import type { BatchSummary } from '#protocols/shared/contract/display/summary.ts';
+import { valueColour } from '#ui/base/kit/graphics/colours.ts';
 import { batchText } from './batch-text.ts';
 import { hiddenTextPlaceholder } from './foreign/text-filter.ts';
-import { inSentence } from '#protocols/shared/contract/words.ts';
+import { inSentence } from '#protocols/shared/contract/display/words.ts';
 
 export interface ValueLabel {
   /** `pizza`; or its letter, if no short word tells it from the others. It is never cut off. */

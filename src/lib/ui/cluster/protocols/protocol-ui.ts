@@ -1,8 +1,8 @@
 /** What a protocol adds to the screen, besides its summaries. */
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { Instances } from '#protocols/shared/contract/instances.ts';
 import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
-import type { Terms } from '#protocols/shared/contract/terms.ts';
+import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import type { AnyOutline } from '#protocols/registry.ts';
 import type { Component } from 'svelte';
 import type { LieVersion } from '#ui/cluster/lies/lie-versions.ts';

@@ -1,5 +1,5 @@
 /** What a protocol shows on a wall: a few facts about each seat, in whole words. `ui/cluster/wall` draws them. */
-import type { BatchSummary } from '#protocols/shared/contract/summary.ts';
+import type { BatchSummary } from '#protocols/shared/contract/display/summary.ts';
 import { batchText, noCommandLabel, putValueOf } from '#ui/cluster/model/batch-text.ts';
 import type { PeopleDirectory } from '#ui/cluster/model/people-context.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { SceneCell } from '#runtime/hall/cluster-scene.ts';
-  import { valueColour } from '#ui/base/kit/colours.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import { valueColour } from '#ui/base/kit/graphics/colours.ts';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { cellIcons } from './sizes.ts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { SceneSeat } from '#runtime/hall/cluster-scene.ts';
-  import { eraColour } from '#ui/base/kit/colours.ts';
+  import { eraColour } from '#ui/base/kit/graphics/colours.ts';
   import ReplicaSign from '#ui/cluster/signs/ReplicaSign.svelte';
 
   /** One replica of a scene, with the sign of the live ring. It is as wide as `--disc`. */

@@ -1,5 +1,5 @@
 /** A scene in words: under each seat, and for screen readers. */
-import { seconds } from '#protocols/shared/contract/words.ts';
+import { seconds } from '#protocols/shared/contract/display/words.ts';
 import type {
   ClusterScene,
   SceneBanks,

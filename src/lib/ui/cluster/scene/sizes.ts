@@ -3,7 +3,7 @@
  * fits. The sizes are estimates from the data, so a scene needs no script: it also goes into a saved file.
  */
 import type { SceneCell, SceneCellState } from '#runtime/hall/cluster-scene.ts';
-import type { IconName } from '#ui/base/kit/icons.ts';
+import type { IconName } from '#ui/base/kit/graphics/icons.ts';
 import { textWidthOf } from '#ui/base/kit/text/text-width.ts';
 import type { Size } from '#ui/cluster/stage/ring/geometry.ts';
 

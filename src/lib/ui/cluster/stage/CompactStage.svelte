@@ -6,8 +6,8 @@
   import LogNotes from './log/LogNotes.svelte';
   import DecisionTable from './log/DecisionTable.svelte';
   import RingWithCaption from './RingWithCaption.svelte';
-  import ErrorBoundary from '#ui/base/kit/ErrorBoundary.svelte';
-  import { watchWidth } from '#ui/base/kit/watch-width.ts';
+  import ErrorBoundary from '#ui/base/kit/layout/ErrorBoundary.svelte';
+  import { watchWidth } from '#ui/base/kit/layout/watch-width.ts';
 
   /** The ring, and beside it what decides. A phone shows only the ring. */
   interface Props {

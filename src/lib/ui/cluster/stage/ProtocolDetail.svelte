@@ -3,7 +3,7 @@
   import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
-  import ErrorBoundary from '#ui/base/kit/ErrorBoundary.svelte';
+  import ErrorBoundary from '#ui/base/kit/layout/ErrorBoundary.svelte';
 
   /** The protocol's own picture. A room loads only the one that it shows. */
   interface Props {

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
   import type { SeatView } from '#ui/cluster/model/seat-view.ts';
-  import { eraColour } from '#ui/base/kit/colours.ts';
+  import { eraColour } from '#ui/base/kit/graphics/colours.ts';
   import { summaryFieldsOf } from '#ui/cluster/protocols/summary-fields.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';

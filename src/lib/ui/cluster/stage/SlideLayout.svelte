@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { fitToHeight } from '#ui/base/kit/fit-to-height.ts';
+  import { fitToHeight } from '#ui/base/kit/layout/fit-to-height.ts';
 
   /** A screen with one picture and one caption: a lesson, or a wall. */
   interface Props {

@@ -3,7 +3,7 @@
   import type { StoreView } from '#ui/cluster/model/store-view.ts';
   import { filteredValueColour } from '#ui/cluster/model/value-labels.ts';
   import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
-  import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
+  import ScrollRegion from '#ui/base/kit/layout/ScrollRegion.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** The replicated state as one replica holds it. New values flash in their colour. */

@@ -1,5 +1,5 @@
 /** The captions of the stage's pictures, and their text for screen readers. */
-import type { Terms } from '#protocols/shared/contract/terms.ts';
+import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import type { ProtocolUi } from '#ui/cluster/protocols/protocol-ui.ts';
 import { highestPlausibleNumber } from '#runtime/room/corroboration.ts';

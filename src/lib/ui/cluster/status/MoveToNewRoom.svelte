@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { RoomHeader } from './room-header.ts';
   import type { RoomMoveActions } from './facilitation.ts';
-  import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import ConfirmButton from '#ui/base/kit/controls/ConfirmButton.svelte';
+  import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** What people can do when all facilitators are gone: stay, open a new room, or follow somebody who did. */

@@ -4,8 +4,8 @@
   import MoveToNewRoom from './MoveToNewRoom.svelte';
   import SignalingNote from './SignalingNote.svelte';
   import AddressChangeNote from '#ui/base/addresses/AddressChangeNote.svelte';
-  import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import ConfirmButton from '#ui/base/kit/controls/ConfirmButton.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import {
     describeClusterChange,

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { SignalingView } from './signaling-view.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** Whether the signaling server is reachable. Newcomers, relayed links and the hall need it. */

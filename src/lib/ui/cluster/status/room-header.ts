@@ -2,7 +2,7 @@
  * The status of a live room as a whole: its phase, epoch and protocol, who facilitates it, and whether it has a quorum.
  * The lobby, the running room and the wall all show it.
  */
-import type { Served } from '#protocols/shared/contract/client.ts';
+import type { Served } from '#protocols/shared/contract/service/client.ts';
 import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
 import { type RoomProtocolName, defaultProtocol, protocolNamed } from '#protocols/registry.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';

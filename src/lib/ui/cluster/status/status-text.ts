@@ -1,5 +1,5 @@
 /** The status of a room in words. */
-import type { Terms } from '#protocols/shared/contract/terms.ts';
+import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import { freezeMsMax } from '#runtime/room/config/room-config.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import { formatClockTime, formatDuration, formatElapsed } from '#ui/base/kit/text/durations.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { type TimeTravel, playbackRates } from './time-travel.svelte.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import PlayButton from './PlayButton.svelte';
 

@@ -6,7 +6,7 @@
 
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import {
     formatAgo,
     formatClockTime,

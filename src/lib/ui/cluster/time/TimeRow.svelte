@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
-  import ErrorBoundary from '#ui/base/kit/ErrorBoundary.svelte';
+  import ErrorBoundary from '#ui/base/kit/layout/ErrorBoundary.svelte';
   import LogStrip from '#ui/cluster/stage/log/LogStrip.svelte';
   import LookBackButton from './LookBackButton.svelte';
   import PlayButton from './PlayButton.svelte';

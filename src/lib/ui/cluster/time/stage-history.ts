@@ -4,9 +4,9 @@
  * them. Times are ms of `performance.now()`, so times before the page was loaded are negative; in a simulated cluster
  * they are its ticks.
  */
-import type { EntrySummary } from '#protocols/shared/contract/summary.ts';
+import type { EntrySummary } from '#protocols/shared/contract/display/summary.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { Terms } from '#protocols/shared/contract/terms.ts';
+import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import { defaultProtocol, protocolNamed } from '#protocols/registry.ts';
 import { withoutRuleIds } from '#ui/base/kit/text/rule-ids.ts';
 import { isConfirmedLeader } from '#ui/cluster/model/confirmed-state.ts';

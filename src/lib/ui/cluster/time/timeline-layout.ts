@@ -1,6 +1,6 @@
 /** The drawing of the time bar: marks, messages and leaders. Pure functions, so that tests need no browser. */
-import type { Terms } from '#protocols/shared/contract/terms.ts';
-import { eraColour } from '#ui/base/kit/colours.ts';
+import type { Terms } from '#protocols/shared/contract/display/terms.ts';
+import { eraColour } from '#ui/base/kit/graphics/colours.ts';
 import {
   momentIndexAt,
   protocolTermsAt,

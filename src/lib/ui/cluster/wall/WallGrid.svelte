@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { fitToHeight } from '#ui/base/kit/fit-to-height.ts';
+  import { fitToHeight } from '#ui/base/kit/layout/fit-to-height.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import type { WallTable } from '#ui/cluster/protocols/wall-table.ts';
   import { wallGridOf } from './tables.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import ErrorBoundary from '#ui/base/kit/ErrorBoundary.svelte';
+  import ErrorBoundary from '#ui/base/kit/layout/ErrorBoundary.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { disputedEntryOf } from '#ui/cluster/headline/dispute.ts';
   import { getPeopleDirectory } from '#ui/cluster/model/people-context.ts';

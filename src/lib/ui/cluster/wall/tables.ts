@@ -18,7 +18,7 @@ import {
   type LogCell,
   type LogRow,
 } from '#ui/cluster/stage/log/log-rows.ts';
-import { logTailMax } from '#protocols/shared/contract/summary.ts';
+import { logTailMax } from '#protocols/shared/contract/display/summary.ts';
 
 const factsMax = 7;
 /** So many rows stay in sight on any wall, also in a crowd. */

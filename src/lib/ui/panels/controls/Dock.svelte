@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ReplicaControls } from '#runtime/controls/actions.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
-  import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
+  import ScrollRegion from '#ui/base/kit/layout/ScrollRegion.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import type { StagePicture } from '#ui/cluster/time/stage-history.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import ErrorBoundary from '#ui/base/kit/ErrorBoundary.svelte';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import ErrorBoundary from '#ui/base/kit/layout/ErrorBoundary.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
   /**

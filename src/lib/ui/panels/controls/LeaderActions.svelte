@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { LeaderAction, LeaderActionRow } from './leader-actions.ts';
-  import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
+  import ConfirmButton from '#ui/base/kit/controls/ConfirmButton.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** For the person whose replica leads: hand over, admit latecomers, and remove members that are gone. */

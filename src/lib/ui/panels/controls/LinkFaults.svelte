@@ -7,7 +7,7 @@
     type LinkFault,
   } from '#runtime/controls/link-fault.ts';
   import type { SeatView } from '#ui/cluster/model/seat-view.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import LinkFaultEditor from './LinkFaultEditor.svelte';
   import { describeLinkFault } from '#ui/cluster/model/link-text.ts';

@@ -3,7 +3,7 @@
   import type { Instances } from '#protocols/shared/contract/instances.ts';
   import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
   import type { ReplicaControls } from '#runtime/controls/actions.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { isReplicaDown } from '#ui/cluster/model/seat-view.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { PartitionSides } from '#runtime/room/config/room-config.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { suggestedPartition } from '#ui/cluster/model/partition.ts';
   import type { SeatView } from '#ui/cluster/model/seat-view.ts';

@@ -1,7 +1,7 @@
 /** What a fault will do to the room: whether the others go on, and how long commands wait. */
 import { ticksOfSilence } from '#protocols/shared/client/core.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { clusterTiming } from '#protocols/shared/contract/timing.ts';
 import { isBuiltIn, protocolNamed } from '#protocols/registry.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';

@@ -1,6 +1,6 @@
 /** What *My part* says about the own replica, in a protocol without a log. */
 import type { Instances } from '#protocols/shared/contract/instances.ts';
-import type { Terms } from '#protocols/shared/contract/terms.ts';
+import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 import { botsOnlyInputHint, startedInstancesOf } from '#ui/cluster/model/consensus-instances.ts';
 import { isReplicaDown, type SeatView } from '#ui/cluster/model/seat-view.ts';

@@ -3,7 +3,7 @@
  * Each keeps its place, and becomes its opposite while its fault lasts. One that cannot act says why when it is pressed.
  */
 import { isTrueClock, trueClock } from '#protocols/shared/contract/device-clock.ts';
-import type { Terms } from '#protocols/shared/contract/terms.ts';
+import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { ReplicaSettings, ReplicaAction } from '#runtime/controls/actions.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
@@ -13,7 +13,7 @@ import type { SeatTracker } from '#ui/cluster/model/seat-tracker.ts';
 import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
-import type { IconName } from '#ui/base/kit/icons.ts';
+import type { IconName } from '#ui/base/kit/graphics/icons.ts';
 import type { DockLine } from './dock-line.ts';
 import { outageOf, type OutageRemainder } from './fault-forecast.ts';
 

@@ -13,9 +13,9 @@
   import SeatStepper from './SeatStepper.svelte';
   import SettingRow from './SettingRow.svelte';
   import RulesPicker from './RulesPicker.svelte';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
-  import Icon from '#ui/base/kit/Icon.svelte';
-  import RadioCards from '#ui/base/kit/RadioCards.svelte';
+  import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
+  import RadioCards from '#ui/base/kit/controls/RadioCards.svelte';
   import { formatShortList } from '#ui/base/kit/text/names.ts';
   import Text from '#ui/base/translation/Text.svelte';
 

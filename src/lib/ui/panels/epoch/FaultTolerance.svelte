@@ -1,7 +1,7 @@
 <script lang="ts">
   import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
   import { describeTolerance } from './epoch-text.ts';

@@ -1,6 +1,6 @@
 <script lang="ts" generics="Name extends RoomProtocolName">
   import type { Family, RoomProtocolName } from '#protocols/registry.ts';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** Protocols in groups by what they are for. A press chooses the first form of one. */

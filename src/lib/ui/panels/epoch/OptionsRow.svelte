@@ -1,7 +1,7 @@
 <script lang="ts" generics="Name extends RoomProtocolName">
   import type { Snippet } from 'svelte';
   import { type Family, type RoomProtocolName, protocolNamed } from '#protocols/registry.ts';
-  import RadioCards from '#ui/base/kit/RadioCards.svelte';
+  import RadioCards from '#ui/base/kit/controls/RadioCards.svelte';
   import { optionTitles } from './epoch-text.ts';
   import ProtocolSwitchPicker from './ProtocolSwitchPicker.svelte';
   import SettingRow from './SettingRow.svelte';

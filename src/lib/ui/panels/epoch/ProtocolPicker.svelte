@@ -1,6 +1,6 @@
 <script lang="ts" generics="Name extends RoomProtocolName">
   import type { Family, RoomProtocolName } from '#protocols/registry.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { taglines } from './epoch-text.ts';
   import MoreProtocolsSheet from './MoreProtocolsSheet.svelte';

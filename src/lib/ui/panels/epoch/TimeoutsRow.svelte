@@ -2,7 +2,7 @@
   import { clusterTiming, type PaceChoice } from '#protocols/shared/contract/timing.ts';
   import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
   import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
-  import RadioCards from '#ui/base/kit/RadioCards.svelte';
+  import RadioCards from '#ui/base/kit/controls/RadioCards.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { timeoutProfiles, timeoutsTitle } from './epoch-text.ts';
   import SettingRow from './SettingRow.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import ErrorBoundary from '#ui/base/kit/ErrorBoundary.svelte';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import ErrorBoundary from '#ui/base/kit/layout/ErrorBoundary.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import { radioGroupStep } from '#ui/base/kit/shortcuts.ts';
   import { media } from '#ui/base/kit/styles/media.ts';
   import Text from '#ui/base/translation/Text.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import Icon from '#ui/base/kit/Icon.svelte';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
+  import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import type { RecordedStepFinder } from '#ui/cluster/diagram/recorded-steps.ts';
   import SpaceTimeDiagram from '#ui/cluster/diagram/SpaceTimeDiagram.svelte';
   import type { SpaceTimeView } from '#ui/cluster/model/events/space-time-chart.ts';

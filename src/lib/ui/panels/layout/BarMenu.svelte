@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import Icon from '#ui/base/kit/Icon.svelte';
-  import Menu from '#ui/base/kit/Menu.svelte';
-  import MenuGroup from '#ui/base/kit/MenuGroup.svelte';
-  import ThemeToggle from '#ui/base/kit/ThemeToggle.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
+  import Menu from '#ui/base/kit/overlays/Menu.svelte';
+  import MenuGroup from '#ui/base/kit/overlays/MenuGroup.svelte';
+  import ThemeToggle from '#ui/base/kit/controls/ThemeToggle.svelte';
   import { isEmbedded } from '#ui/base/share/embed-context.ts';
   import Text from '#ui/base/translation/Text.svelte';
 

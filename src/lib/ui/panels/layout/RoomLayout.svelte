@@ -2,8 +2,8 @@
   import { flushSync, onMount, type ComponentProps, type Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-  import ErrorBoundary from '#ui/base/kit/ErrorBoundary.svelte';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import ErrorBoundary from '#ui/base/kit/layout/ErrorBoundary.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import { keyAction } from '#ui/base/kit/shortcuts.ts';
   import { media } from '#ui/base/kit/styles/media.ts';
   import ProtocolScope from '#ui/cluster/protocols/ProtocolScope.svelte';

@@ -15,7 +15,7 @@
 </script>
 
 <script lang="ts">
-  import ErrorBoundary from '#ui/base/kit/ErrorBoundary.svelte';
+  import ErrorBoundary from '#ui/base/kit/layout/ErrorBoundary.svelte';
   import type { SeatView } from '#ui/cluster/model/seat-view.ts';
   import UnstoredWrites, {
     showsUnstoredWrites,

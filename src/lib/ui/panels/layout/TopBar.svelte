@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import Wordmark from '#ui/base/kit/Wordmark.svelte';
+  import Wordmark from '#ui/base/kit/graphics/Wordmark.svelte';
 
   /** The bar above a lobby, a room, a simulated cluster and a saved run. It is always one row. */
   interface Props {

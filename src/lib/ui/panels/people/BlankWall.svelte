@@ -1,5 +1,5 @@
 <script lang="ts">
-  import Wordmark from '#ui/base/kit/Wordmark.svelte';
+  import Wordmark from '#ui/base/kit/graphics/Wordmark.svelte';
   import PeopleButton from './PeopleButton.svelte';
 
   /** What a big screen shows while the wall is blank: nothing that a guest wrote. */

@@ -3,7 +3,7 @@
   import type { DoorGuest, DoorView } from './door-view.ts';
   import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
   import { pluralize } from '#ui/base/kit/text/amounts.ts';
-  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
+  import SegmentedControl from '#ui/base/kit/controls/SegmentedControl.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import EmptyStoreWarning from './EmptyStoreWarning.svelte';
   import { maskText } from './people-view.ts';

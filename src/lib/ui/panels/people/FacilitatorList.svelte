@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { MemberId } from '#protocols/shared/contract/ids.ts';
   import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
-  import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
+  import ConfirmButton from '#ui/base/kit/controls/ConfirmButton.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import SecondDevicePairing from './SecondDevicePairing.svelte';
   import type { PeopleSheetView } from './people-view.ts';

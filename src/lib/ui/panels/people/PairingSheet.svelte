@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { PairingView } from '#ui/cluster/status/facilitation.ts';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** On a device that has sent the founder's code: the number to compare, or why there is none. */

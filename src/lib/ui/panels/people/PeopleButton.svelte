@@ -1,6 +1,6 @@
 <script lang="ts">
   import { pluralize } from '#ui/base/kit/text/amounts.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { getPeopleSheetOpener } from './people-sheet-context.ts';
 

@@ -2,8 +2,8 @@
   import { untrack } from 'svelte';
   import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
   import FacilitatorList from './FacilitatorList.svelte';
-  import Icon from '#ui/base/kit/Icon.svelte';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
+  import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { maskText, type PeopleSheetView, type PersonView } from './people-view.ts';
   import DoorControls from './DoorControls.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { parseRollCallCode, type RollCallStep } from '#runtime/hall/roll-call.ts';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import RollCallReminder from './RollCallReminder.svelte';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import EmptyStoreWarning from './EmptyStoreWarning.svelte';
   import type { RollCallView } from './roll-call-view.ts';

@@ -3,8 +3,8 @@
   import type { PairingView } from '#ui/cluster/status/facilitation.ts';
   import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
   import { pairingUrl } from '#ui/base/addresses/addresses.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
-  import QrCode from '#ui/base/kit/QrCode.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
+  import QrCode from '#ui/base/kit/graphics/QrCode.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import PairingConfirmation from './PairingConfirmation.svelte';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
-  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
+  import SegmentedControl from '#ui/base/kit/controls/SegmentedControl.svelte';
   import { downloadFile } from '#ui/base/kit/download.ts';
   import ShareFields from '#ui/base/share/ShareFields.svelte';
   import Text from '#ui/base/translation/Text.svelte';

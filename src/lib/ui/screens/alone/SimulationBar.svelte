@@ -1,8 +1,8 @@
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
-  import Icon from '#ui/base/kit/Icon.svelte';
-  import MenuGroup from '#ui/base/kit/MenuGroup.svelte';
-  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
+  import MenuGroup from '#ui/base/kit/overlays/MenuGroup.svelte';
+  import SegmentedControl from '#ui/base/kit/controls/SegmentedControl.svelte';
   import { media } from '#ui/base/kit/styles/media.ts';
   import { isEmbedded } from '#ui/base/share/embed-context.ts';
   import OpenInSynod from '#ui/base/share/OpenInSynod.svelte';

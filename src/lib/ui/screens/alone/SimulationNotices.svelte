@@ -2,7 +2,7 @@
   import type { Version } from '#protocols/shared/checking/scenario.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import Note from '#ui/base/kit/Note.svelte';
-  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
+  import SegmentedControl from '#ui/base/kit/controls/SegmentedControl.svelte';
   import { withoutRuleIds } from '#ui/base/kit/text/rule-ids.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import LinearizabilityCheckOffer from '#ui/cluster/measure/LinearizabilityCheckOffer.svelte';

@@ -4,7 +4,7 @@
 
 <script lang="ts">
   import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Legend from '#ui/cluster/stage/legend/Legend.svelte';
   import BranchComparison from './branches/BranchComparison.svelte';
   import DecisiveEventSearch from './branches/DecisiveEventSearch.svelte';

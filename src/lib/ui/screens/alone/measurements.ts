@@ -1,5 +1,5 @@
 /** What a room measures about itself, for one moment of a simulated cluster. */
-import type { Served } from '#protocols/shared/contract/client.ts';
+import type { Served } from '#protocols/shared/contract/service/client.ts';
 import { sumMessageTotals } from '#runtime/host/message-tally.ts';
 import type { LinearizabilityResult } from '#runtime/room/epoch/linearizability-check.ts';
 import { checkHistoryInWorker } from '#runtime/tab/client/history-worker-client.ts';

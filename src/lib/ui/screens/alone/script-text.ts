@@ -1,9 +1,9 @@
 /** Describes the steps of a script: for the list of events, and as the names of branches. */
 import type { ScriptAction, Script } from '#protocols/shared/checking/schedule.ts';
-import type { Tone } from '#protocols/shared/contract/events.ts';
-import { describeCommand } from '#protocols/shared/contract/command-text.ts';
+import type { Tone } from '#protocols/shared/contract/display/events.ts';
+import { describeCommand } from '#protocols/shared/contract/service/command-text.ts';
 import { isTrueClock } from '#protocols/shared/contract/device-clock.ts';
-import { list } from '#protocols/shared/contract/words.ts';
+import { list } from '#protocols/shared/contract/display/words.ts';
 import { protocolNamed, type AnyProtocol, type ProtocolName } from '#protocols/registry.ts';
 import { timerActionText } from '#ui/panels/controls/by-hand/pending-steps.ts';
 import { markCommandVerbatim } from '#ui/cluster/model/foreign/mark-verbatim.ts';

@@ -8,7 +8,7 @@ import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import { stepsAt, type ScriptAction, type Script } from '#protocols/shared/checking/schedule.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 import { inputBudgets, formatThousands, OverBudgetError } from '#runtime/budget/limits.ts';
 import { createEventLoopYielder, Stopwatch } from '#runtime/budget/time-budget.ts';

@@ -2,7 +2,7 @@
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { convictionIdOf, type Evidence } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { AnyProtocol } from '#protocols/registry.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import Icon from '#ui/base/kit/Icon.svelte';
-  import type { IconName } from '#ui/base/kit/icons.ts';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
+  import type { IconName } from '#ui/base/kit/graphics/icons.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** One thing that a visitor can do: a heading, some sentences, and the form or button for it. */

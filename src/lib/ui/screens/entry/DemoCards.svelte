@@ -1,5 +1,5 @@
 <script lang="ts">
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { demos, demoSizeText, hiddenTabsSleep, type DemoActions } from './demos.ts';
   import DemoSketch from './DemoSketch.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import type { SeatOfferView } from '#ui/base/kit/text/notices.ts';
   import type { SavedRoom } from '#ui/screens/saved-run/replay-file.ts';
   import LoadErrorPage from '#ui/base/site/LoadErrorPage.svelte';

@@ -1,7 +1,7 @@
 /** The clusters that one press runs in the tabs of one browser. The first page loads this file, so it imports no protocol. */
 import { MediaQuery } from 'svelte/reactivity';
 import type { RoomProtocolName } from '#protocols/registry.ts';
-import type { ClusterSketchData } from '#ui/base/kit/cluster-sketch.ts';
+import type { ClusterSketchData } from '#ui/base/kit/graphics/cluster-sketch.ts';
 
 export interface Demo {
   readonly protocol: RoomProtocolName;

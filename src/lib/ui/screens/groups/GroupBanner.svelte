@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { GroupState } from '#runtime/groups/follower.ts';
   import Note from '#ui/base/kit/Note.svelte';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { describeGroupRequest } from './place-text.ts';
 

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { roomFamilies, protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
   import type { GroupPlan } from '#runtime/room/config/facilitator.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
+  import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import ProtocolPicker from '#ui/panels/epoch/ProtocolPicker.svelte';
   import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { GroupBoard } from '#runtime/groups/messages.ts';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { addVerbatimName } from '#ui/base/translation/verbatim.ts';
   import { boardColumnsFor } from './board-layout.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
-  import Disclosure from '#ui/base/kit/Disclosure.svelte';
+  import ConfirmButton from '#ui/base/kit/controls/ConfirmButton.svelte';
+  import Disclosure from '#ui/base/kit/layout/Disclosure.svelte';
   import { getPeopleDirectory } from '#ui/cluster/model/people-context.ts';
   import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
   import type { RoomSplitView } from './room-split-view.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { GroupSeatPicture } from '#runtime/groups/messages.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import ReplicaSign from '#ui/cluster/signs/ReplicaSign.svelte';
 
   /** A reported replica in the room's signs. Its radius is 1em. A bot has an icon, because small rings have no names. */

@@ -11,7 +11,7 @@
 </script>
 
 <script lang="ts">
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
 
   /** Says without colour whether a cluster commits. */
   const { state }: { readonly state: GroupPicture['state'] } = $props();

@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import type { GroupState } from '#runtime/groups/follower.ts';
-  import QrCode from '#ui/base/kit/QrCode.svelte';
+  import QrCode from '#ui/base/kit/graphics/QrCode.svelte';
   import { media } from '#ui/base/kit/styles/media.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import SlideLayout from '#ui/cluster/stage/SlideLayout.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import { getSplitSheetOpener } from './split-sheet-context.ts';
 
   /** Opens the sheet *Split into groups*, for a facilitator. `isTool`: smaller, for a bar of tools. */

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { roomFamilies } from '#protocols/registry.ts';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
   import ProtocolPicker from '#ui/panels/epoch/ProtocolPicker.svelte';

@@ -1,5 +1,5 @@
 /** What a wall says about the groups. A screen in the hall loads it, so it imports no protocol. */
-import { list } from '#protocols/shared/contract/words.ts';
+import { list } from '#protocols/shared/contract/display/words.ts';
 import type { GroupState } from '#runtime/groups/follower.ts';
 import {
   groupLimits,

@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { Attachment } from 'svelte/attachments';
   import { getSiteAddress } from '#ui/base/addresses/site-address-context.ts';
-  import CopyField from '#ui/base/kit/CopyField.svelte';
-  import Icon from '#ui/base/kit/Icon.svelte';
-  import QrCode from '#ui/base/kit/QrCode.svelte';
+  import CopyField from '#ui/base/kit/controls/CopyField.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
+  import QrCode from '#ui/base/kit/graphics/QrCode.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import AddressPicker from './AddressPicker.svelte';
   import RoomCode from './RoomCode.svelte';

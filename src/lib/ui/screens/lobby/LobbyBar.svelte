@@ -3,9 +3,9 @@
   import { MediaQuery } from 'svelte/reactivity';
   import { media } from '#ui/base/kit/styles/media.ts';
   import { roomDisplayName } from '#ui/base/addresses/invitation-params.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
-  import MenuGroup from '#ui/base/kit/MenuGroup.svelte';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
+  import MenuGroup from '#ui/base/kit/overlays/MenuGroup.svelte';
+  import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import HallSwitch from '#ui/panels/facilitator/HallSwitch.svelte';
   import BarMenu from '#ui/panels/layout/BarMenu.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { IconName } from '#ui/base/kit/icons.ts';
+  import type { IconName } from '#ui/base/kit/graphics/icons.ts';
   import type { LobbyMember } from '#ui/cluster/model/members.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { isIndirectPath, linkTones, describeLink } from '#ui/cluster/model/link-text.ts';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import { distinctInitialsOf } from '#ui/base/kit/text/names.ts';
   import { textWidthOf } from '#ui/base/kit/text/text-width.ts';
   import Text from '#ui/base/translation/Text.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { roomFamilies } from '#protocols/registry.ts';
-  import RadioCards from '#ui/base/kit/RadioCards.svelte';
+  import RadioCards from '#ui/base/kit/controls/RadioCards.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import OptionsRow from '#ui/panels/epoch/OptionsRow.svelte';
   import ProtocolPicker from '#ui/panels/epoch/ProtocolPicker.svelte';

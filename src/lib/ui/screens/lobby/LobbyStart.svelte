@@ -1,8 +1,8 @@
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
   import { familyOf } from '#protocols/registry.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
+  import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import { media } from '#ui/base/kit/styles/media.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { taglines, timeoutsTitle } from '#ui/panels/epoch/epoch-text.ts';

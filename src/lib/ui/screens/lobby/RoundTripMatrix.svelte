@@ -6,7 +6,7 @@
     type PairLinkQuality,
   } from './link-quality.ts';
   import { initialsOf } from '#ui/base/kit/text/names.ts';
-  import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
+  import ScrollRegion from '#ui/base/kit/layout/ScrollRegion.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** A table of the round trips between all pairs, as colours and numbers in ms. */

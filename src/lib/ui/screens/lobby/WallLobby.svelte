@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { getSiteAddress } from '#ui/base/addresses/site-address-context.ts';
-  import { fitToHeight } from '#ui/base/kit/fit-to-height.ts';
-  import QrCode from '#ui/base/kit/QrCode.svelte';
+  import { fitToHeight } from '#ui/base/kit/layout/fit-to-height.ts';
+  import QrCode from '#ui/base/kit/graphics/QrCode.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import SlideLayout from '#ui/cluster/stage/SlideLayout.svelte';
   import RoomCode from './RoomCode.svelte';

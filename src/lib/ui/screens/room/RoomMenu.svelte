@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import Icon from '#ui/base/kit/Icon.svelte';
-  import MenuGroup from '#ui/base/kit/MenuGroup.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
+  import MenuGroup from '#ui/base/kit/overlays/MenuGroup.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import SeatTransfers from '#ui/panels/bots/SeatTransfers.svelte';

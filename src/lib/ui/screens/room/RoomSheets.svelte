@@ -5,7 +5,7 @@
 <script lang="ts">
   import { parseRoomCode } from '#signaling/rules/messages.ts';
   import AddressChangeNote from '#ui/base/addresses/AddressChangeNote.svelte';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import Legend from '#ui/cluster/stage/legend/Legend.svelte';
   import SignalingNote from '#ui/cluster/status/SignalingNote.svelte';

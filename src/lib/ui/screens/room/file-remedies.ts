@@ -1,6 +1,6 @@
 /** What a screen offers beside a headline that blames students' files. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { isolated } from '#protocols/shared/contract/words.ts';
+import { isolated } from '#protocols/shared/contract/display/words.ts';
 import type { HeadlineRemedy } from '#ui/cluster/headline/line.ts';
 import type { RoomActions, RoomView } from './room-view.ts';
 

@@ -1,5 +1,5 @@
 /** What the hall sees of the running cluster outside lessons: the host's own view, after its filter. */
-import { shorten } from '#protocols/shared/contract/words.ts';
+import { shorten } from '#protocols/shared/contract/display/words.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { hallLimits, type HallCluster, type HallLostWrite } from '#runtime/hall/messages.ts';
 import {

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ReplayedRunFile, LoadingProgress, SavedRoom } from './replay-file.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** Plays a saved run again. People choose the file, or drop it anywhere on the page. */

@@ -2,7 +2,7 @@
   import type { SavedRunHeader } from '#runtime/room/recording/saved-run-format.ts';
   import type { SaveRunOptions } from '#runtime/room/recording/saved-run.ts';
   import { SaveRunTask } from './save-run-task.svelte.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** Says whether the room is recorded, and saves recordings: all for a facilitator, else the own one. */

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
-  import Icon from '#ui/base/kit/Icon.svelte';
-  import MenuGroup from '#ui/base/kit/MenuGroup.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
+  import MenuGroup from '#ui/base/kit/overlays/MenuGroup.svelte';
   import { media } from '#ui/base/kit/styles/media.ts';
   import { keyAction } from '#ui/base/kit/shortcuts.ts';
   import { wallClockOf } from '#ui/base/kit/text/durations.ts';

@@ -1,7 +1,7 @@
 /** One moment of a saved run, as a stage draws it. */
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { Timing } from '#protocols/shared/contract/timing.ts';
 import { epochTimingOf, type Genesis } from '#runtime/room/epoch/genesis.ts';

@@ -1,8 +1,8 @@
 /** [I16] Finds one order that explains every answer, or a smallest part of the history that has none. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Result } from '#protocols/shared/contract/client.ts';
-import type { Command } from '#protocols/shared/contract/commands.ts';
+import type { Result } from '#protocols/shared/contract/service/client.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import {
   checkLinearizability,
   type HistoryOperation,

@@ -1,6 +1,6 @@
 /** [I16] How a violation is shown if few values are written again and again: few rows, with counts. */
 import { describe, expect, test } from 'vitest';
-import type { Command } from '#protocols/shared/contract/commands.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import {
   checkLinearizability,
   type HistoryOperation,

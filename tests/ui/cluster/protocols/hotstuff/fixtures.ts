@@ -1,5 +1,5 @@
 /** Trees of HotStuff, as replicas show them. Block `b7` has the digest `b7`; its view can be given separately. */
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { VotesSummary, BlockSummary, TreeSummary } from '#protocols/hotstuff/summary.ts';
 import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';

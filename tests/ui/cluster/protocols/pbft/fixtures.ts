@@ -1,5 +1,5 @@
 /** Slots and summaries of PBFT, as replicas show them. */
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { putSummary } from '../../../../protocols/fixtures/ids.ts';
 import type { SlotSummary, VotesSummary } from '#protocols/pbft/summary.ts';
 import { testMemberId, summaryFixture } from '../../model/fixtures.ts';

@@ -1,6 +1,6 @@
 /** The picture of Tendermint, at the stops of its scenarios. */
 import { expect, test } from 'vitest';
-import { amnesia, lockOpens, oldProof } from '#protocols/tendermint/testing/schedules.ts';
+import { amnesia, lockOpens, oldProof } from '#protocols/tendermint/faults/schedules.ts';
 import type { Script } from '#protocols/shared/checking/schedule.ts';
 import { tendermintProgressOf } from '#ui/cluster/protocols/tendermint/progress.ts';
 import {

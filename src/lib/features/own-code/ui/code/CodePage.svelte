@@ -5,7 +5,7 @@
   import { CodeDraft } from '#features/own-code/ui/editor/draft.svelte.ts';
   import { readSourceFile } from '#features/own-code/ui/editor/file-io.ts';
   import type { LineMark } from '#features/own-code/ui/editor/line-mark.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Header from '#ui/base/site/Header.svelte';
   import DocumentTitle from '#ui/base/site/DocumentTitle.svelte';
   import Text from '#ui/base/translation/Text.svelte';

@@ -7,7 +7,7 @@
   import DraftNotices from '#features/own-code/ui/editor/DraftNotices.svelte';
   import FileMenu from '#features/own-code/ui/editor/FileMenu.svelte';
   import type { LineMark } from '#features/own-code/ui/editor/line-mark.ts';
-  import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
+  import ScrollRegion from '#ui/base/kit/layout/ScrollRegion.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import ApiGuide from './course/ApiGuide.svelte';
   import ShareLinkSheet from './ShareLinkSheet.svelte';

@@ -5,7 +5,7 @@
     stagePartDone,
     verdictDetailsOf,
   } from '#features/own-code/judge/verdict.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { givenStagesOf } from './course/given-stages.ts';
   import StatusIcon from './StatusIcon.svelte';

@@ -12,8 +12,8 @@
   import { sourceCharactersMax } from '#protocols/shared/contract/sandbox.ts';
   import { formatThousands } from '#runtime/budget/limits.ts';
   import type { CodeDraft } from '#features/own-code/ui/editor/draft.svelte.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
+  import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** *Take it to a room*: the room that is open in another tab, or else a new one. */

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { codeLink, type CodeLinkPayload } from '#features/own-code/judge/code-link.ts';
   import { getShareUrl } from '#ui/base/addresses/site-address-context.ts';
-  import CopyField from '#ui/base/kit/CopyField.svelte';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import CopyField from '#ui/base/kit/controls/CopyField.svelte';
+  import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** The link to a file, or to a run of it. */

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import type { StageStatusTone } from './judge-text.ts';
 
   /** A tick, a cross, a book or an empty circle. Words beside it say the same. */

@@ -3,7 +3,7 @@
   import { Compartment, EditorState, type Extension } from '@codemirror/state';
   import { EditorView, type ViewUpdate } from '@codemirror/view';
   import { untrack } from 'svelte';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { editingExtensions } from './editing-extensions.ts';
   import { editorTheme } from './theme.ts';

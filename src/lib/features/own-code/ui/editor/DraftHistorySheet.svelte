@@ -1,8 +1,8 @@
 <script lang="ts">
   import { formatLastSeen } from '#ui/base/kit/text/amounts.ts';
-  import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
-  import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import ConfirmButton from '#ui/base/kit/controls/ConfirmButton.svelte';
+  import ScrollRegion from '#ui/base/kit/layout/ScrollRegion.svelte';
+  import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import type { CodeDraft } from './draft.svelte.ts';
   import type { DraftHistoryEntry } from './draft-storage.ts';

@@ -2,8 +2,8 @@
   import type { CodeDraft } from './draft.svelte.ts';
   import DraftHistorySheet from './DraftHistorySheet.svelte';
   import { downloadText } from './file-io.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
-  import Menu from '#ui/base/kit/Menu.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
+  import Menu from '#ui/base/kit/overlays/Menu.svelte';
 
   /** The ways in which a text leaves the page, and comes into it. */
   interface Props {

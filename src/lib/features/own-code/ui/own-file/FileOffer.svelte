@@ -1,6 +1,6 @@
 <script lang="ts">
-  import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import ScrollRegion from '#ui/base/kit/layout/ScrollRegion.svelte';
+  import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { formatLineCount } from './file-text.ts';
 

@@ -10,7 +10,7 @@
   import { CodeDraft } from '#features/own-code/ui/editor/draft.svelte.ts';
   import DraftNotices from '#features/own-code/ui/editor/DraftNotices.svelte';
   import type { LineMark } from '#features/own-code/ui/editor/line-mark.ts';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { raftDraftName, studentDraft } from './student-draft.ts';
   import { fileOriginLabels } from './file-text.ts';

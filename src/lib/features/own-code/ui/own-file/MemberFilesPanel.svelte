@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { RoomFilesState, RoomFiles } from '#runtime/room/files/room-files.ts';
   import { sourceCharactersMax } from '#protocols/shared/contract/sandbox.ts';
-  import Panel from '#ui/base/kit/Panel.svelte';
+  import Panel from '#ui/base/kit/layout/Panel.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import type { LobbyMember } from '#ui/cluster/model/members.ts';
   import OpenFileButton from './OpenFileButton.svelte';

@@ -7,7 +7,7 @@
     type StudentDraft,
   } from '#runtime/room/files/seat-file.ts';
   import { CodeDraft } from '#features/own-code/ui/editor/draft.svelte.ts';
-  import Panel from '#ui/base/kit/Panel.svelte';
+  import Panel from '#ui/base/kit/layout/Panel.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import type { SeatView } from '#ui/cluster/model/seat-view.ts';
   import { raftDraftName } from './student-draft.ts';

@@ -3,8 +3,8 @@
   import FileMenu from '#features/own-code/ui/editor/FileMenu.svelte';
   import { readSourceFile } from '#features/own-code/ui/editor/file-io.ts';
   import { getShareUrl } from '#ui/base/addresses/site-address-context.ts';
-  import CopyField from '#ui/base/kit/CopyField.svelte';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import CopyField from '#ui/base/kit/controls/CopyField.svelte';
+  import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { lieLink, type LieLinkPayload } from './lie-link.ts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { readDraftRecord } from '#features/own-code/ui/editor/draft-storage.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Header from '#ui/base/site/Header.svelte';
   import DocumentTitle from '#ui/base/site/DocumentTitle.svelte';
   import Text from '#ui/base/translation/Text.svelte';

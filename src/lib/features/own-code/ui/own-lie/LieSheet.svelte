@@ -4,8 +4,8 @@
   import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
   import { honestLie } from '#runtime/lie/examples.ts';
   import { CodeDraft } from '#features/own-code/ui/editor/draft.svelte.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
+  import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import type { LiarView } from '#ui/cluster/lies/forensics.ts';
   import { lieTrialTicks } from './trial-cluster.ts';

@@ -6,9 +6,9 @@
   import type { CodeDraft } from '#features/own-code/ui/editor/draft.svelte.ts';
   import DraftNotices from '#features/own-code/ui/editor/DraftNotices.svelte';
   import type { LineMark } from '#features/own-code/ui/editor/line-mark.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
-  import Menu from '#ui/base/kit/Menu.svelte';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
+  import Menu from '#ui/base/kit/overlays/Menu.svelte';
+  import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { lieExamples } from '#runtime/lie/examples.ts';
   import LieFileMenu from './LieFileMenu.svelte';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
-  import Icon from '#ui/base/kit/Icon.svelte';
-  import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
+  import SegmentedControl from '#ui/base/kit/controls/SegmentedControl.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
+  import ScrollRegion from '#ui/base/kit/layout/ScrollRegion.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { setRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import EventList from '#ui/cluster/stage/EventList.svelte';

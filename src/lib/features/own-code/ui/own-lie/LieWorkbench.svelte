@@ -6,9 +6,9 @@
   import { formatThousands } from '#runtime/budget/limits.ts';
   import type { CodeDraft } from '#features/own-code/ui/editor/draft.svelte.ts';
   import type { LineMark } from '#features/own-code/ui/editor/line-mark.ts';
-  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
-  import ErrorBoundary from '#ui/base/kit/ErrorBoundary.svelte';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import SegmentedControl from '#ui/base/kit/controls/SegmentedControl.svelte';
+  import ErrorBoundary from '#ui/base/kit/layout/ErrorBoundary.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import LieTrialView from './LieTrialView.svelte';
   import LieSourcePane from './LieSourcePane.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { list } from '#protocols/shared/contract/words.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
-  import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
+  import { list } from '#protocols/shared/contract/display/words.ts';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
+  import ScrollRegion from '#ui/base/kit/layout/ScrollRegion.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import MessageFields from './MessageFields.svelte';
   import type { LieMessageSample, MessageTypeSamples } from './trial-types.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { list } from '#protocols/shared/contract/words.ts';
+  import { list } from '#protocols/shared/contract/display/words.ts';
   import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
   import { createEventLoopYielder } from '#runtime/budget/time-budget.ts';
   import { measureProtocol, type ProtocolMeasurements } from './measure-protocol.ts';
@@ -14,8 +14,8 @@
     type ComparisonCell,
     type ComparisonConfig,
   } from './side-by-side.ts';
-  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
-  import Disclosure from '#ui/base/kit/Disclosure.svelte';
+  import SegmentedControl from '#ui/base/kit/controls/SegmentedControl.svelte';
+  import Disclosure from '#ui/base/kit/layout/Disclosure.svelte';
   import Page from '#ui/base/site/Page.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import SideBySideTable from './SideBySideTable.svelte';

@@ -10,8 +10,8 @@ import {
   type Script,
   type ScriptStep,
 } from '#protocols/shared/checking/schedule.ts';
-import type { Command } from '#protocols/shared/contract/commands.ts';
-import type { CountSorter } from '#protocols/shared/contract/counts.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
+import type { CountSorter } from '#protocols/shared/contract/display/counts.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { sumMessageTotals, type MessageTotals } from '#runtime/host/message-tally.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';

@@ -1,6 +1,6 @@
 /** What is compared, as an address, and the table that comes of it. */
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
-import { seconds } from '#protocols/shared/contract/words.ts';
+import { seconds } from '#protocols/shared/contract/display/words.ts';
 import {
   compared,
   comparedWithLiars,

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { generalsCasesOf, type AttackOrRetreat, type GeneralsSetup } from './simulations.ts';
-  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
+  import SegmentedControl from '#ui/base/kit/controls/SegmentedControl.svelte';
   import Page from '#ui/base/site/Page.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import MessageCosts from './MessageCosts.svelte';

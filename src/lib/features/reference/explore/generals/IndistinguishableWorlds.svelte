@@ -2,7 +2,7 @@
   import { isSame } from '#protocols/shared/kit/same.ts';
   import { generalNames, type GeneralsCase } from './simulations.ts';
   import ReceivedOrders from '#ui/cluster/protocols/generals/ReceivedOrders.svelte';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** Two worlds side by side, and one wall through both: the visitor sees only what is below it. */

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { list } from '#protocols/shared/contract/words.ts';
+  import { list } from '#protocols/shared/contract/display/words.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { oralMessagesCostOf, generalNames } from './simulations.ts';
   import RelayPaths from '#ui/cluster/protocols/generals/RelayPaths.svelte';

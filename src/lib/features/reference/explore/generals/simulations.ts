@@ -1,5 +1,5 @@
 /** The page "Three generals". Real cores play every world in it. */
-import { list } from '#protocols/shared/contract/words.ts';
+import { list } from '#protocols/shared/contract/display/words.ts';
 import { wordFor } from '#protocols/generals/events.ts';
 import {
   attack,
@@ -15,7 +15,7 @@ import {
   situationsOf,
   type Result,
   type Situation,
-} from '#protocols/generals/testing/lockstep.ts';
+} from '#protocols/generals/faults/lockstep.ts';
 
 export const generalNames = ['Ana', 'Ben', 'Eva', 'Ida', 'Leo', 'Max', 'Noa', 'Uma', 'Zoe', 'Kim'];
 const ben = 1;

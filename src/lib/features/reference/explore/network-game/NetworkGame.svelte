@@ -13,7 +13,7 @@
     type NetworkGameState,
   } from './game.ts';
   import { describeGameMove, describeGameStatus } from './game-text.ts';
-  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
+  import SegmentedControl from '#ui/base/kit/controls/SegmentedControl.svelte';
   import Page from '#ui/base/site/Page.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import MoveChoices from './MoveChoices.svelte';

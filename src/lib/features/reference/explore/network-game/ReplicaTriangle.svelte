@@ -9,7 +9,7 @@
   } from './game.ts';
   import { describeMoveAction } from './game-text.ts';
   import { bitLabel } from '#ui/cluster/protocols/benor/phases.ts';
-  import { eraColour } from '#ui/base/kit/colours.ts';
+  import { eraColour } from '#ui/base/kit/graphics/colours.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** The three replicas, and the two votes that race to one of them. The choices say the same in words. */

@@ -3,7 +3,7 @@
   import { findGameLoop, type NetworkGameState } from './game.ts';
   import { meanDecisionPhase, chanceUndecidedAfter } from './game-text.ts';
   import { bitLabel } from '#ui/cluster/protocols/benor/phases.ts';
-  import { eraColour } from '#ui/base/kit/colours.ts';
+  import { eraColour } from '#ui/base/kit/graphics/colours.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** The phases of this game. With the coin on, also the player's scores beside what chance allows. */

@@ -1,6 +1,6 @@
 /** All lessons, in the order of their chapters, and the agendas of workshops. */
-import { lessonFromItem } from '../agenda-lesson.ts';
-import { agendaVersion, type Agenda, type AgendaItem } from '../agenda.ts';
+import { lessonFromItem } from '../agenda/agenda-lesson.ts';
+import { agendaVersion, type Agenda, type AgendaItem } from '../agenda/agenda.ts';
 import type { Lesson } from '../lesson.ts';
 import type { LessonRun } from '../messages.ts';
 import { aNewDiskLesson } from './crashes/a-new-disk.ts';

@@ -1,6 +1,6 @@
 /** How people take turns at the seats, in a small room and in a hall alike. */
 import * as v from 'valibot';
-import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 
 /** The lessons that count, the newest ones. Many more than a day has. */

@@ -1,7 +1,7 @@
 /** Makes a scene from the reports that also give a result its sentence. So the two agree, whatever links are cut. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import { applicationOf } from '../applications.ts';
+import { applicationOf } from '../applications/applications.ts';
 import {
   majorityValue,
   isReplicaUp,
@@ -25,8 +25,8 @@ import {
   type SceneSeat,
 } from '#runtime/hall/cluster-scene.ts';
 import { areRolesSecret, publicSeatOrderOf } from '../roles/secret-roles.ts';
-import { observeCluster, type CollectedLessonReports } from '../observed-cluster.ts';
-import { assertSendable } from '../step-guard.ts';
+import { observeCluster, type CollectedLessonReports } from '../reports/observed-cluster.ts';
+import { assertSendable } from '../runner/step-guard.ts';
 import { sceneFlowOf } from './flow.ts';
 import { formatLogEntry, textCell, type StepPanel, type StepPicture } from './step-picture.ts';
 import { withWrongCells } from './wrong-cells.ts';

@@ -1,6 +1,6 @@
 /** The picture of a leader that tells two halves two things, like that on the ring of a room. */
 import type { ObservedCluster } from '../lesson.ts';
-import { unknownStringPlaceholder } from '../replica-report.ts';
+import { unknownStringPlaceholder } from '../reports/replica-report.ts';
 import { tallyPanel } from './charts.ts';
 import { formatLogEntry, markedCell, valueCell, type StepPicture } from './step-picture.ts';
 

@@ -9,7 +9,7 @@ import {
   type ClusterScene,
   type SceneSeat,
 } from '#runtime/hall/cluster-scene.ts';
-import { openingBanksPanel } from '../bank-helpers.ts';
+import { openingBanksPanel } from '../applications/bank-helpers.ts';
 import {
   electsFirstLeader,
   lessonClusterOf,

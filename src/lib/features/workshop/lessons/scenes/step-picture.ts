@@ -2,7 +2,7 @@
  * What a step adds to its picture, and the cells and bubbles that it is made of. Seats, faults, the leader and the
  * commands that wait are there without it. tables.ts and charts.ts make the panels.
  */
-import { seconds } from '#protocols/shared/contract/words.ts';
+import { seconds } from '#protocols/shared/contract/display/words.ts';
 import type {
   SceneCell,
   SceneCellState,

@@ -1,6 +1,6 @@
 /** A tick says that all is well. So no table has one on an entry that is forged, or that another replica contradicts. */
-import { shortCommand } from '#protocols/shared/contract/command-text.ts';
-import { forgedCommand } from '#protocols/shared/contract/forged-command.ts';
+import { shortCommand } from '#protocols/shared/contract/service/command-text.ts';
+import { forgedCommand } from '#protocols/shared/contract/service/forged-command.ts';
 import type { SceneCell, SceneTable } from '#runtime/hall/cluster-scene.ts';
 import { formatLogEntry } from './step-picture.ts';
 

@@ -1,8 +1,8 @@
 /** Who has voted what in a workshop. Only facilitators have this. A round of a question is named by its turn. */
 import * as v from 'valibot';
-import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { textSchema, type Frozen } from '#protocols/shared/contract/summary.ts';
+import { textSchema, type Frozen } from '#protocols/shared/contract/display/summary.ts';
 import { lessonLimits, type Poll } from '../messages.ts';
 import type { AudienceVote } from '#runtime/hall/content.ts';
 

@@ -3,7 +3,7 @@ import type { Certificate, HotStuffMessage } from '#protocols/hotstuff/messages.
 import type { PbftMessage, PrePrepare } from '#protocols/pbft/messages.ts';
 import type { RaftMessage } from '#protocols/raft/messages.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
-import type { Command } from '#protocols/shared/contract/commands.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import type { MessageFields } from './recorded-message.ts';
 
 export interface ReadMessage extends Partial<Omit<MessageFields, 'values'>> {

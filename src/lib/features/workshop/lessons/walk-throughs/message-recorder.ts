@@ -1,13 +1,13 @@
 /** Records the messages of one replica in one cluster. It gets every step of that replica, and not a sample. */
 import { treeOf } from '#protocols/hotstuff/summary.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
-import { isQuery } from '#protocols/shared/contract/client.ts';
-import { shortCommand } from '#protocols/shared/contract/command-text.ts';
+import { isQuery } from '#protocols/shared/contract/service/client.ts';
+import { shortCommand } from '#protocols/shared/contract/service/command-text.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import type { SummarizedStep } from '#runtime/host/trace.ts';
-import type { LessonStringTable } from '../replica-report.ts';
+import type { LessonStringTable } from '../reports/replica-report.ts';
 import { readProtocolMessage, type ReadMessage } from './message-readers.ts';
 import {
   recordingLimits,

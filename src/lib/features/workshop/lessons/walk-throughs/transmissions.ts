@@ -4,7 +4,7 @@
  */
 import { isSame } from '#protocols/shared/kit/same.ts';
 import type { ReportedReplica } from '../lesson.ts';
-import type { LessonStringTable } from '../replica-report.ts';
+import type { LessonStringTable } from '../reports/replica-report.ts';
 import { formatLogEntry } from '../scenes/step-picture.ts';
 import type { MessageFields, RecordedState } from './recorded-message.ts';
 

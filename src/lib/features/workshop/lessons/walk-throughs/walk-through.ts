@@ -1,5 +1,5 @@
 /** Makes the steps that go through the messages of a run, one phase for each press. See the README of the lessons. */
-import { list } from '#protocols/shared/contract/words.ts';
+import { list } from '#protocols/shared/contract/display/words.ts';
 import type { SceneCell } from '#runtime/hall/cluster-scene.ts';
 import {
   isReplicaUp,

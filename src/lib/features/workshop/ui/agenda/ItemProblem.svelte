@@ -1,6 +1,6 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
-  import type { AgendaItem } from '#features/workshop/lessons/agenda.ts';
+  import type { AgendaItem } from '#features/workshop/lessons/agenda/agenda.ts';
   import { unknownItemProblem } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
 
   /** Says so if this version does not have the lesson or the scenario of `item`. */

@@ -1,6 +1,6 @@
 /** What a lecturer needs to know of a lesson, a scenario or a part in groups to choose it. */
 import { protocolNamed } from '#protocols/registry.ts';
-import type { AgendaItem } from '#features/workshop/lessons/agenda.ts';
+import type { AgendaItem } from '#features/workshop/lessons/agenda/agenda.ts';
 import { lessonNamed, lessons } from '#features/workshop/lessons/content/index.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import { lessonProtocolsOf } from '#features/workshop/lessons/lesson-run.ts';

@@ -5,8 +5,8 @@
   import type { HallHandle } from '#runtime/room/entry/hall-entry.ts';
   import type { SignalingState } from '#runtime/room/entry/signaling-client.ts';
   import { roomDisplayName } from '#ui/base/addresses/invitation-params.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
+  import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import LessonSlide from '#features/workshop/ui/lessons/slide/LessonSlide.svelte';
   import Verdicts from '#features/workshop/ui/lessons/slide/Verdicts.svelte';
   import type { LessonActions, LessonView } from '#features/workshop/ui/lessons/view.ts';

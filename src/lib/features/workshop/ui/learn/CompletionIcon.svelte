@@ -1,5 +1,5 @@
 <script lang="ts">
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import type { LessonCompletion } from './completion.ts';
 
   /** A circle that is empty, half full, or ticked. The text beside it must say the same. */

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { isOnShortPath } from './course.ts';
   import { lessons } from '#features/workshop/lessons/content/index.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import { pluralize } from '#ui/base/kit/text/amounts.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import ChapterRow from './ChapterRow.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Lesson } from '#features/workshop/lessons/lesson.ts';
-  import ClusterSketch from '#ui/base/kit/ClusterSketch.svelte';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import ClusterSketch from '#ui/base/kit/graphics/ClusterSketch.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { shortPathEntries } from './contents.ts';
   import type { CourseProgress } from './progress.ts';

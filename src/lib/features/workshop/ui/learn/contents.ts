@@ -6,7 +6,7 @@ import { matchesQuery, searchTextsOf } from './search.ts';
 import { chapterTitles } from '#features/workshop/lessons/chapters.ts';
 import { lessons } from '#features/workshop/lessons/content/index.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
-import type { ClusterSketchData } from '#ui/base/kit/cluster-sketch.ts';
+import type { ClusterSketchData } from '#ui/base/kit/graphics/cluster-sketch.ts';
 
 type ChapterTitle = (typeof chapterTitles)[number];
 

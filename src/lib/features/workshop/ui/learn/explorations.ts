@@ -1,5 +1,5 @@
 /** What people can explore freely. None of it asks a question or has an order of steps: that would be a lesson. */
-import type { ClusterSketchData } from '#ui/base/kit/cluster-sketch.ts';
+import type { ClusterSketchData } from '#ui/base/kit/graphics/cluster-sketch.ts';
 
 export interface ExploreLink {
   readonly title: string;

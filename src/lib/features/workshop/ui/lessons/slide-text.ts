@@ -1,6 +1,6 @@
 /** The sentences of a slide. Until people have pressed, the large one asks them to; it never says what they will cause. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { list } from '#protocols/shared/contract/words.ts';
+import { list } from '#protocols/shared/contract/display/words.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import {
   isQuestionPhase,
@@ -16,7 +16,7 @@ import {
 import type { LessonProgress, LessonRun } from '#features/workshop/lessons/messages.ts';
 import type { PublicLessonView } from '#features/workshop/lessons/public-view.ts';
 import { planOfOrder } from '#features/workshop/lessons/scenes/question-scene.ts';
-import { isSimulatedStep } from '#features/workshop/lessons/simulated-steps.ts';
+import { isSimulatedStep } from '#features/workshop/lessons/runner/simulated-steps.ts';
 
 /** Its texts have mentions in the place of names. */
 export function slideTextOf(

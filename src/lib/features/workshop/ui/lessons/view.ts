@@ -4,11 +4,11 @@
  * engine are in src/lib/features/workshop/lessons.
  */
 
-import { applicationOf } from '#features/workshop/lessons/applications.ts';
+import { applicationOf } from '#features/workshop/lessons/applications/applications.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { list } from '#protocols/shared/contract/words.ts';
+import { list } from '#protocols/shared/contract/display/words.ts';
 import type { ClusterScene } from '#runtime/hall/cluster-scene.ts';
-import { emptyLessonProgress } from '#features/workshop/lessons/lesson-runner.ts';
+import { emptyLessonProgress } from '#features/workshop/lessons/runner/lesson-runner.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import type {
   TopScores,
@@ -17,7 +17,7 @@ import type {
   LessonProgress,
   LessonRun,
 } from '#features/workshop/lessons/messages.ts';
-import type { LessonParticipant } from '#features/workshop/lessons/participant.ts';
+import type { LessonParticipant } from '#features/workshop/lessons/participant/participant.ts';
 import { recordWithoutScenes } from '#features/workshop/lessons/scenes/past-scenes.ts';
 import { questionSceneOf } from '#features/workshop/lessons/scenes/question-scene.ts';
 import type { OwnAnswer, PublicLessonView } from '#features/workshop/lessons/public-view.ts';
@@ -42,7 +42,7 @@ import {
   voteStateOf,
   withMentionsResolved,
 } from '#features/workshop/lessons/lesson-run.ts';
-import { isSimulatedStep } from '#features/workshop/lessons/simulated-steps.ts';
+import { isSimulatedStep } from '#features/workshop/lessons/runner/simulated-steps.ts';
 import { simulationNoticeOf, slideTextOf } from './slide-text.ts';
 
 export interface LessonView extends PublicLessonView {

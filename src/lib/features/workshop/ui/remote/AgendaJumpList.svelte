@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Agenda } from '#features/workshop/lessons/agenda.ts';
-  import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
+  import type { Agenda } from '#features/workshop/lessons/agenda/agenda.ts';
+  import ConfirmButton from '#ui/base/kit/controls/ConfirmButton.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { itemTitleOf, lessonOfItem } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
   import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
 
   /** The notes of a facilitator who takes part in the lesson. Never put it on a screen that the room sees. */

@@ -4,7 +4,7 @@
   import FreezeButton from '#ui/panels/facilitator/FreezeButton.svelte';
   import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
   import { pluralize } from '#ui/base/kit/text/amounts.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { agendaTitle } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
   import PresenterButtons from '#features/workshop/ui/lessons/room/PresenterButtons.svelte';

@@ -2,8 +2,8 @@
   import { MediaQuery } from 'svelte/reactivity';
   import { remoteInvitationUrl } from '#ui/base/addresses/invitation-params.ts';
   import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
+  import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import { media } from '#ui/base/kit/styles/media.ts';
   import type { LessonControls } from '#features/workshop/in-room/lesson-controls.svelte.ts';
   import SecondDevicePairing from '#ui/panels/people/SecondDevicePairing.svelte';

@@ -1,5 +1,5 @@
 /** The lecturer's clock in words. */
-import type { Agenda } from '#features/workshop/lessons/agenda.ts';
+import type { Agenda } from '#features/workshop/lessons/agenda/agenda.ts';
 import { agendaMinutes } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
 
 /** The minute at which item `index` should begin. */

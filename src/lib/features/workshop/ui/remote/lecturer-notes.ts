@@ -1,6 +1,6 @@
 /** What only the lecturer reads about the page on the screens. */
-import { withRightAnswer } from '#features/workshop/lessons/agenda-lesson.ts';
-import type { Agenda } from '#features/workshop/lessons/agenda.ts';
+import { withRightAnswer } from '#features/workshop/lessons/agenda/agenda-lesson.ts';
+import type { Agenda } from '#features/workshop/lessons/agenda/agenda.ts';
 import { lessonOf } from '#features/workshop/lessons/content/index.ts';
 import type { LessonRun } from '#features/workshop/lessons/messages.ts';
 import {

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { withMentionsResolved } from '#features/workshop/lessons/lesson-run.ts';
   import type { RoomSession } from '#runtime/room/session.ts';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { SaveRunTask } from '#ui/screens/saved-run/save-run-task.svelte.ts';
   import { numberedQuestions } from './csv.ts';

@@ -1,6 +1,6 @@
 /** The view of the cluster and the helpers that all tactics share. */
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
-import type { MessageSummary } from '#protocols/shared/contract/summary.ts';
+import type { MessageSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { SentPacket } from '../../packets.ts';
 import { SeededRandom } from '../../random.ts';
 import type { Simulation } from '../../simulation.ts';

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { Why } from '#protocols/shared/contract/events.ts';
+  import type { Why } from '#protocols/shared/contract/display/events.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import Icon from '../Icon.svelte';
-  import Sheet from '../Sheet.svelte';
+  import Icon from '../graphics/Icon.svelte';
+  import Sheet from '../overlays/Sheet.svelte';
   import { getLessonTitleLoader } from './lesson-titles.ts';
 
   /** The meaning of a word or the reason for an event, and the lesson that shows it. */

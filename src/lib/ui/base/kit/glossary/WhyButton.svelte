@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Why } from '#protocols/shared/contract/events.ts';
+  import type { Why } from '#protocols/shared/contract/display/events.ts';
   import { createExplanationOpener } from './open-explanation.ts';
 
   /** Stands after the sentence `about`, and gives its reason. */

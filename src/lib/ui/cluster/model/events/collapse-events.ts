@@ -1,5 +1,5 @@
 /** Collapses many events into few lines. The log has them all, so each past moment is collapsed as it was then. */
-import { list } from '#protocols/shared/contract/words.ts';
+import { list } from '#protocols/shared/contract/display/words.ts';
 import type { EventLogLine } from './event-log.ts';
 
 /** More replicas than this are counted, not named. */

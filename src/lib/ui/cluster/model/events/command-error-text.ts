@@ -1,6 +1,6 @@
 /** Why a command did not do what it asked for. */
-import type { Result, ResultError } from '#protocols/shared/contract/client.ts';
-import { isStoreError, storeErrors } from '#protocols/shared/contract/commands.ts';
+import type { Result, ResultError } from '#protocols/shared/contract/service/client.ts';
+import { isStoreError, storeErrors } from '#protocols/shared/contract/service/commands.ts';
 
 const errors = {
   'epoch-ended': 'refused: the cluster was changed',

@@ -1,8 +1,8 @@
 /** Logs each commit once, when enough replicas have executed it. A busy replica shows only some of its steps. */
-import type { Command } from '#protocols/shared/contract/commands.ts';
-import { describeCommand } from '#protocols/shared/contract/command-text.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
+import { describeCommand } from '#protocols/shared/contract/service/command-text.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { Terms } from '#protocols/shared/contract/terms.ts';
+import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import {
   isCorroborated,
   highestCorroboratedNumber,

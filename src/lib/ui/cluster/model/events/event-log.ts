@@ -1,7 +1,7 @@
 /** The list of events in plain words, newest last, bounded. */
 import type { ReplicaId, MemberId } from '#protocols/shared/contract/ids.ts';
-import type { EventSentence, Tone } from '#protocols/shared/contract/events.ts';
-import type { Terms } from '#protocols/shared/contract/terms.ts';
+import type { EventSentence, Tone } from '#protocols/shared/contract/display/events.ts';
+import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import { wallClockOf } from '#ui/base/kit/text/durations.ts';
 
 /** One line of the plain-words list: "Ana heard nothing for 1.9 s and stands for election in term 3". */

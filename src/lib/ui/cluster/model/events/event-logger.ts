@@ -1,9 +1,9 @@
 /** Turns the events of a session into lines of the event log. */
 import { isTrueClock } from '#protocols/shared/contract/device-clock.ts';
-import type { Tone } from '#protocols/shared/contract/events.ts';
+import type { Tone } from '#protocols/shared/contract/display/events.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { timingOf } from '#protocols/shared/contract/timing.ts';
-import { list } from '#protocols/shared/contract/words.ts';
+import { list } from '#protocols/shared/contract/display/words.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import type { LinkFault } from '#runtime/controls/link-fault.ts';

@@ -2,7 +2,7 @@
  * Describes convictions and forks by their commands, not digests. Names only commands and receivers that replicas
  * reported.
  */
-import { list } from '#protocols/shared/contract/words.ts';
+import { list } from '#protocols/shared/contract/display/words.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import {
   convictionIdOf,

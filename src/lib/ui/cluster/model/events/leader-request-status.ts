@@ -1,9 +1,9 @@
 /** Requests of this tab to its leading replica (a membership change or a leadership transfer), and their outcome. */
-import type { LeaderRequest } from '#protocols/shared/contract/events.ts';
+import type { LeaderRequest } from '#protocols/shared/contract/display/events.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
-import { list } from '#protocols/shared/contract/words.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
+import { list } from '#protocols/shared/contract/display/words.ts';
 import type { AnyOutline } from '#protocols/registry.ts';
 import type { ConsistentCut } from './causal-order.ts';
 import { eventCircumstancesOf } from './event-sampler.ts';

@@ -3,7 +3,7 @@
  * trace must show such a message in that step. Nothing is guessed: without both, there is no match.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { MessageSummary } from '#protocols/shared/contract/summary.ts';
+import type { MessageSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { WireTraceEvent } from '#runtime/host/trace-wire.ts';
 import type { ReplicaStepId } from '#runtime/host/trace.ts';
 import type { StepVectorClock, SpaceTimePoint } from './space-time-chart.ts';

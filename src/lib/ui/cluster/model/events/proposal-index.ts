@@ -3,14 +3,14 @@
  * from the summaries of replicas. Summaries soon forget a proposal that lost, so a screen remembers them here.
  */
 import * as v from 'valibot';
-import { replicaIdSchema } from '#protocols/shared/contract/client.ts';
+import { replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
-import { inSentence } from '#protocols/shared/contract/words.ts';
+import { inSentence } from '#protocols/shared/contract/display/words.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { batchText, putValueOf } from '../batch-text.ts';
 import { colouredValueIn } from '../value-labels.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { ReplicaSummary, BatchSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaSummary, BatchSummary } from '#protocols/shared/contract/display/summary.ts';
 import type {
   Accountability,
   Evidence,

@@ -2,9 +2,9 @@
  * Logs the notes of replicas. Most are about the replica itself, and name it. A note about the whole cluster is logged
  * as "Ana says: …" until enough seats confirm it (T4); in an honest room that happens at once or within a round trip.
  */
-import type { EventSentence } from '#protocols/shared/contract/events.ts';
+import type { EventSentence } from '#protocols/shared/contract/display/events.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { AnyOutline } from '#protocols/registry.ts';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { isCorroborated, type ClaimSource } from '#runtime/room/corroboration.ts';

@@ -3,7 +3,7 @@
  * change. What is left can be false, but only about its sender.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { AnyOutline } from '#protocols/registry.ts';
 import type { LinkFault } from '#runtime/controls/link-fault.ts';
 import {

@@ -6,7 +6,7 @@
  * two drawn steps. Whether one step could have caused another follows from the messages alone, never from clocks.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { MessageSummary } from '#protocols/shared/contract/summary.ts';
+import type { MessageSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { WireTraceEvent } from '#runtime/host/trace-wire.ts';
 import type { ReplicaCondition } from '../seat-view.ts';
 import type { ConsistentCut, TracedStep } from './causal-order.ts';

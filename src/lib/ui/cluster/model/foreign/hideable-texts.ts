@@ -1,6 +1,6 @@
 /** The keys and values that a facilitator can hide, with their writers. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { list } from '#protocols/shared/contract/words.ts';
+import { list } from '#protocols/shared/contract/display/words.ts';
 import type { Moderation } from '#runtime/room/moderation/moderation.ts';
 import {
   textFingerprintOf,

@@ -1,6 +1,6 @@
 /** Marks the keys and values that a browser's translator must leave as they are. */
-import { textsIn, type Command } from '#protocols/shared/contract/commands.ts';
-import { inSentence } from '#protocols/shared/contract/words.ts';
+import { textsIn, type Command } from '#protocols/shared/contract/service/commands.ts';
+import { inSentence } from '#protocols/shared/contract/display/words.ts';
 import { addVerbatimValue } from '#ui/base/translation/verbatim.ts';
 import { hasForeignTextTags } from './text-tags.ts';
 

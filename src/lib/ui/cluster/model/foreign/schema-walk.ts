@@ -1,6 +1,6 @@
-/** Reads valibot's schemas: where they have foreign text (`contract/foreign-text.ts`), and which words they declare. */
+/** Reads valibot's schemas: where they have foreign text (`contract/display/foreign-text.ts`), and which words they declare. */
 import type * as v from 'valibot';
-import { type ForeignKind, markOf } from '#protocols/shared/contract/foreign-text.ts';
+import { type ForeignKind, markOf } from '#protocols/shared/contract/display/foreign-text.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 
 /** The parts of a schema. Its `type` says which of them it has. */

@@ -5,7 +5,7 @@
  * The words that a room writes by itself need no writer.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { inSentence } from '#protocols/shared/contract/words.ts';
+import { inSentence } from '#protocols/shared/contract/display/words.ts';
 import { truncateText, indexedTextCharactersMax } from '#runtime/room/moderation/writer-index.ts';
 import { withoutStackedMarks } from '#signaling/rules/names.ts';
 import type { Moderation, ModerationRules } from '#runtime/room/moderation/moderation.ts';

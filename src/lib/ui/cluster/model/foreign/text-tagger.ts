@@ -1,6 +1,6 @@
 /**
  * Puts tags in place of the foreign text in what replicas report, and notes who wrote it. The schema of the data says
- * where that text is (`contract/foreign-text.ts`).
+ * where that text is (`contract/display/foreign-text.ts`).
  */
 import type * as v from 'valibot';
 import { protocolNamed, type RoomProtocolName, roomProtocolNames } from '#protocols/registry.ts';
@@ -8,10 +8,10 @@ import type {
   HistoryOperation,
   HistoryVerdict,
 } from '#protocols/shared/checking/linearizability/index.ts';
-import { commandSchema, resultSchema } from '#protocols/shared/contract/client.ts';
-import type { ForeignKind } from '#protocols/shared/contract/foreign-text.ts';
+import { commandSchema, resultSchema } from '#protocols/shared/contract/service/client.ts';
+import type { ForeignKind } from '#protocols/shared/contract/display/foreign-text.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { Frozen } from '#protocols/shared/contract/summary.ts';
+import type { Frozen } from '#protocols/shared/contract/display/summary.ts';
 import { type TraceBatch, traceBatchSchema } from '#runtime/host/trace-wire.ts';
 import type { Moderation } from '#runtime/room/moderation/moderation.ts';
 import type { ValuePartIndex } from '#runtime/room/moderation/value-parts.ts';

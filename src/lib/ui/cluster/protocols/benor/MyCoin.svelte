@@ -1,7 +1,7 @@
 <script lang="ts">
   import { tossSwitch } from '#protocols/benor/setting.ts';
   import { detailOf } from '#protocols/benor/summary.ts';
-  import { eraColour } from '#ui/base/kit/colours.ts';
+  import { eraColour } from '#ui/base/kit/graphics/colours.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import type { OwnReplicaProps } from '#ui/cluster/protocols/protocol-ui.ts';
   import ValueIcon from './ValueIcon.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { detailOf } from '#protocols/benor/summary.ts';
-  import { eraColour } from '#ui/base/kit/colours.ts';
+  import { eraColour } from '#ui/base/kit/graphics/colours.ts';
   import { eraOf, instanceRows } from '#ui/cluster/model/consensus-instances.ts';
   import type { ProtocolDetailProps } from '#ui/cluster/protocols/protocol-ui.ts';
   import ValueIcon from './ValueIcon.svelte';

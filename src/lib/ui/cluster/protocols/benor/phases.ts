@@ -3,7 +3,7 @@ import { lastPhaseChances } from '#protocols/benor/chances.ts';
 import { faultsOf, thresholdsOf } from '#protocols/benor/rules.ts';
 import { modelOf, instances } from '#protocols/benor/setting.ts';
 import { detailOf, type BenOrDetail } from '#protocols/benor/summary.ts';
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
 import { startedInstancesOf } from '#ui/cluster/model/consensus-instances.ts';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { eraColour } from '#ui/base/kit/colours.ts';
+  import { eraColour } from '#ui/base/kit/graphics/colours.ts';
   import { bitLabel, type CoinView } from './rounds.ts';
 
   /** The coin of a round in its envelope, with a seal for each seat. */

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { eraColour } from '#ui/base/kit/colours.ts';
-  import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
+  import { eraColour } from '#ui/base/kit/graphics/colours.ts';
+  import ScrollRegion from '#ui/base/kit/layout/ScrollRegion.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import type { ProtocolDetailProps } from '#ui/cluster/protocols/protocol-ui.ts';
   import CoinEnvelope from './CoinEnvelope.svelte';

@@ -2,7 +2,7 @@
 import { instances } from '#protocols/commoncoin/setting.ts';
 import { detailOf, type RoundSummary } from '#protocols/commoncoin/summary.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
-import { list } from '#protocols/shared/contract/words.ts';
+import { list } from '#protocols/shared/contract/display/words.ts';
 import { decides, nextEstimate } from '#protocols/shared/kit/agreement/rules.ts';
 import { sharesNeeded } from '#protocols/shared/kit/signatures/threshold.ts';
 import { highestPlausibleNumber, isCorroborated } from '#runtime/room/corroboration.ts';

@@ -2,8 +2,8 @@
   import { wordFor } from '#protocols/generals/events.ts';
   import { settingOf } from '#protocols/generals/setting.ts';
   import { detailOf } from '#protocols/generals/summary.ts';
-  import { eraColour } from '#ui/base/kit/colours.ts';
-  import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
+  import { eraColour } from '#ui/base/kit/graphics/colours.ts';
+  import ScrollRegion from '#ui/base/kit/layout/ScrollRegion.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { highestCorroboratedNumber } from '#runtime/room/corroboration.ts';
   import { startedInstancesOf, lastShownInstance } from '#ui/cluster/model/consensus-instances.ts';

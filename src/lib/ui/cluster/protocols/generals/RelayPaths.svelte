@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Heard } from '#protocols/generals/rules.ts';
-  import { eraColour } from '#ui/base/kit/colours.ts';
+  import { eraColour } from '#ui/base/kit/graphics/colours.ts';
   import { namesOnPath, orderLabel, quoteRelayedOrder } from './order-text.ts';
 
   /** One square for each path, in the colour of its round. It is filled for attack, and hollow for retreat. */

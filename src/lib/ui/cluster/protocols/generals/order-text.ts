@@ -1,5 +1,5 @@
 /** What a general heard, in words. */
-import { seconds } from '#protocols/shared/contract/words.ts';
+import { seconds } from '#protocols/shared/contract/display/words.ts';
 import { wordFor } from '#protocols/generals/events.ts';
 import { generalsOn, type Heard } from '#protocols/generals/rules.ts';
 

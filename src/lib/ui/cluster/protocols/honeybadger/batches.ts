@@ -1,7 +1,7 @@
 /** One slot of HoneyBadger in words: the way of each batch, and what the slot waits for. */
 import { byzantineQuorum, faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
-import { list } from '#protocols/shared/contract/words.ts';
+import { list } from '#protocols/shared/contract/display/words.ts';
 import type { ProposalSummary } from '#protocols/honeybadger/summary.ts';
 import { sharesNeeded } from '#protocols/shared/kit/signatures/threshold.ts';
 

@@ -1,7 +1,7 @@
 /** The places of replicas in the tree: the block that each is locked on, and the last that it committed. */
 import type { StepSummary } from '#protocols/hotstuff/summary.ts';
-import { eraColour } from '#ui/base/kit/colours.ts';
-import { list } from '#protocols/shared/contract/words.ts';
+import { eraColour } from '#ui/base/kit/graphics/colours.ts';
+import { list } from '#protocols/shared/contract/display/words.ts';
 import type { MergedBlockTree, ReplicaTree } from './merged-tree.ts';
 
 export type BlockMarkKind = 'lock' | 'commit';

@@ -1,6 +1,6 @@
 /** The state of a block in words. */
 import type { VotesSummary, BlockSummary } from '#protocols/hotstuff/summary.ts';
-import { list } from '#protocols/shared/contract/words.ts';
+import { list } from '#protocols/shared/contract/display/words.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
 import { voteTallyOf } from '#ui/cluster/protocols/vote-tally.ts';
 import { blockMarksAt } from './block-marks.ts';

@@ -3,7 +3,7 @@
  * abandoned ones.
  */
 import { treeOf, type BlockSummary, type TreeSummary } from '#protocols/hotstuff/summary.ts';
-import { list } from '#protocols/shared/contract/words.ts';
+import { list } from '#protocols/shared/contract/display/words.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
 import {
   mostCommonText,

@@ -1,5 +1,5 @@
 /** The text under a node of the ring: the votes that it collects. */
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { treeOf } from '#protocols/hotstuff/summary.ts';
 import type { SeatProgress } from '#ui/cluster/model/seat-view.ts';
 import { describeCollectedVotes } from './block-text.ts';

@@ -1,6 +1,6 @@
 /** Views that were given up, in words. */
 import type { TimeoutsSummary } from '#protocols/hotstuff/summary.ts';
-import { list } from '#protocols/shared/contract/words.ts';
+import { list } from '#protocols/shared/contract/display/words.ts';
 import { voteTallyOf } from '#ui/cluster/protocols/vote-tally.ts';
 import { formatVoterNames, type MergedBlockTree } from './merged-tree.ts';
 

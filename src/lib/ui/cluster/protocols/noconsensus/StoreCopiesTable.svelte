@@ -1,6 +1,6 @@
 <script lang="ts">
   import { lossesMax } from '#protocols/noconsensus/merging.ts';
-  import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
+  import ScrollRegion from '#ui/base/kit/layout/ScrollRegion.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { getPeopleDirectory } from '#ui/cluster/model/people-context.ts';
   import type { StoreCopiesProps } from '#ui/cluster/protocols/protocol-ui.ts';

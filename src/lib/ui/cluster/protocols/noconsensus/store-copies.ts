@@ -2,10 +2,10 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { detailOf, type ShownVersion } from '#protocols/noconsensus/summary.ts';
 import { clientOfMember } from '#runtime/simulator/client-members.ts';
-import { seatColour } from '#ui/base/kit/colours.ts';
+import { seatColour } from '#ui/base/kit/graphics/colours.ts';
 import { formatDuration } from '#ui/base/kit/text/durations.ts';
 import { markCommandVerbatim } from '#ui/cluster/model/foreign/mark-verbatim.ts';
-import { inSentence } from '#protocols/shared/contract/words.ts';
+import { inSentence } from '#protocols/shared/contract/display/words.ts';
 import type { PeopleDirectory } from '#ui/cluster/model/people-context.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import type { LostWrite } from '#ui/cluster/protocols/protocol-ui.ts';

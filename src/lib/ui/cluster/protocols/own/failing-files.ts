@@ -1,6 +1,6 @@
 /** Whose file does not do what. A seat is named only for what it reports of itself, and only in our words (T4). */
 import { type Duty, findingsIn } from '#protocols/own/room-outline.ts';
-import type { Why } from '#protocols/shared/contract/events.ts';
+import type { Why } from '#protocols/shared/contract/display/events.ts';
 import { isSeatAlive, type SeatView } from '#ui/cluster/model/seat-view.ts';
 
 interface Failure {

@@ -1,5 +1,5 @@
 /** One slot of Paxos as a table of ballots and acceptors, from the summaries of all replicas together. */
-import { list } from '#protocols/shared/contract/words.ts';
+import { list } from '#protocols/shared/contract/display/words.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
 import { classicQuorum, fastQuorum } from '#protocols/paxos/rules.ts';
 import { detailOf, type BallotSummary } from '#protocols/paxos/summary.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { detailOf } from '#protocols/pbft/summary.ts';
-  import { eraColour } from '#ui/base/kit/colours.ts';
+  import { eraColour } from '#ui/base/kit/graphics/colours.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import type { ProtocolDetailProps } from '#ui/cluster/protocols/protocol-ui.ts';
   import SlotHeader from './SlotHeader.svelte';

@@ -1,6 +1,6 @@
 /** The slots of PBFT for the screen: who voted, which votes count, and how many are missing. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { detailOf, type SlotSummary, type VotesSummary } from '#protocols/pbft/summary.ts';
 import { voteTallyOf, type VoteTally } from '#ui/cluster/protocols/vote-tally.ts';
 import type { SeatView, SeatProgress } from '#ui/cluster/model/seat-view.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
+  import ScrollRegion from '#ui/base/kit/layout/ScrollRegion.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import type { ProtocolDetailProps } from '#ui/cluster/protocols/protocol-ui.ts';
   import VoteChip from './VoteChip.svelte';

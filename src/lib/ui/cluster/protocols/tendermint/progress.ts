@@ -1,5 +1,5 @@
 /** What a replica of Tendermint waits for, for its node on the ring. */
-import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { detailOf, marks } from '#protocols/tendermint/summary.ts';
 import type { SeatProgress } from '#ui/cluster/model/seat-view.ts';
 

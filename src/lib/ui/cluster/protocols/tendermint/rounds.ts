@@ -4,7 +4,7 @@
  */
 import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
-import { list } from '#protocols/shared/contract/words.ts';
+import { list } from '#protocols/shared/contract/display/words.ts';
 import { proposerOf } from '#protocols/tendermint/rules.ts';
 import {
   detailOf,

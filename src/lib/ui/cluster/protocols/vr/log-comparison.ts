@@ -1,6 +1,6 @@
 /** The logs of VR side by side: as the newest primary compared them, or as they are now. */
 import { batchText } from '#ui/cluster/model/batch-text.ts';
-import { list } from '#protocols/shared/contract/words.ts';
+import { list } from '#protocols/shared/contract/display/words.ts';
 import { type Detail, tailMax } from '#protocols/vr/summary.ts';
 import { highestCorroboratedNumber } from '#runtime/room/corroboration.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';

@@ -1,5 +1,5 @@
 /** For a wall: the logs among which a new primary chooses. */
-import { eraColour } from '#ui/base/kit/colours.ts';
+import { eraColour } from '#ui/base/kit/graphics/colours.ts';
 import {
   wallBatchCell,
   wallTextCell,

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { phases, type ZabDetail } from '#protocols/zab/summary.ts';
-  import { eraColour } from '#ui/base/kit/colours.ts';
+  import { eraColour } from '#ui/base/kit/graphics/colours.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import type { ProtocolDetailProps } from '#ui/cluster/protocols/protocol-ui.ts';
 

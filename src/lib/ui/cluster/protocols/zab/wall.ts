@@ -1,6 +1,6 @@
 /** For a wall: the way of each replica to a new leader. */
 import type { ZabDetail } from '#protocols/zab/summary.ts';
-import { eraColour } from '#ui/base/kit/colours.ts';
+import { eraColour } from '#ui/base/kit/graphics/colours.ts';
 import { isSeatAlive } from '#ui/cluster/model/seat-view.ts';
 import {
   wallTextCell,

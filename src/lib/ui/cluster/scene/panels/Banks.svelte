@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { SceneBanks } from '#runtime/hall/cluster-scene.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import Cell from '../Cell.svelte';
 

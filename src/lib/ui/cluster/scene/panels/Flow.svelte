@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { SceneFlow } from '#runtime/hall/cluster-scene.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { messageNameParts } from '#ui/cluster/diagram/message-name.ts';
   import PhaseArrows from '#ui/cluster/diagram/PhaseArrows.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ScenePrintout } from '#runtime/hall/cluster-scene.ts';
-  import { personColour } from '#ui/base/kit/colours.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import { personColour } from '#ui/base/kit/graphics/colours.ts';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { layoutPaper, type PrintedLine } from './printed-pages.ts';
 

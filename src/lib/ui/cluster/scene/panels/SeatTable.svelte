@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { SceneSeat, SceneTable } from '#runtime/hall/cluster-scene.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
-  import type { IconName } from '#ui/base/kit/icons.ts';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
+  import type { IconName } from '#ui/base/kit/graphics/icons.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import Badge from '#ui/cluster/signs/Badge.svelte';
   import Cell from '../Cell.svelte';

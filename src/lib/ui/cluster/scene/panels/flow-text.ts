@@ -1,5 +1,5 @@
 /** A diagram of messages in words. */
-import { list } from '#protocols/shared/contract/words.ts';
+import { list } from '#protocols/shared/contract/display/words.ts';
 import type { SceneFlow, SceneSeat } from '#runtime/hall/cluster-scene.ts';
 
 type Arrow = SceneFlow['phases'][number]['arrows'][number];

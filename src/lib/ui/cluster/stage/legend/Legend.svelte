@@ -3,7 +3,7 @@
   import LegendMarks from './LegendMarks.svelte';
   import LegendNodes from './LegendNodes.svelte';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** Explains every mark on the screen and every keyboard shortcut. */

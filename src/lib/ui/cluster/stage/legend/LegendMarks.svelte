@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { eraColour, eraColours } from '#ui/base/kit/colours.ts';
+  import { eraColour, eraColours } from '#ui/base/kit/graphics/colours.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import Badge from '#ui/cluster/signs/Badge.svelte';
   import CutMark from '#ui/cluster/signs/CutMark.svelte';

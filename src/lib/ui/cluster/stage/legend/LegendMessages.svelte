@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { eraColour } from '#ui/base/kit/colours.ts';
+  import { eraColour } from '#ui/base/kit/graphics/colours.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
 

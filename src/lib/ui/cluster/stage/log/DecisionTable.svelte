@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
-  import { eraColour } from '#ui/base/kit/colours.ts';
-  import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
+  import { eraColour } from '#ui/base/kit/graphics/colours.ts';
+  import ScrollRegion from '#ui/base/kit/layout/ScrollRegion.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { instanceRows } from '#ui/cluster/model/consensus-instances.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';

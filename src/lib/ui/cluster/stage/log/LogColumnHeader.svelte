@@ -1,6 +1,6 @@
 <script lang="ts">
   import { type SeatView, isLeading } from '#ui/cluster/model/seat-view.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import { replicaConditionLabels } from '#ui/cluster/model/seat-text.ts';
   import { formatDuration } from '#ui/base/kit/text/durations.ts';
   import Text from '#ui/base/translation/Text.svelte';

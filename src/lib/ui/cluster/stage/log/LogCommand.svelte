@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { EntrySummary } from '#protocols/shared/contract/summary.ts';
+  import type { EntrySummary } from '#protocols/shared/contract/display/summary.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { moreText } from '#protocols/shared/contract/summary.ts';
+  import { moreText } from '#protocols/shared/contract/display/summary.ts';
   import { typedCommandText } from '#ui/cluster/model/batch-text.ts';
   import type { ValueLabel } from '#ui/cluster/model/value-labels.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';

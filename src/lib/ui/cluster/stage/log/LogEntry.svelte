@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { EntrySummary } from '#protocols/shared/contract/summary.ts';
-  import { eraColour } from '#ui/base/kit/colours.ts';
+  import type { EntrySummary } from '#protocols/shared/contract/display/summary.ts';
+  import { eraColour } from '#ui/base/kit/graphics/colours.ts';
   import type { LogCell, NotStoredReason } from './log-rows.ts';
   import type { ValueLabel } from '#ui/cluster/model/value-labels.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';

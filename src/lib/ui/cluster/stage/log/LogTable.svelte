@@ -15,9 +15,9 @@
     versionLabelsOf,
     type LogCell,
   } from './log-rows.ts';
-  import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
+  import ScrollRegion from '#ui/base/kit/layout/ScrollRegion.svelte';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import { watchWidth } from '#ui/base/kit/watch-width.ts';
+  import { watchWidth } from '#ui/base/kit/layout/watch-width.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** One row for each index, newest at the bottom: its command, and a cell for each replica that holds it. */

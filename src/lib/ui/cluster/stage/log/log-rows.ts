@@ -1,5 +1,5 @@
 /** The rows of the log table, from the newest entries that each replica shows. */
-import type { EntrySummary } from '#protocols/shared/contract/summary.ts';
+import type { EntrySummary } from '#protocols/shared/contract/display/summary.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
 import {
   valueLabelsOf,

@@ -3,12 +3,12 @@
  * instances or keys. In a partition, each side has its own cards. An entry on which the logs differ stays in sight.
  */
 import type { Instances } from '#protocols/shared/contract/instances.ts';
-import { logTailMax, moreText, type EntrySummary } from '#protocols/shared/contract/summary.ts';
-import type { Terms } from '#protocols/shared/contract/terms.ts';
-import { inSentence, list } from '#protocols/shared/contract/words.ts';
+import { logTailMax, moreText, type EntrySummary } from '#protocols/shared/contract/display/summary.ts';
+import type { Terms } from '#protocols/shared/contract/display/terms.ts';
+import { inSentence, list } from '#protocols/shared/contract/display/words.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import { isCorroborated } from '#runtime/room/corroboration.ts';
-import { eraColour } from '#ui/base/kit/colours.ts';
+import { eraColour } from '#ui/base/kit/graphics/colours.ts';
 import type { DisputedEntry } from '#ui/cluster/headline/dispute.ts';
 import { batchText, noCommandLabel } from '#ui/cluster/model/batch-text.ts';
 import { instanceRows, startedInstancesOf } from '#ui/cluster/model/consensus-instances.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { InFlightMessage } from '#ui/cluster/model/in-flight-messages.ts';
   import type { StageClock } from '#ui/cluster/time/stage-clock.ts';
-  import { eraColour } from '#ui/base/kit/colours.ts';
+  import { eraColour } from '#ui/base/kit/graphics/colours.ts';
   import { clamp, trimSegment, offsetSegment, type Point } from './geometry.ts';
   import { animateMessage } from './animations.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';

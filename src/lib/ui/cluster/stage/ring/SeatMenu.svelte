@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte';
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
   import type { LinkFaultChange } from '#runtime/controls/link-fault.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import type { SeatView } from '#ui/cluster/model/seat-view.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';

@@ -1,6 +1,6 @@
 /** Where the cards and arrows of a lie stand in a ring, in pixels. Cards cover nothing; arrows bend to pass through them. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { list } from '#protocols/shared/contract/words.ts';
+import { list } from '#protocols/shared/contract/display/words.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 import { textWidthOf } from '#ui/base/kit/text/text-width.ts';
 import type { DrawnLie, LieVersion } from '#ui/cluster/lies/drawn-lie.ts';

@@ -1,5 +1,5 @@
 /** What the ring shows of one replica: its circle, and the words of its label. */
-import { eraColour } from '#ui/base/kit/colours.ts';
+import { eraColour } from '#ui/base/kit/graphics/colours.ts';
 import { textWidthOf } from '#ui/base/kit/text/text-width.ts';
 import { eraOf } from '#ui/cluster/model/consensus-instances.ts';
 import { deviceFaults, liarLabels, seatStatusText } from '#ui/cluster/model/seat-text.ts';

@@ -1,9 +1,9 @@
 <script lang="ts" generics="Step">
   import type { Snippet } from 'svelte';
   import { SvelteSet } from 'svelte/reactivity';
-  import { eraColour } from '#ui/base/kit/colours.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
-  import type { IconName } from '#ui/base/kit/icons.ts';
+  import { eraColour } from '#ui/base/kit/graphics/colours.ts';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
+  import type { IconName } from '#ui/base/kit/graphics/icons.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import type { MessageFault, PendingStepsView } from './pending-steps.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { ReplicaSummary } from '#protocols/shared/contract/summary.ts';
-  import { eraColour } from '#ui/base/kit/colours.ts';
+  import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
+  import { eraColour } from '#ui/base/kit/graphics/colours.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { batchText } from '#ui/cluster/model/batch-text.ts';
   import type { SeatView } from '#ui/cluster/model/seat-view.ts';

@@ -2,8 +2,8 @@
  * The messages and timers that wait for one replica while a person takes its steps by hand. `room-steps.ts` makes this list
  * in a frozen room, and `ui/screens/alone/by-hand/pending-steps.ts` in a simulated cluster. `Step` is what a press does there.
  */
-import type { MessageSummary } from '#protocols/shared/contract/summary.ts';
-import type { Terms } from '#protocols/shared/contract/terms.ts';
+import type { MessageSummary } from '#protocols/shared/contract/display/summary.ts';
+import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import { formatLatency } from '#ui/base/kit/text/durations.ts';
 
 export interface PendingStepsView<Step> {

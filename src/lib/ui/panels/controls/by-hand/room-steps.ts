@@ -1,5 +1,5 @@
 /** By hand, in a frozen room: the steps that a person can take next for their own replica. */
-import type { Terms } from '#protocols/shared/contract/terms.ts';
+import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { CommandHistoryEntry } from '#ui/cluster/model/events/command-history.ts';
 import type { RoomSession } from '#runtime/room/session.ts';

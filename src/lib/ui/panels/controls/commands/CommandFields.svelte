@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Served } from '#protocols/shared/contract/client.ts';
-  import { definitionOf, fieldsOf, storeOps } from '#protocols/shared/contract/commands.ts';
+  import type { Served } from '#protocols/shared/contract/service/client.ts';
+  import { definitionOf, fieldsOf, storeOps } from '#protocols/shared/contract/service/commands.ts';
   import type { ClientCommand } from '#runtime/controls/actions.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { validateCommand, commandFromFields } from './parse-command.ts';

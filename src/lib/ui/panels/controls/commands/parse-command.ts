@@ -1,7 +1,7 @@
 /** Parses and validates the one-line language of the command bar. */
 import * as v from 'valibot';
-import type { Served } from '#protocols/shared/contract/client.ts';
-import { partsOfWording } from '#protocols/shared/contract/command-text.ts';
+import type { Served } from '#protocols/shared/contract/service/client.ts';
+import { partsOfWording } from '#protocols/shared/contract/service/command-text.ts';
 import {
   definitionOf,
   fieldIn,
@@ -9,7 +9,7 @@ import {
   type StoreCommand,
   storeOps,
   textsIn,
-} from '#protocols/shared/contract/commands.ts';
+} from '#protocols/shared/contract/service/commands.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { ClientCommand } from '#runtime/controls/actions.ts';
 

@@ -3,7 +3,7 @@
  * command is *committed* when the replicas say so, and *acknowledged* when its client has the answer.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { shorten } from '#protocols/shared/contract/words.ts';
+import { shorten } from '#protocols/shared/contract/display/words.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { isCorroborated } from '#runtime/room/corroboration.ts';
 import { clientOfMember } from '#runtime/simulator/client-members.ts';

@@ -5,7 +5,7 @@
     type ClockSetting,
   } from '#protocols/shared/contract/device-clock.ts';
   import { protocolNamed } from '#protocols/registry.ts';
-  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
+  import SegmentedControl from '#ui/base/kit/controls/SegmentedControl.svelte';
   import { formatClockTime as timeOfDay } from '#ui/base/kit/text/durations.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import Text from '#ui/base/translation/Text.svelte';

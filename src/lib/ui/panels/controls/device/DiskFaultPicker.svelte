@@ -1,7 +1,7 @@
 <script lang="ts">
   import { lyingDisk, slowDisk } from '#protocols/shared/contract/disk-fault.ts';
-  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
-  import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
+  import SegmentedControl from '#ui/base/kit/controls/SegmentedControl.svelte';
+  import ConfirmButton from '#ui/base/kit/controls/ConfirmButton.svelte';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { formatDiskWriteTime } from '#ui/cluster/model/seat-text.ts';

@@ -3,7 +3,7 @@
   import { divergenceTickOf, type SimulationBranch } from './branch-tree.ts';
   import { simulatedPicture } from '../simulated-picture.ts';
   import type { SimulatedCluster } from '../simulated-cluster.svelte.ts';
-  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
+  import SegmentedControl from '#ui/base/kit/controls/SegmentedControl.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import DecisionTable from '#ui/cluster/stage/log/DecisionTable.svelte';

@@ -5,7 +5,7 @@
  */
 import { stepsAt, type ScriptAction, type Script } from '#protocols/shared/checking/schedule.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
-import { describeCommand } from '#protocols/shared/contract/command-text.ts';
+import { describeCommand } from '#protocols/shared/contract/service/command-text.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { stoppedClockDrift } from '#runtime/simulator/clock.ts';
 import { wrongAnswerIn } from '#runtime/simulator/checks/history.ts';

@@ -3,11 +3,11 @@
   import { eraOf } from '#ui/cluster/model/consensus-instances.ts';
   import type { ScriptAction } from '#protocols/shared/checking/schedule.ts';
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-  import { eraColour } from '#ui/base/kit/colours.ts';
+  import { eraColour } from '#ui/base/kit/graphics/colours.ts';
   import { type SeatView, isReplicaDown, isLeading } from '#ui/cluster/model/seat-view.ts';
   import { isSeatIsolated } from '../controls-view.ts';
   import type { SimulatedCluster } from '../simulated-cluster.svelte.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import { seatSentence } from '#ui/cluster/stage/captions.ts';

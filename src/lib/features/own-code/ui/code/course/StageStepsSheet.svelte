@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { StageNumber } from '#features/own-code/judge/run-schema.ts';
-  import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import ConfirmButton from '#ui/base/kit/controls/ConfirmButton.svelte';
+  import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { codeSkeletonOf } from './skeleton.ts';
   import { stageTexts } from './stage-texts.ts';

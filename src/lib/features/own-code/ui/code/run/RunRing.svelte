@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { eraColour } from '#ui/base/kit/colours.ts';
+  import { eraColour } from '#ui/base/kit/graphics/colours.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import SceneNode from '#ui/cluster/scene/SceneNode.svelte';
   import { messageArrowsOf, type MessageArrow } from './message-arrows.ts';

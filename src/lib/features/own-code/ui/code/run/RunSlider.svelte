@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { eraColour } from '#ui/base/kit/colours.ts';
+  import { eraColour } from '#ui/base/kit/graphics/colours.ts';
   import { termSpansOf, type RunFrame } from './frames.ts';
   import { isCrowded } from './ring-layout.ts';
 

@@ -2,10 +2,10 @@
   import { untrack } from 'svelte';
   import type { RunTrace } from '#features/own-code/judge/run-trace.ts';
   import type { LineMark } from '#features/own-code/ui/editor/line-mark.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
-  import type { IconName } from '#ui/base/kit/icons.ts';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
+  import type { IconName } from '#ui/base/kit/graphics/icons.ts';
   import { timeBarAction } from '#ui/base/kit/shortcuts.ts';
-  import ScrollRegion from '#ui/base/kit/ScrollRegion.svelte';
+  import ScrollRegion from '#ui/base/kit/layout/ScrollRegion.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import DecidingState from './DecidingState.svelte';
   import { runFramesOf } from './frames.ts';

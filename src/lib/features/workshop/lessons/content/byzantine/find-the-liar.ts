@@ -1,4 +1,4 @@
-import { list } from '#protocols/shared/contract/words.ts';
+import { list } from '#protocols/shared/contract/display/words.ts';
 import {
   majorityLunch,
   allHaveLunch,

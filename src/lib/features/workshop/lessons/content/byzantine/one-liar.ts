@@ -1,4 +1,4 @@
-import { forgedCommand } from '#protocols/shared/contract/forged-command.ts';
+import { forgedCommand } from '#protocols/shared/contract/service/forged-command.ts';
 import {
   roleAct,
   putAction,

@@ -1,5 +1,5 @@
 import { profiles } from '#protocols/shared/contract/timing.ts';
-import { seconds } from '#protocols/shared/contract/words.ts';
+import { seconds } from '#protocols/shared/contract/display/words.ts';
 import {
   roleAct,
   asSimultaneousAct,

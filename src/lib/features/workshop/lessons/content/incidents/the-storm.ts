@@ -1,5 +1,5 @@
 import { slowDisk } from '#protocols/shared/contract/disk-fault.ts';
-import { seconds } from '#protocols/shared/contract/words.ts';
+import { seconds } from '#protocols/shared/contract/display/words.ts';
 import { sceneLimits } from '#runtime/hall/cluster-scene.ts';
 import {
   roleAct,

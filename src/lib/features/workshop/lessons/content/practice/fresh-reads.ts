@@ -1,4 +1,4 @@
-import { seconds } from '#protocols/shared/contract/words.ts';
+import { seconds } from '#protocols/shared/contract/display/words.ts';
 import {
   roleAct,
   isAnsweredOrStuck,

@@ -1,4 +1,4 @@
-import { seconds } from '#protocols/shared/contract/words.ts';
+import { seconds } from '#protocols/shared/contract/display/words.ts';
 import { paymentOrderPanel, paymentTimelinePanel } from '#features/banks/ui/panels.ts';
 import {
   accountOfRole,
@@ -11,7 +11,7 @@ import {
   isPaymentOver,
   spannerPaper,
   whereBanksRun,
-} from '../../bank-helpers.ts';
+} from '../../applications/bank-helpers.ts';
 import {
   asSimultaneousAct,
   roleAct,

@@ -15,7 +15,7 @@ import {
   readCountOf,
   spannerPaper,
   whereBanksRun,
-} from '../../bank-helpers.ts';
+} from '../../applications/bank-helpers.ts';
 import {
   roleAct,
   unexpectedOutcome,

@@ -12,7 +12,7 @@ import {
   printClientAction,
   hasPrinted,
   linesPrintedBy,
-} from '../../printer-helpers.ts';
+} from '../../applications/printer-helpers.ts';
 import { spansOf, timelinePanel } from '../../scenes/charts.ts';
 import { textCell, type StepPicture } from '../../scenes/step-picture.ts';
 

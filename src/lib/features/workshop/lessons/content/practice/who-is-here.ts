@@ -9,7 +9,7 @@ import {
   type ObservedCluster,
 } from '../../lesson.ts';
 import { memberMentionOf } from '../../lesson-run.ts';
-import { printClientAction, hasLiveSession } from '../../printer-helpers.ts';
+import { printClientAction, hasLiveSession } from '../../applications/printer-helpers.ts';
 import { tallyPanel } from '../../scenes/charts.ts';
 import { beforeStep } from '../../scenes/recovery.ts';
 import { markedCell, textCell, type StepPicture } from '../../scenes/step-picture.ts';

@@ -1,5 +1,5 @@
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
-import { seconds } from '#protocols/shared/contract/words.ts';
+import { seconds } from '#protocols/shared/contract/display/words.ts';
 import {
   roleAct,
   allHaveLunch,

@@ -1,5 +1,5 @@
 import { instances } from '#protocols/commoncoin/setting.ts';
-import { list } from '#protocols/shared/contract/words.ts';
+import { list } from '#protocols/shared/contract/display/words.ts';
 import { sharesNeeded } from '#protocols/shared/kit/signatures/threshold.ts';
 import {
   roleAct,

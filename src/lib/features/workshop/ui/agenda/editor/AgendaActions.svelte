@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { withoutPrivateNotes } from '#features/workshop/lessons/agenda.ts';
+  import { withoutPrivateNotes } from '#features/workshop/lessons/agenda/agenda.ts';
   import { getShareUrl } from '#ui/base/addresses/site-address-context.ts';
-  import CopyField from '#ui/base/kit/CopyField.svelte';
-  import Icon from '#ui/base/kit/Icon.svelte';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import CopyField from '#ui/base/kit/controls/CopyField.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
+  import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import { agendaProblem } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
   import { agendaFile, agendaLink } from '#features/workshop/ui/lessons/agendas/agenda-link.ts';
   import type { OpenedAgenda } from '#features/workshop/ui/lessons/agendas/stored-agendas.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import { defaultProtocol } from '#protocols/registry.ts';
-  import { agendaLimits, type AgendaItem } from '#features/workshop/lessons/agenda.ts';
+  import { agendaLimits, type AgendaItem } from '#features/workshop/lessons/agenda/agenda.ts';
   import { pluralize } from '#ui/base/kit/text/amounts.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { agendaMinutes } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';

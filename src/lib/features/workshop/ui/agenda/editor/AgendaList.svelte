@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { agendaVersion } from '#features/workshop/lessons/agenda.ts';
+  import { agendaVersion } from '#features/workshop/lessons/agenda/agenda.ts';
   import { builtInAgendas } from '#features/workshop/lessons/content/index.ts';
   import { pluralize, formatLastSeen } from '#ui/base/kit/text/amounts.ts';
-  import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
+  import ConfirmButton from '#ui/base/kit/controls/ConfirmButton.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import {
     agendaTitle,

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { AgendaItem } from '#features/workshop/lessons/agenda.ts';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import type { AgendaItem } from '#features/workshop/lessons/agenda/agenda.ts';
+  import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import {
     itemMinutesOf,

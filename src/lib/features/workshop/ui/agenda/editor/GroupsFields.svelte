@@ -1,6 +1,6 @@
 <script lang="ts">
   import { protocolNamed, protocolNames } from '#protocols/registry.ts';
-  import type { GroupsItem } from '#features/workshop/lessons/agenda.ts';
+  import type { GroupsItem } from '#features/workshop/lessons/agenda/agenda.ts';
   import { groupLimits } from '#runtime/groups/messages.ts';
   import TextField from '../TextField.svelte';
 

@@ -4,8 +4,8 @@
     agendaLimits,
     agendaItemProblem,
     type AgendaItem,
-  } from '#features/workshop/lessons/agenda.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  } from '#features/workshop/lessons/agenda/agenda.ts';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import {
     itemMinutesOf,

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { agendaLimits, type CustomQuestion } from '#features/workshop/lessons/agenda.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import { agendaLimits, type CustomQuestion } from '#features/workshop/lessons/agenda/agenda.ts';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import TextField from '../TextField.svelte';
 
   /** A custom question with its answers. */

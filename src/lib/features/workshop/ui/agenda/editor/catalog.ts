@@ -1,6 +1,6 @@
 /** All that a lecturer can add to an agenda, in groups. */
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
-import { agendaLimits, type AgendaItem } from '#features/workshop/lessons/agenda.ts';
+import { agendaLimits, type AgendaItem } from '#features/workshop/lessons/agenda/agenda.ts';
 import { chapterTitles } from '#features/workshop/lessons/chapters.ts';
 import { lessons } from '#features/workshop/lessons/content/index.ts';
 import { matchesQuery, searchTextsOf } from '#features/workshop/ui/learn/search.ts';

@@ -4,7 +4,7 @@ import {
   agendaVersion,
   type Agenda,
   type AgendaItem,
-} from '#features/workshop/lessons/agenda.ts';
+} from '#features/workshop/lessons/agenda/agenda.ts';
 import { itemTitleOf, agendaMinutes } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
 import {
   saveAgenda,

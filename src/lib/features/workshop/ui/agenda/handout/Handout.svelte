@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Agenda } from '#features/workshop/lessons/agenda.ts';
+  import type { Agenda } from '#features/workshop/lessons/agenda/agenda.ts';
   import { pluralize } from '#ui/base/kit/text/amounts.ts';
-  import SegmentedControl from '#ui/base/kit/SegmentedControl.svelte';
+  import SegmentedControl from '#ui/base/kit/controls/SegmentedControl.svelte';
   import {
     agendaTitle,
     lessonOfItem,

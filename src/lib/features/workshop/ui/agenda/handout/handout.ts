@@ -1,5 +1,5 @@
 /** The questions of a handout. */
-import type { AgendaItem } from '#features/workshop/lessons/agenda.ts';
+import type { AgendaItem } from '#features/workshop/lessons/agenda/agenda.ts';
 import { lessonOfItem } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
 
 export interface HandoutQuestion {

@@ -1,6 +1,6 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
-  import type { GroupsItem } from '#features/workshop/lessons/agenda.ts';
+  import type { GroupsItem } from '#features/workshop/lessons/agenda/agenda.ts';
   import { itemTitleOf } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
   import type { Homework } from './homework.svelte.ts';
   import HomeworkSlide from './HomeworkSlide.svelte';

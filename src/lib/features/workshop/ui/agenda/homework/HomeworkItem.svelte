@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { agendaItemProblem, type AgendaItem } from '#features/workshop/lessons/agenda.ts';
+  import { agendaItemProblem, type AgendaItem } from '#features/workshop/lessons/agenda/agenda.ts';
   import type { Lesson } from '#features/workshop/lessons/lesson.ts';
   import { stepToContinue } from '#features/workshop/ui/learn/completion.ts';
   import {

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { pluralize } from '#ui/base/kit/text/amounts.ts';
-  import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
+  import ConfirmButton from '#ui/base/kit/controls/ConfirmButton.svelte';
   import {
     agendaTitle,
     itemMinutesOf,

@@ -1,6 +1,6 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
-  import { agendaLimits } from '#features/workshop/lessons/agenda.ts';
+  import { agendaLimits } from '#features/workshop/lessons/agenda/agenda.ts';
   import { agendaTitle, itemTitleOf } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
   import { downloadWithTitle } from '../actions.ts';
   import { agendaItemTypeLabels } from '../item-info.ts';

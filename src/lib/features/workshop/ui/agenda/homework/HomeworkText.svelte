@@ -1,6 +1,6 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
-  import type { AgendaItem, CustomQuestion } from '#features/workshop/lessons/agenda.ts';
+  import type { AgendaItem, CustomQuestion } from '#features/workshop/lessons/agenda/agenda.ts';
   import { agendaTitle } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
   import type { Homework } from './homework.svelte.ts';
   import HomeworkSlide from './HomeworkSlide.svelte';

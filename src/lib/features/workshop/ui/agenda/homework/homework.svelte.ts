@@ -1,7 +1,7 @@
 /** How far one person is with an agenda, and what they have answered. This browser stores it. */
 import * as v from 'valibot';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
-import { withoutPrivateNotes, type Agenda } from '#features/workshop/lessons/agenda.ts';
+import { withoutPrivateNotes, type Agenda } from '#features/workshop/lessons/agenda/agenda.ts';
 import { browserStorage } from '#runtime/tab/storage/site-data.ts';
 
 const number = v.pipe(v.number(), v.safeInteger(), v.minValue(0));

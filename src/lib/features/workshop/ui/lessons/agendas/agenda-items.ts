@@ -5,7 +5,7 @@ import {
   type Agenda,
   type AgendaItem,
   type SlideItem,
-} from '#features/workshop/lessons/agenda.ts';
+} from '#features/workshop/lessons/agenda/agenda.ts';
 import { lessonNamed } from '#features/workshop/lessons/content/index.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import type { LessonRun } from '#features/workshop/lessons/messages.ts';

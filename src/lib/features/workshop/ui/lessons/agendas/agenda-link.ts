@@ -8,7 +8,7 @@ import {
   agendaSchema,
   agendaVersionProblem,
   type Agenda,
-} from '#features/workshop/lessons/agenda.ts';
+} from '#features/workshop/lessons/agenda/agenda.ts';
 
 const linkStart = '#/agenda/';
 

@@ -4,7 +4,7 @@ import {
   agendaSchema,
   agendaVersionProblem,
   type Agenda,
-} from '#features/workshop/lessons/agenda.ts';
+} from '#features/workshop/lessons/agenda/agenda.ts';
 import { browserStorage, tabStorage } from '#runtime/tab/storage/site-data.ts';
 
 const prefix = 'synod-agenda/';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import Icon from '#ui/base/kit/Icon.svelte';
-  import Menu from '#ui/base/kit/Menu.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
+  import Menu from '#ui/base/kit/overlays/Menu.svelte';
   import Note from '#ui/base/kit/Note.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import LessonSlide from '../slide/LessonSlide.svelte';

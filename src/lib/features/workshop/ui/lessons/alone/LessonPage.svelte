@@ -7,7 +7,7 @@
     completeLesson,
     bookmarkStep,
   } from '#features/workshop/ui/learn/completion.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import { AloneLessonPlayer } from './alone-lesson-player.svelte.ts';
   import type { SimulatedLesson } from './simulated-lesson.ts';
   import LessonEnding from './LessonEnding.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Lesson } from '#features/workshop/lessons/lesson.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
+  import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import ShareFields from '#ui/base/share/ShareFields.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { lessonStepAddress } from './lesson-links.ts';

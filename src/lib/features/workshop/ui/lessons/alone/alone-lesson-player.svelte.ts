@@ -1,7 +1,7 @@
 /** A lesson for one person. The page runs it, and time stands still while the person reads, pauses or looks back. */
 import type { LessonRun } from '#features/workshop/lessons/messages.ts';
 import { ownAnswer, type PublicLessonView } from '#features/workshop/lessons/public-view.ts';
-import { earlierPagesOfRun } from '#features/workshop/lessons/page-history.ts';
+import { earlierPagesOfRun } from '#features/workshop/lessons/runner/page-history.ts';
 import {
   hasSecretCards,
   isStepRunning,

@@ -5,7 +5,7 @@ import {
   printerApplicationClient,
   type ApplicationClient,
   type ApplicationSettings,
-} from '#features/workshop/lessons/applications.ts';
+} from '#features/workshop/lessons/applications/applications.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import type { Simulation } from '#runtime/simulator/simulation.ts';
 

@@ -16,12 +16,12 @@ import {
 } from '#runtime/controls/actions.ts';
 import { Ballots } from '#features/workshop/lessons/votes/ballots.ts';
 import { isLinkCut } from '#runtime/controls/link-fault.ts';
-import { LessonRunner, type LessonRunnerInput } from '#features/workshop/lessons/lesson-runner.ts';
+import { LessonRunner, type LessonRunnerInput } from '#features/workshop/lessons/runner/lesson-runner.ts';
 import {
   restartLessonStep,
   rewindLessonStep,
   lessonRunFromStep,
-} from '#features/workshop/lessons/run-transitions.ts';
+} from '#features/workshop/lessons/runner/run-transitions.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import type { LessonRun } from '#features/workshop/lessons/messages.ts';
 import type { AudienceVote } from '#runtime/hall/content.ts';
@@ -30,8 +30,8 @@ import type {
   LessonReplicaState,
   LessonReplica,
   AnswerCallback,
-} from '#features/workshop/lessons/lesson-replica.ts';
-import { LessonParticipant } from '#features/workshop/lessons/participant.ts';
+} from '#features/workshop/lessons/participant/lesson-replica.ts';
+import { LessonParticipant } from '#features/workshop/lessons/participant/participant.ts';
 import {
   clusterStartStep,
   lessonClusterOf,

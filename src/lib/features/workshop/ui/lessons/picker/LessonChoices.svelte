@@ -6,7 +6,7 @@
   import type { Lesson } from '#features/workshop/lessons/lesson.ts';
   import { hasSecretCards } from '#features/workshop/lessons/lesson-run.ts';
   import { pluralize } from '#ui/base/kit/text/amounts.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import type { LobbyMember } from '#ui/cluster/model/members.ts';
   import {

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { LobbyMember } from '#ui/cluster/model/members.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
-  import Sheet from '#ui/base/kit/Sheet.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
+  import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { pendingAgenda, type OpenedAgenda } from '../agendas/stored-agendas.ts';
   import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
-  import type { Agenda } from '#features/workshop/lessons/agenda.ts';
+  import type { Agenda } from '#features/workshop/lessons/agenda/agenda.ts';
   import { readAgendaFile, parseAgendaLink } from '../agendas/agenda-link.ts';
 
   /** Opens an agenda from a pasted link or from a file. */

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { PresenterStatus } from '#features/workshop/lessons/commands.ts';
+  import type { PresenterStatus } from '#features/workshop/lessons/runner/commands.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import type { LessonControls } from '#features/workshop/in-room/lesson-controls.svelte.ts';
   import StepCommandButtons from './StepCommandButtons.svelte';

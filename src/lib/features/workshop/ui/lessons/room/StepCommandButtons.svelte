@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { PresenterStatus, StepCommand } from '#features/workshop/lessons/commands.ts';
-  import { isHarmlessStepCommand } from '#features/workshop/lessons/command-rules.ts';
-  import ConfirmButton from '#ui/base/kit/ConfirmButton.svelte';
+  import type { PresenterStatus, StepCommand } from '#features/workshop/lessons/runner/commands.ts';
+  import { isHarmlessStepCommand } from '#features/workshop/lessons/runner/command-rules.ts';
+  import ConfirmButton from '#ui/base/kit/controls/ConfirmButton.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import type { LessonControls } from '#features/workshop/in-room/lesson-controls.svelte.ts';
 

@@ -2,7 +2,7 @@
 import type { Scenario, Stop, Version } from '#protocols/shared/checking/scenario.ts';
 import type { Script } from '#protocols/shared/checking/schedule.ts';
 import { createEventLoopYielder } from '#runtime/budget/time-budget.ts';
-import { agendaLimits, type SlideItem } from '#features/workshop/lessons/agenda.ts';
+import { agendaLimits, type SlideItem } from '#features/workshop/lessons/agenda/agenda.ts';
 import { lessonLimits } from '#features/workshop/lessons/messages.ts';
 import { loadScenario, UnknownScenarioError } from '#ui/screens/alone/scenarios.ts';
 import { SimulationTimeline } from '#ui/screens/alone/simulation-timeline.ts';

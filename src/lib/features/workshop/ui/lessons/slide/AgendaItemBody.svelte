@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { getShareUrl } from '#ui/base/addresses/site-address-context.ts';
-  import { fitToHeight } from '#ui/base/kit/fit-to-height.ts';
+  import { fitToHeight } from '#ui/base/kit/layout/fit-to-height.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import Predictions from './Predictions.svelte';
   import Scores from './Scores.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { LessonActions, LessonView, PersonalLessonView } from '../view.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import Countdown from './Countdown.svelte';
   import Predictions from './Predictions.svelte';

@@ -2,8 +2,8 @@
   import type { ComponentProps, Snippet } from 'svelte';
   import type { LessonActions, LessonView } from '../view.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
-  import { fitToHeight } from '#ui/base/kit/fit-to-height.ts';
-  import Icon from '#ui/base/kit/Icon.svelte';
+  import { fitToHeight } from '#ui/base/kit/layout/fit-to-height.ts';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import { setGlossarySubject } from '#ui/base/kit/glossary/subject-context.ts';
   import { bankDictionary } from '#features/banks/ui/glossary.ts';
   import { printerDictionary } from '#features/printer/ui/glossary.ts';

@@ -2,7 +2,7 @@
   import type { TopScores } from '#features/workshop/lessons/messages.ts';
   import type { HallView } from '#features/workshop/lessons/public-view.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
-  import { fitToHeight } from '#ui/base/kit/fit-to-height.ts';
+  import { fitToHeight } from '#ui/base/kit/layout/fit-to-height.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import Scores from './Scores.svelte';
 

@@ -1,0 +1,144 @@
+/** BOI1 to BOI7, checked from outside after every step of every honest replica. */
+import type { Checker, DiskOf, Violation } from '#protocols/shared/checking/checker.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Bit } from '#protocols/shared/contract/instances.ts';
+import type { Effect, Event } from '#protocols/shared/contract/replica.ts';
+import { InstanceInvariants } from '#protocols/shared/instances/faults.ts';
+import type { BenOrNote } from '../events.ts';
+import type { BenOrMessage, Vote } from '../messages.ts';
+import { phasesAhead } from '../rules.ts';
+import type { BenOrState } from '../state.ts';
+
+type BenOrEffect = Effect<BenOrMessage, BenOrNote>;
+
+interface Instance {
+  /** By phase: the values that honest replicas have reported and proposed. */
+  readonly REPORT: Map<number, Set<Bit | null>>;
+  readonly PROPOSAL: Map<number, Set<Bit | null>>;
+  /** The earliest decision by proposals. */
+  decided: { readonly phase: number; readonly value: Bit } | null;
+}
+
+export class BenOrInvariants implements Checker<BenOrMessage, BenOrState, BenOrNote> {
+  readonly #shared = new InstanceInvariants({ agreement: 'BOI1', validity: 'BOI2' });
+  readonly #diskOf: DiskOf;
+  readonly #instances = new Map<number, Instance>();
+  /** By sender, instance, phase and kind. */
+  readonly #sent = new Map<string, Bit | null>();
+  /** By replica: the last phase of an instance in which it asked for a flip since its start. */
+  readonly #flipped = new Map<ReplicaId, string>();
+
+  constructor(diskOf: DiskOf) {
+    this.#diskOf = diskOf;
+  }
+
+  check(
+    state: Readonly<BenOrState>,
+    effects: readonly BenOrEffect[],
+    event: Event<BenOrMessage>,
+  ): Violation[] {
+    const found: Violation[] = [];
+    const { self } = state.series;
+    this.#shared.check(self, effects, found);
+    const isByProposals = event.type === 'receive' && event.message.type === 'PROPOSAL';
+    for (const effect of effects) {
+      if (effect.type === 'ask') this.#checkFlip(state, found);
+      if (effect.type !== 'note' || effect.note.note !== 'instanceDecided') continue;
+      if (!isByProposals) continue;
+      const instance = this.#instance(effect.note.instance);
+      if (effect.note.phase < (instance.decided?.phase ?? Infinity)) instance.decided = effect.note;
+      checkAfterDecision(instance, effect.note.instance, found);
+    }
+    const kept = [...state.heard.values()];
+    if (kept.length > 2 || kept.some(({ size }) => size > phasesAhead + 1)) {
+      found.push({ id: 'K11', text: `${self} keeps votes of too many phases` });
+    }
+    return found;
+  }
+
+  checkSent(self: ReplicaId, effect: BenOrEffect): Violation[] {
+    if (effect.type !== 'send' || effect.message.type === 'STATUS') return [];
+    const { body } = effect.message.statement;
+    const phase = body.kind === 'DECIDED' ? 0 : body.phase;
+    const key = `${self} sent ${body.kind} in phase ${phase} of instance ${body.instance}`;
+    const before = this.#sent.get(key);
+    if (before !== undefined) {
+      return before === body.value ? [] : [{ id: 'BOI5', text: `${key} with two values` }];
+    }
+    this.#sent.set(key, body.value);
+    if (body.kind === 'DECIDED') return [];
+    return this.#isDurable(self, body)
+      ? this.#checkVote(body)
+      : [{ id: 'K2', text: `${key} before it was durable` }];
+  }
+
+  markCrashed(self: ReplicaId): void {
+    this.#flipped.delete(self);
+  }
+
+  markByzantine(): void {
+    // What it said before was honest.
+  }
+
+  #instance(number: number): Instance {
+    const known = this.#instances.get(number);
+    const instance = known ?? { REPORT: new Map(), PROPOSAL: new Map(), decided: null };
+    this.#instances.set(number, instance);
+    return instance;
+  }
+
+  /** The same write may also have ended the instance, and deleted its votes. */
+  #isDurable(self: ReplicaId, { kind, instance, phase, value }: Vote): boolean {
+    const disk = this.#diskOf(self);
+    const series = disk.get('series') as { open: { instance: number } } | undefined;
+    if (series && series.open.instance > instance) return true;
+    const own = disk.get(`open/${phase}`) as readonly unknown[] | undefined;
+    return own?.[kind === 'REPORT' ? 0 : 1] === value;
+  }
+
+  #checkVote({ kind, instance: number, phase, value }: Vote): Violation[] {
+    const found: Violation[] = [];
+    const instance = this.#instance(number);
+    const values = instance[kind].get(phase) ?? new Set();
+    instance[kind].set(phase, values.add(value));
+    const where = `in phase ${phase} of instance ${number}`;
+    if (kind === 'PROPOSAL' && values.has(0) && values.has(1)) {
+      found.push({ id: 'BOI3', text: `both values were proposed ${where}` });
+    }
+    checkAfterDecision(instance, number, found);
+    // BOI7: all hear enough proposals in the phase after the first decision, and then vote in one more.
+    if (instance.decided && phase > instance.decided.phase + 2) {
+      const text = `a replica still votes ${where}, after a decision in phase ${instance.decided.phase}`;
+      found.push({ id: 'BOI7', text });
+    }
+    return found;
+  }
+
+  #checkFlip({ series, own, heard, thresholds }: Readonly<BenOrState>, found: Violation[]): void {
+    const { self, open } = series;
+    const where = `in phase ${own.length} of instance ${open.instance}`;
+    const tally = heard.get(open.instance)?.get(own.length)?.PROPOSAL ?? new Map<never, never>();
+    const others = [...tally].filter(([id]) => id !== self).slice(0, thresholds.wait - 1);
+    const values = [own.at(-1)?.[1], ...others.map(([, { body }]) => body.value)];
+    const most = Math.max(...[0, 1].map((bit) => values.filter((one) => one === bit).length));
+    if (values.length < thresholds.wait || most >= thresholds.adopt) {
+      const text = `${self} flips after ${values.length} proposals, ${most} for a value, ${where}`;
+      found.push({ id: 'BOI6', text });
+    }
+    if (this.#flipped.get(self) === where) {
+      found.push({ id: 'BOI6', text: `${self} flips twice ${where}` });
+    }
+    this.#flipped.set(self, where);
+  }
+}
+
+/** BOI4: in the phase after a decision, everybody reports and proposes its value. */
+function checkAfterDecision(instance: Instance, number: number, found: Violation[]): void {
+  if (!instance.decided) return;
+  const { phase, value } = instance.decided;
+  for (const kind of ['REPORT', 'PROPOSAL'] as const) {
+    if ([...(instance[kind].get(phase + 1) ?? [])].every((one) => one === value)) continue;
+    const text = `${value} was decided in phase ${phase} of instance ${number}, but a ${kind} of the next phase differs`;
+    found.push({ id: 'BOI4', text });
+  }
+}

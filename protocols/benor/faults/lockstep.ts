@@ -1,0 +1,112 @@
+/** Real replicas that take each step together, while an adversary chooses whom each of them hears. */
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Bit } from '#protocols/shared/contract/instances.ts';
+import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
+import type { Event } from '#protocols/shared/contract/replica.ts';
+import { Service } from '#protocols/shared/contract/service/service.ts';
+import { profiles } from '#protocols/shared/contract/timing.ts';
+import type { BenOrMessage, Said } from '../messages.ts';
+import type { BenOrReplica } from '../replica.ts';
+
+/** The order in which the replica at `place` hears the others. `votes` are those of this step, by place. */
+export type Order = (place: number, votes: readonly (Bit | null)[]) => readonly number[];
+
+/** Everybody first hears the replicas that disagree with it most. */
+export const splitter: Order = (place, votes) => {
+  const others = votes.map((_, i) => i).filter((i) => i !== place);
+  const differing = others.find((i) => votes[i] !== votes[place]);
+  return differing === undefined ? others : [differing, ...others.filter((i) => i !== differing)];
+};
+
+export class Lockstep {
+  /** By place: the decision of each replica that has made one. */
+  readonly decisions = new Map<number, { readonly value: Bit; readonly phase: number }>();
+  readonly #voters: readonly ReplicaId[];
+  readonly #replicas: readonly BenOrReplica[];
+  readonly #flip: (place: number) => number;
+  /** By place: the messages of each replica, one for each step. */
+  readonly #said: readonly Said[][];
+
+  constructor(
+    create: (context: ReplicaContext) => BenOrReplica,
+    inputs: readonly Bit[],
+    flip: (place: number) => number,
+  ) {
+    const voters = inputs.map((_, i) => `${i}`.padStart(32, '0') as ReplicaId);
+    this.#voters = voters;
+    const service = new Service();
+    this.#replicas = voters.map((self) => create({ self, voters, timing: profiles.fast, service }));
+    this.#flip = flip;
+    this.#said = voters.map(() => []);
+    inputs.forEach((value, place) => {
+      this.#step(place, { type: 'start', durable: new Map(), incarnation: 1 });
+      this.#step(place, { type: 'operate', operation: { type: 'propose', instance: 1, value } });
+    });
+  }
+
+  /** The votes of the coming step, by place. */
+  get votes(): (Bit | null)[] {
+    return this.#said.map((said) => (said.at(-1) as Said).statement.body.value);
+  }
+
+  get isOver(): boolean {
+    return this.decisions.size === this.#replicas.length;
+  }
+
+  /** One step of all replicas. An announcement arrives like a vote of the next step. */
+  exchange(order: Order): void {
+    const steps = this.#said.map(({ length }) => length - 1);
+    const { votes } = this;
+    steps.forEach((_, place) => {
+      for (const sender of [place, ...order(place, votes)]) {
+        this.#hear(place, sender, steps[sender] as number);
+      }
+    });
+  }
+
+  /**
+   * For three replicas that do not agree: two of them that differ go on alone, until their flips are equal. Only then
+   * does the third take its steps. The adversary knows their value by now. If the third has the other one, it hears
+   * that again and keeps it. If not, it hears a different report and flips.
+   */
+  keepOneInThePast(): void {
+    const other = this.votes.findIndex((vote) => vote !== this.votes[0]);
+    const pair = [0, other] as const;
+    const third = 3 - other;
+    const stepOf = (place: number): number => (this.#said[place] as Said[]).length - 1;
+    const hearFrom = (place: number, from: number, step: number): void => {
+      for (const sender of [place, from]) this.#hear(place, sender, step);
+    };
+    do {
+      const step = stepOf(0);
+      hearFrom(0, other, step);
+      hearFrom(other, 0, step);
+    } while (stepOf(0) % 2 === 1 || this.votes[0] !== this.votes[other]);
+    for (let step = stepOf(third); step < stepOf(0); step++) {
+      const avoided = (place: number) =>
+        this.#said[place]?.[step]?.statement.body.value === this.votes[0];
+      hearFrom(third, pair.find((place) => !avoided(place)) ?? 0, step);
+    }
+  }
+
+  #hear(place: number, sender: number, step: number): void {
+    const from = this.#voters[sender] as ReplicaId;
+    const message = this.#said[sender]?.[step] as Said;
+    this.#step(place, { type: 'receive', from, message });
+  }
+
+  #step(place: number, event: Event<BenOrMessage>): void {
+    for (const effect of this.#replicas[place]?.step(event) ?? []) {
+      if (effect.type === 'send' && effect.message.type !== 'STATUS') {
+        this.#said[place]?.push(effect.message);
+      } else if (effect.type === 'ask') {
+        this.#step(place, {
+          type: 'answer',
+          answer: { type: 'flipped', value: this.#flip(place) },
+        });
+      } else if (effect.type === 'note' && effect.note.note === 'instanceDecided') {
+        this.decisions.set(place, effect.note);
+      }
+    }
+  }
+}

@@ -1,0 +1,183 @@
+/** Real cores without a simulator: their caller decides which message arrives next, and what each coin shows. */
+import { byzantine } from '#protocols/shared/byzantine/liar.ts';
+import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
+import type { Violation } from '#protocols/shared/checking/checker.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Bit } from '#protocols/shared/contract/instances.ts';
+import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
+import type { Event, Json, Write } from '#protocols/shared/contract/replica.ts';
+import { Service } from '#protocols/shared/contract/service/service.ts';
+import { profiles } from '#protocols/shared/contract/timing.ts';
+import { sharesNeeded, type CoinName } from '#protocols/shared/kit/signatures/threshold.ts';
+import type { CoinMessage } from '../messages.ts';
+import type { CoinEffect, CoinReplica } from '../replica.ts';
+import { summarize } from '../summary.ts';
+import { behaviours } from './byzantine.ts';
+import { CoinInvariants } from './invariants.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
+
+export type Create = (context: ReplicaContext) => CoinReplica;
+
+export interface Packet {
+  readonly from: number;
+  readonly to: number;
+  readonly message: CoinMessage;
+}
+
+/** The oldest message from one replica to another whose statement has these fields. */
+export interface Move extends Pick<Packet, 'from' | 'to'> {
+  readonly where: Readonly<Record<string, unknown>>;
+}
+
+function isPickedBy(move: Move, packet: Packet): boolean {
+  if (packet.from !== move.from || packet.to !== move.to) return false;
+  if (!('statement' in packet.message)) return false;
+  const { body } = packet.message.statement;
+  return Object.entries(move.where).every(([field, value]) => Reflect.get(body, field) === value);
+}
+
+export interface Options {
+  readonly create: Create;
+  readonly coinOf: (name: CoinName) => Bit;
+  readonly switches?: readonly string[];
+  readonly n?: number;
+}
+
+export class Cluster {
+  readonly voters: readonly ReplicaId[];
+  readonly replicas: CoinReplica[] = [];
+  readonly disks: Map<string, Json>[];
+  /** Oldest first. */
+  packets: Packet[] = [];
+  readonly violations: Violation[] = [];
+  readonly #options: Options;
+  readonly #checker = new CoinInvariants((id) => this.disks[this.voters.indexOf(id)] ?? new Map());
+  readonly #liars = new Set<number>();
+  readonly #known: Map<number, Bit>[];
+
+  constructor(options: Options) {
+    this.#options = options;
+    const length = options.n ?? 4;
+    this.voters = Array.from({ length }, (_, i) => i.toString(16).padStart(32, '0') as ReplicaId);
+    this.disks = this.voters.map(() => new Map());
+    this.#known = this.voters.map(() => new Map());
+    for (const i of this.voters.keys()) this.start(i);
+  }
+
+  /** Starts a replica from its disk. */
+  start(i: number): void {
+    this.replicas[i] = this.#options.create(this.#contextOf(i));
+    const durable = new Map([...(this.disks[i] ?? [])].sort(([x], [y]) => (x < y ? -1 : 1)));
+    this.step(i, { type: 'start', durable, incarnation: 1 });
+  }
+
+  turn(i: number, behaviour: Behaviour): void {
+    const kind = behaviours.find(({ id }) => id === behaviour.what);
+    if (!kind) throw new Error(`no such lie: ${behaviour.what}`);
+    const born = this.#contextOf(i);
+    const context = {
+      ...born,
+      another: () => this.#options.create(born),
+      durable: () => new Map(),
+    };
+    this.replicas[i] = byzantine(this.#at(i), { kind, behaviour, context, viewOf: () => 0 });
+    this.#liars.add(i);
+  }
+
+  propose(i: number, value: Bit): void {
+    const { instance } = this.#at(i).state.open;
+    this.step(i, { type: 'operate', operation: { type: 'propose', instance, value } });
+  }
+
+  summary(i: number) {
+    return summarize(this.#at(i).state);
+  }
+
+  /** By round: the coins for which this replica has had enough shares. */
+  coinsKnownTo(i: number): ReadonlyMap<number, Bit> {
+    return this.#known[i] ?? new Map();
+  }
+
+  /** Makes these moves in order, and skips those without a message. */
+  pick(moves: readonly Move[]): void {
+    for (const move of moves) this.deliver((packet) => isPickedBy(move, packet));
+  }
+
+  /** Delivers the oldest packet that passes. Returns whether there was one. */
+  deliver(passes: (packet: Packet, place: number) => boolean): boolean {
+    const place = this.packets.findIndex(passes);
+    if (place < 0) return false;
+    const [{ from, to, message }] = this.packets.splice(place, 1) as [Packet];
+    this.step(to, { type: 'receive', from: this.voters[from] as ReplicaId, message });
+    return true;
+  }
+
+  /** Disks, the host's answers and messages to itself take no time. */
+  step(i: number, first: Event<CoinMessage>): void {
+    const replica = this.#at(i);
+    const isHonest = !this.#liars.has(i);
+    const events = [first];
+    for (const event of events) {
+      const effects = replica.step(event);
+      if (isHonest) this.violations.push(...this.#checker.check(replica.state, effects, event));
+      for (const effect of effects) {
+        if (effect.type === 'persist') this.#write(i, effect.writes);
+        if (effect.type === 'send') events.push(...this.#send(i, effect));
+        if (effect.type === 'ask' && effect.job.type === 'coin') {
+          events.push(...this.#openCoin(i, effect.job.shares));
+        }
+      }
+    }
+  }
+
+  #write(i: number, writes: readonly Write[]): void {
+    const disk = this.disks[i] ?? new Map<string, Json>();
+    for (const write of writes) {
+      if (write.type === 'put') {
+        disk.set(write.key, write.value);
+        continue;
+      }
+      for (const key of disk.keys()) {
+        if (key >= write.from && key < write.to) disk.delete(key);
+      }
+    }
+  }
+
+  /** Queues the packets for others. Returns the event for the sender, if it is among the receivers. */
+  #send(i: number, effect: Extract<CoinEffect, { type: 'send' }>): Event<CoinMessage>[] {
+    const self = this.voters[i] as ReplicaId;
+    const { message } = effect;
+    if (!this.#liars.has(i)) this.violations.push(...this.#checker.checkSent(self, effect));
+    const own: Event<CoinMessage>[] = [];
+    for (const id of effect.to) {
+      if (id === self) own.push({ type: 'receive', from: self, message });
+      else this.packets.push({ from: i, to: this.voters.indexOf(id), message });
+    }
+    return own;
+  }
+
+  /** The host's answer; none if the shares are too few. */
+  #openCoin(i: number, shares: readonly Signed<CoinName>[]): Event<CoinMessage>[] {
+    const body = shares[0]?.body;
+    if (!body || shares.length < sharesNeeded(this.voters.length)) return [];
+    const coin = this.#options.coinOf(body);
+    this.#known[i]?.set(body.round, coin);
+    return [{ type: 'answer', answer: { type: 'coin', body, coin } }];
+  }
+
+  #at(i: number): CoinReplica {
+    return this.replicas[i] as CoinReplica;
+  }
+
+  #contextOf(i: number): ReplicaContext {
+    const { voters } = this;
+    const { switches = [] } = this.#options;
+    return {
+      self: voters[i] as ReplicaId,
+      voters,
+      timing: profiles.fast,
+      service: new Service(),
+      switches,
+    };
+  }
+}

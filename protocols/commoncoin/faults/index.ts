@@ -1,0 +1,34 @@
+/** What tests, the simulator and liars need from the agreement with a common coin. */
+import { harnessOf } from '#protocols/shared/checking/harness.ts';
+import { quietWorld } from '#protocols/shared/checking/schedule.ts';
+import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
+import { milestoneOf } from '#protocols/shared/instances/faults.ts';
+import type { CoinNote } from '../events.ts';
+import type { CoinMessage } from '../messages.ts';
+import { commonCoin } from '../protocol.ts';
+import type { CoinState } from '../state.ts';
+import { findLivelock } from './attack.ts';
+import { bugs } from './bugs.ts';
+import { behaviours } from './byzantine.ts';
+import { deepStates } from './hunting.ts';
+import { CoinInvariants } from './invariants.ts';
+import { scenarios } from './scenarios.ts';
+
+export const coinHarness = harnessOf<CoinMessage, CoinState, CoinNote>(commonCoin, {
+  questions: ['AGAIN'],
+  deepStates,
+  bugs,
+  scenarios,
+  behaviours,
+  cards: ['CL1', 'CL2', 'CL3', 'CL4', 'CL5', 'CL6', 'G1', 'G3', 'G9', 'G10'],
+  firstLies: { leader: 'CL2', other: 'CL2' },
+  plots: [['CL1', 'CL2'], ['CL5'], ['CL1', 'CL2', 'CL4'], ['CL1', 'CL3', 'CL6']],
+  liarsTolerated: faultsTolerated,
+  // Two coins must fall right: one makes the estimates equal, one decides. In 36 rounds, that fails with a chance of
+  // 37 / 2^36. With fixed coins, every third round has such a chance, and the second coin is certain.
+  phasesMax: (_, on) => (on?.includes('fixed-coins') ? 3 * 30 + 3 : 36),
+  convergence: 'none',
+  createChecker: (diskOf) => new CoinInvariants(diskOf),
+  findLivelock: (create) => findLivelock((context) => create(context, quietWorld.snapshots)),
+  milestoneOf,
+});

@@ -1,0 +1,283 @@
+/** The lies that a replica of HoneyBadger can be told to tell. */
+import {
+  accomplicesOf,
+  audiences,
+  editSends,
+  halfOf,
+  send,
+  victimsOf,
+} from '#protocols/shared/byzantine/edits.ts';
+import { madeUpKeys } from '#protocols/shared/byzantine/made-up-keys.ts';
+import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
+import { forge, isOwn, type Mutator, withoutClient } from '#protocols/shared/byzantine/mutator.ts';
+import { tampering } from '#protocols/shared/byzantine/tampering.ts';
+import type { BehaviourKind, LiarContext, Lie } from '#protocols/shared/checking/behaviour.ts';
+import type { SignedRequest } from '#protocols/shared/contract/service/client.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
+import { notYetSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
+import type { BadgerNote } from '../events.ts';
+import { type BadgerMessage, digestOfPayload, type Payload } from '../messages.ts';
+import { type BadgerState, placeOf, proposalAt } from '../state.ts';
+
+type Kind = BehaviourKind<BadgerMessage, BadgerState, BadgerNote>;
+type Liar = LiarContext<BadgerMessage, BadgerState, BadgerNote>;
+
+/** `message` with these fields of its body changed, not signed yet. */
+function withBody(message: BadgerMessage, change: object): BadgerMessage {
+  if (!('statement' in message)) return message;
+  const { statement } = message;
+  const body = { ...statement.body, ...change };
+  return {
+    ...message,
+    statement: { ...statement, body, signature: notYetSigned },
+  } as BadgerMessage;
+}
+
+/** The opposite vote in an agreement; `null` for other messages. */
+function opposite(message: BadgerMessage): BadgerMessage | null {
+  const body = 'statement' in message ? message.statement.body : {};
+  if ('value' in body) return withBody(message, { value: body.value === 1 ? 0 : 1 });
+  if (message.type !== 'CONF') return null;
+  return withBody(message, { values: message.statement.body.values.includes(0) ? [1] : [0] });
+}
+
+const mutator: Mutator<BadgerMessage> = {
+  mutations(message, heard, self) {
+    if (!('statement' in message) || !isOwn(message, self)) return [];
+    const { body } = message.statement;
+    if ('instance' in body) {
+      const moved = [{ round: body.round + 1 }, { instance: body.instance + 1 }];
+      return [opposite(message) ?? message, ...moved.map((change) => withBody(message, change))];
+    }
+    const borrowed = heard.flatMap((other) =>
+      other.type === 'ECHO' ? withBody(message, { digest: other.statement.body.digest }) : [],
+    );
+    return [withBody(message, { n: body.n + 1 }), ...borrowed];
+  },
+  withHugeView(message, self) {
+    if (!('statement' in message) || !isOwn(message, self)) return message;
+    const field = 'round' in message.statement.body ? 'round' : 'n';
+    return withBody(message, { [field]: limits.integerMax });
+  },
+  forge,
+  corrupt(message) {
+    if (message.type === 'EXECUTED') return { ...message, requests: message.requests.slice(1) };
+    if (message.type === 'DATA') return { ...message, data: message.data.replaceAll('1', '2') };
+    return message.type === 'STATE' ? { ...message, pieces: message.pieces.toReversed() } : null;
+  },
+  withoutClient,
+};
+
+/** A VAL, ECHO or READY of the liar's own broadcast, as it would be with another batch; `null` for other messages. */
+function withBatch(message: BadgerMessage, { state }: Liar, other: (payload: Payload) => Payload) {
+  if (message.type !== 'VAL' && message.type !== 'ECHO' && message.type !== 'READY') return null;
+  const { body } = message.statement;
+  const own = body.proposer === placeOf(state) ? proposalAt(state, body)?.echoed : null;
+  if (!own || !isOwn(message, state.self)) return null;
+  const payload = other(own.payload);
+  const changed = withBody(message, { digest: digestOfPayload(payload) });
+  return message.type === 'VAL' ? { ...changed, payload } : changed;
+}
+
+const garbage = 'bad0'.repeat(64);
+
+/** Tells `victims` another version of the messages for which there is one. Accomplices hear both. */
+function twoVersions(
+  other: (message: BadgerMessage, liar: Liar) => BadgerMessage | null,
+): Kind['begin'] {
+  return (behaviour, liar) => {
+    const victims = halfOf(behaviour, liar);
+    const accomplices = accomplicesOf(behaviour, liar);
+    const others = liar.voters.filter((id) => id !== liar.self);
+    return editSends<BadgerMessage, BadgerNote>(others, (message, to) => {
+      const changed = isOwn(message, liar.self) ? other(message, liar) : null;
+      if (!changed) return send(to, message);
+      const [first, second] = audiences(to, victims, accomplices);
+      return [
+        ...send<BadgerMessage, BadgerNote>(first, message),
+        ...send<BadgerMessage, BadgerNote>(second, changed),
+      ];
+    });
+  };
+}
+
+const twoBatches: Kind = {
+  id: 'AL1',
+  title: 'Send two halves two different batches',
+  waitsFor: 'command',
+  forecast: ({ f, liars }) =>
+    liars <= f
+      ? 'All deliver the same one, or none. The others compare their copies, and name the liar.'
+      : 'With accomplices, the two halves may execute different batches.',
+  convictedBy: ['E1', 'E2'],
+  begin: twoVersions((message, liar) =>
+    withBatch(message, liar, (payload) => (payload.length > 0 ? [] : garbage)),
+  ),
+};
+
+const withholding = (type: BadgerMessage['type'], victims: readonly ReplicaId[]) =>
+  editSends<BadgerMessage, BadgerNote>(victims, (message, to) =>
+    message.type === type ? [] : send(to, message),
+  );
+
+const batchToSome: Kind = {
+  id: 'AL2',
+  title: 'Send your batch only to some',
+  waitsFor: 'command',
+  forecast: () =>
+    'If enough replicas echo it, the others fetch it from them. If not, it is left out.',
+  convictedBy: [],
+  begin: (behaviour, liar) => withholding('VAL', halfOf(behaviour, liar)),
+};
+
+const noEcho: Kind = {
+  id: 'AL3',
+  title: 'Echo no batch',
+  waitsFor: 'command',
+  forecast: ({ f, liars }) =>
+    liars <= f ? 'The echoes of the others are enough.' : 'No batch is delivered any more.',
+  convictedBy: [],
+  begin: (behaviour, liar) => withholding('ECHO', victimsOf(behaviour, liar)),
+};
+
+/** The generator of G1: a well-formed share of nobody's key. */
+const share =
+  '97f1d3a73197d7942695638c4fa9ac0fc3688c4f9774b905a14e3a3f171bac586c55e83ff97a1aeffb3af00adb22c6bb';
+const falsified = <S extends Signed>(one: S): S => ({ ...one, signature: notYetSigned, share });
+
+const falseShares: Kind = {
+  id: 'AL4',
+  title: 'Give false shares of keys and coins',
+  waitsFor: 'command',
+  forecast: () => 'A replica that tries such a share finds it, names the liar, and takes another.',
+  convictedBy: ['E17'],
+  begin: (behaviour, liar) =>
+    editSends(victimsOf(behaviour, liar), (message, to) => {
+      if (message.type === 'SHARES') {
+        // Another lie may pass on the shares of others, which the liar cannot sign.
+        const shares = message.shares.map((one) =>
+          one.signer === liar.self ? falsified(one) : one,
+        );
+        return send(to, { ...message, shares });
+      }
+      const isCoin = message.type === 'COIN' && isOwn(message, liar.self);
+      return send(to, isCoin ? { ...message, statement: falsified(message.statement) } : message);
+    }),
+};
+
+const garbageBatch: Kind = {
+  id: 'AL5',
+  title: 'Propose garbage that looks encrypted',
+  waitsFor: 'command',
+  forecast: () => 'The others take it and try to decrypt it. It counts as empty for all of them.',
+  convictedBy: ['E1', 'E2'],
+  begin(_, liar) {
+    const others = liar.voters.filter((id) => id !== liar.self);
+    return editSends(others, (message, to) =>
+      send(to, withBatch(message, liar, () => garbage) ?? message),
+    );
+  },
+};
+
+/** Changes the liar's own batch just before it is encrypted. */
+function encrypting(change: (batch: Batch) => Batch): Lie<BadgerMessage, BadgerNote> {
+  return (event, step) =>
+    step(event).map((effect) => {
+      if (effect.type !== 'ask' || effect.job.type !== 'encrypt') return effect;
+      return { ...effect, job: { ...effect.job, batch: change(effect.job.batch) } };
+    });
+}
+
+const forgedCommand = { op: 'put', key: 'forged', value: 'by the liar' } as const;
+
+const forgedRequest: Kind = {
+  id: 'AL6',
+  title: 'Hide a forged command in your encrypted batch',
+  waitsFor: 'nothing',
+  forecast: () =>
+    'Write something. All find the false signature when they decrypt, and drop the whole batch.',
+  convictedBy: [],
+  begin: () =>
+    encrypting((batch) => {
+      const last = batch.at(-1) as SignedRequest;
+      return [...batch, { ...last, seq: last.seq + 1, command: forgedCommand }];
+    }),
+};
+
+const repeatedRequests: Kind = {
+  id: 'AL7',
+  title: 'Hide old and repeated commands in your encrypted batch',
+  waitsFor: 'nothing',
+  forecast: () => 'Write something, twice. Each command is executed once.',
+  convictedBy: [],
+  begin() {
+    let first: Batch | null = null;
+    return encrypting((batch) => {
+      first ??= batch.slice(0, 1);
+      return [...first, ...batch, ...batch.slice(0, 1)];
+    });
+  },
+};
+
+const twoVotes: Kind = {
+  id: 'AL8',
+  title: 'Vote for a batch towards some, and against it towards the others',
+  waitsFor: 'command',
+  forecast: ({ f, liars }) =>
+    liars <= f
+      ? 'A vote counts only if f + 1 replicas give it. The others agree anyway.'
+      : 'With accomplices, the two halves may take different batches.',
+  convictedBy: ['E2'],
+  begin: twoVersions(opposite),
+};
+
+const emptySlots: Kind = {
+  id: 'AL9',
+  title: 'Begin slot after slot without a command',
+  waitsFor: 'command',
+  forecast: () =>
+    'The others run two empty slots for it. Then they make it wait, longer each time.',
+  convictedBy: [],
+  begin(_, { self, voters, state }) {
+    const others = voters.filter((id) => id !== self);
+    let wanted = 0;
+    return (event, step) => {
+      const effects = step(event);
+      const { stable, executed } = state;
+      if (wanted > executed) return effects;
+      wanted = executed + 1;
+      const lacks = { stable: stable.n, executed, undelivered: [], running: [] };
+      const status = { type: 'STATUS', ...lacks, hasRequests: true, asksBack: false } as const;
+      return [...effects, ...send<BadgerMessage, BadgerNote>(others, status)];
+    };
+  },
+};
+
+/** What the general lies do where nobody leads. */
+const withoutLeader: Readonly<Record<string, Kind['forecast']>> = {
+  G1: ({ n, f, liars }) =>
+    liars <= f
+      ? `${n - liars} of ${n} answer. They go on at once, without its batch.`
+      : `Only ${n - liars} of ${n} answer: nothing is decided any more, and nothing false either.`,
+  G11: () => 'The client asks all replicas, and the others put its command into their batches.',
+};
+
+export const behaviours: readonly Kind[] = [
+  ...genericBehaviours<BadgerMessage, BadgerState, BadgerNote>(mutator).map((kind) => ({
+    ...kind,
+    ...(withoutLeader[kind.id] && { forecast: withoutLeader[kind.id] }),
+  })),
+  twoBatches,
+  batchToSome,
+  noEcho,
+  falseShares,
+  garbageBatch,
+  forgedRequest,
+  repeatedRequests,
+  twoVotes,
+  emptySlots,
+  ...tampering<BadgerMessage, BadgerState, BadgerNote>(),
+  ...madeUpKeys<BadgerMessage, BadgerState, BadgerNote>(),
+];

@@ -1,0 +1,34 @@
+/** What tests, the simulator and liars need of HoneyBadger. */
+import { harnessOf } from '#protocols/shared/checking/harness.ts';
+import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
+import { checkpointing } from '#protocols/shared/slots/setting.ts';
+import { pieceRepeat, slotMilestoneOf } from '#protocols/shared/slots/faults.ts';
+import type { BadgerNote } from '../events.ts';
+import { honeyBadger } from '../protocol.ts';
+import { createReplica } from '../replica.ts';
+import * as rules from '../rules.ts';
+import { bugs } from './bugs.ts';
+import { behaviours } from './byzantine.ts';
+import { deepStates } from './hunting.ts';
+import { createChecker } from './invariants.ts';
+import { scenarios } from './scenarios.ts';
+
+export const badgerHarness = harnessOf(honeyBadger, {
+  create: (context, snapshots) => createReplica(context, rules, checkpointing(snapshots)),
+  proposals: ['VAL'],
+  questions: ['FETCH', 'FETCH-BATCH', 'FETCH-DECIDED'],
+  deepStates,
+  repeats: [pieceRepeat],
+  bugs,
+  scenarios,
+  behaviours,
+  createChecker,
+  cards: ['AL1', 'AL2', 'AL4', 'AL5', 'AL6', 'AL8', 'G13', 'G11', 'G1', 'G3', 'G9', 'G10'],
+  plots: [
+    ['AL1', 'AL8'],
+    ['AL2', 'AL3', 'AL4'],
+  ],
+  liarsTolerated: faultsTolerated,
+  convergence: 'none',
+  milestoneOf: (note: BadgerNote) => slotMilestoneOf(note),
+});

@@ -1,0 +1,103 @@
+/** The invariants of HoneyBadger, checked from outside after every step of every honest replica. */
+import type { Checker, DiskOf, Violation } from '#protocols/shared/checking/checker.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
+import { agreementKey } from '#protocols/shared/kit/agreement/agreement.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import { differs, SlotInvariants } from '#protocols/shared/slots/faults.ts';
+import { keyOf } from '../durable.ts';
+import type { BadgerNote } from '../events.ts';
+import { topicOf } from '../evidence.ts';
+import { type BadgerMessage, type BadgerStatement, instanceOf, positionOf } from '../messages.ts';
+import { namedBy } from '../rules.ts';
+import type { BadgerEffect, BadgerState, Slot } from '../state.ts';
+
+type Fail = (id: string, text: string) => void;
+
+export function createChecker(diskOf: DiskOf): Checker<BadgerMessage, BadgerState, BadgerNote> {
+  const layer = new SlotInvariants({ execution: 'HBI1', bounds: 'K11', checkpoints: 'HBI1' });
+  const known: Known = { subsets: new Map(), delivered: new Map(), outputs: new Map() };
+  /** By signer and topic. */
+  const said = new Map<string, BadgerStatement>();
+  return {
+    check(state, effects) {
+      const found: Violation[] = [];
+      const fail: Fail = (id, text) => found.push({ id, text: `${state.self} ${text}` });
+      const { slots, executed, stable, setting } = state;
+      for (let n = Math.max(stable.n + 1, executed); n <= executed + 2; n++) {
+        const slot = slots.get(n);
+        if (slot) checkSlot(slot, known, fail);
+      }
+      for (const effect of effects) checkShares(state, effect, fail);
+      if (slots.size > 2 * setting.window + 4) fail('K11', `keeps ${slots.size} slots`);
+      layer.check(state, effects, found);
+      return found;
+    },
+    checkSent(self, effect) {
+      if (effect.type !== 'send' || !('statement' in effect.message)) return [];
+      const { body, signer } = effect.message.statement;
+      if (signer !== self) return [];
+      const topic = `${self} ${topicOf(body)}`;
+      const first = said.get(topic);
+      if (first) return isSame(first, body) ? [] : [{ id: 'HBI6', text: `${topic}: two versions` }];
+      said.set(topic, body);
+      return isDurable(body, diskOf, self) ? [] : [{ id: 'K2', text: `${topic}: not on its disk` }];
+    },
+    markCrashed: () => undefined,
+    markByzantine: () => undefined,
+  };
+}
+
+/** The first value that any honest replica had: by slot, and by instance. */
+interface Known {
+  readonly subsets: Map<number, string>;
+  readonly delivered: Map<number, string>;
+  readonly outputs: Map<number, number>;
+}
+
+function checkSlot({ n, proposals, subset }: Slot, known: Known, fail: Fail): void {
+  for (const proposal of proposals) {
+    const { delivered, agreement, proposer, readied, readies } = proposal;
+    const instance = instanceOf(proposal);
+    if (delivered && differs(known.delivered, instance, delivered.digest)) {
+      fail('HBI3', `delivered another batch of place ${proposer} in slot ${n}`);
+    }
+    if (readied === null && namedBy(faultsTolerated(proposals.length) + 1, readies) !== null) {
+      fail('HBI3', `does not pass READY on in slot ${n}, so the others may never deliver`);
+    }
+    if (!agreement.decided) continue;
+    if (differs(known.outputs, instance, agreement.decided.value)) {
+      fail('HBI1', `has another output in agreement ${instance}`);
+    }
+    if (agreement.decided.value === 1 && !known.delivered.has(instance)) {
+      fail('HBI3', `takes the batch of place ${proposer} in slot ${n}, which nobody has delivered`);
+    }
+  }
+  if (!subset) return;
+  if (differs(known.subsets, n, subset.map(({ proposer }) => proposer).join())) {
+    fail('HBI1', `has another subset in slot ${n}`);
+  }
+  if (subset.length < proposals.length - faultsTolerated(proposals.length)) {
+    fail('HBI2', `has only ${subset.length} batches in slot ${n}`);
+  }
+}
+
+function checkShares({ slots }: Readonly<BadgerState>, effect: BadgerEffect, fail: Fail): void {
+  if (effect.type !== 'send' || effect.message.type !== 'SHARES') return;
+  for (const { instance: n, proposer } of effect.message.shares.map(({ body }) => body)) {
+    const slot = slots.get(n);
+    if (!slot || slot.subset?.some((one) => one.proposer === proposer)) continue;
+    fail('HBI4', `helps to decrypt a batch before it is known to be in the subset of slot ${n}`);
+  }
+}
+
+/** A stable checkpoint may have replaced the record in the same write. */
+function isDurable(body: BadgerStatement, diskOf: DiskOf, self: ReplicaId): boolean {
+  if (body.kind === 'CHECKPOINT' || body.kind === 'DECRYPT') return true;
+  const disk = diskOf(self);
+  const stable = (disk.get('stable') as { readonly n: number } | undefined)?.n ?? 0;
+  if ('instance' in body) {
+    return disk.has(agreementKey(body.instance)) || positionOf(body.instance).n <= stable;
+  }
+  return disk.has(keyOf(body.kind === 'READY' ? 'readied' : 'echoed', body)) || body.n <= stable;
+}

@@ -1,0 +1,204 @@
+/**
+ * HI9 against the worst adversary that is allowed once the network is stable: every honest message arrives before the
+ * view ends, but the adversary chooses the order, and one of four lies. It is the adversary of the paper's §4.4,
+ * "Livelessness with two phases". The replica that alone has the highest certificate is heard last. The liar votes for
+ * every leader's block, but only when the others' timers have run out. So again one replica learns of a certificate
+ * that the next leader does not hear of.
+ */
+import type { Violation } from '#protocols/shared/checking/checker.ts';
+import type { SignedRequest } from '#protocols/shared/contract/service/client.ts';
+import { clientId, type ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { TestHarness } from '#protocols/shared/checking/harness.ts';
+import { findLasso } from '#protocols/shared/checking/lasso.ts';
+import type { Event, Replica } from '#protocols/shared/contract/replica.ts';
+import { Service } from '#protocols/shared/contract/service/service.ts';
+import { profiles } from '#protocols/shared/contract/timing.ts';
+import type { HotStuffNote } from '../events.ts';
+import type { Certificate, HotStuffMessage } from '../messages.ts';
+import { timers } from '../pacemaker.ts';
+import { leaderOf } from '../rules.ts';
+import type { HotStuffState } from '../state.ts';
+import { ancestorAt, type Node } from '../certificates.ts';
+
+type Create = TestHarness<HotStuffMessage, HotStuffState, HotStuffNote>['create'];
+
+interface Packet {
+  readonly from: number;
+  readonly to: number;
+  readonly message: HotStuffMessage;
+}
+
+const voters = [0, 1, 2, 3].map((i) => i.toString(16).padStart(32, '0') as ReplicaId);
+const liar = 3;
+const honest = [0, 1, 2];
+
+/** All replicas know it from the beginning. */
+const request: SignedRequest = {
+  client: clientId(voters[0] as ReplicaId, '00000001'),
+  seq: 1,
+  ackedBelow: 1,
+  command: { op: 'put', key: 'x', value: '1' },
+  proof: { key: '', signature: '' },
+};
+
+/** Views to play at most. A loop lasts until all have led, or a few times as long. */
+const roundsMax = 64;
+/** Packets of one round at most. Honest replicas never send this many in a view. */
+const packetsMax = 5_000;
+
+/** Whether the adversary can stop replicas made by `create` from ever deciding, with any of them cut off first. */
+export function findLivelock(create: Create): Violation | null {
+  for (const cutOff of honest) {
+    const adversary = new Adversary(create, cutOff);
+    const lasso = findLasso(() => adversary.playView(), roundsMax);
+    if (!lasso) continue;
+    const { stem, loop } = lasso;
+    const text = `after ${stem} views the same ${loop} repeat for ever: every honest message arrives in time, but a request stays undecided`;
+    return { id: 'HI9', text };
+  }
+  return null;
+}
+
+export class Adversary {
+  readonly #replicas: readonly Replica<HotStuffMessage, HotStuffState, HotStuffNote>[];
+  /** Sent and not delivered yet, oldest first. */
+  #packets: Packet[] = [];
+  /** Hears nothing and is not heard, but only in the first view, while the network is not stable yet. */
+  #cutOff: number | null;
+  /** Heard last in this view, since it alone may know the highest certificate. */
+  #last: number | null = null;
+  /** The last vote of an honest replica. The liar copies it later. */
+  #vote: Packet | null = null;
+  /** The certificate that the liar hides, and the one that it shows instead. */
+  #hidden: { readonly qc: Certificate; readonly instead: Certificate } | null = null;
+
+  constructor(create: Create, cutOff: number) {
+    this.#cutOff = cutOff;
+    this.#replicas = voters.map((self) =>
+      create(
+        { self, voters, timing: profiles.fast, service: new Service() },
+        { every: 0, kept: 0 },
+      ),
+    );
+    for (const i of voters.keys()) {
+      this.#step(i, { type: 'start', durable: new Map(), incarnation: 1 });
+      this.#step(i, { type: 'request', requests: [request] });
+    }
+  }
+
+  /**
+   * Plays until all have given up the view. Returns everything that later views depend on, as text, or `null` if the
+   * honest replicas have executed the request.
+   */
+  playView(): string | null {
+    const isInTime = (packet: Packet): boolean => !this.#isCutOff(packet);
+    this.#deliver((packet) => isInTime(packet) && packet.from !== this.#last);
+    this.#deliver(isInTime);
+    this.#cutOff = null;
+    // The replica that saw it has told everybody.
+    this.#hidden = null;
+    if (honest.every((i) => this.#state(i).requests.size === 0)) return null;
+
+    const leader = this.#leaderOf(0);
+    const witness = leader === liar ? this.#leaderOf(2) : leader;
+    for (const i of voters.keys()) if (i !== witness) this.#runOut(i);
+    this.#agreeLate(leader, witness);
+    this.#last = witness;
+    this.#deliver((packet) => packet.from !== witness);
+    return this.#text();
+  }
+
+  /** The liar's vote completes a certificate, and only `witness` learns of it. */
+  #agreeLate(leader: number, witness: number): void {
+    const instead = this.#state(liar).highQC;
+    if (this.#vote) this.#packets.push(bySigner(liar, this.#vote));
+    this.#deliver(({ from, to }) => to === leader && (from === liar || from === leader));
+    if (leader !== liar) return;
+    const qc = this.#state(liar).highQC;
+    if (qc !== instead) this.#hidden = { qc, instead };
+    const shows = ({ from, message }: Packet): boolean => from === liar && 'certificate' in message;
+    this.#deliver((packet) => shows(packet) && packet.to === witness);
+    this.#packets = this.#packets.filter((packet) => !shows(packet));
+  }
+
+  #isCutOff({ from, to }: Packet): boolean {
+    return from !== to && (from === this.#cutOff || to === this.#cutOff);
+  }
+
+  #runOut(i: number): void {
+    for (const timer of Object.values(timers)) this.#step(i, { type: 'timeout', timer });
+  }
+
+  /** The leader `ahead` views after the current view of the first honest replica. */
+  #leaderOf(ahead: number): number {
+    const { view, setting } = this.#state(0);
+    return voters.indexOf(leaderOf(view + ahead, null, setting));
+  }
+
+  #state(i: number): Readonly<HotStuffState> {
+    return (this.#replicas[i] as Replica<HotStuffMessage, HotStuffState, HotStuffNote>).state;
+  }
+
+  /** Delivers all packets that pass, including those sent in response. */
+  #deliver(passes: (packet: Packet) => boolean): void {
+    for (let count = 0; count < packetsMax; count++) {
+      const next = this.#packets.findIndex(passes);
+      const [packet] = next < 0 ? [] : this.#packets.splice(next, 1);
+      if (!packet) return;
+      const { from, to, message } = packet;
+      this.#step(to, { type: 'receive', from: voters[from] as ReplicaId, message });
+    }
+  }
+
+  #step(from: number, event: Event<HotStuffMessage>): void {
+    for (const effect of this.#replicas[from]?.step(event) ?? []) {
+      if (effect.type !== 'send') continue;
+      const isVote = effect.message.type === 'VOTE';
+      if (isVote && from === liar) continue;
+      const message = from === liar ? this.#hiding(effect.message) : effect.message;
+      const packets = effect.to.map((id): Packet => ({ from, to: voters.indexOf(id), message }));
+      this.#packets.push(...packets);
+      if (isVote) this.#vote = packets[0] ?? null;
+    }
+  }
+
+  #hiding(message: HotStuffMessage): HotStuffMessage {
+    const hidden = this.#hidden;
+    if (!hidden || !('sync' in message) || message.sync.highQC !== hidden.qc) return message;
+    return { ...message, sync: { ...message.sync, highQC: hidden.instead } };
+  }
+
+  /**
+   * Everything that the rules depend on, with views counted from the current one: what each replica knows, voted for
+   * and is locked on, how those blocks are related, who leads, and which packets are in flight. Timer durations do not
+   * matter.
+   */
+  #text(): string {
+    const { view: now } = this.#state(0);
+    const states = [...voters.keys()].map((i) => this.#state(i));
+    const blocks = states.flatMap(({ highQC, lock, nodes }) =>
+      [highQC.block, lock.block].map((digest) => nodes.get(digest) ?? null),
+    );
+    const stands = blocks.map((a) => blocks.map((b) => Number(isUpon(a, b))).join(''));
+    const known = states.map(({ view, highQC, lock, lastVoted, committed, requests }) => [
+      ...[view, highQC.view, lock.view, lastVoted].map((of) => of - now),
+      committed.height,
+      requests.size,
+    ]);
+    const underWay = this.#packets.map(({ from, to, message }) => [from, to, message.type]);
+    return JSON.stringify([this.#leaderOf(0), this.#last, known, stands, underWay]);
+  }
+}
+
+/** The same vote, signed by another replica. */
+function bySigner(from: number, { to, message }: Packet): Packet {
+  if (message.type !== 'VOTE') return { from, to, message };
+  const signer = voters[from] as ReplicaId;
+  return { from, to, message: { ...message, statement: { ...message.statement, signer } } };
+}
+
+/** Whether `block` extends `ancestor`, also if they are from different replicas. */
+const isUpon = (block: Node | null, ancestor: Node | null): boolean =>
+  block !== null &&
+  ancestor !== null &&
+  ancestorAt(block, ancestor.height)?.digest === ancestor.digest;

@@ -1,0 +1,158 @@
+/** NCI1, NCI2 and NCI4 to NCI6. The simulator checks NCI3 after a healing. */
+import type { Checker, DiskOf, Violation } from '#protocols/shared/checking/checker.ts';
+import { isStamped, type StampedRequest } from '#protocols/shared/contract/service/client.ts';
+import { definitionOf } from '#protocols/shared/contract/service/commands.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Event, Write } from '#protocols/shared/contract/replica.ts';
+import { recordOf } from '../durable.ts';
+import type { StoreNote } from '../events.ts';
+import type { Stamp, StoreMessage, Version } from '../messages.ts';
+import { idOf, type StoreEffect, type StoreState } from '../state.ts';
+
+/** NC1 once more, so that a mistake in the rules does not hide itself. */
+function isBelow(a: Stamp, b: Stamp): boolean {
+  if (a.time !== b.time) return a.time < b.time;
+  return a.client === b.client ? a.seq < b.seq : a.client < b.client;
+}
+
+function mayWrite({ command }: StampedRequest, { key, value }: Version): boolean {
+  if (command.key !== key || command.op === 'get') return false;
+  if (command.op === 'delete') return value === null;
+  return command.op === 'append'
+    ? Boolean(value?.endsWith(command.value))
+    : value === command.value;
+}
+
+export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreNote> {
+  readonly #diskOf: DiskOf;
+  /** The first copy of each request that a replica got. */
+  readonly #requests = new Map<string, StampedRequest>();
+  /** By replica: its versions after its last step; after a crash, those on its disk. */
+  readonly #held = new Map<ReplicaId, Map<string, Version>>();
+  /** By replica: the requests that it got in this life and has not answered. */
+  readonly #unanswered = new Map<ReplicaId, Set<string>>();
+  /** By key: every version that a replica has held, and the highest stamp of an answered write. */
+  readonly #versions = new Map<string, Version[]>();
+  readonly #answered = new Map<string, Stamp>();
+  /** By request: that stamp when its first copy arrived. */
+  readonly #floors = new Map<string, Stamp | undefined>();
+  readonly #liars = new Set<ReplicaId>();
+
+  constructor(diskOf: DiskOf) {
+    this.#diskOf = diskOf;
+  }
+
+  *check(
+    state: Readonly<StoreState>,
+    effects: readonly StoreEffect[],
+    event: Event<StoreMessage>,
+  ): Iterable<Violation> {
+    const { self } = state;
+    const unanswered = this.#unanswered.get(self) ?? new Set();
+    this.#unanswered.set(self, unanswered);
+    for (const request of event.type === 'request' ? event.requests.filter(isStamped) : []) {
+      const first = this.#requests.get(idOf(request)) ?? request;
+      this.#requests.set(idOf(request), first);
+      unanswered.add(idOf(request));
+      if (!this.#floors.has(idOf(request))) {
+        this.#floors.set(idOf(request), this.#answered.get(request.command.key));
+      }
+      if (first.time !== request.time) yield { id: 'NC2', text: `${idOf(request)} has two stamps` };
+    }
+    if (event.type === 'start' || effects.some(({ type }) => type === 'persist')) {
+      yield* this.#checkVersions(state);
+    }
+    for (const effect of effects) {
+      if (effect.type === 'persist') this.#noteVersions(effect.writes);
+      if (effect.type !== 'reply' || !('seq' in effect.reply)) continue;
+      const id = idOf({ client: effect.to, seq: effect.reply.seq });
+      unanswered.delete(id);
+      const request = this.#requests.get(id);
+      if (!request || effect.reply.type !== 'done' || !effect.reply.result.ok) continue;
+      if (definitionOf(request.command.op).onlyReads) {
+        yield* this.#checkRead(state, request, effect.reply.result.value);
+      } else yield* this.#checkWrite(state, request);
+    }
+    // A host hands a replica its own confirmations before its next timeout.
+    if (event.type === 'timeout' && state.quorum === 1 && unanswered.size > 0) {
+      yield { id: 'NCI5', text: `${self} lets ${[...unanswered][0]} wait, although W = 1` };
+    }
+  }
+
+  checkSent(): Iterable<Violation> {
+    return [];
+  }
+
+  markCrashed(self: ReplicaId): void {
+    const stored = [...this.#diskOf(self).values()] as Version[];
+    this.#held.set(self, new Map(stored.map((version) => [version.key, version])));
+    this.#unanswered.delete(self);
+  }
+
+  markByzantine(self: ReplicaId): void {
+    this.#liars.add(self);
+  }
+
+  /** From the writes, because one step may store a version, read it, and replace it. */
+  #noteVersions(writes: readonly Write[]): void {
+    for (const write of writes) {
+      if (write.type !== 'put') continue;
+      const version = write.value as Version;
+      if (!this.#versions.get(version.key)?.push(version))
+        this.#versions.set(version.key, [version]);
+    }
+  }
+
+  *#checkVersions({ self, versions: { byKey } }: Readonly<StoreState>): Iterable<Violation> {
+    const before = this.#held.get(self) ?? new Map<string, Version>();
+    this.#held.set(self, new Map(byKey));
+    for (const [key, old] of before) {
+      const now = byKey.get(key);
+      if (!now || isBelow(now, old))
+        yield { id: 'NCI1', text: `the stamp of ${key} fell at ${self}` };
+    }
+    for (const [key, version] of byKey) {
+      if (version !== before.get(key)) yield* this.#checkOrigin(self, version);
+    }
+  }
+
+  *#checkOrigin(self: ReplicaId, version: Version): Iterable<Violation> {
+    const request = this.#requests.get(idOf(version));
+    // Nobody checks which requests a liar gets.
+    if (!request && this.#liars.size > 0) return;
+    if (!request || !mayWrite(request, version)) {
+      yield { id: 'NCI4', text: `${self} holds a value of ${version.key} that nobody wrote` };
+    } else if (request.time !== version.time) {
+      yield {
+        id: 'NC2',
+        text: `${self} holds ${idOf(request)} with a stamp that is not its client’s`,
+      };
+    }
+  }
+
+  /** NCI6. A liar, or a disk that has lost writes, may be the one replica that two majorities share. */
+  *#checkRead(
+    { voters, quorum }: StoreState,
+    request: StampedRequest,
+    value: string | null,
+  ): Iterable<Violation> {
+    const floor = this.#floors.get(idOf(request));
+    if (!floor || 2 * quorum <= voters.length || this.#liars.size > 0) return;
+    const versions = this.#versions.get(request.command.key) ?? [];
+    if (versions.findLast((one) => one.value === value && !isBelow(one, floor))) return;
+    yield { id: 'NCI6', text: `${idOf(request)} misses the answered write ${idOf(floor)}` };
+  }
+
+  *#checkWrite({ voters, quorum }: StoreState, request: StampedRequest): Iterable<Violation> {
+    const { key } = request.command;
+    const highest = this.#answered.get(key);
+    if (!highest || isBelow(highest, request)) this.#answered.set(key, request);
+    const record = recordOf(key);
+    const { length } = voters.filter((id) => {
+      const stored = this.#diskOf(id).get(record) as Version | undefined;
+      return this.#liars.has(id) || (stored && !isBelow(stored, request));
+    });
+    if (length >= quorum) return;
+    yield { id: 'NCI2', text: `${idOf(request)} is answered, but on ${length} of ${quorum} disks` };
+  }
+}

@@ -1,0 +1,122 @@
+/** The scenarios NCS1 to NCS5 as scripts, and the shortest schedule for equal times. Client i talks to machine i. */
+import {
+  quietWorld,
+  stepsAt,
+  type Script,
+  type ScriptAction,
+  type ScriptWorld,
+} from '#protocols/shared/checking/schedule.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
+import { majorities } from '../rules.ts';
+
+const ask = (client: number, command: Command): ScriptAction => ({
+  type: 'request',
+  client,
+  command,
+});
+const put = (client: number, key: string, value: string) => ask(client, { op: 'put', key, value });
+const getLunch = (client: number) => ask(client, { op: 'get', key: 'lunch' });
+const buy = (client: number, value: string) =>
+  ask(client, { op: 'cas', key: 'car', expected: 'for sale', value });
+
+const sides = { from: [0, 1], to: [2, 3, 4] };
+const split: ScriptAction = { type: 'cut', ...sides, bothWays: true };
+const mend: ScriptAction = { type: 'mend', ...sides };
+const withMajorities = { switches: [majorities.name] };
+
+function scriptOf(
+  title: string,
+  actions: Readonly<Record<number, readonly ScriptAction[]>>,
+  world: Partial<ScriptWorld> = {},
+): Script {
+  const steps = Object.entries(actions).flatMap(([at, some]) => stepsAt(Number(at), ...some));
+  const { nodes = 5 } = world;
+  return {
+    title,
+    protocol: 'noconsensus',
+    bug: null,
+    world: { ...quietWorld, nodes, clients: nodes, ...world },
+    steps,
+    until: (steps.at(-1)?.at ?? 0) + 400,
+  };
+}
+
+const lunchOnBothSides = {
+  10: [split],
+  20: [put(2, 'lunch', 'soup')],
+  40: [put(0, 'lunch', 'pizza')],
+};
+
+/** NCS1: the smaller side writes last. */
+export const twoLunches = scriptOf('Both sides of a partition write the lunch', {
+  ...lunchOnBothSides,
+  100: [mend],
+  500: [getLunch(2)],
+});
+
+/** NCS2: the car is offered before the split. */
+export const oneCar = scriptOf('Both sides of a partition buy the one car', {
+  10: [put(0, 'car', 'for sale')],
+  30: [split],
+  40: [buy(0, 'sold to S1')],
+  60: [buy(2, 'sold to S3')],
+  100: [mend],
+});
+
+/** NC2: nothing fails, but the clock of the first writer is ahead. */
+export const clockAhead = scriptOf('A clock that is ahead beats a later write', {
+  10: [{ type: 'clock', machine: 0, clock: { rate: 1, offsetMs: 10_000 } }],
+  20: [put(0, 'lunch', 'soup')],
+  100: [put(2, 'lunch', 'pizza')],
+  200: [getLunch(2)],
+});
+
+/** NCS3. A `link` also keeps the clients on their sides. */
+export const smallerSideWaits = scriptOf(
+  'With majorities, the smaller side of a partition waits',
+  {
+    ...lunchOnBothSides,
+    10: sides.from.map((machine) => ({
+      type: 'link',
+      machine,
+      peers: sides.to,
+      cut: 'both',
+      faults: null,
+    })),
+    1_000: sides.from.map((machine) => ({
+      type: 'link',
+      machine,
+      peers: sides.to,
+      cut: null,
+      faults: null,
+    })),
+    2_000: [getLunch(2)],
+  },
+  withMajorities,
+);
+
+/** NCS4. All of it happens before the first repair. */
+export const newThenOld = scriptOf(
+  'With majorities, one read finds the new value, and a later read the old one',
+  {
+    1: [put(0, 'lunch', 'soup')],
+    12: [{ type: 'filter', from: 0, to: null, message: 'Write' }, put(0, 'lunch', 'pizza')],
+    18: [getLunch(0)],
+    30: [{ type: 'cut', from: [0], to: [2], bothWays: true }, getLunch(2)],
+  },
+  { nodes: 3, ...withMajorities },
+);
+
+/** NCS5: a key is a writer and its number of the line. */
+export const chat = scriptOf('Each line of a chat has its own key', {
+  10: [split],
+  20: [put(0, 'S1/1', 'hello'), put(2, 'S3/1', 'anybody?')],
+  40: [put(1, 'S2/1', 'lunch?'), put(2, 'S3/2', 'I am here')],
+  100: [mend],
+});
+
+export const sameMillisecond = scriptOf('Two clients write one key in the same millisecond', {
+  10: [split],
+  20: [put(0, 'lunch', 'pizza'), put(2, 'lunch', 'soup')],
+  100: [{ type: 'heal', core: [0, 1, 2, 3, 4] }],
+});

@@ -1,0 +1,284 @@
+/** The invariants of Paxos, checked from outside. "Chosen" is a fact about all disks, which no replica can see. */
+import type { Checker, DiskOf, Violation } from '#protocols/shared/checking/checker.ts';
+import { ServiceInvariants } from '#protocols/shared/checking/service-invariants.ts';
+import { isQuery } from '#protocols/shared/contract/service/client.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Event } from '#protocols/shared/contract/replica.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import { requestKey } from '#protocols/shared/kit/requests/signed-batch.ts';
+import { keyOf } from '../durable.ts';
+import type { PaxosNote } from '../events.ts';
+import type { Message, PaxosMessage, Value, Vote } from '../messages.ts';
+import type { PaxosEffect, PaxosState } from '../state.ts';
+
+/** Where a vote stands, whatever its value. */
+type Place = Omit<Vote, 'value'>;
+
+// The checker has its own arithmetic, so that a mistake in the rules cannot hide itself.
+const isBefore = (a: Place, b: Place): boolean =>
+  a.ballot < b.ballot || (a.ballot === b.ballot && a.step < b.step);
+
+/** Whether `count` equal votes in the step of `vote` choose its value. */
+function isQuorum(count: number, vote: Vote, { voters, setting }: Readonly<PaxosState>): boolean {
+  const n = voters.length;
+  const isFast = vote.step < setting.fastSteps;
+  return isFast ? 4 * count >= 3 * n : 2 * count > n;
+}
+
+/** The first vote that `message` says its sender has cast. */
+function voteRevealedBy(message: PaxosMessage, { setting }: Readonly<PaxosState>): Place | null {
+  if (message.type === 'Vote') return message.vote;
+  if (message.type !== 'Accepted' || message.count === 0) return null;
+  return { slot: message.slot, ballot: message.ballot, step: setting.fastSteps };
+}
+
+/** The README has some invariants under one id for each form. */
+function idInForm(
+  { setting }: Readonly<PaxosState>,
+  ids: { readonly single: string; readonly multi: string; readonly fast: string },
+): string {
+  if (!setting.isLed) return ids.single;
+  return setting.fastSteps > 0 ? ids.fast : ids.multi;
+}
+
+/** All that has ever happened in one slot. */
+interface History {
+  /** The durable votes of each acceptor, in order. */
+  readonly votes: Map<ReplicaId, Vote[]>;
+  /** The values of classic steps, by ballot. */
+  readonly proposed: Map<number, Value>;
+  chosen: Vote | null;
+}
+
+/** One replica since its last start. */
+interface Life {
+  readonly state: Readonly<PaxosState>;
+  checkedUpTo: number;
+  readonly promises: Map<string, number>;
+  /** Votes that may not have reached the disk yet. */
+  pending: Vote[];
+}
+
+export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosNote> {
+  readonly #diskOf: DiskOf;
+  readonly #service = new ServiceInvariants('MPI1');
+  readonly #slots = new Map<number, History>();
+  readonly #lives = new Map<ReplicaId, Life>();
+  readonly #requested = new Set<string>();
+  /** The life that sent the Prepare of each ballot. */
+  readonly #prepared = new Map<string, Life>();
+  /** The votes of a liar are unknown. Then only what the honest replicas execute is compared. */
+  #hasLiar = false;
+  #found: Violation[] = [];
+
+  constructor(diskOf: DiskOf) {
+    this.#diskOf = diskOf;
+  }
+
+  check(state: Readonly<PaxosState>, effects: readonly PaxosEffect[], event: Event<PaxosMessage>) {
+    const { self } = state;
+    this.#found = [];
+    this.#countDurableVotes(self);
+    let life = this.#lives.get(self);
+    if (life?.state !== state) {
+      life = { state, checkedUpTo: state.decidedUpTo, promises: new Map(), pending: [] };
+      this.#lives.set(self, life);
+    }
+    for (const request of event.type === 'request' ? event.requests : []) {
+      if (!isQuery(request)) this.#requested.add(requestKey(request));
+    }
+    for (const effect of effects) if (effect.type === 'persist') this.#checkWrites(life, effect);
+    this.#checkDecided(life, effects);
+    if ((state.multiProposer?.open.size ?? 0) > limits.slotsUndecidedMax) {
+      this.#fail('MPI4', `${self} has too many undecided slots`);
+    }
+    this.#service.check(self, effects, this.#found);
+    return this.#found;
+  }
+
+  checkSent(self: ReplicaId, effect: PaxosEffect) {
+    const life = this.#lives.get(self);
+    if (effect.type !== 'send' || !life) return [];
+    this.#found = [];
+    this.#countDurableVotes(self);
+    const { message } = effect;
+    if (message.type === 'Prepare') this.#checkPrepare(life, message);
+    if (message.type === 'Accept') this.#checkAccept(life, message);
+    if (message.type === 'Refused' && message.promised <= message.ballot) {
+      this.#fail('SP2', `${self} refuses ballot ${message.ballot} without a higher promise`);
+    }
+    if (message.type === 'Promise' && !this.#hasPromised(self, message)) {
+      this.#fail('SPI5', `the promise of ${self} for ballot ${message.ballot} is not on its disk`);
+    }
+    const vote = voteRevealedBy(message, life.state);
+    if (vote && !this.#isDurable(self, vote)) {
+      this.#fail('SPI5', `the vote of ${self} in slot ${vote.slot} is not on its disk`);
+    }
+    return this.#found;
+  }
+
+  markCrashed(self: ReplicaId): void {
+    this.#countDurableVotes(self);
+  }
+
+  markByzantine(): void {
+    this.#hasLiar = true;
+  }
+
+  #fail(id: string, text: string): void {
+    this.#found.push({ id, text });
+  }
+
+  #history(slot: number): History {
+    const history = this.#slots.get(slot) ?? {
+      votes: new Map(),
+      proposed: new Map(),
+      chosen: null,
+    };
+    this.#slots.set(slot, history);
+    return history;
+  }
+
+  #checkWrites(life: Life, { writes }: Extract<PaxosEffect, { type: 'persist' }>): void {
+    const { self, accepted, promises } = life.state;
+    for (const [i, write] of writes.entries()) {
+      if (write.type !== 'put') continue;
+      if (write.key.startsWith('promise/')) {
+        const fell = (write.value as number) < (life.promises.get(write.key) ?? 0);
+        if (fell) this.#fail('SPI5', `the promise of ${self} fell`);
+        life.promises.set(write.key, write.value as number);
+      }
+      if (!write.key.startsWith('slot/')) continue;
+      const vote = write.value as unknown as Vote;
+      // A decision is written like a vote, and followed by the number of decided slots.
+      const upTo = writes.findLast(
+        (one, k) => k > i && one.type === 'put' && one.key === 'decided',
+      );
+      if (upTo?.type === 'put' && vote.slot <= (upTo.value as number)) continue;
+      life.pending.push(vote);
+      const promised = promises.get(0) ?? promises.get(vote.slot) ?? vote.ballot;
+      if (accepted.has(vote.slot) && vote.ballot !== promised) {
+        this.#fail('SPI5', `${self} votes in ballot ${vote.ballot}, but promised ${promised}`);
+      }
+    }
+  }
+
+  #decidedOnDisk(self: ReplicaId): number {
+    return (this.#diskOf(self).get('decided') ?? 0) as number;
+  }
+
+  #hasPromised(self: ReplicaId, { ballot, slot }: Message<'Promise'>): boolean {
+    const disk = this.#diskOf(self);
+    const promised = disk.get(keyOf('promise', 0)) ?? disk.get(keyOf('promise', slot)) ?? 0;
+    return (promised as number) >= ballot || this.#decidedOnDisk(self) >= slot;
+  }
+
+  /** Writes reach the disk in order, so a later one proves the earlier. */
+  #isDurable(self: ReplicaId, vote: Place): boolean {
+    const held = this.#diskOf(self).get(keyOf('slot', vote.slot)) as Vote | undefined;
+    return (held !== undefined && !isBefore(held, vote)) || this.#decidedOnDisk(self) >= vote.slot;
+  }
+
+  /** Counts the votes of `self` that have reached its disk. */
+  #countDurableVotes(self: ReplicaId): void {
+    const life = this.#lives.get(self);
+    while (life?.pending[0] && this.#isDurable(self, life.pending[0])) {
+      this.#countVote(life.state, life.pending.shift() as Vote);
+    }
+  }
+
+  /** A durable vote: it must be its acceptor's latest (FPI1), and may choose a value (SPI1, SPI2). */
+  #countVote(state: Readonly<PaxosState>, vote: Vote): void {
+    const { self } = state;
+    const { slot } = vote;
+    const history = this.#history(slot);
+    const own = history.votes.get(self) ?? [];
+    if (own.some((earlier) => !isBefore(earlier, vote))) {
+      this.#fail('FPI1', `${self} votes twice in one step of slot ${slot}, or in an earlier one`);
+    }
+    history.votes.set(self, [...own, vote]);
+    const all = [...history.votes.values()].flat();
+    const equal = all.filter((other) => isSame(other, vote)).length;
+    if (isQuorum(equal, vote, state)) {
+      if (history.chosen && !isSame(history.chosen.value, vote.value)) {
+        return this.#fail('SPI1', `two values are chosen in slot ${slot}`);
+      }
+      const isInvented = vote.value.requests.some((one) => !this.#requested.has(requestKey(one)));
+      if (isInvented && !this.#hasLiar) this.#fail('SPI2', `nobody asked for slot ${slot}`);
+      if (!history.chosen || isBefore(vote, history.chosen)) history.chosen = vote;
+    }
+    if (history.chosen && !this.#hasLiar) this.#checkLaterVotes(state, history.chosen, all);
+  }
+
+  /** The paper's P2a: every vote after the `chosen` one has its value. */
+  #checkLaterVotes(state: Readonly<PaxosState>, chosen: Vote, all: readonly Vote[]): void {
+    const wrong = all.find((one) => isBefore(chosen, one) && !isSame(one.value, chosen.value));
+    if (!wrong) return;
+    const isNoop = wrong.value.requests.length === 0;
+    const id = isNoop ? 'MPI3' : idInForm(state, { single: 'SPI3', multi: 'SPI3', fast: 'FPI3' });
+    const text = `ballot ${wrong.ballot} has another value than the chosen one in slot ${wrong.slot}`;
+    this.#fail(id, text);
+  }
+
+  /** SPI6: a replica executes only chosen values. */
+  #checkDecided(life: Life, effects: readonly PaxosEffect[]): void {
+    const { self, decided, decidedUpTo, snapshot } = life.state;
+    const hasRestored = effects.some(({ type }) => type === 'restore');
+    if (snapshot && hasRestored) life.checkedUpTo = snapshot.slot;
+    if (this.#hasLiar) return;
+    while (life.checkedUpTo < decidedUpTo) {
+      const slot = ++life.checkedUpTo;
+      const { chosen } = this.#history(slot);
+      const known = decided.get(slot);
+      if (!chosen) {
+        return this.#fail('SPI6', `${self} is past slot ${slot}, where nothing is chosen`);
+      }
+      if (known && !isSame(known.value, chosen.value)) {
+        const text = `${self} executed a value in slot ${slot} that is not the chosen one`;
+        return this.#fail('SPI6', text);
+      }
+    }
+  }
+
+  #checkPrepare(life: Life, { ballot, slot }: Message<'Prepare'>): void {
+    const key = life.state.setting.isLed ? `${ballot}` : `${ballot} ${slot}`;
+    if ((this.#prepared.get(key) ?? life) !== life) {
+      this.#fail('SPI4', `${life.state.self} uses ballot ${ballot} again after a restart`);
+    }
+    this.#prepared.set(key, life);
+  }
+
+  /** A ballot has one value in each slot, and phase 1 allows that value. */
+  #checkAccept({ state }: Life, accept: Message<'Accept'>): void {
+    const { ballot } = accept;
+    for (const [i, value] of accept.values.entries()) {
+      const slot = accept.slot + i;
+      const { proposed } = this.#history(slot);
+      const before = proposed.get(ballot);
+      proposed.set(ballot, value);
+      if (before && !isSame(before, value)) {
+        const id = idInForm(state, { single: 'SPI4', multi: 'MPI2', fast: 'FPI2' });
+        this.#fail(id, `ballot ${ballot} has two values in slot ${slot}`);
+      }
+      const isNewAndClassic = !before && state.setting.fastSteps === 0;
+      if (isNewAndClassic && !this.#hasLiar) this.#checkAllowed(state, { slot, ballot, value });
+    }
+  }
+
+  /** SPI3, the paper's P2c: some majority has no vote below this ballot, or its highest one has this value. */
+  #checkAllowed({ voters }: Readonly<PaxosState>, proposal: Omit<Vote, 'step'>): void {
+    const { slot, ballot, value } = proposal;
+    const { votes } = this.#history(slot);
+    const lastVotes = voters.map((id) => votes.get(id)?.findLast((one) => one.ballot < ballot));
+    let highestWithValue = 0;
+    for (const vote of lastVotes) {
+      if (vote && isSame(vote.value, value))
+        highestWithValue = Math.max(highestWithValue, vote.ballot);
+    }
+    const allowing = lastVotes.filter((vote) => (vote?.ballot ?? 0) <= highestWithValue);
+    if (2 * allowing.length <= voters.length) {
+      this.#fail('SPI3', `no majority allows the value of ballot ${ballot} in slot ${slot}`);
+    }
+  }
+}

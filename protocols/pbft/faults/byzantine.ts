@@ -1,0 +1,659 @@
+/** The lies that a replica of PBFT can be told to tell. */
+import { forgedCommand } from '#protocols/shared/contract/service/forged-command.ts';
+import { falsified } from '#protocols/shared/byzantine/clients.ts';
+import {
+  accomplicesOf,
+  audiences,
+  editSend,
+  editSends,
+  halfOf,
+  send,
+  split,
+  victimsOf,
+} from '#protocols/shared/byzantine/edits.ts';
+import { madeUpKeys } from '#protocols/shared/byzantine/made-up-keys.ts';
+import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
+import { forge, isOwn, type Mutator, withoutClient } from '#protocols/shared/byzantine/mutator.ts';
+import { otherBatch, waitingForTwo } from '#protocols/shared/byzantine/two-commands.ts';
+import {
+  inEitherRole,
+  madeUpDigest,
+  type ProposalWatch,
+  twoVotes,
+} from '#protocols/shared/byzantine/two-votes.ts';
+import { tampering } from '#protocols/shared/byzantine/tampering.ts';
+import type {
+  Behaviour,
+  BehaviourKind,
+  LiarContext,
+} from '#protocols/shared/checking/behaviour.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
+import { toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
+import { corruptState } from '#protocols/shared/slots/faults.ts';
+import type { PbftNote } from '../events.ts';
+import {
+  nullDigest,
+  type NewView,
+  type PbftMessage,
+  type PbftStatement,
+  type PrePrepare,
+  type ViewChange,
+} from '../messages.ts';
+import { digestOf } from '#protocols/shared/slots/messages.ts';
+import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
+import { leads, type PbftEffect, type PbftState } from '../state.ts';
+import { primaryOf, type Setting } from '../setting.ts';
+
+const mutator: Mutator<PbftMessage> = {
+  mutations(message, heard, self) {
+    const body = bodyOf(message);
+    if (!body || !isOwn(message, self)) return [];
+    const views = 'view' in body ? [body.view + 1, Math.max(0, body.view - 1)] : [];
+    const moved = views.map((view) => withBody(message, { ...body, view } as PbftStatement));
+    const proofs = body.kind === 'VIEW-CHANGE' ? withOtherProofs(body) : [];
+    const unproven = proofs.map((changed) => withBody(message, changed));
+    const borrowed = heard.flatMap((other) => {
+      const its = bodyOf(other);
+      if (its?.kind !== body.kind) return [];
+      if (!('digest' in its) || !('digest' in body)) return [];
+      return [withBody(message, { ...body, digest: its.digest })];
+    });
+    return [...unproven, ...moved, ...borrowed];
+  },
+  withHugeView(message, self) {
+    const body = bodyOf(message);
+    if (!body || !isOwn(message, self) || !('view' in body)) return message;
+    return withBody(message, { ...body, view: limits.integerMax });
+  },
+  forge,
+  corrupt: corruptState,
+  withoutClient,
+};
+
+/** Repeats one signature in a certificate, or in the proof of a checkpoint. */
+function withOtherProofs(body: ViewChange): ViewChange[] {
+  const { checkpoints, prepared } = body;
+  const changed: ViewChange[] = [];
+  const last = prepared.at(-1);
+  if (last) {
+    const twice = { ...last, prepares: withFirstTwice(last.prepares) };
+    changed.push({ ...body, prepared: [...prepared.slice(0, -1), twice] });
+  }
+  if (checkpoints.length > 0) changed.push({ ...body, checkpoints: withFirstTwice(checkpoints) });
+  return changed;
+}
+
+/** The same number of items, from one signer fewer. */
+function withFirstTwice<T>(items: readonly T[]): T[] {
+  return items.map((item, i) => (i === 1 && items[0] ? items[0] : item));
+}
+
+/** The body of the statement in `message`, if it carries one. */
+function bodyOf(message: PbftMessage): PbftStatement | null {
+  return 'statement' in message ? message.statement.body : null;
+}
+
+/** `message` with another body, not signed yet. The host signs only this body, with the liar's key. */
+function withBody(message: PbftMessage, body: PbftStatement): PbftMessage {
+  if (!('statement' in message)) return message;
+  return { ...message, statement: toBeSigned(message.statement.signer, body) } as PbftMessage;
+}
+
+// Lies of the normal case: proposals, votes and checkpoints (PB1 to PB7, PB15, PB16, PB20, PB23, PB24).
+
+type Kind = BehaviourKind<PbftMessage, PbftState, PbftNote>;
+type Liar = LiarContext<PbftMessage, PbftState, PbftNote>;
+type Proposal = Extract<PbftMessage, { type: 'PRE-PREPARE' }>;
+
+function isProposal(message: PbftMessage, { self }: Liar): message is Proposal {
+  return message.type === 'PRE-PREPARE' && isOwn(message, self);
+}
+
+/** The same slot with another batch. */
+function proposing(message: Proposal, batch: Batch): PbftMessage {
+  const { view, n } = message.statement.body;
+  const body: PrePrepare = { kind: 'PRE-PREPARE', view, n, digest: digestOf(batch) };
+  return { ...message, statement: toBeSigned(message.statement.signer, body), batch };
+}
+
+/** PB1: some replicas get another batch. Accomplices get both. */
+const equivocate: Kind = {
+  id: 'PB1',
+  title: 'When you lead, tell two halves two different commands',
+  waitsFor: 'leading',
+  forecast: ({ f, liars }) =>
+    liars <= f
+      ? 'At most one version wins. The others compare what they got, and convict you.'
+      : 'With accomplices, the two halves commit different batches: a fork.',
+  convictedBy: ['E1'],
+  begin(behaviour, liar) {
+    const victims = halfOf(behaviour, liar);
+    const accomplices = accomplicesOf(behaviour, liar);
+    const { state, timing } = liar;
+    const isIdle = (): boolean => leads(state) && state.requests.size === 0;
+    const waiting = waitingForTwo<PbftMessage, PbftNote>(timing, isIdle);
+    return (event, step) =>
+      waiting(event, step).flatMap((effect) => {
+        if (effect.type !== 'send' || !isProposal(effect.message, liar)) return [effect];
+        const { batch } = effect.message;
+        const other = proposing(effect.message, otherBatch(batch, state.requests.inTurn()));
+        const [first, second] = audiences(effect.to, victims, accomplices);
+        return [{ ...effect, to: first }, ...send<PbftMessage, PbftNote>(second, other)];
+      });
+  },
+};
+
+/** PB2: f + 1 honest replicas can commit with the liars' help. The other f stay behind. */
+const proposeToSome = dropping('PB2', 'When you lead, leave some of the others out', {
+  waitsFor: 'leading',
+  forecast: () => 'Those who are left out fall behind, and catch up by a checkpoint.',
+  from: halfOf,
+  drops: (message) => message.type === 'PRE-PREPARE',
+});
+
+/** PB6: half of the others never get the liar's PREPARE. */
+const withholdPrepare = dropping('PB6', 'Withhold your PREPARE from some', {
+  waitsFor: 'following',
+  forecast: () => 'They prepare later than the others, or not in this view.',
+  from: halfOf,
+  drops: (message) => message.type === 'PREPARE',
+});
+
+/** PB13: as the primary of a view after view 0, it sends neither its NEW-VIEW nor proposals. */
+const silentNewPrimary = dropping('PB13', 'As the new primary, say nothing', {
+  waitsFor: 'taking over',
+  forecast: ({ f, liars }) =>
+    liars <= f
+      ? 'This view fails, and the next timeout doubles. f such primaries cost f views.'
+      : 'Views come and go, each twice as slow as the one before.',
+  from: victimsOf,
+  drops: (message) => {
+    const body = bodyOf(message);
+    if (body?.kind === 'NEW-VIEW') return true;
+    return body?.kind === 'PRE-PREPARE' && body.view > 0;
+  },
+});
+
+function dropping(
+  id: string,
+  title: string,
+  {
+    waitsFor,
+    forecast,
+    from,
+    drops,
+  }: Pick<Kind, 'waitsFor' | 'forecast'> & {
+    /** The replicas that do not get the message. */
+    from: typeof victimsOf;
+    drops: (message: PbftMessage) => boolean;
+  },
+): Kind {
+  return {
+    id,
+    title,
+    waitsFor,
+    forecast,
+    convictedBy: [],
+    begin(behaviour, liar) {
+      return editSends(from(behaviour, liar), (message, to) =>
+        drops(message) ? [] : send(to, message),
+      );
+    },
+  };
+}
+
+/** PB3, PB4: proposes with a wrong number, within the window or outside it. */
+function moving(id: string, title: string, far: boolean): Kind {
+  return {
+    id,
+    title,
+    waitsFor: 'leading',
+    forecast: () =>
+      far
+        ? 'Everyone refuses it: the number is outside the window.'
+        : 'The gap waits until a timeout; the next view fills it with the null request.',
+    convictedBy: [],
+    begin: (behaviour, liar) =>
+      editSends(victimsOf(behaviour, liar), (message, to) => {
+        if (!isProposal(message, liar)) return send(to, message);
+        const { body } = message.statement;
+        const n = far ? liar.state.stable.n + liar.state.setting.window + 1 + body.n : body.n + 1;
+        return send(to, withBody(message, { ...body, n }));
+      }),
+  };
+}
+
+/** PB5: sends each replica votes for whatever that replica itself proposes or votes for. */
+const voteForBoth: Kind = {
+  id: 'PB5',
+  title: 'Vote for both sides',
+  waitsFor: 'command',
+  forecast: ({ f, liars }) =>
+    liars <= f
+      ? 'Each side gets one more vote, but never both a quorum.'
+      : 'With a primary that proposes two batches: a fork.',
+  convictedBy: ['E2'],
+  begin(behaviour, liar) {
+    const victims = victimsOf(behaviour, liar);
+    const own = editSends<PbftMessage, PbftNote>(victims, (message, to) => {
+      const isVote = message.type === 'PREPARE' || message.type === 'COMMIT';
+      return isVote && isOwn(message, liar.self) ? [] : send(to, message);
+    });
+    const isNews = once();
+    return (event, step) => {
+      const effects = own(event, step);
+      if (event.type !== 'receive' || !victims.includes(event.from)) return effects;
+      const body = bodyOf(event.message);
+      if (!body || !isOfSlot(body) || !isNews(event.from, body)) return effects;
+      return [...effects, ...votesFor(body, event.from, liar)];
+    };
+  },
+};
+
+/** Digests that a liar remembers voting for. Otherwise two liars would answer each other for ever. */
+const agreedMax = 1_024;
+
+function once(): (from: ReplicaId, body: OfSlot) => boolean {
+  const agreed = new Set<string>();
+  return (from, { view, n, digest }) => {
+    const key = `${from} ${view} ${n} ${digest}`;
+    if (agreed.has(key)) return false;
+    if (agreed.size >= agreedMax) agreed.clear();
+    agreed.add(key);
+    return true;
+  };
+}
+
+type OfSlot = Extract<PbftStatement, { kind: 'PRE-PREPARE' | 'PREPARE' | 'COMMIT' }>;
+
+function isOfSlot(body: PbftStatement): body is OfSlot {
+  return 'n' in body && 'view' in body;
+}
+
+function votesFor({ view, n, digest }: OfSlot, to: ReplicaId, { self, state }: Liar): PbftEffect[] {
+  const commit = toBeSigned(self, { kind: 'COMMIT', view, n, digest } as const);
+  const votes = send<PbftMessage, PbftNote>([to], { type: 'COMMIT', statement: commit });
+  if (primaryOf(view, state.setting) === self) return votes;
+  const prepare = toBeSigned(self, { kind: 'PREPARE', view, n, digest } as const);
+  return [...send<PbftMessage, PbftNote>([to], { type: 'PREPARE', statement: prepare }), ...votes];
+}
+
+/** PB7: sends COMMIT for each proposal it receives, prepared or not. */
+const commitAtOnce: Kind = {
+  id: 'PB7',
+  title: 'Commit without having prepared',
+  waitsFor: 'following',
+  forecast: () => 'One vote is not enough. Its next view change can convict it.',
+  convictedBy: ['E7'],
+  begin: (behaviour, liar) => (event, step) => {
+    const effects = step(event);
+    if (event.type !== 'receive' || event.message.type !== 'PRE-PREPARE') return effects;
+    const { view, n, digest } = event.message.statement.body;
+    const statement = toBeSigned(liar.self, { kind: 'COMMIT', view, n, digest } as const);
+    const commits = send<PbftMessage, PbftNote>(victimsOf(behaviour, liar), {
+      type: 'COMMIT',
+      statement,
+    });
+    return [...effects, ...commits];
+  },
+};
+
+/** PB16: signs the digest of a state that no replica has. */
+const falseCheckpoint: Kind = {
+  id: 'PB16',
+  title: 'Send some a checkpoint of a false state',
+  waitsFor: 'checkpoint',
+  forecast: ({ f, liars }) =>
+    liars <= f
+      ? 'No quorum signs that state; it convicts itself by signing two.'
+      : 'Only a quorum of liars could make it stable.',
+  convictedBy: ['E3'],
+  begin: (behaviour, liar) => {
+    const victims = halfOf(behaviour, liar);
+    return (event, step) =>
+      step(event).flatMap((effect) =>
+        editSend<PbftMessage, PbftNote>(effect, victims, (message, to) => {
+          const body = bodyOf(message);
+          if (body?.kind !== 'CHECKPOINT' || !isOwn(message, liar.self)) return send(to, message);
+          return send(to, withBody(message, { ...body, digest: nullDigest }));
+        }),
+      );
+  },
+};
+
+/** PB20: a request that its client never made. */
+const forgedRequest: Kind = {
+  id: 'PB20',
+  title: 'When you lead, invent a command',
+  waitsFor: 'leading',
+  forecast: () =>
+    'No client has signed it, so everybody refuses it. The others replace the leader.',
+  convictedBy: [],
+  begin: (behaviour, liar) =>
+    editSends(victimsOf(behaviour, liar), (message, to) => {
+      if (!isProposal(message, liar)) return send(to, message);
+      const batch = message.batch.map((request) => ({ ...request, command: forgedCommand }));
+      return send(to, proposing(message, batch));
+    }),
+};
+
+/** PB23. A primary sends no PREPARE, but it sends a COMMIT. */
+const voteTwice: Kind = twoVotes('PB23', ['E2'], (message, { self }) => {
+  if (message.type !== 'PREPARE' && message.type !== 'COMMIT') return null;
+  const { body } = message.statement;
+  if (body.digest === nullDigest) return null;
+  const other = { ...body, digest: madeUpDigest(body.digest) };
+  return isOwn(message, self) ? withBody(message, other) : null;
+});
+
+/**
+ * PB24. A primary that has been replaced may never lead again. If its proposals were lost or late, nobody can compare
+ * them. So they are enough only while it leads, or once it has seen a PREPARE for each.
+ */
+function watchProposals({ state, self }: Liar): ProposalWatch<PbftMessage, PbftNote> {
+  let wereBothAccepted = false;
+  return (event) => {
+    if (event.type === 'receive' && event.message.type === 'PREPARE') {
+      const { view, n, digest } = event.message.statement.body;
+      const prepares = [...(state.slots.get(n)?.prepares.values() ?? [])];
+      const isSplit = prepares.some(({ body }) => body.view === view && body.digest !== digest);
+      wereBothAccepted ||= isSplit && primaryOf(view, state.setting) === self;
+    }
+    return wereBothAccepted || leads(state);
+  };
+}
+
+const orderingLies: readonly Kind[] = [
+  equivocate,
+  proposeToSome,
+  moving('PB3', 'When you lead, skip a sequence number', false),
+  moving('PB4', 'When you lead, propose outside of the window', true),
+  voteForBoth,
+  { ...withholdPrepare, needsOwnVote: true },
+  commitAtOnce,
+  silentNewPrimary,
+  falseCheckpoint,
+  forgedRequest,
+  voteTwice,
+  inEitherRole('PB24', { equivocate, voteTwice, watchProposals }),
+];
+
+// Lies about earlier views (PB8 to PB12, PB21, PB22).
+
+/** Steps of the liar between two of its own view changes. */
+const stepsBetween = 8;
+
+/** PB8: as if nothing had prepared. */
+const hidePrepared = changingViewChange('PB8', 'In a view change, hide what you prepared', {
+  forecast: ({ f, liars }) =>
+    liars <= f
+      ? 'The others still show it.'
+      : 'The next view can put another batch into a committed slot: a fork across views.',
+  convictedBy: ['E7', 'E8'],
+  change: (body) => ({ ...body, prepared: [] }),
+});
+
+/** PB9: a checkpoint with no proof. */
+const falseStable = changingViewChange(
+  'PB9',
+  'In a view change, name a checkpoint without its proof',
+  {
+    forecast: () => 'Everyone refuses it. It convicts the liar.',
+    convictedBy: ['E5', 'E8'],
+    change: (body, setting) => ({ ...body, stable: body.stable + setting.window }),
+  },
+);
+
+/** PB22: the right number of signatures, but one of them appears twice (PS12, PS28). */
+const countedTwice = changingViewChange('PB22', 'In a view change, count one signature twice', {
+  forecast: () => 'Everyone refuses it. It convicts the liar.',
+  convictedBy: ['E5', 'E8'],
+  change: (body) => ({
+    ...body,
+    checkpoints: withFirstTwice(body.checkpoints),
+    prepared: body.prepared.map((shown) => ({
+      ...shown,
+      prepares: withFirstTwice(shown.prepares),
+    })),
+  }),
+});
+
+function changingViewChange(
+  id: string,
+  title: string,
+  lie: Pick<Kind, 'forecast' | 'convictedBy'> & {
+    change: (body: ViewChange, setting: Setting) => ViewChange;
+  },
+): Kind {
+  const { forecast, convictedBy, change } = lie;
+  return {
+    id,
+    title,
+    waitsFor: 'election',
+    forecast,
+    convictedBy,
+    begin: (behaviour, liar) =>
+      editSends(victimsOf(behaviour, liar), (message, to) => {
+        if (message.type !== 'VIEW-CHANGE' || !isOwn(message, liar.self)) return send(to, message);
+        const { setting } = liar.state;
+        return send(to, withBody(message, change(message.statement.body, setting)));
+      }),
+  };
+}
+
+/** PB10: asks for one view after the other, whatever the others do. Where complaints count, it also complains. */
+const spam: Kind = {
+  id: 'PB10',
+  title: 'Ask for a new leader all the time',
+  waitsFor: 'message',
+  forecast: ({ f, liars }) =>
+    liars <= f
+      ? 'Nobody follows fewer than f + 1.'
+      : 'f + 1 liars make all others follow: views change for ever.',
+  convictedBy: ['E7', 'E8'],
+  begin: (behaviour, liar) => {
+    let steps = 0;
+    let view = 0;
+    return (event, step) => {
+      const effects = step(event);
+      if (++steps % stepsBetween !== 0) return effects;
+      view = Math.max(view, liar.state.view) + 1;
+      const victims = victimsOf(behaviour, liar);
+      return [...effects, ...moveTo(view, victims, liar), ...complainTo(victims, liar)];
+    };
+  },
+};
+
+function complainTo(to: readonly ReplicaId[], { self, state }: Liar): PbftEffect[] {
+  if (!state.setting.complaints) return [];
+  const statement = toBeSigned(self, { kind: 'COMPLAINT', view: state.view + 1 } as const);
+  return send<PbftMessage, PbftNote>(to, { type: 'COMPLAINT', statement });
+}
+
+/** Sends a view change to `view` as if nothing had prepared. */
+function moveTo(view: number, to: readonly ReplicaId[], { self, state }: Liar): PbftEffect[] {
+  const { n: stable, checkpoints } = state.stable;
+  const body: ViewChange = { kind: 'VIEW-CHANGE', view, stable, checkpoints, prepared: [] };
+  return send<PbftMessage, PbftNote>(to, {
+    type: 'VIEW-CHANGE',
+    statement: toBeSigned(self, body),
+  });
+}
+
+/**
+ * PB21: once the others commit something, asks for the next view that a victim leads. Afterwards it follows the victims
+ * to later views.
+ */
+const takeAlong: Kind = {
+  id: 'PB21',
+  title: 'Move some to a later view, as if nothing had prepared',
+  waitsFor: 'command',
+  forecast: ({ f, liars }) =>
+    liars <= f
+      ? 'Nobody follows fewer than f + 1.'
+      : 'Replicas that follow f + 1 liars decide committed slots again: a fork across views.',
+  convictedBy: ['E7', 'E8'],
+  begin: (behaviour, liar) => {
+    const victims = halfOf(behaviour, liar);
+    let last = 0;
+    return (event, step) => {
+      const effects = step(event);
+      const body = event.type === 'receive' ? bodyOf(event.message) : null;
+      if (event.type !== 'receive' || !body || event.from === liar.self) return effects;
+      const isVictim = victims.includes(event.from);
+      let view = 0;
+      if (body.kind === 'COMMIT' && !isVictim) view = viewLedBy(victims, body.view + 1, liar);
+      if (body.kind === 'VIEW-CHANGE' && isVictim) view = body.view;
+      if (view <= last) return effects;
+      last = view;
+      return [...effects, ...moveTo(view, victims, liar)];
+    };
+  },
+};
+
+/** The first view from `from` on whose primary is one of `members`; 0 for no members. */
+function viewLedBy(members: readonly ReplicaId[], from: number, { state }: Liar): number {
+  const { setting } = state;
+  const turns = setting.voters.map((_, i) => from + i);
+  return turns.find((view) => members.includes(primaryOf(view, setting))) ?? 0;
+}
+
+/** PB11: O with one more slot, or another digest in its last. */
+const falseNewView = changingNewView('PB11', 'As the new primary, begin with wrong proposals', {
+  forecast: () => 'Every backup computes them too, refuses, and moves to the next view.',
+  convictedBy: ['E4'],
+  change: ({ prePrepares, ...body }, self) => {
+    const last = prePrepares.at(-1)?.body;
+    const n = last?.n ?? 1;
+    const digest = last?.digest === nullDigest || !last ? 'ab'.repeat(32) : nullDigest;
+    const wrong = toBeSigned(self, { kind: 'PRE-PREPARE', view: body.view, n, digest } as const);
+    return { ...body, prePrepares: [...prePrepares.slice(0, -1), wrong] };
+  },
+});
+
+/** PB12: some get the same view changes in another order. */
+const twoNewViews = changingNewView('PB12', 'As the new primary, send some another NEW-VIEW', {
+  forecast: () => 'Both are valid and propose the same batches, but signing two convicts the liar.',
+  convictedBy: ['E6'],
+  change: (body) => ({ ...body, viewChanges: [...body.viewChanges].reverse() }),
+});
+
+function changingNewView(
+  id: string,
+  title: string,
+  lie: Pick<Kind, 'forecast' | 'convictedBy'> & {
+    change: (body: NewView, self: PbftState['self']) => NewView;
+  },
+): Kind {
+  const { forecast, convictedBy, change } = lie;
+  return {
+    id,
+    title,
+    waitsFor: 'taking over',
+    forecast,
+    convictedBy,
+    begin: (behaviour, liar) => {
+      const all = victimsOf(behaviour, liar);
+      const isSome = behaviour.to === null && id === 'PB12';
+      const victims = isSome ? all.filter((_, i) => i % 2 === 1) : all;
+      return editSends(victims, (message, to) => {
+        if (message.type !== 'NEW-VIEW' || !isOwn(message, liar.self)) return send(to, message);
+        return send(to, withBody(message, change(message.statement.body, liar.self)));
+      });
+    },
+  };
+}
+
+const viewChangeLies: readonly Kind[] = [
+  hidePrepared,
+  falseStable,
+  spam,
+  falseNewView,
+  twoNewViews,
+  takeAlong,
+  countedTwice,
+];
+
+// Lies that harm clients if an epoch has turned an optimisation on (PB14, PB18).
+
+/** The f replicas that it leaves out: by default the last on the roster, without accomplices. */
+function leftOut(behaviour: Behaviour, liar: Liar): ReplicaId[] {
+  if (behaviour.to !== null) return victimsOf(behaviour, liar);
+  const alike = [liar.self, ...accomplicesOf(behaviour, liar)];
+  const others = liar.voters.filter((id) => !alike.includes(id));
+  return others.slice(others.length - faultsTolerated(liar.voters.length));
+}
+
+/** PB14, Berger et al. 2021: f + 1 honest replicas go on and start no view change; the client never hears a quorum. */
+const readOnlyTrap: Kind = {
+  id: 'PB14',
+  title: 'When you lead, leave some replicas out, and answer no client',
+  waitsFor: 'command',
+  forecast: ({ f, n }) => {
+    const answers = n - 2 * f;
+    return (
+      `${answers} replicas answer a client. That is enough, unless read-only requests are on: then it waits until ` +
+      'the replicas left out have caught up.'
+    );
+  },
+  convictedBy: [],
+  begin(behaviour, liar) {
+    const victims = leftOut(behaviour, liar);
+    return (event, step) =>
+      step(event).flatMap((effect): (typeof effect)[] => {
+        if (effect.type === 'reply') return [];
+        if (effect.type !== 'send') return [effect];
+        const [, to] = split(effect.to, victims);
+        return to.length > 0 ? [{ ...effect, to }] : [];
+      });
+  },
+};
+
+/** PB18: f + 1 such answers would fool a client that counts them as final. */
+const tentativeLie: Kind = {
+  id: 'PB18',
+  title: 'Give clients false tentative answers',
+  waitsFor: 'command',
+  forecast: ({ f, liars }) =>
+    liars <= f
+      ? `The client waits for ${2 * f + 1} equal tentative answers, and no honest replica repeats the lie.`
+      : `${liars} liars and one honest answer that is rolled back would fool the client.`,
+  convictedBy: [],
+  begin: (_behaviour, { state }) => {
+    return (event, step) =>
+      step(event).map((effect) => {
+        if (effect.type !== 'reply' || effect.reply.type !== 'done') return effect;
+        return { ...effect, reply: { ...falsified(effect.reply), tentative: state.view } };
+      });
+  },
+};
+
+const clientLies: readonly Kind[] = [readOnlyTrap, tentativeLie];
+
+// The menu of lies (PB1 to PB24, and those that fit every protocol). It leaves out PB15 and PB17, which are G3 by a
+// primary and G14 by a replier, and PB19, which is a client's lie.
+
+/**
+ * Combinations of lies: a fork in one view; forks across views by hiding certificates; votes for anything, also by
+ * twins; view changes without end.
+ */
+export const pbftPlots: readonly (readonly string[])[] = [
+  ['PB1', 'PB5'],
+  ['PB2', 'PB8'],
+  ['PB1', 'PB5', 'PB8'],
+  ['PB2', 'PB5', 'PB8', 'PB21'],
+  ['PB5', 'PB8', 'PB21'],
+  ['G9'],
+  ['PB10', 'PB13'],
+];
+
+export const pbftBehaviours: readonly Kind[] = [
+  ...orderingLies,
+  ...viewChangeLies,
+  ...clientLies,
+  ...genericBehaviours<PbftMessage, PbftState, PbftNote>(mutator),
+  ...tampering<PbftMessage, PbftState, PbftNote>(),
+  ...madeUpKeys<PbftMessage, PbftState, PbftNote>(),
+];

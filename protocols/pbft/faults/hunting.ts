@@ -1,0 +1,37 @@
+/** The deep states of PBFT. */
+import type { DeepState } from '#protocols/shared/checking/harness.ts';
+import { stateInstalled } from '#protocols/shared/slots/faults.ts';
+import type { PbftNote } from '../events.ts';
+import type { PbftState } from '../state.ts';
+
+export const deepStates: readonly DeepState<PbftState, PbftNote>[] = [
+  {
+    title: 'a view change that carries a prepared batch',
+    isReachedBy: (note) => note.note === 'newViewSaid' && note.slots > 0,
+  },
+  {
+    title: 'a view change that fails, and another after it',
+    isReachedBy: (note) => note.note === 'viewChangeStarted' && note.reason === 'new-view-late',
+    existsWith: (on) => !on.includes('complaints'),
+  },
+  {
+    title: 'a complaint about a view that does not begin',
+    isReachedBy: (note) => note.note === 'complained' && note.reason === 'new-view-late',
+    existsWith: (on) => on.includes('complaints'),
+  },
+  {
+    title: 'a complaint withdrawn',
+    isReachedBy: (note) => note.note === 'complaintWithdrawn',
+    existsWith: (on) => on.includes('complaints'),
+  },
+  {
+    title: 'a tentative execution rolled back',
+    isReachedBy: (note) => note.note === 'rolledBack',
+    existsWith: (on) => on.includes('tentative-execution'),
+  },
+  stateInstalled,
+  {
+    title: 'a recovery from a disk with votes',
+    isReachedBy: (note) => note.note === 'recovered' && note.slots > 0,
+  },
+];

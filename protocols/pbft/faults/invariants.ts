@@ -1,0 +1,516 @@
+/** The invariants of PBFT, checked from outside the replicas. */
+import type { Checker, DiskOf, Violation } from '#protocols/shared/checking/checker.ts';
+import { wasExecuted } from '#protocols/shared/contract/service/client.ts';
+import { canonical } from '#protocols/shared/kit/encoding/canonical.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { Violations, Incarnations } from '#protocols/shared/kit/incarnations.ts';
+import type { Event, Json } from '#protocols/shared/contract/replica.ts';
+import { SlotInvariants } from '#protocols/shared/slots/faults.ts';
+import { notYetSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
+import { digits } from '#protocols/shared/slots/durable.ts';
+import type { PbftNote } from '../events.ts';
+import type {
+  NewView,
+  PbftMessage,
+  PbftStatement,
+  PreparedCertificate,
+  PrePrepare,
+  ViewChange,
+} from '../messages.ts';
+import type { Checkpoint } from '#protocols/shared/slots/messages.ts';
+import { requestKey } from '#protocols/shared/kit/requests/signed-batch.ts';
+import { isNear, reasonToRefuseViewChange, stableProof } from '../rules.ts';
+import type { PbftEffect, PbftState, Slot } from '../state.ts';
+import { primaryOf, type Setting } from '../setting.ts';
+import { quorumOf } from '#protocols/shared/slots/setting.ts';
+
+// Invariants of a whole cluster over its history. The checker sees every replica. Feed it the state of each honest
+// replica after each step, and the effects of the step.
+
+interface Life {
+  readonly state: Readonly<PbftState>;
+  readonly local: LocalInvariants;
+  /** The last values seen, so that nothing is checked twice. */
+  view: number;
+  newView: NewView | null;
+  readonly decided: Set<number>;
+  readonly prepared: Map<number, number>;
+}
+
+interface Decided {
+  readonly digest: string;
+  /** The lowest view in which it was committed-local at a replica. */
+  view: number;
+}
+
+interface Taken {
+  readonly newView: NewView;
+  /** The highest checkpoint that its view changes prove, not just claim. */
+  readonly provenStable: number;
+}
+
+export class ClusterInvariants implements Checker<PbftMessage, PbftState, PbftNote> {
+  readonly #lives = new Incarnations<PbftState, Life>(newLife);
+  /** By sequence number. */
+  readonly #decided = new Map<number, Decided>();
+  /** By view and sequence number. */
+  readonly #prepared = new Map<string, string>();
+  /** Every NEW-VIEW that an honest replica accepted, by view. */
+  readonly #newViews = new Map<number, Taken[]>();
+  /** The highest view that an honest replica was in, or asked for, also by a complaint. */
+  #highest = 0;
+  readonly #slots = new SlotInvariants({ execution: 'PI4', bounds: 'PI6', checkpoints: 'PI8' });
+  readonly #signed: SignedInvariants;
+  readonly #found = new Violations();
+
+  constructor(diskOf: DiskOf) {
+    this.#signed = new SignedInvariants(diskOf);
+  }
+
+  check(
+    state: Readonly<PbftState>,
+    effects: readonly PbftEffect[],
+    event: Event<PbftMessage>,
+  ): readonly Violation[] {
+    const life = this.#lives.of(state);
+    this.#checkView(life);
+    if (state.overdue !== null) this.#highest = Math.max(this.#highest, state.view + 1);
+    for (const slot of state.slots.values()) this.#checkSlot(life, slot);
+    this.#checkNewView(life);
+    checkTentative(state, effects, this.#found.list);
+    this.#slots.check(state, effects, this.#found.list);
+    this.#signed.said(state.self, effects, this.#found.list);
+    life.local.check(state, effects, this.#found.list);
+    life.local.checkHeard(state, event, this.#found.list);
+    checkSizes(state, effects, this.#found.list);
+    return this.#found.drain();
+  }
+
+  checkSent(self: ReplicaId, effect: PbftEffect): readonly Violation[] {
+    this.#signed.released(self, effect, this.#found.list);
+    return this.#found.drain();
+  }
+
+  markCrashed(self: ReplicaId): void {
+    this.#lives.end(self);
+    this.#signed.forget(self);
+  }
+
+  markByzantine(self: ReplicaId): void {
+    this.markCrashed(self);
+  }
+
+  /** P21: only timeouts of honest replicas lead to new views, one view each. Others may only join such a view. */
+  #checkView(life: Life): void {
+    const { self, view } = life.state;
+    if (view === life.view) return;
+    if (view > this.#highest && view > life.view + 1) {
+      this.#found.fail('P21', `${self} leaps from view ${life.view} to view ${view}`);
+    }
+    life.view = view;
+    this.#highest = Math.max(this.#highest, view);
+  }
+
+  #checkSlot(life: Life, slot: Slot): void {
+    const { n, prepared, decision } = slot;
+    if (prepared && life.prepared.get(n) !== prepared.prePrepare.body.view) {
+      const { view, digest } = prepared.prePrepare.body;
+      life.prepared.set(n, view);
+      this.#checkPrepared(view, n, digest);
+    }
+    if (!decision || life.decided.has(n)) return;
+    life.decided.add(n);
+    checkDecision(slot, life.state, this.#found.list);
+    const view = decision.commits[0]?.body.view ?? 0;
+    this.#checkDecided(n, decision.digest, view);
+  }
+
+  /** PI2: in one view at most one batch is prepared at a number. */
+  #checkPrepared(view: number, n: number, digest: string): void {
+    const key = `${view} ${n}`;
+    const known = this.#prepared.get(key) ?? digest;
+    this.#prepared.set(key, known);
+    if (known !== digest) this.#found.fail('PI2', `two batches prepared at ${n} in view ${view}`);
+  }
+
+  /** PI1: one batch is committed at each number, across all views. */
+  #checkDecided(n: number, digest: string, view: number): void {
+    const known = this.#decided.get(n);
+    if (known && known.digest !== digest) this.#found.fail('PI1', `two batches committed at ${n}`);
+    if (known && known.view <= view) return;
+    this.#decided.set(n, { digest, view });
+    for (const [later, newViews] of this.#newViews) {
+      if (later <= view) continue;
+      for (const newView of newViews) this.#checkCarried(newView, n, digest);
+    }
+  }
+
+  /** PI3: every later NEW-VIEW proposes a committed batch again, or proves a checkpoint that covers it. */
+  #checkNewView(life: Life): void {
+    const { newView, setting } = life.state;
+    if (!newView || life.newView === newView.body) return;
+    const { body } = newView;
+    life.newView = body;
+    const known = this.#newViews.get(body.view) ?? [];
+    this.#newViews.set(body.view, known);
+    const taken = { newView: body, provenStable: provenStable(body, setting) };
+    known.push(taken);
+    for (const [n, { digest, view }] of this.#decided) {
+      if (view < body.view) this.#checkCarried(taken, n, digest);
+    }
+  }
+
+  #checkCarried({ newView, provenStable }: Taken, n: number, digest: string): void {
+    if (n <= provenStable) return;
+    const { view, prePrepares } = newView;
+    const proposed = prePrepares.find(({ body }) => body.n === n)?.body.digest;
+    if (proposed !== digest)
+      this.#found.fail('PI3', `view ${view} lost what was committed at ${n}`);
+  }
+}
+
+function provenStable({ viewChanges }: NewView, setting: Setting): number {
+  const proven = viewChanges.map(({ body }) => stableProof(body.checkpoints, setting)?.n ?? 0);
+  return Math.max(0, ...proven);
+}
+
+function newLife(state: Readonly<PbftState>): Life {
+  return {
+    state,
+    local: new LocalInvariants(),
+    view: state.view,
+    newView: null,
+    decided: new Set(),
+    prepared: new Map(),
+  };
+}
+
+// Invariants of one replica between two restarts, checked after each step. They ignore the other replicas.
+
+class LocalInvariants {
+  #view = 0;
+  #active = true;
+  readonly #viewChanges = new Map<ReplicaId, Signed<ViewChange>>();
+  /** Requests that it answered finally. */
+  readonly #executedRequests = new Set<string>();
+
+  /** Called after a step. Adds violations to `found`. */
+  check(state: Readonly<PbftState>, effects: readonly PbftEffect[], found: Violation[]): void {
+    this.#checkMonotone(state, found);
+    this.#checkBounds(state, found);
+    this.#checkAwaited(state, effects, found);
+    this.#checkViewChanges(state, found);
+    for (const slot of state.slots.values()) checkSlot(slot, state, found);
+  }
+
+  /** P9: a vote of this view or a later one is kept, even if its proposal is missing. */
+  checkHeard(state: Readonly<PbftState>, event: Event<PbftMessage>, found: Violation[]): void {
+    if (event.type !== 'receive' || state.stopped !== null) return;
+    const { message } = event;
+    if (message.type !== 'PREPARE' && message.type !== 'COMMIT') return;
+    const { body, signer } = message.statement;
+    const { self, view, setting, slots } = state;
+    if (body.view < view || !isNear(body.n, state)) return;
+    if (!setting.voters.includes(signer)) return;
+    if (body.kind === 'PREPARE' && signer === primaryOf(body.view, setting)) return;
+    const slot = slots.get(body.n);
+    const held = (body.kind === 'PREPARE' ? slot?.prepares : slot?.commits)?.get(signer);
+    if (held && held.body.view >= body.view) return;
+    found.push({ id: 'P9', text: `${self} dropped a ${body.kind} of ${signer} for ${body.n}` });
+  }
+
+  /** P14: the timer runs for a request that is not executed. */
+  #checkAwaited(
+    { self, awaited, index, stopped }: Readonly<PbftState>,
+    effects: readonly PbftEffect[],
+    found: Violation[],
+  ): void {
+    for (const effect of effects) {
+      if (effect.type !== 'reply' || effect.reply.type !== 'done') continue;
+      const { to: client, reply } = effect;
+      if (reply.index <= index && wasExecuted(reply.result))
+        this.#executedRequests.add(requestKey({ client, seq: reply.seq }));
+    }
+    const key = awaited && requestKey(awaited);
+    if (key === null || stopped !== null || !this.#executedRequests.has(key)) return;
+    found.push({ id: 'P14', text: `${self} waits for ${key}, which it has executed` });
+  }
+
+  /** P16: the view changes that it keeps are valid. */
+  #checkViewChanges({ self, viewChanges, setting }: Readonly<PbftState>, found: Violation[]): void {
+    for (const [signer, viewChange] of viewChanges) {
+      if (this.#viewChanges.get(signer) === viewChange) continue;
+      this.#viewChanges.set(signer, viewChange);
+      const reason = reasonToRefuseViewChange(viewChange, setting);
+      if (reason !== null)
+        found.push({ id: 'P16', text: `${self} keeps a VIEW-CHANGE: ${reason}` });
+    }
+  }
+
+  /** PI7: the view never decreases; a replica never enters an earlier view again. */
+  #checkMonotone(state: Readonly<PbftState>, found: Violation[]): void {
+    const { view, active } = state;
+    const fail = (id: string, text: string) => found.push({ id, text: `${state.self}: ${text}` });
+    if (view < this.#view) fail('PI7', `view ${view} after view ${this.#view}`);
+    if (view === this.#view && active && !this.#active && state.newView?.body.view !== view) {
+      fail('PI7', `view ${view} is active again without a NEW-VIEW`);
+    }
+    this.#view = view;
+    this.#active = active;
+  }
+
+  /** PI6, K11: memory is bounded, whatever others send. */
+  #checkBounds(state: Readonly<PbftState>, found: Violation[]): void {
+    const { self, setting, slots, early, viewChanges, complaints } = state;
+    const near = setting.window + limits.slotsInWindowMax;
+    const kept: readonly (readonly [number, number, string])[] = [
+      [slots.size, near, 'slots'],
+      [early.size, setting.voters.length * near, 'early pre-prepares'],
+      [viewChanges.size, setting.voters.length, 'view changes'],
+      [complaints.size, setting.voters.length, 'complaints'],
+    ];
+    for (const [count, max, what] of kept) {
+      if (count > max) found.push({ id: 'PI6', text: `${self} keeps ${count} ${what}` });
+    }
+  }
+}
+
+/** P7 and P9 as in the paper, counted again: distinct signers, one view and one digest. */
+function checkSlot(slot: Slot, state: Readonly<PbftState>, found: Violation[]): void {
+  const { n, prepares, commits, prepared, batches } = slot;
+  const { self, stable, setting, view } = state;
+  const fail = (id: string, text: string) =>
+    found.push({ id, text: `${self}, slot ${n}: ${text}` });
+  if (!isNear(n, state)) fail('PI6', 'far outside the window');
+  const isJudged = slot.prePrepare ?? prepared ?? slot.decision;
+  if (isJudged && n > stable.n + setting.window) fail('PI6', 'accepted beyond the window');
+  if (prepares.size > setting.voters.length || commits.size > setting.voters.length) {
+    fail('PI6', 'more votes than voters');
+  }
+  if (batches.size > 4) fail('PI6', `${batches.size} batches`);
+  if (slot.prePrepare && slot.prePrepare.body.view !== view && state.active) {
+    fail('P5', 'a pre-prepare of another view');
+  }
+  if (slot.prePrepare && slot.prePrepare.signer !== primaryOf(slot.prePrepare.body.view, setting)) {
+    fail('P5', 'a pre-prepare of another than the primary');
+  }
+  if (!prepared) return;
+  const { body, signer: primary } = prepared.prePrepare;
+  const backups = new Set(prepared.prepares.map(({ signer }) => signer));
+  if (backups.has(primary)) fail('P6', 'prepared with a prepare of the primary');
+  if (backups.size < quorumOf(setting) - 1) fail('P7', `prepared with ${backups.size} prepares`);
+  const matching = prepared.prepares.every(
+    (prepare) => prepare.body.view === body.view && prepare.body.digest === body.digest,
+  );
+  if (!matching) fail('P7', 'prepared with prepares of something else');
+}
+
+/** P9: a decision has COMMITs of a quorum of distinct voters, for the same digest in one view. */
+function checkDecision(
+  { n, decision }: Slot,
+  { self, setting }: Readonly<PbftState>,
+  found: Violation[],
+): void {
+  const view = decision?.commits[0]?.body.view;
+  const same = (decision?.commits ?? []).filter(({ body, signer }) => {
+    const isVoter = setting.voters.includes(signer);
+    return isVoter && body.view === view && body.n === n && body.digest === decision?.digest;
+  });
+  const count = new Set(same.map(({ signer }) => signer)).size;
+  if (count >= quorumOf(setting)) return;
+  found.push({ id: 'P9', text: `${self}, slot ${n}: decided with ${count} equal commits` });
+}
+
+// A replica signs one statement of each kind, nothing in views it left, and nothing that is not on its disk (PI7, K2).
+
+class SignedInvariants {
+  /** Statements that left their machine. A crash can undo others before anybody sees them. */
+  readonly #released = new Map<string, string>();
+  /** For each replica the highest view of a VIEW-CHANGE that left its machine, or was made since its restart. */
+  readonly #left = new Map<ReplicaId, number>();
+  readonly #leftInLife = new Map<ReplicaId, number>();
+  readonly #diskOf: DiskOf;
+
+  constructor(diskOf: DiskOf) {
+    this.#diskOf = diskOf;
+  }
+
+  forget(self: ReplicaId): void {
+    this.#leftInLife.delete(self);
+  }
+
+  /** Checks new statements after a step: none may be in a view that the replica left. Adds violations to `found`. */
+  said(self: ReplicaId, effects: readonly PbftEffect[], found: Violation[]): void {
+    for (const effect of effects) {
+      for (const { body, signer, signature } of statementsOf(effect)) {
+        if (signer !== self || signature !== notYetSigned || body.kind === 'CHECKPOINT') continue;
+        const left = Math.max(this.#left.get(self) ?? 0, this.#leftInLife.get(self) ?? 0);
+        if (body.kind === 'VIEW-CHANGE') this.#leftInLife.set(self, Math.max(left, body.view));
+        else if (body.view < left) {
+          const text = `${self} said ${body.kind} ${placeOf(body)} in a view it left`;
+          found.push({ id: 'PI7', text });
+        }
+      }
+    }
+  }
+
+  /** Checks statements that leave the machine: one of each kind, and on disk, unless something later is. */
+  released(self: ReplicaId, effect: PbftEffect, found: Violation[]): void {
+    for (const { body, signer } of statementsOf(effect)) {
+      if (signer !== self) continue;
+      const place = placeOf(body);
+      const key = `${self} ${body.kind} ${place}`;
+      const text = textOf(body);
+      const before = this.#released.get(key) ?? text;
+      this.#released.set(key, before);
+      if (before !== text)
+        found.push({ id: 'PI7', text: `${self} said two ${body.kind} ${place}` });
+      if (body.kind === 'VIEW-CHANGE') {
+        this.#left.set(self, Math.max(this.#left.get(self) ?? 0, body.view));
+      }
+      if (this.#isDurable(self, body)) continue;
+      found.push({
+        id: 'K2',
+        text: `${self} sent a ${body.kind} ${place} that its disk does not hold`,
+      });
+    }
+  }
+
+  #isDurable(self: ReplicaId, body: PbftStatement): boolean {
+    const disk = this.#diskOf(self) as ReadonlyMap<string, unknown>;
+    if ('n' in body) {
+      const stable = disk.get('stable') as { readonly n: number } | undefined;
+      if (stable && stable.n >= body.n) return true;
+    }
+    if ('view' in body && ((disk.get('view') ?? 0) as number) > body.view) return true;
+    switch (body.kind) {
+      case 'PRE-PREPARE':
+      case 'PREPARE': {
+        const held = disk.get(`pre/${digits(body.n)}`) as Signed<PrePrepare> | undefined;
+        const said = disk.get('newViewSaid') as Pick<NewView, 'view'> | undefined;
+        if (said?.view === body.view && body.kind === 'PRE-PREPARE') return true;
+        return held?.body.view === body.view && held.body.digest === body.digest;
+      }
+      case 'COMMIT': {
+        const held = disk.get(`prepared/${digits(body.n)}`) as PreparedCertificate | undefined;
+        const prepared = held?.prePrepare.body;
+        return prepared?.view === body.view && prepared.digest === body.digest;
+      }
+      case 'CHECKPOINT':
+        return isHeld(disk.get(`checkpoint/${digits(body.n)}`) as Checkpoint | undefined, body);
+      // It promises nothing that a restart could break.
+      case 'COMPLAINT':
+        return true;
+      case 'VIEW-CHANGE':
+        return isHeld(disk.get('viewChange') as ViewChange | undefined, body);
+      case 'NEW-VIEW':
+        return (disk.get('newViewSaid') as Pick<NewView, 'view'> | undefined)?.view === body.view;
+    }
+  }
+}
+
+/** The statement in a message, and the pre-prepares of a NEW-VIEW. Older statements that it contains are left out. */
+function statementsOf(effect: PbftEffect): readonly Signed<PbftStatement>[] {
+  if (effect.type !== 'send' || !('statement' in effect.message)) return [];
+  const { statement } = effect.message;
+  const { body } = statement;
+  return body.kind === 'NEW-VIEW' ? [statement, ...body.prePrepares] : [statement];
+}
+
+function isHeld(record: PbftStatement | undefined, body: PbftStatement): boolean {
+  return record !== undefined && textOf(record) === textOf(body);
+}
+
+/** Ignores signatures in a NEW-VIEW: its pre-prepares are signed only when it is first sent. */
+function unsigned(body: PbftStatement): unknown {
+  if (body.kind !== 'NEW-VIEW') return body;
+  return { ...body, prePrepares: body.prePrepares.map((prePrepare) => prePrepare.body) };
+}
+
+/** Cached, since a view change is large and sent to many. */
+const texts = new WeakMap<PbftStatement, string>();
+
+function textOf(body: PbftStatement): string {
+  // For one place, the digest identifies the statement.
+  if ('digest' in body) return body.digest;
+  const text = texts.get(body) ?? canonical(unsigned(body) as unknown as Json);
+  texts.set(body, text);
+  return text;
+}
+
+/** The place for which a replica may make only one statement of a kind. */
+function placeOf(body: PbftStatement): string {
+  switch (body.kind) {
+    case 'CHECKPOINT':
+      return `of ${body.n}`;
+    case 'COMPLAINT':
+    case 'VIEW-CHANGE':
+    case 'NEW-VIEW':
+      return `to ${body.view}`;
+    default:
+      return `of ${body.n} in ${body.view}`;
+  }
+}
+
+// View changes and new views must fit one message, however long the history is (PI6, K11).
+
+/** Checks this replica's own VIEW-CHANGEs and NEW-VIEWs in `effects`. Adds violations to `found`. */
+function checkSizes(
+  { self, setting }: Readonly<PbftState>,
+  effects: readonly PbftEffect[],
+  found: Violation[],
+): void {
+  for (const effect of effects) {
+    if (effect.type !== 'send' || !('statement' in effect.message)) continue;
+    const { body, signer } = effect.message.statement;
+    if (signer !== self || !('viewChanges' in body || 'prepared' in body)) continue;
+    const problem =
+      body.kind === 'NEW-VIEW' ? newViewExcess(body, setting) : viewChangeExcess(body, setting);
+    if (problem !== null) found.push({ id: 'PI6', text: `${self} says ${body.kind} ${problem}` });
+  }
+}
+
+/** P15, P16: at most one certificate for each slot of the window, with no more prepares than needed. */
+function viewChangeExcess(
+  { stable, checkpoints, prepared }: ViewChange,
+  setting: Setting,
+): string | null {
+  if (checkpoints.length > setting.voters.length) return `with ${checkpoints.length} checkpoints`;
+  const slots = prepared.map(({ prePrepare }) => prePrepare.body.n);
+  const beyond = slots.find((n) => n <= stable || n > stable + setting.window);
+  if (beyond !== undefined) return `with slot ${beyond}, outside of the window above ${stable}`;
+  if (new Set(slots).size < slots.length) return 'with two certificates of one slot';
+  const most = Math.max(0, ...prepared.map(({ prepares }) => prepares.length));
+  return most < quorumOf(setting) ? null : `with ${most} prepares where fewer prove it`;
+}
+
+function newViewExcess({ viewChanges, prePrepares }: NewView, setting: Setting): string | null {
+  if (viewChanges.length > quorumOf(setting)) return `with ${viewChanges.length} view changes`;
+  return prePrepares.length > setting.window ? `with ${prePrepares.length} pre-prepares` : null;
+}
+
+/** Invariants of tentative execution, checked after each step. Adds violations to `found`. */
+function checkTentative(
+  state: Readonly<PbftState>,
+  effects: readonly PbftEffect[],
+  found: Violation[],
+): void {
+  const { self, index, executed, tentative, slots, view, active } = state;
+  const fail = (id: string, text: string) => found.push({ id, text: `${self}: ${text}` });
+  for (const effect of effects) {
+    if (effect.type !== 'reply' || effect.reply.type !== 'done') continue;
+    const { reply } = effect;
+    // PI9: clients accept f + 1 final answers. So an honest final answer must reflect only committed commands.
+    if (reply.tentative === undefined && reply.index > index) {
+      fail('PI9', `a final answer from ${reply.index}, and only ${index} are committed`);
+    }
+  }
+  if (!tentative) return;
+  const { n, digest } = tentative;
+  const prepared = slots.get(n)?.prepared?.prePrepare.body;
+  if (n !== executed + 1) fail('PI4', `slot ${n} is executed after slot ${executed}`);
+  if (!active || prepared?.view !== view || prepared.digest !== digest) {
+    fail('PI9', `slot ${n} is executed, and not prepared in view ${view}`);
+  }
+}

@@ -1,0 +1,372 @@
+/** The lies that a replica can tell in Raft, which tolerates no liar. */
+import { falsified } from '#protocols/shared/byzantine/clients.ts';
+import { editSends, send, victimsOf } from '#protocols/shared/byzantine/edits.ts';
+import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
+import type { Mutator } from '#protocols/shared/byzantine/mutator.ts';
+import type {
+  Behaviour,
+  BehaviourKind,
+  LiarContext,
+  Lie,
+} from '#protocols/shared/checking/behaviour.ts';
+import {
+  type ClientMessage,
+  type ClientReply,
+  isQuery,
+} from '#protocols/shared/contract/service/client.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { Service } from '#protocols/shared/contract/service/service.ts';
+import type { EvidenceKind } from '#protocols/shared/kit/evidence/evidence.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
+import { lastIndexOf, lastPositionOf } from '#protocols/shared/log/log.ts';
+import { falsifiedEntries, withoutForwarded } from '#protocols/shared/log/faults.ts';
+import type { RaftNote } from '../events.ts';
+import type { AppendEntries, InstallSnapshot, RaftMessage } from '../messages.ts';
+import { configurationOf, type RaftEffect, type RaftState } from '../state.ts';
+
+// Evidence against a replica of Raft, if its messages were signed (E16). This Raft tolerates only crashes and signs
+// nothing: only the links prove who the sender is. With signatures, a second vote (RB2) and a second entry (RB5) could
+// be proved. A term without an election (RB1) could be proved only with the votes for it. A false acknowledgement (RB3)
+// could not be proved at all.
+
+/** ⟨VOTE, term, candidate⟩: a granted vote, or a candidate's vote for itself. A pre-vote is not a vote. */
+export interface SignedVote {
+  readonly kind: 'VOTE';
+  readonly term: number;
+  readonly candidate: string;
+}
+
+/** ⟨APPEND, term, index, digest⟩: as leader of `term` the signer made this entry, of its own term, at `index`. */
+export interface SignedAppend {
+  readonly kind: 'APPEND';
+  readonly term: number;
+  readonly index: number;
+  /** Of the entry: 64 hex digits. */
+  readonly digest: string;
+}
+
+export type RaftStatement = SignedVote | SignedAppend;
+
+/**
+ * I12: one vote in a term, durable before anyone hears of it, across restarts. I2: a leader never changes an entry of
+ * its own term. It only passes on entries of earlier terms, so they prove nothing against it.
+ */
+export const doubleVoteOrEntry: EvidenceKind<RaftStatement> = {
+  id: 'E16',
+  title: 'two votes in one term, or two entries in one place',
+  convicts(parts: readonly Signed<RaftStatement>[]) {
+    const [first, second] = parts;
+    if (!first || !second || parts.length !== 2 || first.signer !== second.signer) return null;
+    const a = first.body;
+    const b = second.body;
+    if (a.term !== b.term) return null;
+    if (a.kind === 'VOTE' && b.kind === 'VOTE' && a.candidate !== b.candidate) {
+      return `voted for two candidates in term ${a.term}`;
+    }
+    if (a.kind !== 'APPEND' || b.kind !== 'APPEND') return null;
+    if (a.index !== b.index || a.digest === b.digest) return null;
+    return `made two entries ${a.index} as leader of term ${a.term}`;
+  },
+};
+
+// Lies of a leader, or of a replica that claims to lead (RB1, RB5, RB6, RB7, RB11).
+
+type Kind = BehaviourKind<RaftMessage, RaftState, RaftNote>;
+type Liar = LiarContext<RaftMessage, RaftState, RaftNote>;
+
+const oneIsEnough = 'Raft tolerates no liar: one is enough.';
+
+/** RB1: an AppendEntries of the next term, from a replica that was not elected. */
+const unelectedLeader: Kind = {
+  id: 'RB1',
+  title: 'Act as the leader without an election',
+  waitsFor: 'following',
+  forecast: () => `Followers obey any newer term and drop committed entries. ${oneIsEnough}`,
+  convictedBy: [],
+  begin: (behaviour, liar) => (event, step) => {
+    const hears = event.type === 'receive' && event.message.type === 'AppendEntries';
+    if (!hears || event.message.entries.length === 0) return step(event);
+    const victims = victimsOf(behaviour, liar).filter((id) => id !== event.from);
+    const forged = send<RaftMessage, RaftNote>(victims, appendOfNextTerm(liar, event.message));
+    return [...step(event), ...forged];
+  },
+};
+
+/** Replaces the entries that the true leader has just sent. */
+function appendOfNextTerm({ state }: Liar, append: AppendEntries): AppendEntries {
+  const term = state.currentTerm + 1;
+  const { prevLogIndex, prevLogTerm, leaderCommit } = append;
+  const entries = append.entries.map(() => ({ kind: 'noop', term }) as const);
+  return {
+    type: 'AppendEntries',
+    term,
+    prevLogIndex,
+    prevLogTerm,
+    entries,
+    leaderCommit,
+    round: 0,
+  };
+}
+
+/** RB11: like RB1, but the entries hold another command, and are said to be committed. So the victims execute it. */
+const falseLeader: Kind = {
+  id: 'RB11',
+  title: 'Pose as the leader, and send a false command',
+  isForFollowers: true,
+  waitsFor: 'following',
+  forecast: () => `The other followers believe you, and commit the false command. ${oneIsEnough}`,
+  convictedBy: [],
+  isSkippedByRandomRuns: true,
+  begin: (behaviour, liar) => (event, step) => {
+    if (event.type !== 'receive' || event.message.type !== 'AppendEntries') return step(event);
+    const append = event.message;
+    if (!append.entries.some(({ kind }) => kind === 'command')) return step(event);
+    const term = Math.max(liar.state.currentTerm, append.term) + 1;
+    const entries = falsifiedEntries(append.entries).map((entry) => ({ ...entry, term }));
+    const forged = { ...append, term, entries, leaderCommit: append.prevLogIndex + entries.length };
+    const victims = victimsOf(behaviour, liar).filter((id) => id !== event.from);
+    // Before its own write, so that it overtakes the true leader's commit.
+    return [...send<RaftMessage, RaftNote>(victims, forged), ...step(event)];
+  },
+};
+
+/** RB5: it sends some followers different entries, with the same index and term. */
+const twoLogs: Kind = {
+  id: 'RB5',
+  title: 'When you lead, send a false command',
+  waitsFor: 'leading',
+  isForHalf: true,
+  forecast: () => `Replicas execute logs that differ. ${oneIsEnough}`,
+  convictedBy: ['E16'],
+  begin: (behaviour, liar) =>
+    editSends(victimsOf(behaviour, liar), (message, to) =>
+      send(
+        to,
+        message.type === 'AppendEntries'
+          ? { ...message, entries: falsifiedEntries(message.entries) }
+          : message,
+      ),
+    ),
+};
+
+/** RB6: claims that an entry is committed although no majority holds it. */
+const commitsTooFar: Kind = {
+  id: 'RB6',
+  title: 'When you lead, commit entries without a majority',
+  waitsFor: 'leading',
+  forecast: () => `Its victims execute entries that may still be lost. ${oneIsEnough}`,
+  convictedBy: [],
+  begin: (behaviour, liar) =>
+    editSends(victimsOf(behaviour, liar), (message, to) => {
+      if (message.type !== 'AppendEntries') return send(to, message);
+      const { prevLogIndex, entries } = message;
+      return send(to, { ...message, leaderCommit: prevLogIndex + entries.length });
+    }),
+};
+
+/** RB7: an empty snapshot, with an index beyond every log. */
+const forgedSnapshot: Kind = {
+  id: 'RB7',
+  title: 'Forge a snapshot',
+  waitsFor: 'command',
+  forecast: () => `Its victims accept any state as the leader's. ${oneIsEnough}`,
+  convictedBy: [],
+  begin: (behaviour, liar) => {
+    let sent = false;
+    return (event, step) => {
+      const effects = step(event);
+      if (sent || liar.state.commitIndex === 0) return effects;
+      sent = true;
+      const forged = send<RaftMessage, RaftNote>(victimsOf(behaviour, liar), snapshotOf(liar));
+      return [...effects, ...forged];
+    };
+  },
+};
+
+function snapshotOf({ state }: Liar): InstallSnapshot {
+  const term = state.currentTerm + 1;
+  return {
+    type: 'InstallSnapshot',
+    term,
+    lastIncludedIndex: lastIndexOf(state.log) + 1,
+    lastIncludedTerm: term,
+    configuration: configurationOf(state),
+    offset: 0,
+    data: JSON.stringify(new Service().checkpoint()),
+    done: true,
+  };
+}
+
+const leadingLies: readonly Kind[] = [
+  unelectedLeader,
+  twoLogs,
+  commitsTooFar,
+  forgedSnapshot,
+  falseLeader,
+];
+
+// Lies of a voter, a candidate and a follower (RB2, RB3, RB4), and lies to clients (RB9).
+
+/** RB2: every candidate gets the vote. */
+const doubleVote: Kind = {
+  id: 'RB2',
+  title: 'Vote twice in one election',
+  waitsFor: 'election',
+  forecast: () =>
+    'Two candidates of one term can both win: two leaders, two logs. One liar is enough.',
+  convictedBy: ['E16'],
+  begin: (behaviour, liar) => (event, step) => {
+    if (event.type !== 'receive' || event.message.type !== 'RequestVote') return step(event);
+    const { term, preVote } = event.message;
+    const granted = { type: 'RequestVoteResponse', term, preVote, voteGranted: true } as const;
+    const grant = editSends<RaftMessage, RaftNote>(victimsOf(behaviour, liar), (_answer, to) =>
+      send(to, granted),
+    );
+    return grant(event, step);
+  },
+};
+
+/** RB3: acknowledges entries and stores nothing. */
+const storesNothing: Kind = {
+  id: 'RB3',
+  title: 'Say “I stored it”, and store nothing',
+  waitsFor: 'nothing',
+  forecast: () =>
+    'Committed entries may be on too few disks. A crash loses its log. A leader that still has the entries notices that, and sends them again.',
+  convictedBy: [],
+  begin: () => (event, step) => step(event).filter(({ type }) => type !== 'persist'),
+};
+
+/** By how many entries a candidate overstates its log. */
+const inventedEntries = 1_000;
+
+/** RB4: claims a log that is more up to date than any other. */
+const longerLog: Kind = {
+  id: 'RB4',
+  title: 'Claim to know more, to win an election',
+  waitsFor: 'election',
+  forecast: () =>
+    'It wins although it lacks committed entries, which are then lost. One liar is enough.',
+  convictedBy: [],
+  begin: (behaviour, liar) =>
+    editSends(victimsOf(behaviour, liar), (message, to) => {
+      if (message.type !== 'RequestVote') return send(to, message);
+      const lastLogIndex = message.lastLogIndex + inventedEntries;
+      return send(to, { ...message, lastLogIndex, lastLogTerm: message.term });
+    }),
+};
+
+/** RB9: the client waits for only one answer, and gets a false one at once. */
+const answersClients: Kind = {
+  id: 'RB9',
+  title: 'Answer clients at once, and wrongly',
+  waitsFor: 'command',
+  forecast: () => 'A client of Raft believes the first answer: it reads values that nobody wrote.',
+  convictedBy: [],
+  begin: () => (event, step) => {
+    if (event.type === 'request') return event.requests.map(lieTo);
+    return step(event).map((effect) =>
+      effect.type === 'reply' ? { ...effect, reply: falsified(effect.reply) } : effect,
+    );
+  },
+};
+
+function lieTo(request: ClientMessage): RaftEffect {
+  const result = { ok: true, value: 'a lie' } as const;
+  const reply: ClientReply = isQuery(request)
+    ? { type: 'read', query: request.query, served: request.read, index: 1, result, leader: null }
+    : { type: 'done', seq: request.seq, index: 1, result, leader: null };
+  return { type: 'reply', to: request.client, reply };
+}
+
+const followingLies: readonly Kind[] = [doubleVote, storesNothing, longerLog, answersClients];
+
+// Lies that stop progress: endless new terms and needless elections (RB8, RB10).
+
+/** The liar sends an extra message once in so many steps. */
+const stepsBetween = 4;
+
+/** RB8: an answer of the next term, which any leader adopts. PreVote and stickiness stop requests, not answers. */
+const endlessTerms: Kind = {
+  id: 'RB8',
+  title: 'Force new elections all the time',
+  waitsFor: 'message',
+  forecast: () => 'Every leader steps down for a newer term: endless elections, and no decisions.',
+  convictedBy: [],
+  begin: (behaviour, liar) =>
+    addingMessages(behaviour, liar, () => ({
+      type: 'AppendEntriesResponse',
+      success: true,
+      term: liar.state.currentTerm + 1,
+      matchIndex: 0,
+      round: 0,
+    })),
+};
+
+/** RB10: claims that the leader told it to stand. So even sticky replicas vote for it, or at least adopt its term. */
+const transferFlag: Kind = {
+  id: 'RB10',
+  title: 'Stand for election, and claim that the leader asked you to',
+  waitsFor: 'message',
+  forecast: () => 'The flag bypasses the protection of leaders: endless elections.',
+  convictedBy: [],
+  begin: (behaviour, liar) =>
+    addingMessages(behaviour, liar, () => {
+      const { index, term } = lastPositionOf(liar.state.log);
+      return {
+        type: 'RequestVote',
+        term: liar.state.currentTerm + 1,
+        lastLogIndex: index,
+        lastLogTerm: term,
+        preVote: false,
+        transfer: true,
+      };
+    }),
+};
+
+const askingLies: readonly Kind[] = [endlessTerms, transferFlag];
+
+/** Takes honest steps, but sometimes adds a message. */
+function addingMessages(
+  behaviour: Behaviour,
+  liar: Liar,
+  extra: () => RaftMessage,
+): Lie<RaftMessage, RaftNote> {
+  let steps = 0;
+  return (event, step) => {
+    const effects = step(event);
+    if (++steps % stepsBetween !== 0) return effects;
+    return [...effects, ...send<RaftMessage, RaftNote>(victimsOf(behaviour, liar), extra())];
+  };
+}
+
+// All lies in Raft: RB1 to RB11, and those that fit every protocol. Signatures alone would not stop them, but would
+// make some of them provable.
+
+type RaftBehaviour = BehaviourKind<RaftMessage, RaftState, RaftNote>;
+
+/** The link proves the sender, and no field names one (K9). So a liar cannot pretend to be another replica. */
+const mutator: Mutator<RaftMessage> = {
+  mutations(message, heard) {
+    const borrowed = heard.filter((other) => other.type === message.type);
+    if (!('term' in message)) return borrowed;
+    const terms = [message.term + 1, Math.max(0, message.term - 1)];
+    return [...terms.map((term) => ({ ...message, term })), ...borrowed];
+  },
+  withHugeView: (message) =>
+    'term' in message ? { ...message, term: limits.integerMax } : message,
+  forge: () => null,
+  corrupt: (message) => {
+    if (message.type !== 'InstallSnapshot') return null;
+    // Replaces digits by digits, so the snapshot can still be read.
+    return { ...message, data: message.data.replaceAll('1', '2') };
+  },
+  withoutClient: withoutForwarded,
+};
+
+export const raftBehaviours: readonly RaftBehaviour[] = [
+  ...leadingLies,
+  ...followingLies,
+  ...askingLies,
+  ...genericBehaviours<RaftMessage, RaftState, RaftNote>(mutator),
+];

@@ -1,0 +1,46 @@
+/** The deep states of Raft, and the numbers that its answers repeat. */
+import type { DeepState } from '#protocols/shared/checking/harness.ts';
+import { repeatsIn } from '#protocols/shared/checking/repeats.ts';
+import { logTruncated, readIndexRepeat, snapshotInstalled } from '#protocols/shared/log/faults.ts';
+import type { RaftMessage } from '../messages.ts';
+import type { RaftNote } from '../events.ts';
+import type { RaftState } from '../state.ts';
+
+export const deepStates: readonly DeepState<RaftState, RaftNote>[] = [
+  {
+    title: 'a leader elected with uncommitted commands of an older term',
+    isReachedBy: (note, state) =>
+      note.note === 'becameLeader' &&
+      state.log.entries
+        .slice(state.commitIndex - state.log.baseIndex)
+        .some(({ kind }) => kind === 'command'),
+  },
+  {
+    title: 'a request of a deposed leader refused',
+    isReachedBy: (note) => note.note === 'appendRefused' && note.reason === 'stale-term',
+  },
+  logTruncated,
+  snapshotInstalled,
+  {
+    title: 'a recovery from a disk with entries',
+    isReachedBy: (note) => note.note === 'recovered' && note.lastIndex > 0,
+  },
+  {
+    title: 'a joint configuration in force',
+    isReachedBy: (note) => note.note === 'configurationInForce' && note.votersOld.length > 0,
+  },
+];
+
+const repeat = repeatsIn<RaftMessage>();
+
+export const repeats = [
+  repeat('AppendEntries', 'AppendEntriesResponse', ['term', 'round'], ({ round }) => round === 0),
+  repeat('InstallSnapshot', 'InstallSnapshotResponse', ['term', 'lastIncludedIndex']),
+  repeat(
+    'RequestVote',
+    'RequestVoteResponse',
+    ['term', 'preVote'],
+    ({ preVote, voteGranted }) => preVote && !voteGranted,
+  ),
+  readIndexRepeat,
+];

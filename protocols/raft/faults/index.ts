@@ -1,0 +1,46 @@
+/** What tests, the simulator and liars need from Raft. */
+import { genericCards } from '#protocols/shared/byzantine/menu.ts';
+import { harnessOf, type Milestone, typesIn } from '#protocols/shared/checking/harness.ts';
+import { compacting } from '#protocols/shared/log/faults.ts';
+import type { RaftNote } from '../events.ts';
+import { messageSchema } from '../messages.ts';
+import { raft } from '../protocol.ts';
+import { createReplica } from '../replica.ts';
+import { bugs } from './bugs.ts';
+import { raftBehaviours } from './byzantine.ts';
+import { deepStates, repeats } from './hunting.ts';
+import { ClusterInvariants } from './invariants.ts';
+import { scenarios } from './scenarios.ts';
+import * as rules from '../rules.ts';
+
+export const raftHarness = harnessOf(raft, {
+  create: (context, snapshots) => createReplica(context, compacting(rules, snapshots)),
+  // Pre-votes have their own names.
+  messageNames: [...typesIn(messageSchema), 'PreVote', 'PreVoteResponse'],
+  proposals: ['AppendEntries'],
+  questions: ['InstallSnapshot'],
+  deepStates,
+  repeats,
+  bugs,
+  scenarios,
+  behaviours: raftBehaviours,
+  cards: ['RB5', 'RB2', 'RB3', 'RB11', 'RB4', 'RB8', ...genericCards],
+  firstLies: { leader: 'RB5', other: 'RB11' },
+  createChecker: (diskOf) => new ClusterInvariants(diskOf),
+  milestoneOf,
+});
+
+function milestoneOf(note: RaftNote): Milestone | null {
+  switch (note.note) {
+    case 'becameLeader':
+      return { type: 'leader' };
+    case 'compacted':
+      return { type: 'snapshotTaken' };
+    case 'snapshotRestored':
+      return note.from === null ? null : { type: 'snapshotInstalled' };
+    case 'membershipChanged':
+      return { type: 'membership', index: note.index };
+    default:
+      return null;
+  }
+}

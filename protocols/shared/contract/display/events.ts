@@ -1,0 +1,330 @@
+/**
+ * The events that replicas report to screens. Each event is declared once, with its tone, its fields and its sentence;
+ * schema and type follow from that. Sentences are data: `{term}` stands for that field, `{who}` for the replica, and
+ * `{waited}` for how long a timer had run if the event followed a timeout. A part in square brackets is left out if one
+ * of its fields is empty.
+ *
+ * A note carries data and never a formatted command: a room's screen moderates the fields, and only then fills them in.
+ */
+import * as v from 'valibot';
+import { integerSchema, replicaIdSchema } from '../service/client.ts';
+import { describeCommand, shortCommand } from '../service/command-text.ts';
+import { withTexts } from '../service/commands.ts';
+import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
+import { foreignText } from './foreign-text.ts';
+import type { ReplicaId } from '../ids.ts';
+import { limits } from '../limits.ts';
+import type { OperatorRequest } from '../replica.ts';
+import { type CommandsSummary, commandsSummarySchema, moreText } from './summary.ts';
+import { inSentence, list } from './words.ts';
+
+/** The category of a line, which sets how screens mark it. */
+export type Tone = 'plain' | 'election' | 'commit' | 'fault' | 'room' | 'warning';
+
+/** What a sentence can mention in addition to the fields of its event. */
+export interface EventCircumstances {
+  readonly who: ReplicaId;
+  readonly nameOf: (id: ReplicaId) => string;
+  /** `1.9 s`; empty if no timer caused the step. */
+  readonly waited: string;
+}
+
+/** Text that may contain other fields as placeholders. Screens leave out an event if one of its fields gives `null`. */
+type Words = string | null;
+
+export interface Field<T> {
+  readonly schema: v.GenericSchema<unknown, T>;
+  /**
+   * `fill` replaces placeholders in our own texts. Never pass a value through it: a name may look like a placeholder.
+   */
+  say(value: T, nameOf: EventCircumstances['nameOf'], fill: (words: string) => string): Words;
+}
+type Fields = Readonly<Record<string, Field<unknown>>>;
+
+/** One text for the event, or one for each value of a field such as `reason`. */
+type ByValue = string | Readonly<Record<string, string>>;
+
+/** The answer to "Why?": what the rule is good for, and the id of the lesson that shows it. */
+export interface Why {
+  readonly lesson: string;
+  readonly text: string;
+}
+
+/** Answers by event. The answer for an event with one reason, such as `voteRefused log-behind`, comes first. */
+export type Reasons<N> = Readonly<Partial<Record<ReasonKey<N>, Why>>>;
+type ReasonKey<N> = N extends { readonly note: infer Name extends string }
+  ? Name | (N extends { readonly reason: infer R extends string } ? `${Name} ${R}` : never)
+  : never;
+
+interface Options<F> {
+  /** Several replicas report the same event: for each combination of these fields, screens show only the first. */
+  readonly once?: readonly F[];
+  /** The event comes with every decision, which these fields identify. Busy clusters send screens only a sample. */
+  readonly decision?: readonly F[];
+  /** The rule of the protocol's README that decided, such as `R4`. */
+  readonly rule?: ByValue;
+  /** The event is a step of something, such as `election {term}`. A list shows it until another event sums that up. */
+  readonly stepOf?: ByValue;
+  readonly sumsUp?: string;
+  /** The replica says that it leads the term or view in this field. Screens check that against the other replicas. */
+  readonly leads?: F;
+}
+
+interface Kind<F extends Fields> extends Options<string> {
+  readonly tone: Tone;
+  readonly fields: F;
+  readonly sentence: Words;
+}
+type Kinds = Readonly<Record<string, Kind<Fields>>>;
+
+/** The reasons that the event `N` can give. */
+export type ReasonOf<T, N extends string> = Extract<
+  T,
+  { readonly note: N; readonly reason: unknown }
+>['reason'];
+
+type ValueOf<F> = F extends Field<infer T> ? T : never;
+/** All events of a protocol, as a union discriminated by `note`. */
+export type NoteOf<K extends Kinds> = {
+  [N in keyof K & string]: { readonly note: N } & {
+    readonly [F in keyof K[N]['fields']]: ValueOf<K[N]['fields'][F]>;
+  };
+}[keyof K & string];
+
+export const number: Field<number> = { schema: integerSchema, say: String };
+
+export const replica: Field<ReplicaId> = {
+  schema: replicaIdSchema,
+  say: (id, nameOf) => nameOf(id),
+};
+
+/** A list of replicas, at most the voters of a joint configuration. */
+export function replicas(none = 'nobody'): Field<readonly ReplicaId[]> {
+  return {
+    schema: v.pipe(v.array(replicaIdSchema), v.maxLength(2 * limits.votersMax)),
+    say: (ids, nameOf) => (ids.length === 0 ? none : list(ids.map(nameOf))),
+  };
+}
+
+export const digestField: Field<string> = { schema: digestSchema, say: (digest) => digest };
+
+/** A replica's own words. They lose their quotation marks on arrival, so they cannot end those of their sentence. */
+export const quoted: Field<string> = {
+  schema: foreignText(
+    'words',
+    v.pipe(
+      v.string(),
+      v.maxLength(256),
+      v.transform((words) =>
+        words.replace(/[“”]/g, '"').replace(/[\p{Cc}\p{Bidi_Control}]/gu, ' '),
+      ),
+    ),
+  ),
+  say: (words) => words,
+};
+
+/**
+ * What `summarizeBatch` returns, shown as `put x = 1 and 3 more`. It needs no quotation marks: it says no more than a
+ * write could.
+ *
+ * @param none shown if there is no command
+ */
+export function commandsField(none: Words = ''): Field<CommandsSummary> {
+  return {
+    schema: commandsSummarySchema,
+    say(batch) {
+      if (!batch.command) return none;
+      const command = withTexts(batch.command, inSentence);
+      // A sentence has the short text, but with spaces around `=`, as people type it.
+      const isAssignment = command.op === 'put' || command.op === 'append';
+      const text = isAssignment ? describeCommand(command) : shortCommand(command);
+      return text + moreText(batch);
+    },
+  };
+}
+
+/** One of the keys of `words`; each value is the text for its key. */
+export function oneOfField<const W extends Readonly<Record<string, Words>>>(
+  words: W,
+): Field<keyof W & string> {
+  return {
+    schema: v.picklist(Object.keys(words) as (keyof W & string)[]),
+    say: (value, _, fill) => filled(words[value] ?? null, fill),
+  };
+}
+
+export function flag(yes: Words, no: Words): Field<boolean> {
+  return { schema: v.boolean(), say: (value, _, fill) => filled(value ? yes : no, fill) };
+}
+
+/** A number and its noun: `count('one slot', '# slots')`. */
+export function countField(one: string, many: string, none = many): Field<number> {
+  const words = (value: number): string => (value === 0 ? none : value === 1 ? one : many);
+  return { schema: integerSchema, say: (value) => words(value).replace('#', String(value)) };
+}
+
+/** A field that may be `null`, which is shown as `missing`. */
+export function optional<T>({ schema, say }: Field<T>, missing: Words = ''): Field<T | null> {
+  return {
+    schema: v.nullable(schema),
+    say: (value, nameOf, fill) => (value === null ? missing : say(value, nameOf, fill)),
+  };
+}
+
+const filled = (words: Words, fill: (words: string) => string): Words => words && fill(words);
+
+/** What a person asked of a replica. */
+export const operation = oneOfField({
+  propose: 'take an input',
+  toss: 'flip a coin',
+  transferLeadership: 'transfer leadership',
+  changeMembership: 'change who votes',
+} satisfies Record<OperatorRequest['type'], string>);
+
+export function event<F extends Fields>(
+  tone: Tone,
+  fields: F,
+  sentence: Words,
+  options: Options<keyof F & string> = {},
+): Kind<F> {
+  return { tone, fields, sentence, ...options };
+}
+
+/** Shared by all protocols. `digest` is the digest of the state that the next epoch may start with. */
+export const epochEnded = event(
+  'room',
+  { index: number, digest: digestField },
+  '{who} executed the end of the epoch at {index}',
+);
+
+/** Shared by all protocols: the request at `index` was executed at `first` already. */
+export const repeated = event(
+  'plain',
+  { index: number, first: number },
+  'The command at {index} repeats the one at {first}: it changes nothing',
+  { once: ['index'], decision: ['index', 'first'] },
+);
+
+/** What a person asked a leader to do, through the replica `of`. */
+export interface LeaderRequest {
+  readonly of: ReplicaId;
+  readonly operation: OperatorRequest;
+}
+
+/** What an event says about such a request. */
+export type RequestTurn = 'goes on' | 'over';
+
+/** What a list needs to tell many events in few lines. */
+export interface Folding {
+  /** The name of the replica. */
+  readonly who: string;
+  /** Equal for replicas that do the same; `null` if the sentence is not about what the replica does. */
+  readonly action: string | null;
+  readonly stepOf: string | null;
+  readonly sumsUp: string | null;
+}
+
+/** A line in the list of events. */
+export interface EventSentence {
+  readonly text: string;
+  readonly tone: Tone;
+  /** Screens show only the first line of each topic; `null`: always show this line. */
+  readonly topic: string | null;
+  /** The decision it belongs to, if every decision has such a line. */
+  readonly decision: string | null;
+  /** The rule of the protocol's README that decided; `null`: none is named. */
+  readonly rule: string | null;
+  readonly why: Why | null;
+  /** Whether the sentence does not name its replica. One replica's word is then not enough for a screen. */
+  readonly isOfCluster: boolean;
+  /** The term or view that the replica says it leads; `null` for other events. */
+  readonly leads: number | null;
+  readonly folding: Folding;
+}
+
+export interface EventTable<N> {
+  readonly schema: v.GenericSchema<unknown, N>;
+  /** `null`: the event is not shown. */
+  tell(note: N, scene: EventCircumstances): EventSentence | null;
+  /** Whether the event comes with every decision or is not shown: screens need only a sample of these. */
+  isRoutine(note: N): boolean;
+}
+
+/** Matches an optional part in brackets, or the name of a field in braces. */
+const placeholders = /\[([^\]]*)\]|\{(\w+)\}/g;
+const nobody: EventCircumstances = { who: '' as ReplicaId, nameOf: () => '', waited: '' };
+
+export function eventTable<K extends Kinds>(
+  kinds: K,
+  reasons: Readonly<Partial<Record<string, Why>>> = {},
+): EventTable<NoteOf<K>> {
+  const schemas = Object.entries(kinds).map(([note, { fields }]) => {
+    const entries = Object.entries(fields).map(([name, { schema }]) => [name, schema] as const);
+    return v.strictObject({ note: v.literal(note), ...Object.fromEntries(entries) });
+  });
+
+  /** Puts the fields of `note` into words. */
+  function wordsOf(note: NoteOf<K>, { who, nameOf, waited }: EventCircumstances) {
+    const { fields } = kinds[note.note] as Kind<Fields>;
+    const say = (name: string): Words => {
+      if (name === 'who') return nameOf(who);
+      if (name === 'waited') return waited;
+      const field = fields[name];
+      return field ? field.say(note[name as keyof typeof note], nameOf, fill) : `{${name}}`;
+    };
+    const fill = (words: string): string =>
+      words.replace(placeholders, (_, part: string | undefined, name: string) => {
+        if (part === undefined) return say(name) ?? '';
+        const isSaid = [...part.matchAll(placeholders)].every(([, , inPart]) => say(inPart ?? ''));
+        return isSaid ? fill(part) : '';
+      });
+    return { fill, isShown: Object.keys(fields).every((name) => say(name) !== null) };
+  }
+
+  function tell(note: NoteOf<K>, scene: EventCircumstances): EventSentence | null {
+    const kind = kinds[note.note] as Kind<Fields>;
+    const { tone, sentence, once, decision } = kind;
+    const { fill, isShown } = wordsOf(note, scene);
+    if (sentence === null || !isShown) return null;
+    const valueOf = (name: string): unknown => note[name as keyof typeof note];
+    const keyOf = (names: readonly string[]): string =>
+      names
+        .map(valueOf)
+        .map((value) => (value && typeof value === 'object' ? JSON.stringify(value) : value))
+        .join(' ');
+    const values: unknown[] = Object.values(note);
+    const chosen = (by: ByValue = {}): Words => {
+      if (typeof by === 'string') return fill(by);
+      return filled(
+        Object.entries(by).find(([value]) => values.includes(value))?.[1] ?? null,
+        fill,
+      );
+    };
+    const action = /^\{who\}(?! is )(.*)/.exec(sentence)?.[1] ?? null;
+    return {
+      text: fill(sentence),
+      tone,
+      topic: once ? keyOf(['note', ...once]) : null,
+      decision: decision ? keyOf(decision) : null,
+      rule: chosen(kind.rule),
+      why: reasons[`${note.note} ${String(valueOf('reason'))}`] ?? reasons[note.note] ?? null,
+      isOfCluster: !sentence.includes('{who}'),
+      leads: kind.leads === undefined ? null : Number(valueOf(kind.leads)),
+      folding: {
+        who: scene.nameOf(scene.who),
+        action: filled(action, wordsOf(note, { ...scene, waited: '' }).fill),
+        stepOf: chosen(kind.stepOf),
+        sumsUp: chosen(kind.sumsUp),
+      },
+    };
+  }
+
+  return {
+    schema: v.variant('note', schemas as never),
+    tell,
+    isRoutine: (note) => {
+      const { decision, sentence } = kinds[note.note] as Kind<Fields>;
+      return decision !== undefined || sentence === null || !wordsOf(note, nobody).isShown;
+    },
+  };
+}

@@ -1,0 +1,25 @@
+/** Replicas that are gone, as a forecast sees them. Where replicas lead in turn, the room waits for each absent one. */
+import type { ReplicaId } from '../ids.ts';
+import type { Timing } from '../timing.ts';
+
+export interface Outage {
+  /** In the order of the roster. */
+  readonly voters: readonly ReplicaId[];
+  /** The voters that are gone. A quorum is left. */
+  readonly absent: ReadonlySet<ReplicaId>;
+  /** The present leader, if there is one. */
+  readonly leader: ReplicaId | null;
+  readonly timing: Timing;
+  readonly switches: readonly string[];
+}
+
+/** How many voters in a row are absent, from `first` on. After the last one of the roster comes the first. */
+export function absentInARow({ voters, absent }: Outage, first: ReplicaId | null): number {
+  if (first === null) return 0;
+  const place = voters.indexOf(first);
+  const inTurn = [...voters.slice(place), ...voters.slice(0, place)];
+  return Math.max(
+    0,
+    inTurn.findIndex((id) => !absent.has(id)),
+  );
+}

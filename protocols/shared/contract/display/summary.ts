@@ -1,0 +1,164 @@
+/**
+ * Summaries of replicas and messages for screens, with the same fields for every protocol. Summaries of other replicas
+ * come over the network, so each is declared as a schema, and its type follows.
+ */
+import * as v from 'valibot';
+import {
+  type ClientRequest,
+  integerSchema,
+  replicaIdSchema,
+  commandSchema,
+  writerSchema,
+} from '../service/client.ts';
+import { shortCommand, shortenCommand } from '../service/command-text.ts';
+import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
+import { foreignText } from './foreign-text.ts';
+import { ownerOf } from '../ids.ts';
+import { instancesSummarySchema } from '../instances.ts';
+import { limits } from '../limits.ts';
+
+/** Deeply read-only data. */
+export type Frozen<T> = T extends string | number | boolean | null | undefined
+  ? T
+  : { readonly [K in keyof T]: Frozen<T[K]> };
+
+/** Log entries in a summary: as many as a log table on a phone or laptop can show. */
+export const logTailMax = 24;
+
+/** A table cell, and a little more for the marks of texts that were cut off. */
+const batchCharactersMax = 80;
+
+export const textSchema = (charactersMax: number) => v.pipe(v.string(), v.maxLength(charactersMax));
+/** The first digits of a digest; empty if there is none. Screens show it, so it cannot be a word of a liar's choice. */
+export const shortDigestSchema = v.pipe(textSchema(16), v.regex(/^[0-9a-f]*$/));
+/** Replicas as their indices in the configuration. */
+export const placesSchema = v.pipe(v.array(integerSchema), v.maxLength(limits.votersMax));
+/** Replica ids, at most both halves of a joint configuration. */
+export const idsSchema = v.pipe(v.array(replicaIdSchema), v.maxLength(2 * limits.votersMax));
+
+/** A value for some replicas, at most both halves of a joint configuration. */
+export const byReplicaSchema = <T>(value: v.GenericSchema<unknown, T>) =>
+  v.pipe(
+    v.record(replicaIdSchema as v.GenericSchema<string>, value),
+    v.maxEntries(2 * limits.votersMax),
+  );
+
+/** The members of a cluster. `votersOld` is empty except during a joint change. */
+export const configurationSchema = v.strictObject({
+  voters: idsSchema,
+  votersOld: idsSchema,
+  learners: idsSchema,
+});
+
+/** What a screen gets of some commands. Without any field there are none. */
+export const commandsSummarySchema = v.strictObject({
+  /** The first command. Keys and values that do not fit into a table cell are cut off and end with `…`. */
+  command: v.exactOptional(
+    v.pipe(
+      commandSchema,
+      v.check((command) => shortCommand(command).length <= batchCharactersMax),
+    ),
+  ),
+  /** The number of further commands, if there are any. */
+  more: v.exactOptional(integerSchema),
+});
+export type CommandsSummary = Frozen<v.InferOutput<typeof commandsSummarySchema>>;
+
+/** What a screen gets of an entry or a proposal. Without any field it is an empty batch. */
+export const batchSummarySchema = v.strictObject({
+  ...commandsSummarySchema.entries,
+  /** Shown for what is no command, such as a configuration or the digest of a missing batch. */
+  label: v.exactOptional(foreignText('words', textSchema(batchCharactersMax))),
+});
+export type BatchSummary = Frozen<v.InferOutput<typeof batchSummarySchema>>;
+
+export function summarizeBatch(
+  requests: readonly Pick<ClientRequest, 'command'>[],
+): CommandsSummary {
+  const [first] = requests;
+  if (!first) return {};
+  const command = shortenCommand(first.command);
+  return requests.length > 1 ? { command, more: requests.length - 1 } : { command };
+}
+
+/** ` and 3 more`; empty if there is one command at most. */
+export const moreText = ({ more }: CommandsSummary): string => (more ? ` and ${more} more` : '');
+
+export const entrySchema = v.strictObject({
+  index: integerSchema,
+  term: integerSchema,
+  kind: v.picklist(['command', 'noop', 'config']),
+  batch: batchSummarySchema,
+  /** The member whose client sent the command in `batch`; absent if there is none. */
+  writer: v.exactOptional(writerSchema),
+});
+/** One entry of a log. */
+export type EntrySummary = Frozen<v.InferOutput<typeof entrySchema>>;
+
+/** The field `writer` of an entry with these requests. Its summary shows only the first. */
+export const writerOf = ([first]: readonly Pick<ClientRequest, 'client'>[]): Pick<
+  EntrySummary,
+  'writer'
+> => (first ? { writer: ownerOf(first.client) } : {});
+
+export type InstancesSummary = Frozen<v.InferOutput<typeof instancesSummarySchema>>;
+export type InstanceSummary = InstancesSummary['past'][number];
+
+const common = {
+  role: v.picklist(['follower', 'candidate', 'leader', 'stopped']),
+  /** Raft's term, PBFT's and HotStuff's view. */
+  term: integerSchema,
+  leader: v.nullable(replicaIdSchema),
+  votedFor: v.nullable(replicaIdSchema),
+  /** The replicas that voted for this candidate, itself included; empty for other roles. */
+  votes: idsSchema,
+  commitIndex: integerSchema,
+  lastIndex: integerSchema,
+  /** The newest entries, oldest first. */
+  log: v.pipe(v.array(entrySchema), v.maxLength(logTailMax)),
+  /** A leader's match index for each other member; empty for other roles. */
+  match: byReplicaSchema(integerSchema),
+  /** The last index that the snapshot covers; 0 before the first snapshot. */
+  snapshotIndex: integerSchema,
+  /** The configuration known to this replica. */
+  configuration: configurationSchema,
+  /** Set when the replica detected a violation of its fault model and stopped voting. */
+  assumptionBroken: v.nullable(foreignText('words', textSchema(400))),
+  /** Set while a replica without a disk fetches what it forgot in a crash. Until then it counts as down. */
+  isRecovering: v.exactOptional(v.literal(true)),
+  /**
+   * For protocols with forensics: the last executed slot, with a digest of it and all before. Equal on honest replicas.
+   */
+  executed: v.exactOptional(v.strictObject({ n: integerSchema, history: digestSchema })),
+  /** For protocols with clients and no log: the keys that it holds, also deleted ones. */
+  keys: v.exactOptional(integerSchema),
+  /** For protocols that decide single values. */
+  instances: v.exactOptional(instancesSummarySchema),
+};
+const commonSchema = v.strictObject(common);
+
+/** The summary of a replica that a screen shows. */
+export interface ReplicaSummary extends Frozen<v.InferOutput<typeof commonSchema>> {
+  /** Data for the protocol's own picture, as `Protocol.detail` describes it. */
+  readonly detail?: unknown;
+}
+
+/** @param detail the schema of the protocol's own `detail`; absent: summaries have none */
+export function summarySchema(
+  detail: v.GenericSchema | undefined,
+): v.GenericSchema<unknown, ReplicaSummary> {
+  return detail ? v.strictObject({ ...common, detail: v.exactOptional(detail) }) : commonSchema;
+}
+
+export const messageSummarySchema = v.strictObject({
+  /** The name in the paper, for example `AppendEntries`. */
+  name: foreignText('words', textSchema(40)),
+  /** `null`: the message belongs to no term or view. */
+  term: v.nullable(integerSchema),
+  /** Requests are drawn filled, replies hollow with a plus or a minus. */
+  shape: v.picklist(['request', 'granted', 'refused']),
+  /** Whether it has content: an AppendEntries with entries has, a bare heartbeat has not. */
+  heavy: v.boolean(),
+});
+/** A message as a screen draws it. */
+export type MessageSummary = Frozen<v.InferOutput<typeof messageSummarySchema>>;

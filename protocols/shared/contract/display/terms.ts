@@ -1,0 +1,282 @@
+/**
+ * The words that screens use for the parts that all protocols share, as in the paper of each protocol. A protocol that
+ * tolerates only crashes starts from {@link crashTerms}, one that tolerates liars from {@link byzantineTerms}; each
+ * overrides what differs.
+ */
+import { byzantineQuorum, crashesTolerated, faultsTolerated, majority } from '../quorum.ts';
+import type { MessageSummary, ReplicaSummary } from './summary.ts';
+import type { Timing } from '../timing.ts';
+import { seconds } from './words.ts';
+
+/** The faults that a cluster of `n` seats tolerates, in figures and in words. */
+export interface SizeView {
+  readonly figures: readonly {
+    /** The symbol as in papers: `n`, `f`, `quorum`. */
+    readonly symbol: string;
+    readonly value: number;
+    readonly meaning: string;
+  }[];
+  /** What the figures mean, in a sentence or two. */
+  readonly text: string;
+}
+
+/** A kind of message that has letters on its dot, for the legend. */
+export interface LetterMeaning {
+  /** The `type` of the message. */
+  readonly message: string;
+  readonly letters: string;
+  readonly name: string;
+  readonly means: string;
+}
+
+/** What a dot without letters means, for the legend. */
+export interface DotMeaning extends Pick<MessageSummary, 'shape' | 'heavy'> {
+  readonly means: string;
+}
+
+/** A timer, for people who let it expire by hand. */
+export interface TimerMeaning {
+  /** What the replica does when it expires: `Stand for election`. */
+  readonly does: string;
+  /** Shorter timers that would have expired on all replicas by then, in this order. */
+  readonly after?: readonly string[];
+}
+
+export interface Terms {
+  readonly roles: Readonly<Record<ReplicaSummary['role'], string>>;
+  /** What a leader's number is called: `term`, `view`. */
+  readonly era: string;
+  readonly eras: string;
+  /** The first era that can have a leader. */
+  readonly firstEra: number;
+  /** `3`, `v3`: for a node of the ring. */
+  readonly eraMark: (era: number) => string;
+  /** `Ana leads term 3`. */
+  readonly leads: (name: string, era: number) => string;
+  /** `Ana still believes it leads term 2`; `null` where every decision may have another leader. */
+  readonly stillLeads: ((name: string, era: number) => string) | null;
+  /** For a candidate, or for the next leader: `2 votes, 3 needed`. */
+  readonly votes: (votes: number, quorum: number) => string;
+  /** Labels on a replica's sheet; `null` for what the protocol does not have. */
+  readonly leaderKnown: string;
+  readonly votedFor: string | null;
+  readonly votesFor: string;
+  /** The ordered commands: `Logs`, `log`, `entry`. */
+  readonly logs: string;
+  readonly log: string;
+  readonly entry: string;
+  readonly anEntry: string;
+  readonly entries: string;
+  /** The word for entries that the replica's state includes: `committed`. */
+  readonly done: string;
+  /** The word for a `commit` in a protocol without a log. */
+  readonly decision?: string;
+  readonly noop: string;
+  readonly emptyLog: string;
+  /** The position of a client's command: `entry 5`. */
+  readonly position: (index: number) => string;
+  /** `Committed at 5: put x = 1`. */
+  readonly executed: (index: number, command: string) => string;
+  /** `12 entries are committed, up to 17`. */
+  readonly executedMany: (count: number, upTo: number) => string;
+  /** The name for leader changes, as an event filter and in front of one such event. */
+  readonly changes: string;
+  readonly change: string;
+  /** What a replica recovers from its disk. */
+  readonly onDisk: string;
+  /** What happens when a replica that leads, or will lead, is gone; and within how many ms (`Protocol.waitTicks`). */
+  readonly withoutLeader: (withinMs: number) => string;
+  /** The timeouts of a pace, in words. */
+  readonly pace: (timing: Timing) => string;
+  /** `on`: the switches that are on. */
+  readonly size: (n: number, on?: readonly string[]) => SizeView;
+  /** How many more of `n` voters may fail when `alive` are left; never below 0. */
+  readonly spare: (alive: number, n: number, on?: readonly string[]) => number;
+  /** What that many replicas may do: `fail`. */
+  readonly may: string;
+  /** For the legend. */
+  readonly letters: readonly LetterMeaning[];
+  readonly dots: readonly DotMeaning[];
+  /** `null` for a role that the protocol does not have. */
+  readonly legend: Readonly<Record<'leader' | 'candidate' | 'follower', string | null>>;
+  /** The timers that the arc round a node shows: how long it waits for a leader. */
+  readonly patience: readonly string[];
+  /** What the sender of a message does, for its receiver: `asks for your vote`. Screens show others by name. */
+  readonly says?: (message: MessageSummary) => string | undefined;
+  /** By name. Screens show other timers with their names. */
+  readonly timers: Readonly<Record<string, TimerMeaning>>;
+  /**
+   * Whether the commit index in a summary counts commands. If not, screens count only commands that they see execute.
+   */
+  readonly countsCommands: boolean;
+}
+
+const many = (count: number, one: string, more = `${one}s`): string =>
+  `${count} ${count === 1 ? one : more}`;
+
+export const crashTerms: Terms = {
+  roles: {
+    leader: 'leader',
+    follower: 'follower',
+    candidate: 'candidate',
+    stopped: 'stopped',
+  },
+  era: 'term',
+  eras: 'terms',
+  firstEra: 1,
+  eraMark: (term) => `${term}`,
+  leads: (name, term) => `${name} leads term ${term}`,
+  stillLeads: (name, term) => `${name} still believes it leads term ${term}`,
+  votes: (votes, quorum) => `${many(votes, 'vote')}, ${quorum} needed`,
+  leaderKnown: 'Leader it knows',
+  votedFor: 'Voted for',
+  votesFor: 'Votes for it',
+  logs: 'Logs',
+  log: 'log',
+  entry: 'entry',
+  anEntry: 'an entry',
+  entries: 'entries',
+  done: 'committed',
+  noop: 'no-op',
+  emptyLog: 'No entry yet.',
+  position: (index) => `entry ${index}`,
+  executed: (index, command) => `Committed at ${index}: ${command}`,
+  executedMany: (count, upTo) =>
+    `${count === 1 ? '1 entry is' : `${count} entries are`} committed, up to ${upTo}`,
+  changes: 'Elections',
+  change: 'election',
+  onDisk: 'its term, vote and log',
+  withoutLeader: (withinMs) => `A new leader within about ${seconds(withinMs)}.`,
+  pace: ({ heartbeatTicks, electionTicksMin, electionTicksMax }) =>
+    `Heartbeat ${heartbeatTicks} ms, election after ${seconds(electionTicksMin)} to ${seconds(electionTicksMax)}.`,
+  size: crashSize,
+  spare: (alive, n) => Math.max(0, alive - majority(n)),
+  may: 'fail',
+  letters: [],
+  dots: [
+    { shape: 'request', heavy: false, means: 'Heartbeat, in the colour of its term' },
+    {
+      shape: 'request',
+      heavy: true,
+      means: 'Asks for a vote, or brings entries, a snapshot or a command',
+    },
+    { shape: 'granted', heavy: false, means: 'Answer: yes' },
+    { shape: 'refused', heavy: false, means: 'Answer: no' },
+  ],
+  legend: {
+    leader: 'Leader, with its term',
+    candidate: 'Candidate: 2 votes of 5, the tick is the majority',
+    follower: 'Follower; the arc is its election timer running down',
+  },
+  patience: ['election'],
+  timers: {},
+  countsCommands: true,
+};
+
+function crashSize(n: number): SizeView {
+  const crashes = crashesTolerated(n);
+  const needed = majority(n);
+  const idle = n > 2 && n % 2 === 0 ? ' The last replica adds no fault tolerance.' : '';
+  const bears =
+    crashes === 0
+      ? `${many(n, 'replica')}: no crash is tolerated, all are needed.`
+      : `n = ${n} tolerates ${many(crashes, 'crash', 'crashes')}: a majority of ${needed} goes on.`;
+  return {
+    figures: [
+      { symbol: 'n', value: n, meaning: n === 1 ? 'replica' : 'replicas' },
+      { symbol: 'crashes', value: crashes, meaning: 'may be down or cut off' },
+      { symbol: 'majority', value: needed, meaning: 'must have an entry' },
+    ],
+    text: `${bears}${idle} Lies tolerated: none.`,
+  };
+}
+
+/** The dots of a protocol whose main messages have letters. */
+const otherDots: readonly DotMeaning[] = [
+  { shape: 'request', heavy: true, means: 'Passed on or fetched: commands, proofs, state' },
+  { shape: 'request', heavy: false, means: 'Reports what it has, or asks for what it lacks' },
+];
+
+/** The fewest seats that tolerate a fault. */
+const seatsMin = 4;
+
+/** How many more of `n` replicas may fail when `alive` are left; never below 0. */
+function byzantineSpare(alive: number, n: number): number {
+  return Math.max(0, faultsTolerated(n) - (n - alive));
+}
+
+function byzantineSize(n: number): SizeView {
+  const f = faultsTolerated(n);
+  const quorum = byzantineQuorum(n);
+  return {
+    figures: [
+      { symbol: 'n', value: n, meaning: n === 1 ? 'replica' : 'replicas' },
+      { symbol: 'f', value: f, meaning: 'may fail or lie' },
+      { symbol: 'quorum', value: quorum, meaning: 'must agree' },
+    ],
+    text: sizeText(n, f, quorum),
+  };
+}
+
+const ordinals: Readonly<Record<number, string>> = { 5: 'fifth', 8: 'eighth', 11: 'eleventh' };
+
+function sizeText(n: number, f: number, quorum: number): string {
+  if (f === 0) {
+    const missing = seatsMin - n;
+    const more = missing === 1 ? 'One more replica is' : `${missing} more replicas are`;
+    return `n = ${n} tolerates no fault. ${more} needed: n = 3f + 1 = ${seatsMin} tolerate f = 1.`;
+  }
+  const full = 3 * f + 1;
+  const who = f === 1 ? 'any one replica' : `any ${f} replicas`;
+  if (n > full) return sparePlaces(n, { f, quorum, full });
+  const shared = 2 * quorum - n;
+  return (
+    `n = ${n} tolerates f = ${f}: ${who} may crash, be cut off or lie. ` +
+    `${quorum} must agree, because any two groups of ${quorum} share ${shared} replicas, ` +
+    `and at least one of them is honest.`
+  );
+}
+
+/** The text for rooms with more than 3f + 1 seats but too few for the next f. */
+function sparePlaces(
+  n: number,
+  { f, quorum, full }: { readonly f: number; readonly quorum: number; readonly full: number },
+): string {
+  const spare =
+    n === full + 1
+      ? `the ${ordinals[n] ?? 'last'} replica adds no fault tolerance`
+      : 'the last two replicas add no fault tolerance';
+  return `n = ${n} tolerates f = ${f}, like n = ${full}: ${spare}. ${quorum} must agree; f = ${f + 1} needs ${full + 3} replicas.`;
+}
+
+/** Terms for protocols that tolerate f liars among 3f + 1 replicas. */
+export const byzantineTerms = {
+  size: byzantineSize,
+  spare: byzantineSpare,
+  may: 'fail or lie',
+  dots: otherDots,
+  countsCommands: false,
+} as const satisfies Partial<Terms>;
+
+/** Terms for protocols whose replicas are the primary in turn. */
+export const viewTerms = {
+  roles: {
+    leader: 'primary',
+    follower: 'backup',
+    candidate: 'changing view',
+    stopped: 'stopped',
+  },
+  era: 'view',
+  eras: 'views',
+  firstEra: 0,
+  eraMark: (view) => `v${view}`,
+  leads: (name, view) => `${name} is the primary of view ${view}`,
+  stillLeads: (name, view) => `${name} still believes it is the primary of view ${view}`,
+  leaderKnown: 'Primary it follows',
+  votedFor: null,
+  votesFor: 'Who asks for this view',
+  changes: 'Views',
+  change: 'view',
+  pace: ({ electionTicksMin, electionTicksMax }) =>
+    `A backup’s patience: ${seconds(electionTicksMin)} to ${seconds(electionTicksMax)}.`,
+} as const satisfies Partial<Terms>;

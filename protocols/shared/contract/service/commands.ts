@@ -1,0 +1,312 @@
+/**
+ * The commands of the replicated store. To add one, add its type to {@link StoreCommand} and its row to `definitions`;
+ * the compiler asks for the row and for each of its fields. Everything else follows from the row: the schema, the size,
+ * the bytes on the wire and in signed digests, the checks of histories, the texts on screens, and the command bar.
+ */
+import * as v from 'valibot';
+import { nullable, textBlock } from '#protocols/shared/kit/encoding/binary-blocks.ts';
+import type { Codec } from '#protocols/shared/kit/encoding/binary.ts';
+import type { Result } from './client.ts';
+import { type MemberId, memberPattern } from '../ids.ts';
+import { limits } from '../limits.ts';
+
+/** An operation of the replicated key-value store. */
+export type StoreCommand =
+  | { readonly op: 'put'; readonly key: string; readonly value: string }
+  | { readonly op: 'get'; readonly key: string }
+  /** Writes `value` if the key holds `expected` (`null`: if it is absent). */
+  | {
+      readonly op: 'cas';
+      readonly key: string;
+      readonly expected: string | null;
+      readonly value: string;
+    }
+  | { readonly op: 'delete'; readonly key: string }
+  /** Adds `value` to the end of the key's value. An absent key counts as empty. */
+  | { readonly op: 'append'; readonly key: string; readonly value: string };
+
+/** A command that needs a right (`rights.ts`). */
+export type Order =
+  /** Ends the epoch: nothing after it executes. `successor` is free text that describes what comes next. */
+  | { readonly op: 'stop'; readonly successor: string }
+  /** Gives `member` a share of its own. */
+  | { readonly op: 'grant'; readonly member: MemberId }
+  | { readonly op: 'withdraw'; readonly member: MemberId };
+
+/** What a client can put into the log. */
+export type Command = StoreCommand | Order;
+
+const isOrderOp = (op: Command['op']): op is Order['op'] =>
+  op === 'stop' || op === 'grant' || op === 'withdraw';
+
+export const isOrder = (command: Command): command is Order => isOrderOp(command.op);
+
+/**
+ * Why a command that executed changed nothing. `isCondition`: the command's own condition did not hold. That is an
+ * ordinary answer, and a screen adds the value that the command found.
+ */
+export const storeErrors = {
+  'cas-mismatch': { says: 'not changed: another value is there', isCondition: true },
+  'state-full': { says: 'refused: this writer’s share of the store is full', isCondition: false },
+  'value-too-long': {
+    says: `refused: the value would have more than ${limits.valueCharactersMax} characters`,
+    isCondition: false,
+  },
+} as const;
+export type StoreError = keyof typeof storeErrors;
+
+export const isStoreError = (error: string): error is StoreError =>
+  Object.hasOwn(storeErrors, error);
+
+// The kinds of fields.
+
+/** The fields that people write. */
+type TextKind = 'key' | 'value';
+
+export interface CommandField<T = unknown> {
+  /** A command may read and write only the keys in its fields. */
+  readonly holds: TextKind | 'member';
+  readonly schema: v.GenericSchema<unknown, T>;
+  readonly codec: Codec<T>;
+  /** The label of its input in the form. */
+  readonly label: string;
+  /** Stands for it in the help of the command bar; absent: its name does. */
+  readonly placeholder?: string;
+  /** The field for what a person typed. */
+  readonly fromText: (text: string) => T;
+}
+
+export const wellFormed = v.check((text: string) => text.isWellFormed(), 'not well-formed Unicode');
+
+export const keyField: CommandField<string> = {
+  holds: 'key',
+  schema: v.pipe(v.string(), v.minLength(1), v.maxLength(limits.keyCharactersMax), wellFormed),
+  codec: textBlock,
+  label: 'Key',
+  fromText: (text) => text.trim(),
+};
+
+export const valueField: CommandField<string> = {
+  holds: 'value',
+  schema: v.pipe(v.string(), v.maxLength(limits.valueCharactersMax), wellFormed),
+  codec: textBlock,
+  label: 'New value',
+  fromText: (text) => text,
+};
+
+/** `null`: the key is absent. */
+const oldValueField: CommandField<string | null> = {
+  holds: 'value',
+  schema: v.nullable(valueField.schema),
+  codec: nullable(textBlock),
+  label: 'Old value (empty: no key)',
+  placeholder: 'old',
+  fromText: (text) => (text === '' ? null : text),
+};
+
+const memberField: CommandField<MemberId> = {
+  holds: 'member',
+  schema: v.pipe(v.string(), v.regex(memberPattern)) as v.GenericSchema as v.GenericSchema<
+    unknown,
+    MemberId
+  >,
+  codec: textBlock as Codec<MemberId>,
+  label: 'Member',
+  fromText: (text) => text as MemberId,
+};
+
+// The table.
+
+/** The value of a key; `null` if it is absent. */
+type ReadKey = (key: string) => string | null;
+
+export interface StoreWrite {
+  readonly key: string;
+  /** `null` deletes the key. */
+  readonly value: string | null;
+}
+
+export interface Execution {
+  readonly result: Result;
+  /** At most one for each key. The store performs all of them or none. */
+  readonly writes: readonly StoreWrite[];
+}
+
+/** In the texts, `{name}` stands for a field. Each text begins with the command's name, except the `long` of `stop`. */
+interface Definition<C> {
+  /** All fields but `op`, in the order of their bytes. */
+  readonly fields: { readonly [Name in Exclude<keyof C, 'op'>]-?: CommandField<C[Name]> };
+  /** In sentences about notes and messages. Its length decides how much of a command a summary has. */
+  readonly short: string;
+  /** In the lists of commands and of events. */
+  readonly long: string;
+}
+
+interface StoreDefinition<C> extends Definition<C> {
+  /** What people type into the command bar. */
+  readonly typed: string;
+  /** In the form's menu; absent: its name. */
+  readonly title?: string;
+  /** One sentence that the command bar shows while somebody types the command. */
+  readonly help?: string;
+  /** Set if it never writes. */
+  readonly onlyReads?: true;
+  /** Must be deterministic and change nothing itself. The limits of values and of the store are checked afterwards. */
+  readonly execute: (command: C, read: ReadKey) => Execution;
+  /** What the sender reads after it succeeded, for the `value` of its result; empty if there is nothing to add. */
+  readonly answer: (value: string | null) => string;
+}
+
+type Definitions = { readonly [C in StoreCommand as C['op']]: StoreDefinition<C> } & {
+  readonly [C in Order as C['op']]: Definition<C>;
+};
+
+/** Writes one key, and answers with its new value. */
+function written(key: string, value: string): Execution {
+  return { result: { ok: true, value }, writes: [{ key, value }] };
+}
+
+/** Changes nothing, and answers with the value that the command `found`. */
+function refused(error: StoreError, found: string | null): Execution {
+  return { result: { ok: false, error, value: found }, writes: [] };
+}
+
+/** A row's place is the command's first byte on the wire. */
+const definitions: Definitions = {
+  put: {
+    fields: { key: keyField, value: valueField },
+    typed: 'put {key} = {value}',
+    short: 'put {key}={value}',
+    long: 'put {key} = {value}',
+    execute: ({ key, value }) => written(key, value),
+    answer: () => '',
+  },
+  get: {
+    fields: { key: keyField },
+    typed: 'get {key}',
+    short: 'get {key}',
+    long: 'get {key}',
+    onlyReads: true,
+    execute: ({ key }, read) => ({ result: { ok: true, value: read(key) }, writes: [] }),
+    answer: (value) => (value === null ? 'absent' : `= ${value}`),
+  },
+  cas: {
+    fields: {
+      key: keyField,
+      expected: oldValueField,
+      value: { ...valueField, placeholder: 'new' },
+    },
+    typed: 'cas {key} = {expected} -> {value}',
+    short: 'cas {key}: {expected} → {value}',
+    long: 'cas {key}: {expected} → {value}',
+    title: 'cas, compare and swap',
+    help: 'cas changes the value only if the old one is there.',
+    execute({ key, expected, value }, read) {
+      const found = read(key);
+      return found === expected ? written(key, value) : refused('cas-mismatch', found);
+    },
+    answer: () => 'swapped',
+  },
+  delete: {
+    fields: { key: keyField },
+    typed: 'delete {key}',
+    short: 'delete {key}',
+    long: 'delete {key}',
+    execute: ({ key }, read) => ({
+      result: { ok: true, value: read(key) },
+      writes: [{ key, value: null }],
+    }),
+    answer: (value) => (value === null ? 'was absent' : 'deleted'),
+  },
+  stop: {
+    fields: { successor: { ...keyField, holds: 'value' } },
+    short: 'stop → {successor}',
+    long: 'request to end the epoch ({successor})',
+  },
+  append: {
+    fields: { key: keyField, value: { ...valueField, label: 'Text to add', placeholder: 'text' } },
+    typed: 'append {key} = {value}',
+    short: 'append {key}={value}',
+    long: 'append {key} = {value}',
+    help: 'append adds the text to the end of the value.',
+    execute: ({ key, value }, read) => written(key, (read(key) ?? '') + value),
+    answer: () => 'appended',
+  },
+  grant: {
+    fields: { member: memberField },
+    short: 'grant space',
+    long: 'grant space to a latecomer',
+  },
+  withdraw: {
+    fields: { member: memberField },
+    short: 'withdraw space',
+    long: 'withdraw the space of a removed person',
+  },
+};
+
+// Reading the table.
+
+/** The names of all commands, in the order of the table. */
+export const commandOps = Object.keys(definitions) as readonly Command['op'][];
+export const storeOps = commandOps.filter((op): op is StoreCommand['op'] => !isOrderOp(op));
+
+export function wordingOf(op: Command['op']): Pick<Definition<Command>, 'short' | 'long'> {
+  return definitions[op];
+}
+
+/** The row of `op`. Its `execute` takes only commands with this `op`. */
+export function definitionOf(
+  op: StoreCommand['op'],
+): Omit<StoreDefinition<StoreCommand>, 'fields'> {
+  return definitions[op] as Omit<StoreDefinition<StoreCommand>, 'fields'>;
+}
+
+type NamedField = CommandField & { readonly name: string };
+
+const namedFields = Object.fromEntries(
+  commandOps.map((op) => [
+    op,
+    Object.entries(definitions[op].fields).map(([name, field]) => ({ ...field, name })),
+  ]),
+) as Record<Command['op'], NamedField[]>;
+
+/** All fields but `op`, in the order of their bytes. */
+export const fieldsOf = (op: Command['op']): readonly NamedField[] => namedFields[op];
+
+export function fieldIn(command: Command, name: string): unknown {
+  return (command as Readonly<Record<string, unknown>>)[name];
+}
+
+/** The keys or the values that `command` names. */
+export function textsIn(command: Command, holds: TextKind): string[] {
+  return fieldsOf(command.op)
+    .filter((field) => field.holds === holds)
+    .map(({ name }) => fieldIn(command, name))
+    .filter((text) => typeof text === 'string');
+}
+
+/** A copy of `command` in which each key and value is replaced, in the order of the fields. */
+export function withTexts<C extends Command>(
+  command: C,
+  replace: (text: string, holds: TextKind) => string,
+): C {
+  const copy: Record<string, unknown> = { ...command };
+  for (const { name, holds } of fieldsOf(command.op)) {
+    const text = copy[name];
+    if (holds !== 'member' && typeof text === 'string') copy[name] = replace(text, holds);
+  }
+  return copy as C;
+}
+
+/** What `command` does to a store that has room for its writes. */
+export function executionOf(command: StoreCommand, read: ReadKey): Execution {
+  const execution = definitionOf(command.op).execute(command, read);
+  // Every replica does this for every entry, and `for … of` or `find` would slow a put down by a fifth.
+  for (let i = 0; i < execution.writes.length; i++) {
+    const { key, value } = execution.writes[i] as StoreWrite;
+    if (value !== null && value.length > limits.valueCharactersMax) {
+      return refused('value-too-long', read(key));
+    }
+  }
+  return execution;
+}

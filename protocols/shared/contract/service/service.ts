@@ -1,0 +1,198 @@
+/**
+ * The service that executes a replicated log: the store, the table that makes each `(client, seq)` execute at most
+ * once, the rights of members, and the `stop` that ends an epoch. All protocols share it. It is deterministic and part of
+ * every snapshot.
+ */
+import * as v from 'valibot';
+import { integerSchema, type ClientRequest, type Result, type ResultError } from './client.ts';
+import { type Command, isOrder, type Order, type StoreWrite } from './commands.ts';
+import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
+import { type ClientId, type MemberId, type ReplicaId } from '../ids.ts';
+import { limits } from '../limits.ts';
+import {
+  type InitialRights,
+  noRights,
+  Rights,
+  rightsStateSchema,
+  type Share,
+  strangers,
+} from './rights.ts';
+import { Sessions, sessionTableSchema, type RequestOutcome } from './sessions.ts';
+import { KeyValueStore, type StoreSnapshot, storeSnapshotSchema } from './state-machine.ts';
+
+/** Everything that a replica needs to continue within an epoch. Equal states serialise to equal texts. */
+export const serviceCheckpointSchema = v.strictObject({
+  ...storeSnapshotSchema.entries,
+  ...sessionTableSchema.entries,
+  rights: rightsStateSchema,
+  /** Where a `stop` executed. */
+  stoppedAt: v.nullable(integerSchema),
+});
+export type ServiceCheckpoint = v.InferOutput<typeof serviceCheckpointSchema>;
+
+/** A grant needs fewer members than this in the client table and with grants. So the table always has room for it. */
+const membersMax = limits.clientSessionsMax / 2;
+
+/** What happens to the store, committed or not. */
+export type StoreChange =
+  | ({ readonly type: 'change'; readonly index: number } & StoreWrite)
+  /** It was replaced as a whole. */
+  | { readonly type: 'load' };
+
+interface Sender {
+  readonly member: MemberId;
+  readonly share: Share;
+}
+
+export class Service {
+  readonly store = new KeyValueStore();
+  /** Set by the host while somebody watches keys. No core reads it. */
+  onChange: ((change: StoreChange) => void) | null = null;
+  /** The index of the last command that executed since the store was loaded; 0 for none. */
+  executedAt = 0;
+  readonly #rights: Rights;
+  readonly #sessions: Sessions;
+  #stoppedAt: number | null = null;
+
+  /**
+   * The service at the start of an epoch.
+   *
+   * @param base the store that the epoch inherits. It inherits no client: each epoch has its own
+   */
+  constructor(rights: InitialRights = noRights, base: StoreSnapshot | null = null) {
+    this.#rights = new Rights(rights);
+    this.#sessions = new Sessions(this.#rights);
+    if (base) this.store.restore(base);
+  }
+
+  /** Whether a `stop` executed. After it nothing executes. */
+  get stopped(): boolean {
+    return this.#stoppedAt !== null;
+  }
+
+  /** All clients in the client table. */
+  get clients(): ClientId[] {
+    return this.#sessions.clients;
+  }
+
+  /** The index at which a `stop` executed; `null` if none did. */
+  get stoppedAt(): number | null {
+    return this.#stoppedAt;
+  }
+
+  /**
+   * Executes `request` at `index` of the log. If it executed before, returns the first outcome. Refuses a request that
+   * may have executed but is forgotten. If the client table or the share of strangers has no room for a request, nothing
+   * executes and nothing is recorded. So the same request can execute later, such as after a grant.
+   */
+  execute(request: ClientRequest, index: number): RequestOutcome {
+    const { seq, command, ackedBelow } = request;
+    const recorded = this.outcomeOf(request);
+    if (recorded) return recorded;
+    if (this.stopped) return refuse(index, 'epoch-ended');
+    const session = this.#sessions.open(request.client);
+    if (!session) return refuse(index, 'too-many-clients');
+    this.#sessions.forgetBelow(session, Math.min(ackedBelow, seq));
+    const shortage = this.#sessions.makeRoom(session);
+    if (shortage) return refuse(index, shortage);
+    const result = this.#run(command, session.owner, index);
+    const lacksSpace = !result.ok && result.error === 'state-full';
+    if (lacksSpace && session.owner.share === strangers) {
+      return refuse(index, 'too-many-clients');
+    }
+    const outcome = { index, result };
+    this.#sessions.keep(session, seq, outcome);
+    // This comes last, because a withdrawal may close the sender's own session.
+    if (result.ok && (command.op === 'grant' || command.op === 'withdraw')) {
+      this.#sessions.updateShare(command.member);
+    }
+    return outcome;
+  }
+
+  /**
+   * The outcome of `request` if it executed; `null` if it never did. If the table no longer knows, the outcome is the
+   * error `forgotten`, at index 0.
+   */
+  outcomeOf({ client, seq }: Pick<ClientRequest, 'client' | 'seq'>): RequestOutcome | null {
+    return this.#sessions.outcomeOf(client, seq);
+  }
+
+  /** Whose share the requests of `client` use now. */
+  shareOf(client: ClientId): Share {
+    return this.#sessions.shareOf(client);
+  }
+
+  /** An entry that changes the voters has been executed. */
+  setSeats(seats: readonly ReplicaId[]): void {
+    this.#rights.setSeats(seats);
+  }
+
+  /** Reads without executing anything. Refused after a `stop`, since the next epoch may already have newer values. */
+  query(key: string): Result {
+    if (this.stopped) return failure('epoch-ended');
+    return { ok: true, value: this.store.read(key) };
+  }
+
+  /** The full state for continuing execution at any point of the epoch. */
+  checkpoint(): ServiceCheckpoint {
+    return {
+      ...this.store.snapshot(),
+      ...this.#sessions.snapshot(),
+      rights: this.#rights.snapshot(),
+      stoppedAt: this.#stoppedAt,
+    };
+  }
+
+  /** Loads `checkpoint` of the same epoch. */
+  resume(checkpoint: ServiceCheckpoint): void {
+    this.store.restore(checkpoint);
+    this.#rights.restore(checkpoint.rights);
+    this.#sessions.restore(checkpoint);
+    this.#stoppedAt = checkpoint.stoppedAt;
+    this.executedAt = 0;
+    this.onChange?.({ type: 'load' });
+  }
+
+  /** 64 lowercase hex digits over store, client table and rights. Equal on replicas that executed the same prefix. */
+  digest(): string {
+    const rest = sha256Hex(JSON.stringify([this.#sessions.snapshot(), this.#rights.snapshot()]));
+    return sha256Hex(`synod/service/4 ${this.store.digest()} ${rest}`);
+  }
+
+  #run(command: Command, { member, share }: Sender, index: number): Result {
+    const { onChange } = this;
+    this.executedAt = index;
+    if (isOrder(command)) return this.#order(command, member, index);
+    if (!onChange) return this.store.apply(command, share);
+    return this.store.apply(command, share, (write) =>
+      onChange({ type: 'change', index, ...write }),
+    );
+  }
+
+  #order(order: Order, sender: MemberId, index: number): Result {
+    const rights = this.#rights;
+    if (!rights.authorize(sender, order)) return failure('not-authorized');
+    if (order.op === 'stop') {
+      this.#stoppedAt = index;
+      return { ok: true, value: order.successor };
+    }
+    if (order.op === 'withdraw') rights.withdraw(order.member);
+    else if (rights.shareOf(order.member) === strangers) {
+      const { grants } = rights;
+      const isFull = grants >= limits.grantsMax || grants + this.#sessions.members >= membersMax;
+      if (isFull) return failure('too-many-clients');
+      rights.grant(order.member);
+    }
+    return { ok: true, value: null };
+  }
+}
+
+/** Whether the request at `index` got the outcome of its earlier execution. */
+export const isRepeat = (outcome: RequestOutcome, index: number): boolean =>
+  outcome.index > 0 && outcome.index < index;
+
+const failure = (error: ResultError): Result => ({ ok: false, error, value: null });
+
+function refuse(index: number, error: ResultError): RequestOutcome {
+  return { index, result: failure(error) };
+}

@@ -1,0 +1,68 @@
+/** What the tests of all protocols on the layer share. */
+import { forgedCommand } from '#protocols/shared/contract/service/forged-command.ts';
+import type { DeepState } from '#protocols/shared/checking/harness.ts';
+import { repeatsIn } from '#protocols/shared/checking/repeats.ts';
+import type { ScriptWorld } from '#protocols/shared/checking/schedule.ts';
+import type { ClientRequest } from '#protocols/shared/contract/service/client.ts';
+import type { ClientId } from '#protocols/shared/contract/ids.ts';
+import type { LogNote } from './events.ts';
+import type { Log, LogEntry } from './log.ts';
+import type { ForClients } from './messages.ts';
+import type { LogRules } from './rules.ts';
+import type { LogState } from './state.ts';
+
+/** `rules`, but a snapshot is taken after every `every` entries and leaves `kept` of them in the log. 0: `rules`. */
+export function compacting<R extends LogRules>(
+  rules: R,
+  { every, kept }: ScriptWorld['snapshots'],
+): R {
+  if (every === 0) return rules;
+  return {
+    ...rules,
+    isSnapshotDue: ({ lastApplied, snapshot }: LogState) =>
+      lastApplied - (snapshot?.lastIncludedIndex ?? 0) >= every,
+    baseAfterSnapshot: (log: Log, index: number) => Math.max(log.baseIndex, index - kept),
+  };
+}
+
+/** For a lying leader: the same entries with another command. */
+export function falsifiedEntries(entries: readonly LogEntry[]): LogEntry[] {
+  return entries.map((entry) =>
+    entry.kind === 'command'
+      ? { ...entry, request: { ...entry.request, command: forgedCommand } }
+      : entry,
+  );
+}
+
+/** For a liar: `message` without the forwarded requests of `client`; `null` if nothing is left. */
+export function withoutForwarded<M extends { readonly type: string }>(
+  message: M,
+  client: ClientId,
+): M | null {
+  if (message.type !== 'ForwardRequests' || !('requests' in message)) return message;
+  const requests = (message.requests as readonly ClientRequest[]).filter(
+    (one) => one.client !== client,
+  );
+  return requests.length > 0 ? { ...message, requests } : null;
+}
+
+/** A follower answers its reads at the index that comes back with this context. */
+export const readIndexRepeat = repeatsIn<ForClients>()('ReadIndex', 'ReadIndexResponse', [
+  'context',
+]);
+
+/** A deep state that one of the layer's notes reports. It fits any protocol whose notes include them. */
+type LogDeepState = DeepState<unknown, { readonly note: string }>;
+
+export const logTruncated: LogDeepState = {
+  title: 'a log truncated',
+  isReachedBy: ({ note }) => note === 'truncated',
+};
+
+export const snapshotInstalled: LogDeepState = {
+  title: 'a state installed from another replica',
+  isReachedBy(told) {
+    const note = told as LogNote;
+    return note.note === 'snapshotRestored' && note.from !== null;
+  },
+};

@@ -1,0 +1,348 @@
+/** The lies that a replica of Tendermint can be told to tell. */
+import {
+  accomplicesOf,
+  audiences,
+  editSends,
+  halfOf,
+  send,
+  victimsOf,
+} from '#protocols/shared/byzantine/edits.ts';
+import { madeUpKeys } from '#protocols/shared/byzantine/made-up-keys.ts';
+import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
+import { forge, isOwn, type Mutator, withoutClient } from '#protocols/shared/byzantine/mutator.ts';
+import { otherBatch, waitingForTwo } from '#protocols/shared/byzantine/two-commands.ts';
+import {
+  inEitherRole,
+  madeUpDigest,
+  onceProposed,
+  twoVotes,
+} from '#protocols/shared/byzantine/two-votes.ts';
+import { tampering } from '#protocols/shared/byzantine/tampering.ts';
+import type { BehaviourKind, LiarContext } from '#protocols/shared/checking/behaviour.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Event } from '#protocols/shared/contract/replica.ts';
+import { type Batch, firstBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
+import { toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
+import { digestOf } from '#protocols/shared/slots/messages.ts';
+import { corruptState } from '#protocols/shared/slots/faults.ts';
+import type { TendermintNote } from '../events.ts';
+import type { OfRound, TendermintMessage, Vote } from '../messages.ts';
+import { proposerOf } from '../rules.ts';
+import type { TendermintEffect, TendermintState } from '../state.ts';
+
+type Kind = BehaviourKind<TendermintMessage, TendermintState, TendermintNote>;
+type Liar = LiarContext<TendermintMessage, TendermintState, TendermintNote>;
+type Proposed = Extract<TendermintMessage, { type: 'PROPOSAL' }>;
+type Edit = (message: TendermintMessage, to: readonly ReplicaId[]) => TendermintEffect[];
+
+const sent: (to: readonly ReplicaId[], message: TendermintMessage) => TendermintEffect[] = send;
+
+function bodyOf(message: TendermintMessage): OfRound | null {
+  return 'statement' in message && message.type !== 'CHECKPOINT' ? message.statement.body : null;
+}
+
+/** `message` with a changed body, not signed yet. The host signs only this body, with the liar's key. */
+function withBody(message: TendermintMessage, change: Partial<OfRound>): TendermintMessage {
+  if (!('statement' in message)) return message;
+  const { signer, body } = message.statement;
+  return { ...message, statement: toBeSigned(signer, { ...body, ...change }) } as TendermintMessage;
+}
+
+const mutator: Mutator<TendermintMessage> = {
+  mutations(message, heard, self) {
+    const body = bodyOf(message);
+    if (!body || !isOwn(message, self)) return [];
+    const { kind, height, round } = body;
+    const changes: Partial<OfRound>[] = [
+      { round: round + 1 },
+      { round: Math.max(0, round - 1) },
+      { height: height + 1 },
+    ];
+    if (kind !== 'PRECOMMIT') changes.push({ validRound: Math.max(0, round - 1) });
+    if (kind !== 'PROPOSAL') changes.push({ digest: null });
+    for (const other of heard.map(bodyOf))
+      if (other?.digest) changes.push({ digest: other.digest });
+    return changes.map((change) => withBody(message, change));
+  },
+  withHugeView: (message, self) =>
+    bodyOf(message) && isOwn(message, self)
+      ? withBody(message, { round: limits.integerMax })
+      : message,
+  forge,
+  corrupt: corruptState,
+  withoutClient,
+};
+
+const isProposal = (message: TendermintMessage, { self }: Liar): message is Proposed =>
+  message.type === 'PROPOSAL' && isOwn(message, self);
+
+/** The same round with a new value. */
+function proposing(message: Proposed, batch: Batch): TendermintMessage {
+  return withBody({ ...message, batch }, { digest: digestOf(batch), validRound: null, proof: [] });
+}
+
+function voting(self: ReplicaId, body: Vote): TendermintMessage {
+  if (body.kind === 'PREVOTE') return { type: body.kind, statement: toBeSigned(self, body) };
+  return { type: body.kind, statement: toBeSigned(self, body), proof: [] };
+}
+
+const nil = (vote: Vote): Vote =>
+  vote.kind === 'PREVOTE' ? { ...vote, digest: null, validRound: null } : { ...vote, digest: null };
+
+/** The vote that the sender of this event has cast itself. */
+function voteIn(event: Event<TendermintMessage>): { from: ReplicaId; vote: Vote } | null {
+  if (event.type !== 'receive' || !isOwn(event.message, event.from)) return null;
+  const vote = bodyOf(event.message);
+  return vote && vote.kind !== 'PROPOSAL' ? { from: event.from, vote } : null;
+}
+
+/** Whether a key is new. Otherwise two liars would answer each other for ever. */
+function once(): (key: string) => boolean {
+  const keys = new Set<string>();
+  return (key) => {
+    if (keys.size >= limits.statementsWatchedMax) keys.clear();
+    if (keys.has(key)) return false;
+    keys.add(key);
+    return true;
+  };
+}
+
+/** A lie that only changes what the liar sends to `whom`. */
+function editing(
+  about: Omit<Kind, 'begin'>,
+  whom: typeof victimsOf,
+  edit: (liar: Liar) => Edit,
+): Kind {
+  return { ...about, begin: (behaviour, liar) => editSends(whom(behaviour, liar), edit(liar)) };
+}
+
+const twoProposals: Kind = {
+  id: 'TL1',
+  title: 'When you propose, tell two halves two different commands',
+  waitsFor: 'leading',
+  forecast: ({ f, liars }) =>
+    liars <= f
+      ? 'At most one version wins. The others compare what they got, and convict you.'
+      : 'With accomplices that vote for both, the two halves decide differently: a fork.',
+  convictedBy: ['E1'],
+  begin(behaviour, liar) {
+    const victims = halfOf(behaviour, liar);
+    const accomplices = accomplicesOf(behaviour, liar);
+    const { state, timing, self } = liar;
+    const isIdle = (): boolean =>
+      proposerOf(state.current.n, 0, liar) === self && state.requests.size === 0;
+    const waiting = waitingForTwo<TendermintMessage, TendermintNote>(timing, isIdle);
+    return (event, step) =>
+      waiting(event, step).flatMap((effect) => {
+        if (effect.type !== 'send' || !isProposal(effect.message, liar)) return [effect];
+        const other = proposing(
+          effect.message,
+          otherBatch(effect.message.batch, state.requests.inTurn()),
+        );
+        const [first, second] = audiences(effect.to, victims, accomplices);
+        return [...sent(first, effect.message), ...sent(second, other)];
+      });
+  },
+};
+
+/** TL2, TL3: answers each victim's vote with the same vote. A liar without accomplices then votes nil as well. */
+function bothSides(id: string, kind: Vote['kind'], title: string): Kind {
+  return {
+    id,
+    title,
+    waitsFor: 'command',
+    forecast: ({ f, liars }) =>
+      liars <= f
+        ? 'Each replica counts only the first vote. The second one convicts the liar.'
+        : 'With two proposals, and both votes for both sides: a fork.',
+    convictedBy: ['E2'],
+    begin(behaviour, liar) {
+      const victims = victimsOf(
+        { ...behaviour, to: behaviour.with.length > 0 ? null : behaviour.to },
+        liar,
+      );
+      const silent = editSends<TendermintMessage, TendermintNote>(victims, (message, to) =>
+        message.type === kind || message.type === 'RELAY' || message.type === 'DECISION'
+          ? []
+          : sent(to, message),
+      );
+      const isNew = once();
+      return (event, step) => {
+        const effects = silent(event, step);
+        const { from, vote } = voteIn(event) ?? {};
+        if (!from || vote?.kind !== kind) return effects;
+        if (!victims.includes(from)) return effects;
+        if (!isNew(from + JSON.stringify(vote))) return effects;
+        const votes =
+          behaviour.with.length > 0 || vote.digest === null ? [vote] : [vote, nil(vote)];
+        return [...effects, ...votes.flatMap((one) => sent([from], voting(liar.self, one)))];
+      };
+    },
+  };
+}
+
+/**
+ * TL4: the liar drops its lock, and shows the victims nothing but its votes. After its own replica has decided, it
+ * votes with the victims in the rounds that it has not voted in. So it never votes twice in a round.
+ */
+const amnesia: Kind = {
+  id: 'TL4',
+  title: 'Forget your lock',
+  waitsFor: 'command',
+  forecast: ({ f, liars }) =>
+    liars <= f
+      ? 'Nothing changes until a round fails. Then the honest locks hold, and its two votes convict the liar.'
+      : 'If the victims are cut off from the others, they decide another value in a later round: a fork.',
+  convictedBy: ['E14'],
+  begin(behaviour, liar) {
+    const { state, self } = liar;
+    const victims = halfOf(behaviour, liar);
+    const accomplices = accomplicesOf(behaviour, liar);
+    const kept = victims.filter((id) => !accomplices.includes(id));
+    const isFirst = once();
+    const placeOf = ({ kind, height, round }: OfRound): string => `${kind} ${height} ${round}`;
+    const hiding = editSends<TendermintMessage, TendermintNote>(kept, (message, to) => {
+      const body = bodyOf(message);
+      if (body && body.kind !== 'PROPOSAL') isFirst(placeOf(body));
+      return message.type === 'PREVOTE' || message.type === 'PRECOMMIT' ? sent(to, message) : [];
+    });
+    return (event, step) => {
+      state.current.locked = null;
+      const effects = hiding(event, step);
+      const { from, vote } = voteIn(event) ?? {};
+      if (!from || !vote) return effects;
+      if (!kept.includes(from) || vote.height > state.executed) return effects;
+      return isFirst(placeOf(vote)) ? [...effects, ...sent(kept, voting(self, vote))] : effects;
+    };
+  },
+};
+
+const newValue = editing(
+  {
+    id: 'TL5',
+    title: 'Propose a new value instead of the valid one',
+    waitsFor: 'timeout',
+    forecast: () =>
+      'Locked replicas prevote nil, which costs a round. It breaks no rule that others can check.',
+    convictedBy: [],
+  },
+  (behaviour, liar) => victimsOf({ ...behaviour, to: null }, liar),
+  (liar) => (message, to) => {
+    const isOld = isProposal(message, liar) && message.statement.body.validRound !== null;
+    return sent(to, isOld ? proposing(message, firstBatch(liar.state.requests.inTurn())) : message);
+  },
+);
+
+/** TL6: in each round only one replica gets its prevote, and none its precommit. */
+const hiddenLock = editing(
+  {
+    id: 'TL6',
+    title: 'Help only one replica to lock',
+    waitsFor: 'command',
+    forecast: () =>
+      'If its vote is needed, one replica locks alone. That replica hands its proof on, so the lock stays no secret.',
+    convictedBy: [],
+  },
+  victimsOf,
+  (liar) => (message, to) => {
+    if (message.type === 'PRECOMMIT' || message.type === 'RELAY') return [];
+    if (message.type !== 'PREVOTE') return sent(to, message);
+    const { height, round } = message.statement.body;
+    return sent(
+      to.filter((id) => id === proposerOf(height, round + 2, liar)),
+      message,
+    );
+  },
+);
+
+const silentProposer = editing(
+  {
+    id: 'TL7',
+    title: 'When it is your turn, propose nothing',
+    waitsFor: 'leading',
+    forecast: () =>
+      'The others wait, vote nil twice, and the next replica proposes. Nobody can prove silence.',
+    convictedBy: [],
+  },
+  victimsOf,
+  (liar) => (message, to) => (isProposal(message, liar) ? [] : sent(to, message)),
+);
+
+const farRounds = editing(
+  {
+    id: 'TL8',
+    title: 'Vote in rounds far ahead',
+    waitsFor: 'command',
+    forecast: ({ f, liars }) =>
+      liars <= f
+        ? `Nobody follows: it takes ${f + 1} replicas in a later round.`
+        : 'The others follow into rounds with long timers.',
+    convictedBy: [],
+  },
+  victimsOf,
+  ({ self }) =>
+    (message, to) => {
+      if (message.type !== 'PREVOTE') return sent(to, message);
+      const { body } = message.statement;
+      const far = [5, 1_000].map((ahead) =>
+        voting(self, nil({ ...body, round: body.round + ahead })),
+      );
+      return [...far, message].flatMap((one) => sent(to, one));
+    },
+);
+
+const falseProof = editing(
+  {
+    id: 'TL9',
+    title: 'When you propose, claim a proof that you lack',
+    waitsFor: 'leading',
+    forecast: () =>
+      'The others check the proof and prevote nil. The signed proposal convicts the liar.',
+    convictedBy: ['E15'],
+  },
+  victimsOf,
+  (liar) => (message, to) => {
+    if (!isProposal(message, liar)) return sent(to, message);
+    const validRound = Math.max(0, message.statement.body.round - 1);
+    return sent(to, withBody(message, { validRound, proof: [] }));
+  },
+);
+
+/** TL10. After a failed round, the second prevote also goes against the liar's lock. */
+const voteTwice: Kind = twoVotes('TL10', ['E2', 'E14'], (message, { self }) => {
+  if (message.type !== 'PREVOTE' || !isOwn(message, self)) return null;
+  const { digest } = message.statement.body;
+  if (digest === null) return null;
+  return withBody(message, { digest: madeUpDigest(digest), validRound: null });
+});
+
+/** Lies that do more together: a fork in one round, a fork across rounds, both at once, hidden locks, and twins. */
+export const plots: readonly (readonly string[])[] = [
+  ['TL1', 'TL2', 'TL3'],
+  ['TL4'],
+  ['TL4', 'TL5'],
+  ['TL2', 'TL6'],
+  ['G9'],
+];
+
+export const behaviours: readonly Kind[] = [
+  twoProposals,
+  bothSides('TL2', 'PREVOTE', 'Prevote for both sides'),
+  bothSides('TL3', 'PRECOMMIT', 'Precommit for both sides'),
+  amnesia,
+  newValue,
+  hiddenLock,
+  silentProposer,
+  farRounds,
+  falseProof,
+  voteTwice,
+  inEitherRole('TL11', {
+    equivocate: twoProposals,
+    voteTwice,
+    watchProposals: onceProposed(isProposal),
+  }),
+  ...genericBehaviours<TendermintMessage, TendermintState, TendermintNote>(mutator),
+  ...tampering<TendermintMessage, TendermintState, TendermintNote>(),
+  ...madeUpKeys<TendermintMessage, TendermintState, TendermintNote>(),
+];

@@ -1,0 +1,37 @@
+/** What tests, the simulator and liars need of Tendermint. */
+import { genericCards } from '#protocols/shared/byzantine/menu.ts';
+import { harnessOf } from '#protocols/shared/checking/harness.ts';
+import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
+import { checkpointing } from '#protocols/shared/slots/setting.ts';
+import { pieceRepeat, slotMilestoneOf } from '#protocols/shared/slots/faults.ts';
+import { tendermint } from '../protocol.ts';
+import { createReplica } from '../replica.ts';
+import * as rules from '../rules.ts';
+import { bugs } from './bugs.ts';
+import { behaviours, plots } from './byzantine.ts';
+import { deepStates } from './hunting.ts';
+import { ClusterInvariants } from './invariants.ts';
+import { findLivelock } from './livelock.ts';
+import { scenarios } from './scenarios.ts';
+
+export const tendermintHarness = harnessOf(tendermint, {
+  create: (context, snapshots) => createReplica(context, rules, checkpointing(snapshots)),
+  proposals: ['PROPOSAL'],
+  questions: ['FETCH', 'FETCH-BATCH', 'FETCH-DECIDED'],
+  deepStates,
+  repeats: [pieceRepeat],
+  bugs,
+  scenarios,
+  behaviours,
+  cards: ['TL10', 'G1', 'TL1', 'TL2', 'TL3', 'TL4', 'TL7', 'TL9', ...genericCards],
+  firstLies: { leader: 'TL11', other: 'TL10' },
+  plots,
+  // Each liar can delay its own turn, and then let it time out.
+  answerTimeoutsMax: (failed) => 5 + 6 * failed,
+  backsOff: true,
+  liarsTolerated: faultsTolerated,
+  createChecker: (diskOf) => new ClusterInvariants(diskOf),
+  findLivelock,
+  milestoneOf: (note) =>
+    note.note === 'proposed' && note.round > 0 ? { type: 'leader' } : slotMilestoneOf(note),
+});

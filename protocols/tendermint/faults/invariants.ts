@@ -1,0 +1,280 @@
+/** The invariants of Tendermint, checked from outside the replicas. */
+import type { Checker, DiskOf, Violation } from '#protocols/shared/checking/checker.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Event } from '#protocols/shared/contract/replica.ts';
+import { Violations, Incarnations } from '#protocols/shared/kit/incarnations.ts';
+import { digits } from '#protocols/shared/slots/durable.ts';
+import { quorumOf, weakQuorumOf } from '#protocols/shared/slots/setting.ts';
+import { differs, SlotInvariants } from '#protocols/shared/slots/faults.ts';
+import type { TendermintNote } from '../events.ts';
+import type { OfRound, Prevote, TendermintMessage } from '../messages.ts';
+import { decidedIn } from '../rounds.ts';
+import { isCertificate, isInWindow, isProven, keepsRound } from '../rules.ts';
+import {
+  type Height,
+  type Lock,
+  type TendermintEffect,
+  type TendermintState,
+  votesIn,
+  type Voting,
+} from '../state.ts';
+
+type State = Readonly<TendermintState>;
+
+/** The last values seen of one replica since its start. */
+interface Life {
+  readonly state: State;
+  executed: number;
+  height: number;
+  round: number;
+  lockedRound: number;
+  validRound: number;
+}
+
+/** What honest replicas have seen of one height. */
+interface Seen {
+  /** By round: the value that a quorum prevoted. */
+  readonly proofs: Map<number, string>;
+  /** The decision of the lowest round. */
+  decided: Lock | null;
+  /** By signer: the round of its last precommit for a value that left its machine. */
+  readonly locks: Map<ReplicaId, number>;
+}
+
+export class ClusterInvariants implements Checker<
+  TendermintMessage,
+  TendermintState,
+  TendermintNote
+> {
+  readonly #lives = new Incarnations<TendermintState, Life>((state) => {
+    return { state, executed: 0, height: 0, round: 0, lockedRound: -1, validRound: -1 };
+  });
+  readonly #slots = new SlotInvariants({ execution: 'TMI8', bounds: 'K11', checkpoints: 'TMI8' });
+  readonly #heights = new Map<number, Seen>();
+  /** By signer, kind, height and round: the statements that left their machine. */
+  readonly #released = new Map<string, string>();
+  /** By step and round: how long the timer runs. */
+  readonly #timeouts = new Map<string, number>();
+  readonly #found = new Violations();
+  readonly #diskOf: DiskOf;
+
+  constructor(diskOf: DiskOf) {
+    this.#diskOf = diskOf;
+  }
+
+  check(
+    state: State,
+    effects: readonly TendermintEffect[],
+    event: Event<TendermintMessage>,
+  ): readonly Violation[] {
+    const life = this.#lives.of(state);
+    this.#checkProofs(state.current);
+    this.#checkDecisions(life);
+    this.#checkVoting(life);
+    this.#checkKept(state, event);
+    for (const effect of effects) {
+      if (effect.type === 'setTimer') this.#checkTimer(state, effect.timer, effect.ticksMin);
+      const body = statementIn(effect, state.self);
+      // Statements that it passes on do not go to itself.
+      const isRepeated =
+        event.type === 'start' ||
+        event.type === 'wake' ||
+        (effect.type === 'send' && !effect.to.includes(state.self));
+      if (body && !isRepeated) this.#checkSaid(state, body);
+    }
+    this.#slots.check(state, effects, this.#found.list);
+    return this.#found.drain();
+  }
+
+  /** TMI5, TMI7 and K2. A crash can undo a statement before it leaves, so only those that leave count. */
+  checkSent(self: ReplicaId, effect: TendermintEffect): readonly Violation[] {
+    const body = statementIn(effect, self);
+    if (!body) return this.#found.drain();
+    const { kind, height, round, digest } = body;
+    const what = `${kind} in height ${height}, round ${round}`;
+    if (differs(this.#released, `${self} ${what}`, contentOf(body)))
+      this.#found.fail('TMI5', `${self} signed a second ${what}`);
+    if (!this.#isDurable(self, body))
+      this.#found.fail('K2', `${self} sent a ${what} that its disk does not hold`);
+    const { locks } = this.#seen(height);
+    const lockedRound = locks.get(self) ?? -1;
+    if (digest === null) return this.#found.drain();
+    if (kind === 'PRECOMMIT') locks.set(self, Math.max(round, lockedRound));
+    const isAfterLock = kind === 'PREVOTE' && lockedRound < round;
+    if (isAfterLock && (body.validRound ?? -1) < lockedRound) {
+      this.#found.fail('TMI7', `${self} sent a ${what} against its lock of round ${lockedRound}`);
+    }
+    return this.#found.drain();
+  }
+
+  markCrashed(self: ReplicaId): void {
+    this.#lives.end(self);
+  }
+
+  markByzantine(self: ReplicaId): void {
+    this.markCrashed(self);
+  }
+
+  #seen(n: number): Seen {
+    const seen = this.#heights.get(n) ?? { proofs: new Map(), decided: null, locks: new Map() };
+    this.#heights.set(n, seen);
+    return seen;
+  }
+
+  #isDurable(self: ReplicaId, body: OfRound): boolean {
+    const disk = this.#diskOf(self) as ReadonlyMap<string, unknown>;
+    const stable = disk.get('stable') as { readonly n: number } | undefined;
+    if ((stable?.n ?? 0) >= body.height || disk.has(`decision/${digits(body.height)}`)) return true;
+    const voting = disk.get('voting') as Voting | undefined;
+    if (voting?.n !== body.height || voting.round < body.round) return false;
+    const held = voting.said[body.kind];
+    return voting.round > body.round || (held !== null && contentOf(held) === contentOf(body));
+  }
+
+  /** TMI2: all proofs of one round have one value. TMI3: after a decision, all proofs are for its value. */
+  #checkProofs({ n, rounds }: Height): void {
+    const { proofs, decided } = this.#seen(n);
+    for (const { proof } of rounds.values()) {
+      if (proof && differs(proofs, proof.round, proof.digest)) {
+        this.#found.fail(
+          'TMI2',
+          `quorums prevoted two values in height ${n}, round ${proof.round}`,
+        );
+      }
+    }
+    if (!decided) return;
+    for (const [round, digest] of proofs) {
+      if (round < decided.round || digest === decided.digest) continue;
+      this.#found.fail(
+        'TMI3',
+        `in height ${n}, round ${round}, a quorum prevoted another value than the decided one`,
+      );
+    }
+  }
+
+  /** TMI1: one value is decided in each height, by a quorum (TM11). */
+  #checkDecisions(life: Life): void {
+    const { self, executed, decisions, previous, setting } = life.state;
+    if (executed === life.executed) return;
+    for (let n = life.executed + 1; n <= executed; n++) {
+      const decision = decisions.get(n);
+      if (!decision) continue;
+      if (!isCertificate(decision.precommits, setting))
+        this.#found.fail('TM11', `${self} decided height ${n} without a quorum`);
+      const decided = decidedIn(decision);
+      const seen = this.#seen(n);
+      if (seen.decided && seen.decided.digest !== decided.digest)
+        this.#found.fail('TMI1', `two values are decided in height ${n}`);
+      if (decided.round < (seen.decided?.round ?? Infinity)) seen.decided = decided;
+    }
+    life.executed = executed;
+    if (previous) this.#checkProofs(previous);
+  }
+
+  /** TMI4: within a height, the rounds of the replica, of its lock and of its valid value never decrease. */
+  #checkVoting(life: Life): void {
+    const { self, current, setting } = life.state;
+    const { n: height, round, locked, valid, entry } = current;
+    const lockedRound = locked?.round ?? -1;
+    const validRound = valid?.round ?? -1;
+    const isSame = height === life.height;
+    const isLower =
+      round < life.round || lockedRound < life.lockedRound || validRound < life.validRound;
+    if (isSame && isLower) {
+      this.#found.fail('TMI4', `${self} went back to an earlier round, lock or valid value`);
+    }
+    if (lockedRound > validRound)
+      this.#found.fail('TMI4', `${self} has a lock that is newer than its valid value`);
+    if (round > (isSame ? life.round : 0)) {
+      // TM10, TM12: a quorum has precommitted in the round before, or f + 1 replicas are in this one.
+      const isJoined = entry.some(({ body }) => body.round === round);
+      const signers = new Set(entry.map(({ signer }) => signer)).size;
+      if (signers < (isJoined ? weakQuorumOf(setting) : quorumOf(setting))) {
+        this.#found.fail(
+          isJoined ? 'TM12' : 'TM10',
+          `${self} began round ${round} because of only ${signers} replicas`,
+        );
+      }
+    }
+    Object.assign(life, { height, round, lockedRound, validRound });
+  }
+
+  /** TM1, TM4, TM7 and TMI6: what a replica must have when it signs. */
+  #checkSaid({ self, current, previous, setting }: State, body: OfRound): void {
+    const height = [current, previous].find((one) => one?.n === body.height);
+    if (!height || body.digest === null) return;
+    const { valid, locked, rounds, batches } = height;
+    const fail = (id: string, text: string) =>
+      this.#found.fail(id, `${self} ${text} in height ${body.height}, round ${body.round}`);
+    if (body.kind === 'PROPOSAL') {
+      // A new batch may be the one that a proof lacked, which then becomes valid in the same step.
+      const isNew = body.validRound === null && (!valid || valid.digest === body.digest);
+      if (!isNew && body.validRound !== valid?.round)
+        fail('TM1', 'did not propose its valid value');
+    } else if (body.kind === 'PREVOTE') {
+      const proposal = rounds.get(body.round)?.proposal?.body;
+      if (!proposal || !isProven(proposal, setting))
+        fail('TM4', 'prevoted a value without its proof');
+    } else {
+      const proof = rounds.get(body.round)?.proof;
+      const isBacked = proof?.digest === body.digest && isCertificate(proof.prevotes, setting);
+      if (!isBacked || !batches.has(body.digest))
+        fail('TMI6', 'precommitted without a proof or without the batch');
+      if (locked?.round !== body.round || locked.digest !== body.digest)
+        fail('TM7', 'precommitted without locking');
+    }
+  }
+
+  /** TM11, TM16 and K11: no vote that counts is dropped, no decision is left lying, and memory is bounded. */
+  #checkKept(state: State, event: Event<TendermintMessage>): void {
+    const { self, current, next, decisions, setting, stopped } = state;
+    if (stopped !== null) return;
+    if (
+      current.batches.has(current.precommits?.[0]?.body.digest ?? '') &&
+      isInWindow(current.n, state)
+    ) {
+      this.#found.fail(
+        'TM11',
+        `${self} has all that decides height ${current.n}, and does not decide`,
+      );
+    }
+    const isBounded = [current, next].every(
+      (height) =>
+        [...height.rounds.keys()].every((round) => keepsRound(round, height)) &&
+        height.batches.size <= 2 * height.rounds.size + 2,
+    );
+    if (!isBounded || decisions.size > setting.window + limits.slotsInWindowMax) {
+      this.#found.fail('K11', `${self} keeps too many rounds, batches or decisions`);
+    }
+    if (event.type !== 'receive') return;
+    const { message } = event;
+    if (message.type !== 'PREVOTE' && message.type !== 'PRECOMMIT') return;
+    const { body, signer } = message.statement;
+    if (body.height !== current.n || body.round > current.round) return;
+    if (!setting.voters.includes(signer)) return;
+    const round = current.rounds.get(body.round);
+    if (round && votesIn(round, body.kind).has(signer)) return;
+    this.#found.fail('TM16', `${self} dropped a ${body.kind} of round ${body.round}`);
+  }
+
+  /** TM15: each step waits longer than f + 1 rounds before. */
+  #checkTimer(state: State, timer: string, ticks: number): void {
+    const { self, running, setting } = state;
+    const { round } = state.current;
+    if (!(timer in running)) return;
+    this.#timeouts.set(`${timer} ${round}`, ticks);
+    const before = round - Math.ceil(setting.voters.length / 3);
+    if (ticks > (this.#timeouts.get(`${timer} ${before}`) ?? 0)) return;
+    this.#found.fail('TM15', `${self} waits no longer in round ${round} than in round ${before}`);
+  }
+}
+
+/** The statement of a round by `self` that the effect sends. */
+function statementIn(effect: TendermintEffect, self: ReplicaId): OfRound | null {
+  if (effect.type !== 'send' || !('statement' in effect.message)) return null;
+  const { body, signer } = effect.message.statement;
+  return signer === self && body.kind !== 'CHECKPOINT' ? body : null;
+}
+
+const contentOf = (body: OfRound): string => `${body.digest} ${(body as Prevote).validRound}`;

@@ -1,0 +1,160 @@
+/**
+ * TMI10 against a worst case once the network is stable: every honest message arrives before the timer that waits for
+ * it, but the adversary chooses the order, and one of four lies. In each round the liar completes the proof at one
+ * replica only, which is not the next proposer. If the others do not learn of that lock in time, its holder refuses the
+ * next proposal, and the liar can do the same again.
+ */
+import type { Violation } from '#protocols/shared/checking/checker.ts';
+import type { TestHarness } from '#protocols/shared/checking/harness.ts';
+import { findLasso } from '#protocols/shared/checking/lasso.ts';
+import type { SignedRequest } from '#protocols/shared/contract/service/client.ts';
+import { clientId, type ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Event, Replica } from '#protocols/shared/contract/replica.ts';
+import { Service } from '#protocols/shared/contract/service/service.ts';
+import { profiles } from '#protocols/shared/contract/timing.ts';
+import { toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
+import type { TendermintNote } from '../events.ts';
+import type { TendermintMessage } from '../messages.ts';
+import { prevoteFor } from '../rules.ts';
+import type { Step, TendermintState } from '../state.ts';
+
+type Create = TestHarness<TendermintMessage, TendermintState, TendermintNote>['create'];
+
+interface Packet {
+  readonly from: number;
+  readonly to: number;
+  readonly message: TendermintMessage;
+}
+
+const voters = [0, 1, 2, 3].map((i) => i.toString(16).padStart(32, '0') as ReplicaId);
+const liar = 3;
+const honest = [0, 1, 2];
+
+/** All replicas know it from the beginning. */
+const request: SignedRequest = {
+  client: clientId(voters[0] as ReplicaId, '00000001'),
+  seq: 1,
+  ackedBelow: 1,
+  command: { op: 'put', key: 'x', value: '1' },
+  proof: { key: '', signature: '' },
+};
+
+/** A loop lasts until all have proposed, or a few times as long. */
+const roundsMax = 64;
+
+/** Whether the adversary can stop replicas made by `create` from ever deciding. */
+export function findLivelock(create: Create): Violation | null {
+  const adversary = new Adversary(create);
+  const lasso = findLasso(() => adversary.playRound(), roundsMax);
+  if (!lasso) return null;
+  const text = `after ${lasso.stem} rounds the same ${lasso.loop} repeat for ever: every honest message arrives in time, but a request stays undecided`;
+  return { id: 'TMI10', text };
+}
+
+export class Adversary {
+  /** The rounds played. */
+  round = 0;
+  readonly #replicas: readonly Replica<TendermintMessage, TendermintState, TendermintNote>[];
+  /** Sent and not delivered yet, oldest first. */
+  readonly #packets: Packet[] = [];
+
+  constructor(create: Create) {
+    this.#replicas = voters.map((self) =>
+      create(
+        { self, voters, timing: profiles.fast, service: new Service() },
+        { every: 0, kept: 0 },
+      ),
+    );
+    for (const i of voters.keys()) {
+      this.#step(i, { type: 'start', durable: new Map(), incarnation: 1 });
+      this.#step(i, { type: 'request', requests: [request] });
+    }
+  }
+
+  /** Returns everything that later rounds depend on, as text, or `null` if an honest replica has decided. */
+  playRound(): string | null {
+    const round = this.round++;
+    const proposer = round % voters.length;
+    const witness = (proposer + 2) % honest.length;
+    const isOf = ({ message }: Packet, kind: string): boolean => message.type === kind;
+    // Only in round 0 is an honest proposal late for somebody. The liar always leaves somebody out.
+    let leftOut: number | null = null;
+    if (round === 0) leftOut = 1;
+    if (proposer === liar) leftOut = 0;
+    const isLate = (packet: Packet): boolean => isOf(packet, 'PROPOSAL') && packet.to === leftOut;
+    this.#deliver((packet) => !isOf(packet, 'PRECOMMIT') && !isLate(packet));
+    this.#expire('propose', round);
+    this.#deliver((packet) => !isOf(packet, 'PRECOMMIT'));
+
+    const self = voters[liar] as ReplicaId;
+    const proposal = this.#state(witness).current.rounds.get(round)?.proposal?.body;
+    if (proposal) {
+      const message = {
+        type: 'PREVOTE',
+        statement: toBeSigned(self, prevoteFor(proposal)),
+      } as const;
+      this.#packets.push({ from: liar, to: witness, message }, { from: liar, to: liar, message });
+    }
+    this.#deliver((packet) => !isOf(packet, 'PRECOMMIT'));
+    this.#expire('prevote', round);
+
+    const statement = toBeSigned(self, {
+      kind: 'PRECOMMIT',
+      height: 1,
+      round,
+      digest: null,
+    } as const);
+    for (const to of voters.keys()) {
+      this.#packets.push({ from: liar, to, message: { type: 'PRECOMMIT', statement, proof: [] } });
+    }
+    // The witness is heard last. What belongs to the next round waits for it.
+    const isOver = ({ message }: Packet): boolean => {
+      if (!('statement' in message) || message.type === 'CHECKPOINT') return true;
+      return message.statement.body.round <= round;
+    };
+    this.#deliver((packet) => isOver(packet) && packet.from !== witness);
+    this.#deliver(isOver);
+    this.#expire('precommit', round);
+    return honest.some((i) => this.#state(i).executed > 0) ? null : this.#text();
+  }
+
+  #expire(timer: Step, round: number): void {
+    for (const i of voters.keys()) {
+      if (this.#state(i).running[timer] === round) this.#step(i, { type: 'timeout', timer });
+    }
+  }
+
+  #state(i: number): Readonly<TendermintState> {
+    return this.#replicas[i]?.state as TendermintState;
+  }
+
+  /** Delivers all packets that pass, including those sent in response. */
+  #deliver(passes: (packet: Packet) => boolean): void {
+    for (;;) {
+      const next = this.#packets.findIndex(passes);
+      if (next < 0) return;
+      const [{ from, to, message }] = this.#packets.splice(next, 1) as [Packet];
+      this.#step(to, { type: 'receive', from: voters[from] as ReplicaId, message });
+    }
+  }
+
+  /** The liar's replica only proposes: the adversary casts its votes. */
+  #step(from: number, event: Event<TendermintMessage>): void {
+    for (const effect of this.#replicas[from]?.step(event) ?? []) {
+      if (effect.type !== 'send') continue;
+      const { message } = effect;
+      if (from === liar && message.type !== 'PROPOSAL') continue;
+      for (const id of effect.to) this.#packets.push({ from, to: voters.indexOf(id), message });
+    }
+  }
+
+  /** Rounds are counted from the current one. Timer durations do not matter. */
+  #text(): string {
+    const known = [...voters.keys()].map((i) => {
+      const { round, locked, valid, said } = this.#state(i).current;
+      const rounds = [round, locked?.round, valid?.round, said.PROPOSAL?.validRound];
+      return rounds.map((of) => (typeof of === 'number' ? of - this.round : null));
+    });
+    return JSON.stringify([this.round % voters.length, known]);
+  }
+}

@@ -1,0 +1,195 @@
+/** The classic mistakes. Each is the honest protocol with a rule replaced, or with a step added. */
+import * as honest from '../rules.ts';
+import * as schedules from './schedules.ts';
+import type { Bug } from '#protocols/shared/checking/harness.ts';
+import { majority } from '#protocols/shared/contract/quorum.ts';
+import { truncationWrite } from '#protocols/shared/log/durable.ts';
+import { lastIndexOf, lastPositionOf, truncateFrom } from '#protocols/shared/log/log.ts';
+import { compacting } from '#protocols/shared/log/faults.ts';
+import type { VrNote } from '../events.ts';
+import type { VrMessage } from '../messages.ts';
+import { createReplica } from '../replica.ts';
+import type { Rules } from '../rules.ts';
+import type { VrState } from '../state.ts';
+
+type VrBug = Bug<VrMessage, VrState, VrNote>;
+type Description = Omit<VrBug, 'create' | 'scripts' | 'breaks'> & Partial<VrBug>;
+
+function bug(description: Description, replaced: Partial<Rules>): VrBug {
+  const rules = { ...honest, ...replaced };
+  return {
+    breaks: 'safety',
+    scripts: [],
+    create: (context, snapshots) => createReplica(context, compacting(rules, snapshots)),
+    ...description,
+  };
+}
+
+/** §5.2 of the paper: a replica that hears of a later view cuts its log to its commit number, and then asks. */
+function cutsFirst({ takesLabel }: { readonly takesLabel: boolean }): VrBug['create'] {
+  return (context, snapshots) => {
+    const replica = createReplica(context, compacting(honest, snapshots));
+    const state = replica.state as VrState;
+    const step: typeof replica.step = (event) => {
+      const effects = replica.step(event);
+      const asks = effects.some(
+        (one) =>
+          one.type === 'note' &&
+          one.note.note === 'stateAsked' &&
+          one.note.reason === 'missed-start',
+      );
+      if (!asks) return effects;
+      const removal = truncationWrite(state.commitIndex + 1, lastIndexOf(state.log));
+      truncateFrom(state.log, state.commitIndex + 1);
+      if (takesLabel) {
+        state.lastNormal = state.currentTerm;
+        state.role = { name: 'backup' };
+      }
+      const label = {
+        type: 'put',
+        key: 'view',
+        value: [state.currentTerm, state.lastNormal],
+      } as const;
+      return state.isMemoryOnly
+        ? effects
+        : [...effects, { type: 'persist', writes: [removal, label] }];
+    };
+    return { state, step };
+  };
+}
+
+export const bugs: readonly VrBug[] = [
+  bug(
+    {
+      name: 'transfer-as-published',
+      title:
+        'State transfer as in the paper: a replica cuts its log and takes the new view, and only then asks',
+      seenIn: '§5.2 of the paper; found by Vanlightly with TLA+',
+      create: cutsFirst({ takesLabel: true }),
+      scripts: [schedules.oneMissesStart],
+    },
+    {},
+  ),
+  bug(
+    {
+      name: 'log-cut-before-transfer',
+      title: 'A replica keeps its label during state transfer, but cuts its log first',
+      seenIn: 'half a repair of §5.2',
+      create: cutsFirst({ takesLabel: false }),
+      scripts: [schedules.bothMissStart],
+    },
+    {},
+  ),
+  bug(
+    {
+      name: 'longest-log-wins',
+      title: 'The new primary chooses the longest log, whatever its label',
+      seenIn: '§4.2, step 3 misread',
+      scripts: [schedules.longestLoses],
+    },
+    { isBetter: (a, b) => a.log.last > b.log.last },
+  ),
+  bug(
+    {
+      name: 'last-operation-is-label',
+      title: 'Logs are compared by the view of their last operation, as in Raft',
+      seenIn: 'Figure 8 of the Raft paper, without its rule',
+      scripts: [schedules.figureEight],
+    },
+    {
+      labelOf: ({ log }) => lastPositionOf(log).term,
+      sharedWith: (label, state) =>
+        label < state.currentTerm ? state.commitIndex : honest.sharedWith(label, state),
+    },
+  ),
+  bug(
+    {
+      name: 'primary-goes-on',
+      title: 'A primary goes on in its view after a restart',
+      seenIn: 'VR with a disk: the paper does not cover it',
+      scripts: [schedules.unwrittenPrepare],
+    },
+    { mayLeadAfterRestart: () => true },
+  ),
+  bug(
+    {
+      name: 'former-life-counted',
+      title:
+        'Without disks, a DoViewChange counts although its sender has since crashed and recovered',
+      seenIn: 'Michael, Ports, Sharma and Szekeres, 2017',
+      ...schedules.inMemory,
+      scripts: [schedules.formerLife],
+    },
+    { isOfFormerLife: () => false },
+  ),
+  bug(
+    {
+      name: 'old-acknowledgements-counted',
+      title: 'A PrepareOk of an earlier view counts',
+      seenIn: '§4.1: the check of the view left out',
+      scripts: [schedules.lateAcknowledgement],
+    },
+    { mayCount: ({ op }, { log }) => op <= lastIndexOf(log) },
+  ),
+  bug(
+    {
+      name: 'own-log-left-out',
+      title: 'The new primary counts itself, but does not compare its own log',
+      seenIn: '§4.2, step 3: "including itself" misread',
+      scripts: [schedules.onlyOwnLogHasIt],
+    },
+    { logsToCompare: (role, voters) => honest.logsToCompare(role, voters).slice(1) },
+  ),
+  bug(
+    {
+      name: 'client-table-not-rebuilt',
+      title: 'A new primary does not know the requests in its log, and orders a retry again',
+      seenIn: '§4.2, steps 4 and 5 left out',
+      scripts: [schedules.retryInLog],
+    },
+    { tableRebuiltAfter: ({ log }) => lastIndexOf(log) },
+  ),
+  bug(
+    {
+      name: 'recovers-from-old-primary',
+      title: 'A recovering replica takes the log of any primary, even of an older view',
+      seenIn: '§4.3, step 3: "of the latest view" left out',
+      ...schedules.inMemory,
+      scripts: [schedules.oldPrimaryAnswers],
+    },
+    {
+      recoversFrom({ answers }, voters) {
+        if (answers.size < majority(voters.length)) return null;
+        for (const [from, { log }] of answers) if (log) return from;
+        return null;
+      },
+    },
+  ),
+  bug(
+    {
+      name: 'read-before-log-is-committed',
+      title: 'A new primary answers reads before the log that it chose is committed',
+      seenIn: '§6.3 applied to a view that has just started',
+      scripts: [schedules.earlyRead],
+    },
+    { mayGiveReadIndex: () => true },
+  ),
+  bug(
+    {
+      name: 'leaves-view-alone',
+      title: 'One replica that hears nobody forces view changes again and again',
+      seenIn: '§4.2 of the paper; repaired in TigerBeetle',
+      breaks: 'liveness',
+    },
+    { mayLeaveView: () => true },
+  ),
+  bug(
+    {
+      name: 'leads-unheard',
+      title: 'A primary that nobody answers goes on, and its heartbeats prevent a view change',
+      seenIn: '§4.2 of the paper; repaired in TigerBeetle',
+      breaks: 'liveness',
+    },
+    { hearsQuorum: () => true },
+  ),
+];

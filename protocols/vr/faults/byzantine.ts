@@ -1,0 +1,158 @@
+/** The lies that a replica can tell in VR, which tolerates no liar. */
+import { editSends, halfOf, send, victimsOf } from '#protocols/shared/byzantine/edits.ts';
+import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
+import type { Mutator } from '#protocols/shared/byzantine/mutator.ts';
+import type { BehaviourKind } from '#protocols/shared/checking/behaviour.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { falsifiedEntries, withoutForwarded } from '#protocols/shared/log/faults.ts';
+import type { VrNote } from '../events.ts';
+import type { VrMessage } from '../messages.ts';
+import type { VrState } from '../state.ts';
+
+type Kind = BehaviourKind<VrMessage, VrState, VrNote>;
+
+const oneIsEnough = 'VR tolerates no liar: one is enough.';
+const noLog = { after: 0, entries: [], piece: null, last: 0, commit: 0 } as const;
+
+/** Sends its victims the changed messages. */
+const editing =
+  (change: (message: VrMessage) => VrMessage): Kind['begin'] =>
+  (behaviour, liar) =>
+    editSends(victimsOf(behaviour, liar), (message, to) => send(to, change(message)));
+
+/** Takes honest steps, but adds a message after every fourth. */
+const adding =
+  (word: (state: Readonly<VrState>) => VrMessage): Kind['begin'] =>
+  (behaviour, liar) => {
+    let steps = 0;
+    return (event, step) => {
+      const effects = step(event);
+      if (++steps % 4 !== 0) return effects;
+      return [...effects, ...send<VrMessage, VrNote>(victimsOf(behaviour, liar), word(liar.state))];
+    };
+  };
+
+/** The view of the next round of turns in which the liar is the primary. */
+function laterOwnView({ currentTerm, voters, self }: Readonly<VrState>): number {
+  const view = currentTerm - (currentTerm % voters.length) + voters.length + voters.indexOf(self);
+  return Math.min(view, limits.integerMax);
+}
+
+/** Starts a view whose log ends with another command than the primary has just sent, and calls that committed. */
+const posingAsPrimary: Kind['begin'] = (behaviour, liar) => (event, step) => {
+  if (event.type !== 'receive' || event.message.type !== 'Prepare') return step(event);
+  const { op } = event.message;
+  const view = laterOwnView(liar.state);
+  const entries = falsifiedEntries(event.message.entries).map((one) => ({ ...one, term: view }));
+  const log = { ...noLog, after: op - entries.length, entries, last: op, commit: op };
+  const victims = victimsOf(behaviour, liar).filter((id) => id !== event.from);
+  return [...send<VrMessage, VrNote>(victims, { type: 'StartView', view, log }), ...step(event)];
+};
+
+const lies: readonly Omit<Kind, 'convictedBy'>[] = [
+  {
+    id: 'VB1',
+    title: 'Say “I stored it”, and store nothing',
+    waitsFor: 'election',
+    forecast: () =>
+      `It offers an empty log at a view change, so committed operations can vanish. ${oneIsEnough}`,
+    begin: editing((message) =>
+      message.type === 'DoViewChange' ? { ...message, log: noLog } : message,
+    ),
+  },
+  {
+    id: 'VB2',
+    title: 'Claim that your empty log is the newest',
+    waitsFor: 'election',
+    forecast: () =>
+      `The next view change chooses its log, which lacks all committed operations. Replicas that notice this stop. ${oneIsEnough}`,
+    // With the label of the view before, a longer log with the same label would still win.
+    begin: editing((message) =>
+      message.type === 'DoViewChange'
+        ? { ...message, lastNormal: message.view, log: noLog }
+        : message,
+    ),
+  },
+  {
+    id: 'VB3',
+    title: 'When you lead, send a false command',
+    waitsFor: 'leading',
+    isForHalf: true,
+    forecast: () => `Replicas execute logs that differ. ${oneIsEnough}`,
+    begin: (behaviour, liar) =>
+      editSends(halfOf(behaviour, liar), (message, to) =>
+        send(
+          to,
+          message.type === 'Prepare'
+            ? { ...message, entries: falsifiedEntries(message.entries) }
+            : message,
+        ),
+      ),
+  },
+  {
+    id: 'VB4',
+    title: 'Act as the leader, although nobody asked for it',
+    waitsFor: 'message',
+    forecast: () =>
+      `Backups obey any later view, and drop what they have not executed. ${oneIsEnough}`,
+    begin: adding((state) => {
+      const log = { ...noLog, after: state.commitIndex, last: state.commitIndex };
+      return { type: 'StartView', view: laterOwnView(state), log };
+    }),
+  },
+  {
+    id: 'VB5',
+    title: 'Ask for a new leader all the time',
+    waitsFor: 'message',
+    forecast: () => 'Nothing happens: a replica leaves its view only if a majority asks for that.',
+    begin: adding(({ currentTerm }) => ({
+      type: 'StartViewChange',
+      view: Math.min(currentTerm + 1, limits.integerMax),
+      entered: false,
+    })),
+  },
+  {
+    id: 'VB6',
+    title: 'Force a new leader all the time',
+    waitsFor: 'message',
+    forecast: () =>
+      `It claims to have left the view, so all must follow: endless view changes. ${oneIsEnough}`,
+    begin: adding(({ currentTerm }) => ({
+      type: 'StartViewChange',
+      view: Math.min(currentTerm + 1, limits.integerMax),
+      entered: true,
+    })),
+  },
+  {
+    id: 'VB7',
+    title: 'Pose as the leader, and send a false command',
+    isForFollowers: true,
+    waitsFor: 'following',
+    forecast: () => `The other backups believe you, and commit the false command. ${oneIsEnough}`,
+    isSkippedByRandomRuns: true,
+    begin: posingAsPrimary,
+  },
+];
+
+const mutator: Mutator<VrMessage> = {
+  mutations(message, heard) {
+    const borrowed = heard.filter((other) => other.type === message.type);
+    if (!('view' in message)) return borrowed;
+    const views = [message.view + 1, Math.max(0, message.view - 1)];
+    return [...views.map((view) => ({ ...message, view })), ...borrowed];
+  },
+  withHugeView: (message) =>
+    'view' in message ? { ...message, view: limits.integerMax } : message,
+  forge: () => null,
+  corrupt(message) {
+    if (message.type !== 'NewState' || !message.log.piece) return null;
+    const piece = { ...message.log.piece, data: message.log.piece.data.replaceAll('1', '2') };
+    return { ...message, log: { ...message.log, piece } };
+  },
+  withoutClient: withoutForwarded,
+};
+
+export const behaviours: readonly Kind[] = [
+  ...lies.map((lie) => ({ ...lie, convictedBy: [] })),
+  ...genericBehaviours<VrMessage, VrState, VrNote>(mutator),
+];

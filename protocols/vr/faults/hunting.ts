@@ -1,0 +1,39 @@
+/** The deep states of VR, and the numbers that its answers repeat. */
+import type { DeepState } from '#protocols/shared/checking/harness.ts';
+import { repeatsIn } from '#protocols/shared/checking/repeats.ts';
+import { logTruncated, readIndexRepeat, snapshotInstalled } from '#protocols/shared/log/faults.ts';
+import type { VrMessage } from '../messages.ts';
+import type { VrNote } from '../events.ts';
+import { memoryOnly, type VrState } from '../state.ts';
+
+export const deepStates: readonly DeepState<VrState, VrNote>[] = [
+  {
+    title: 'a view started with the log of another replica',
+    isReachedBy: (note, state) => note.note === 'viewStarted' && note.winner !== state.self,
+  },
+  {
+    title: 'the start of a view missed',
+    isReachedBy: (note) => note.note === 'stateAsked' && note.reason === 'missed-start',
+  },
+  logTruncated,
+  snapshotInstalled,
+  {
+    title: 'a recovery from a disk with operations',
+    isReachedBy: (note) => note.note === 'recovered' && note.op > 0,
+    existsWith: (on) => !on.includes(memoryOnly.name),
+  },
+  {
+    title: 'a recovery without a disk',
+    isReachedBy: (note) => note.note === 'memoryRecovered',
+    existsWith: (on) => on.includes(memoryOnly.name),
+  },
+];
+
+const repeat = repeatsIn<VrMessage>();
+
+export const repeats = [
+  repeat('Commit', 'PrepareOk', ['view', 'round'], ({ round }) => round === 0),
+  repeat('GetState', 'NewState', ['view']),
+  repeat('Recovery', 'RecoveryResponse', ['nonce']),
+  readIndexRepeat,
+];

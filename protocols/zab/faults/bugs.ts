@@ -1,0 +1,78 @@
+/** The classic mistakes. Each is the honest protocol with a rule replaced: the checkers must notice. */
+import type { Bug } from '#protocols/shared/checking/harness.ts';
+import { appendTo, lastPositionOf } from '#protocols/shared/log/log.ts';
+import { compacting } from '#protocols/shared/log/faults.ts';
+import type { ZabNote } from '../events.ts';
+import type { ZabMessage } from '../messages.ts';
+import { createReplica } from '../replica.ts';
+import * as honest from '../rules.ts';
+import type { ZabState } from '../state.ts';
+import * as schedules from './schedules.ts';
+
+type ZabBug = Bug<ZabMessage, ZabState, ZabNote>;
+
+/** For the bugs that random runs rarely find. */
+const provoking: Readonly<Record<string, ZabBug['scripts']>> = {
+  'old-acks-counted': [schedules.lateAck],
+  'label-ignored': [schedules.newerLabel],
+  'election-trusted': [schedules.staleElection],
+  'epoch-promised-twice': [schedules.twoProspects],
+};
+
+function bug(name: string, title: string, seenIn: string, replaced: Partial<honest.Rules>): ZabBug {
+  const rules = { ...honest, ...replaced };
+  return {
+    name,
+    title,
+    seenIn,
+    breaks: 'safety',
+    scripts: provoking[name] ?? [],
+    create: (context, snapshots) => createReplica(context, compacting(rules, snapshots)),
+  };
+}
+
+export const bugs: readonly ZabBug[] = [
+  bug(
+    'acknowledges-before-writing',
+    'A follower acknowledges the new leader before the history is on its disk',
+    'ZooKeeper 4646',
+    {
+      adoption: (...parts) => honest.adoption(...parts).toReversed(),
+    },
+  ),
+  bug('counter-goes-on', 'A new leader counts on from its last zxid, in the old epoch', 'ZB7', {
+    propose(log, entries) {
+      const { term } = lastPositionOf(log);
+      appendTo(
+        log,
+        entries.map((entry) => ({ ...entry, term: term || entry.term })),
+      );
+    },
+  }),
+  bug('old-acks-counted', 'A leader counts acknowledgements of an older epoch', 'ZB7', {
+    countsAck: (epoch, { currentTerm }) => epoch <= currentTerm,
+  }),
+  bug('serves-before-synchronised', 'A leader serves before a majority holds its history', 'ZB5', {
+    isEstablished: () => true,
+  }),
+  bug(
+    'label-ignored',
+    'Histories are compared by their last zxid alone',
+    'ZB3; Figure 8 of the Raft paper',
+    {
+      compareHistories: (a, b) =>
+        honest.compareHistories({ ...a, currentEpoch: 0 }, { ...b, currentEpoch: 0 }),
+    },
+  ),
+  bug(
+    'election-trusted',
+    'The elected replica leads although a follower has a better history',
+    'ZB3',
+    {
+      mustGiveUp: () => false,
+    },
+  ),
+  bug('epoch-promised-twice', 'A replica promises the same epoch to two leaders', 'ZB2', {
+    hasPromised: () => true,
+  }),
+];

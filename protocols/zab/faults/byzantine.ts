@@ -1,0 +1,87 @@
+/** The lies that a replica can tell in Zab, which tolerates no liar. */
+import { editSends, halfOf, send, victimsOf } from '#protocols/shared/byzantine/edits.ts';
+import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
+import type { Mutator } from '#protocols/shared/byzantine/mutator.ts';
+import type { BehaviourKind } from '#protocols/shared/checking/behaviour.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { falsifiedEntries, withoutForwarded } from '#protocols/shared/log/faults.ts';
+import type { ZabNote } from '../events.ts';
+import type { ZabMessage } from '../messages.ts';
+import type { ZabState } from '../state.ts';
+
+type Kind = BehaviourKind<ZabMessage, ZabState, ZabNote>;
+type About = Pick<Kind, 'id' | 'title' | 'waitsFor' | 'isForHalf'>;
+
+const lie = (about: About, effect: string, begin: Kind['begin']): Kind => ({
+  ...about,
+  begin,
+  convictedBy: [],
+  forecast: () => `${effect} Zab tolerates no liar: one is enough.`,
+});
+
+const own: readonly Kind[] = [
+  lie(
+    { id: 'ZL1', title: 'Acknowledge commands, and throw them away', waitsFor: 'following' },
+    'A committed command may vanish with the next leader.',
+    (behaviour, liar) => (event, step) => {
+      if (event.type !== 'receive') return step(event);
+      if (!victimsOf(behaviour, liar).includes(event.from)) return step(event);
+      const { message, from } = event;
+      if (message.type === 'Ping') return step({ ...event, message: { ...message, last: 0 } });
+      if (message.type !== 'Propose') return step(event);
+      const index = Math.min(limits.integerMax, message.after + message.entries.length);
+      return send([from], { type: 'Ack', epoch: message.epoch, index, round: 0 });
+    },
+  ),
+  lie(
+    { id: 'ZL2', title: 'Claim the best history in the next election', waitsFor: 'election' },
+    'You are elected, and the others remove what your log lacks.',
+    (behaviour, liar) => {
+      const history = { currentEpoch: limits.integerMax, lastZxid: { index: 0, term: 0 } };
+      const worst = { ...history, currentEpoch: 0 };
+      const claimBest = editSends<ZabMessage, ZabNote>(victimsOf(behaviour, liar), (message, to) =>
+        send(to, message.type === 'Vote' ? { ...message, candidate: liar.self, history } : message),
+      );
+      // Its own replica must believe that nobody has a better history.
+      return (event, step) => {
+        if (event.type !== 'receive' || !('history' in event.message))
+          return claimBest(event, step);
+        return claimBest({ ...event, message: { ...event.message, history: worst } }, step);
+      };
+    },
+  ),
+  lie(
+    {
+      id: 'ZL3',
+      title: 'When you lead, send a false command to half of the others',
+      waitsFor: 'leading',
+      isForHalf: true,
+    },
+    'Replicas execute logs that differ.',
+    (behaviour, liar) =>
+      editSends(halfOf(behaviour, liar), (message, to) => {
+        if (message.type !== 'Propose') return send(to, message);
+        return send(to, { ...message, entries: falsifiedEntries(message.entries) });
+      }),
+  ),
+];
+
+const inEpoch = (message: ZabMessage, epoch: (old: number) => number): ZabMessage =>
+  'epoch' in message ? { ...message, epoch: epoch(message.epoch) } : message;
+
+const mutator: Mutator<ZabMessage> = {
+  mutations: (message, heard) => [
+    ...[1, -1].map((by) => inEpoch(message, (epoch) => Math.max(0, epoch + by))),
+    ...heard.filter(({ type }) => type === message.type),
+  ],
+  withHugeView: (message) => inEpoch(message, () => limits.integerMax),
+  forge: () => null,
+  corrupt(message) {
+    if (message.type !== 'NewLeader' || !message.part.piece) return null;
+    const piece = { ...message.part.piece, data: message.part.piece.data.replaceAll('1', '2') };
+    return { ...message, part: { ...message.part, piece } };
+  },
+  withoutClient: withoutForwarded,
+};
+
+export const behaviours = [...own, ...genericBehaviours<ZabMessage, ZabState, ZabNote>(mutator)];

@@ -1,0 +1,37 @@
+/** The deep states of Zab, and the numbers that its answers repeat. */
+import type { DeepState } from '#protocols/shared/checking/harness.ts';
+import { repeatsIn } from '#protocols/shared/checking/repeats.ts';
+import { logTruncated, readIndexRepeat, snapshotInstalled } from '#protocols/shared/log/faults.ts';
+import type { ZabMessage } from '../messages.ts';
+import type { ZabNote } from '../events.ts';
+import type { ZabState } from '../state.ts';
+
+export const deepStates: readonly DeepState<ZabState, ZabNote>[] = [
+  {
+    title: 'an epoch established with the history of an older one',
+    isReachedBy: (note) => note.note === 'established' && note.last > 0,
+  },
+  {
+    title: 'an elected replica that gives up before it leads',
+    isReachedBy: (note) =>
+      note.note === 'looking' &&
+      (note.reason === 'better-history' || note.reason === 'higher-epoch'),
+  },
+  logTruncated,
+  snapshotInstalled,
+  {
+    title: 'a recovery from a disk with transactions',
+    isReachedBy: (note, state) =>
+      note.note === 'looking' && note.reason === 'started' && state.log.entries.length > 0,
+  },
+];
+
+const repeat = repeatsIn<ZabMessage>();
+
+export const repeats = [
+  repeat('Ping', 'Ack', ['epoch', 'round'], ({ round }) => round === 0),
+  repeat('Vote', 'WouldFollow', ['round']),
+  repeat('NewEpoch', 'AckEpoch', ['epoch']),
+  repeat('NewLeader', 'AckNewLeader', ['epoch']),
+  readIndexRepeat,
+];

@@ -1,0 +1,122 @@
+/**
+ * A lecturer's plan for an hour, as plain data. It is also the format of links, files and local storage. Every
+ * saved agenda must still open, so nothing in it is renamed.
+ * The schema accepts unfinished items, because the editor saves every change: {@link agendaItemProblem} says what is missing.
+ */
+import * as v from 'valibot';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
+import { textSchema, type Frozen } from '#protocols/shared/contract/display/summary.ts';
+import { groupLimits } from '#runtime/groups/messages.ts';
+import { formatVersionProblem } from '#runtime/version/formats.ts';
+
+export const agendaVersion = 1;
+
+/** Texts in UTF-16 units. A text of a lesson may have 1,000, and each brace of these becomes two: see `verbatim`. */
+export const agendaLimits = {
+  itemsMax: 40,
+  titleMax: 120,
+  /** A question, its why, or a sentence. */
+  textMax: 500,
+  answerMax: 200,
+  answersMin: 2,
+  answersMax: 6,
+  noteMax: 1_000,
+  minutesMax: 240,
+} as const;
+
+const { itemsMax, titleMax, textMax, answerMax, answersMin, answersMax } = agendaLimits;
+const title = textSchema(titleMax);
+const text = textSchema(textMax);
+const name = v.pipe(v.string(), v.regex(/^[\w-]{1,64}$/));
+
+/** What every item may have. Without `minutes`, it takes the usual time. */
+const extras = {
+  note: v.exactOptional(textSchema(agendaLimits.noteMax)),
+  minutes: v.exactOptional(v.pipe(integerSchema, v.maxValue(agendaLimits.minutesMax))),
+};
+
+const question = {
+  type: v.literal('question'),
+  text,
+  answers: v.pipe(v.array(textSchema(answerMax)), v.minLength(answersMin), v.maxLength(answersMax)),
+  /** The place of the right answer, from 0; `null` if none is right. */
+  right: v.nullable(v.pipe(integerSchema, v.maxValue(answersMax - 1))),
+  why: text,
+};
+const sentence = { type: v.literal('sentence'), text };
+const groups = {
+  type: v.literal('groups'),
+  protocol: name,
+  /** The first line on the phones of all groups. It may be empty. */
+  instruction: textSchema(groupLimits.instructionCharactersMax),
+};
+
+const itemSchema = v.variant('type', [
+  v.strictObject({ type: v.literal('lesson'), id: name, ...extras }),
+  // It has its title, so that a list of items needs no protocol's code.
+  v.strictObject({ type: v.literal('scenario'), protocol: name, name, title, ...extras }),
+  v.strictObject({ ...question, ...extras }),
+  v.strictObject({ ...sentence, ...extras }),
+  v.strictObject({ ...groups, ...extras }),
+]);
+export type AgendaItem = Frozen<v.InferOutput<typeof itemSchema>>;
+export type CustomQuestion = Extract<AgendaItem, { type: 'question' }>;
+export type GroupsItem = Extract<AgendaItem, { type: 'groups' }>;
+
+export const agendaSchema = v.strictObject({
+  version: v.literal(agendaVersion),
+  title,
+  items: v.pipe(v.array(itemSchema), v.maxLength(itemsMax)),
+});
+export type Agenda = Frozen<v.InferOutput<typeof agendaSchema>>;
+
+const anyVersionSchema = v.object({ version: v.number(), items: v.array(v.unknown()) });
+
+/** One sentence if `data` is an agenda of another version; else `null`. */
+export const agendaVersionProblem = (data: unknown): string | null =>
+  v.is(anyVersionSchema, data)
+    ? formatVersionProblem({ name: 'agenda', version: agendaVersion }, data.version)
+    : null;
+
+/** The running item, from 0, and how many the agenda has. */
+export const agendaPositionSchema = v.strictObject({ index: integerSchema, count: integerSchema });
+
+/** The address of a lesson or a scenario within Synod, without `#/`. */
+export const agendaItemRouteSchema = v.pipe(
+  v.string(),
+  v.regex(/^(lessons|scenarios)(\/[\w-]{1,64}){1,2}$/),
+);
+
+/** An item that needs no cluster, with all that a screen needs to show it. It has no note. */
+export const slideItemSchema = v.variant('type', [
+  v.strictObject({ ...question, title }),
+  v.strictObject({ ...sentence, title }),
+  v.strictObject({ ...groups, title }),
+  v.strictObject({
+    type: v.literal('scenario'),
+    title,
+    route: agendaItemRouteSchema,
+    stops: v.pipe(v.array(v.strictObject({ title, text })), v.minLength(1), v.maxLength(16)),
+  }),
+  // A lesson or a scenario that only runs for one person.
+  v.strictObject({ type: v.literal('alone'), title, route: agendaItemRouteSchema }),
+]);
+export type SlideItem = Frozen<v.InferOutput<typeof slideItemSchema>>;
+
+const isBlank = (written: string): boolean => written.trim() === '';
+
+/** What keeps a custom question or sentence from being shown, as a sentence; empty if nothing does. */
+export function agendaItemProblem(item: AgendaItem): string {
+  if (item.type === 'sentence') return isBlank(item.text) ? 'The sentence is empty.' : '';
+  if (item.type !== 'question') return '';
+  if (isBlank(item.text)) return 'The question is empty.';
+  const empty = item.answers.findIndex(isBlank);
+  if (empty >= 0) return `Answer ${empty + 1} is empty.`;
+  return (item.right ?? 0) < item.answers.length ? '' : 'The right answer is none of its answers.';
+}
+
+/** `agenda` as students may have it. It keeps the right answers. */
+export const withoutPrivateNotes = (agenda: Agenda): Agenda => ({
+  ...agenda,
+  items: agenda.items.map(({ note: _note, ...item }) => item),
+});

@@ -1,0 +1,31 @@
+/** Helpers for the lessons about the printer: actions of print clients, and queries of the printer's board. */
+import type { PrintClientCommand } from '#features/printer/device/messages.ts';
+import type { LessonAction, ReportedReplica, ObservedCluster } from '../lesson.ts';
+import type { ScenePrintout } from '#runtime/hall/cluster-scene.ts';
+import { memberMentionOf } from '../lesson-run.ts';
+
+export const printClientAction = (printClient: PrintClientCommand): LessonAction => ({
+  printClient,
+});
+
+/** Whether its program has ended its page, finished or not. */
+export const hasPrinted = ({ printClient }: ReportedReplica): boolean =>
+  printClient?.phase === 'done' || printClient?.phase === 'lost';
+
+/** Its lines on the paper. */
+export const linesPrintedBy = ({ board }: ObservedCluster, { name }: ReportedReplica) =>
+  board.paper.lines.filter(({ from }) => memberMentionOf(from) === name);
+
+/** Whether the printer's tab sees its session live. */
+export const hasLiveSession = ({ board }: ObservedCluster, { name }: ReportedReplica): boolean =>
+  board.here.some((id) => memberMentionOf(id) === name);
+
+/** The paper, with the lines of those who have a seat. */
+export function paperPanel({ board: { paper }, all }: ObservedCluster): ScenePrintout {
+  const lines = paper.lines.flatMap(({ from, ...line }) => {
+    const name = memberMentionOf(from);
+    const colour = all.findIndex((one) => one.name === name);
+    return colour < 0 ? [] : { ...line, name, colour };
+  });
+  return { type: 'paper', lines, pages: paper.pages };
+}

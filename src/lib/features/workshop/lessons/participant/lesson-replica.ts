@@ -1,0 +1,55 @@
+/** What a lesson needs of a replica. */
+import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
+import type { Result } from '#protocols/shared/contract/service/client.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
+import type { ReplicaControls, ReplicaSettings } from '#runtime/controls/actions.ts';
+import type { ApplicationClient } from '../applications/applications.ts';
+import type { UnstoredWrites } from '#runtime/host/disk-cache.ts';
+import type { SummarizedStep } from '#runtime/host/trace.ts';
+import type { ReplicaReport } from '../messages.ts';
+
+/** An event of the protocol, with its fields. */
+export interface ProtocolEvent {
+  readonly note: string;
+  readonly [field: string]: unknown;
+}
+
+export interface LessonReplicaState {
+  readonly epoch: number;
+  readonly condition: ReplicaReport['condition'];
+  readonly summary: ReplicaSummary;
+  readonly store: readonly (readonly [string, string])[];
+  /** Its messages, by kind. */
+  readonly sent: Readonly<Record<string, number>>;
+  /** Whether its own person has made a setting. Faults that others have set on its links do not count. */
+  readonly hasSettings: boolean;
+  /** As they are in force. The faults of its links may include those that the other end has set. */
+  readonly settings: ReplicaSettings;
+  /** What its lying disk keeps in memory, or has lost in the crash; `null`: nothing. */
+  readonly unstored: UnstoredWrites | null;
+  readonly lies: readonly Behaviour[];
+  /** Whether the code of `lies` has yet to load. Until then the replica is honest. */
+  readonly isLoadingLies: boolean;
+}
+
+/**
+ * @param ms from the command to its answer
+ * @param sends how often the client has sent its request
+ */
+export type AnswerCallback = (result: Result, ms: number, sends: number) => void;
+
+/** One replica and its client, in a tab or in a simulated cluster: a person's controls, and what they have caused. */
+export interface LessonReplica extends ReplicaControls {
+  /** `null` until the replica has started. */
+  state(): LessonReplicaState | null;
+  /** Calls `onAnswer` when the command that its client sent last is answered. */
+  awaitAnswer(onAnswer: AnswerCallback): void;
+  /** Calls `onStep` after every step of its replica, until the cluster ends. */
+  watchSteps(onStep: (step: SummarizedStep) => void): void;
+  /** Uniform over the 32-bit unsigned integers: from its device, or from the seed of a simulated cluster. */
+  random(): number;
+  /** `null` in a cluster without an application, and until the client is ready. */
+  application?(): ApplicationClient | null;
+  /** Plays the steps of the cluster's scenario after the tick `after`, up to `until`. Only a simulated cluster can. */
+  play?(after: number, until: number): void;
+}

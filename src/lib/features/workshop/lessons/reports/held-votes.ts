@@ -1,0 +1,106 @@
+/**
+ * The votes that a replica holds for the first place of its log, and its lock, read from the `detail` of its summary. A
+ * picture takes what a liar has said from these: from its victims, never from the liar.
+ */
+import { detailOf as coinDetailOf } from '#protocols/commoncoin/summary.ts';
+import { wordFor } from '#protocols/generals/events.ts';
+import { generalsOn } from '#protocols/generals/rules.ts';
+import { detailOf as generalsDetailOf } from '#protocols/generals/summary.ts';
+import { treeOf } from '#protocols/hotstuff/summary.ts';
+import { detailOf as pbftDetailOf } from '#protocols/pbft/summary.ts';
+import type { RoomProtocolName } from '#protocols/registry.ts';
+import { shortCommand } from '#protocols/shared/contract/service/command-text.ts';
+import type { BatchSummary, ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
+import { detailOf as tendermintDetailOf, marks } from '#protocols/tendermint/summary.ts';
+
+/** Equal votes of one round: a general's orders, the commits of PBFT, a certificate of HotStuff, the prevotes of Tendermint, or the shares of a coin. */
+export interface HeldVotes {
+  /** In PBFT and HotStuff, the view. */
+  readonly round: number;
+  /** An order, or the first command of a batch. Empty in a vote for nothing. */
+  readonly value: string;
+  /** The places of their senders among the voters. */
+  readonly from: readonly number[];
+}
+
+export interface VotingState {
+  /** Oldest first. */
+  readonly heldVotes: readonly HeldVotes[];
+  readonly lock: Omit<HeldVotes, 'from'> | null;
+}
+
+const noVotes: VotingState = { heldVotes: [], lock: null };
+const firstCommandOf = (batch: BatchSummary | null | undefined): string =>
+  batch?.command ? shortCommand(batch.command) : '';
+
+function ordersOf(summary: ReplicaSummary): VotingState {
+  const heldVotes = generalsDetailOf(summary).heard.flatMap(({ path, order }) =>
+    order === null || path === ''
+      ? []
+      : { round: path.length, value: wordFor(order), from: generalsOn(path).slice(-1) },
+  );
+  return { heldVotes, lock: null };
+}
+
+function commitsOf(summary: ReplicaSummary): VotingState {
+  const slot = pbftDetailOf(summary)?.slots.find(({ n }) => n === 1);
+  if (!slot) return noVotes;
+  const commits = {
+    round: slot.view,
+    value: firstCommandOf(slot.batch),
+    from: slot.commits.counted,
+  };
+  return { heldVotes: [commits], lock: null };
+}
+
+function certificatesOf(summary: ReplicaSummary): VotingState {
+  const tree = treeOf(summary);
+  if (!tree) return noVotes;
+  const heldVotes = tree.blocks.flatMap(({ height, view, batch, certificate }) =>
+    height === 1 && certificate
+      ? { round: view, value: firstCommandOf(batch), from: certificate.signers }
+      : [],
+  );
+  const locked = tree.blocks.find(({ digest }) => digest === tree.lock.block);
+  const lock = locked ? { round: locked.view, value: firstCommandOf(locked.batch) } : null;
+  return { heldVotes, lock };
+}
+
+function prevotesOf(summary: ReplicaSummary): VotingState {
+  const height = tendermintDetailOf(summary)?.heights.find(({ n }) => n === 1);
+  if (!height) return noVotes;
+  const { rounds, values, locked } = height;
+  const valueOf = (letter: string): string =>
+    firstCommandOf(values.find((one) => one.letter === letter)?.batch);
+  const heldVotes = rounds.flatMap(({ round, prevotes }) =>
+    [...new Set(prevotes)]
+      .filter((letter) => letter === marks.nil || valueOf(letter) !== '')
+      .map((letter) => ({
+        round,
+        value: valueOf(letter),
+        from: [...prevotes].flatMap((one, place) => (one === letter ? place : [])),
+      })),
+  );
+  return { heldVotes, lock: locked && { round: locked.round, value: valueOf(locked.value) } };
+}
+
+function sharesOf(summary: ReplicaSummary): VotingState {
+  const heldVotes = (coinDetailOf(summary)?.rounds ?? []).map(({ round, shares }) => ({
+    round,
+    value: '',
+    from: summary.configuration.voters.flatMap((id, place) => (shares.includes(id) ? place : [])),
+  }));
+  return { heldVotes, lock: null };
+}
+
+const readers: Partial<Record<RoomProtocolName, (summary: ReplicaSummary) => VotingState>> = {
+  commoncoin: sharesOf,
+  generals: ordersOf,
+  hotstuff: certificatesOf,
+  pbft: commitsOf,
+  tendermint: prevotesOf,
+};
+
+/** Empty under a protocol whose votes no lesson shows. */
+export const votingStateOf = (protocol: RoomProtocolName, summary: ReplicaSummary): VotingState =>
+  readers[protocol]?.(summary) ?? noVotes;

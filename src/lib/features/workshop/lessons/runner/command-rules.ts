@@ -1,0 +1,106 @@
+/** Which commands are possible when. These rules keep a second press from skipping a vote or a result. */
+import type {
+  CommandRefusal,
+  PresenterStatusVersion,
+  LecturerCommand,
+  StepCommand,
+} from './commands.ts';
+import type { LessonProgress, LessonRun } from '../messages.ts';
+import { isQuestionPhase, mayRepeatQuestion } from '../lesson-run.ts';
+
+/** A page is shown at least this long before a press can end it, in ms. */
+export const pageDisplayMsMin = 1_500;
+/** The same for a countdown. */
+export const countdownMsMin = 5_000;
+
+/** The state of the presenter's tab when a command arrives. */
+export interface LecturerCommandContext {
+  readonly version: PresenterStatusVersion;
+  /** For how many ms `version.page` has not changed. */
+  readonly pageAgeMs: number;
+  /** `null` before the lessons, and after them. */
+  readonly run: LessonRun | null;
+  readonly progress: LessonProgress;
+  /** Whether an agenda waits for its start. */
+  readonly isPrepared: boolean;
+  /** Whether the room shows lessons or their summary. */
+  readonly isOn: boolean;
+  /** Whether roles are being given out. */
+  readonly isBusy: boolean;
+  /** Whether the people are in groups. */
+  readonly isSplit: boolean;
+  /** The earlier page on the screens, if any, and whether there is one before what they show. */
+  readonly earlier: LessonRun | null;
+  readonly hasPageBefore: boolean;
+}
+
+/** Why `next` would be ignored now; `null` if it would not. */
+export function nextCommandRefusalOf(context: LecturerCommandContext): CommandRefusal | null {
+  const { run, progress, pageAgeMs } = context;
+  if (context.isSplit) return run && pageAgeMs < pageDisplayMsMin ? 'early' : null;
+  if (context.isBusy) return 'busy';
+  if (context.earlier) return null;
+  if (!run) return context.isOn ? 'over' : context.isPrepared ? null : 'unchosen';
+  if (run.phase === 'ask' && progress.isCounting) {
+    if (pageAgeMs < countdownMsMin) return 'counting';
+    if (progress.answered === 0 && progress.voters > 0) return 'unanswered';
+  }
+  if (stepAdvancesByItself(run) && !progress.isSlow) return 'running';
+  return pageAgeMs < pageDisplayMsMin ? 'early' : null;
+}
+
+/** Whether the step waits for the cluster or for bots, and not for people. */
+export const stepAdvancesByItself = ({ phase, isLate }: LessonRun): boolean =>
+  phase === 'setup' || phase === 'watch' || (phase === 'act' && isLate);
+
+/** The steps besides `next` and `back` that are possible now. */
+export function availableStepCommands({
+  run,
+  progress,
+  earlier,
+  isSplit,
+}: LecturerCommandContext): readonly StepCommand[] {
+  if (isSplit) return [];
+  if (earlier) return isQuestionPhase(earlier) ? ['present'] : ['playAgain', 'present'];
+  if (!run) return [];
+  switch (run.phase) {
+    case 'ask':
+      return progress.isCounting ? [] : ['closeVote'];
+    case 'voted':
+      return mayRepeatQuestion(run) ? ['askAgain'] : [];
+    case 'setup':
+    case 'watch':
+      return progress.isSlow ? ['playAgain'] : ['skip'];
+    case 'act':
+      return [];
+    case 'result':
+      if (run.item) return [];
+      return run.replay?.earlier.length === 0 ? ['playAgain'] : ['showAgain', 'playAgain'];
+    case 'verdict':
+      if (run.item?.type === 'groups') return ['skip'];
+      return run.item && run.item.type !== 'question' ? [] : ['playAgain'];
+  }
+}
+
+/** These lose nothing, so they need not wait. */
+export const isHarmlessStepCommand = (type: StepCommand): boolean =>
+  type === 'back' || type === 'present' || type === 'showAgain';
+
+/** Why the command is refused if its sender saw `senderVersion`; `null` if it is accepted. */
+export function commandRefusalOf(
+  { type }: LecturerCommand,
+  senderVersion: PresenterStatusVersion,
+  context: LecturerCommandContext,
+): CommandRefusal | null {
+  if (type === 'setByName') return null;
+  if (senderVersion.commands !== context.version.commands) return 'stale';
+  const isReturn = context.isSplit && (type === 'next' || type === 'back');
+  if (context.isBusy && !isReturn) return 'busy';
+  // A lecturer who jumps does not mind that the lesson went on meanwhile.
+  if (type === 'start' || type === 'finish' || type === 'leave') return null;
+  if (senderVersion.page !== context.version.page) return 'stale';
+  if (type === 'next') return nextCommandRefusalOf(context);
+  if (type === 'back') return isReturn || context.hasPageBefore ? null : 'first';
+  if (!availableStepCommands(context).includes(type)) return 'stale';
+  return isHarmlessStepCommand(type) || context.pageAgeMs >= pageDisplayMsMin ? null : 'early';
+}

@@ -1,0 +1,148 @@
+/**
+ * The commands that a lecturer sends to the presenter's tab, by buttons, keys or the remote. That tab publishes its
+ * status, and a command carries the version of the status that its sender saw.
+ */
+import * as v from 'valibot';
+import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
+import { textSchema, type Frozen } from '#protocols/shared/contract/display/summary.ts';
+import { latestWritesMax } from '#runtime/hall/content.ts';
+import { allowedSenders } from '#runtime/room/guard/message-rule.ts';
+import { agendaSchema } from '../agenda/agenda.ts';
+
+/**
+ * - `next`: what the status names as next; it starts the countdown of an open vote
+ * - `back`: all screens show the page before, while the lesson waits; `present` ends that
+ * - `playAgain`: plays the step on the screens again, in a new cluster
+ * - `skip`: ends a running step without its effect, or leaves out the groups of an agenda
+ *
+ * While the room is split, `next` and `back` bring everybody back, and the others are refused.
+ */
+const stepCommands = [
+  'next',
+  'back',
+  'present',
+  'closeVote',
+  'askAgain',
+  'showAgain',
+  'playAgain',
+  'skip',
+] as const;
+export type StepCommand = (typeof stepCommands)[number];
+
+const commandSchema = v.variant('type', [
+  v.strictObject({ type: v.picklist([...stepCommands, 'finish', 'leave']) }),
+  v.strictObject({ type: v.literal('setByName'), isByName: v.boolean() }),
+  v.strictObject({
+    type: v.literal('start'),
+    choice: v.union([
+      v.strictObject({ agenda: agendaSchema, index: integerSchema }),
+      v.strictObject({ lesson: textSchema(64) }),
+    ]),
+    isScored: v.boolean(),
+    isByName: v.boolean(),
+    holder: v.nullable(replicaIdSchema),
+  }),
+]);
+export type LecturerCommand = Frozen<v.InferOutput<typeof commandSchema>>;
+
+const statusVersionSchema = v.strictObject({
+  /** Changes with every command that was executed. */
+  commands: integerSchema,
+  /** Changes with the page, also when the lesson goes on by itself. */
+  page: textSchema(100),
+});
+export type PresenterStatusVersion = Frozen<v.InferOutput<typeof statusVersionSchema>>;
+
+/** It travels sealed, because an agenda has right answers. */
+export const versionedCommandSchema = v.strictObject({
+  version: statusVersionSchema,
+  command: commandSchema,
+});
+export type VersionedCommand = Frozen<v.InferOutput<typeof versionedCommandSchema>>;
+
+/** Why a command was ignored. */
+export const commandRefusalLabels = {
+  stale: 'The lesson had just moved on, so this press did nothing.',
+  early: 'That was too soon after the last change. Press again.',
+  held: 'Two fast presses count as one.',
+  busy: 'The lesson is starting. Wait a moment.',
+  counting: 'The countdown has just begun. Give people a few seconds.',
+  unanswered: 'Nobody has answered yet. The vote closes when the countdown ends.',
+  running: 'The step is running. Its result comes by itself.',
+  first: 'There is nothing earlier to show.',
+  over: 'The lessons are over.',
+  unchosen: 'Choose a lesson or an agenda under “Lessons” first.',
+  elsewhere: 'Another device leads now. Press again.',
+  silent: 'The device that leads did not answer. Check the wall before you press again.',
+} as const;
+export type CommandRefusal = keyof typeof commandRefusalLabels;
+const refusalSchema = v.nullable(v.picklist(Object.keys(commandRefusalLabels) as CommandRefusal[]));
+
+/** How much of the hall a status contains. */
+export const presenterStatusLimits = {
+  handsMax: 100,
+  writtenMax: latestWritesMax,
+} as const;
+
+const hallWriteSchema = v.strictObject({
+  text: textSchema(100),
+  kind: v.picklist(['key', 'value']),
+  writer: replicaIdSchema,
+});
+
+const presenterStatusSchema = v.strictObject({
+  version: statusVersionSchema,
+  /** The label of `next`, and why it would be ignored now. */
+  next: textSchema(300),
+  nextRefusal: refusalSchema,
+  /** Which other steps are possible. */
+  available: v.pipe(v.array(v.picklist(stepCommands)), v.maxLength(stepCommands.length)),
+  /** Whether the page has been shown long enough for them. */
+  isSettled: v.boolean(),
+  /** What `playAgain` plays, and about how long the room waits for that. */
+  again: v.strictObject({ what: v.picklist(['step', 'lesson']), seconds: integerSchema }),
+  /** While bots play earlier steps. `left` is 0 if they take longer than expected. */
+  replaying: v.nullable(v.strictObject({ seconds: integerSchema, left: integerSchema })),
+  /** Whole minutes since the lessons began; `null` before that. */
+  minutes: v.nullable(integerSchema),
+  /** How many hands are raised in the hall, and the earliest of them in their order. */
+  hands: integerSchema,
+  firstHands: v.pipe(v.array(replicaIdSchema), v.maxLength(presenterStatusLimits.handsMax)),
+  /** The latest writes of the hall, the oldest first. Only the tab that passed them on knows their writers. */
+  written: v.pipe(v.array(hallWriteSchema), v.maxLength(presenterStatusLimits.writtenMax)),
+  /** Why the last lesson did not start; empty if it did. */
+  problem: textSchema(1_000),
+});
+export type PresenterStatus = Frozen<v.InferOutput<typeof presenterStatusSchema>>;
+
+const { facilitators } = allowedSenders;
+
+/** A command that starts an agenda contains it. The status is sent at each tick and at each command. */
+export const lessonCommandMessages = [
+  {
+    schema: v.strictObject({
+      type: v.literal('lessonCommand'),
+      id: integerSchema,
+      /** A {@link VersionedCommand}, packed and sealed. */
+      command: v.pipe(textSchema(800_080), v.regex(/^[\da-f]*$/)),
+    }),
+    rule: { from: facilitators, kB: 801, rate: [10, 2_000], travels: 'to one' },
+  },
+  {
+    schema: v.strictObject({
+      type: v.literal('lessonReply'),
+      id: integerSchema,
+      refusal: refusalSchema,
+    }),
+    rule: { from: facilitators, kB: 0.1, rate: [20, 2], travels: 'to one' },
+  },
+  {
+    // To the founder: the sender is a remote.
+    schema: v.strictObject({ type: v.literal('lessonRemote') }),
+    rule: { from: facilitators, kB: 0.1, rate: [4, 2], travels: 'to one' },
+  },
+  {
+    schema: v.strictObject({ type: v.literal('lessonStatus'), status: presenterStatusSchema }),
+    rule: { from: facilitators, kB: 32, rate: [40, 100], travels: 'to one' },
+  },
+] as const;

@@ -1,0 +1,95 @@
+/** How a run gets to the start of a step. */
+import type { Lesson } from '../lesson.ts';
+import type { LessonRun } from '../messages.ts';
+import { clusterStartStep, hasSecretCards, lessonHasCluster, lessonStepOf } from '../lesson-run.ts';
+
+/** The start of a lesson. `turn` must differ from all before it in this room. */
+export function initialLessonRun(lesson: Lesson, cast: LessonRun['cast'], turn: number): LessonRun {
+  const empty = { epoch: 0, replayTo: 0, isLate: false, votes: [], results: [] };
+  return enterLessonStep(
+    lesson,
+    { lesson: lesson.id, turn, step: 0, phase: 'setup', cast, ...empty },
+    0,
+  );
+}
+
+/** A new run that goes on at `step`: bots play the earlier steps. A lesson with secret cards begins anew. */
+export function lessonRunFromStep(
+  lesson: Lesson,
+  cast: LessonRun['cast'],
+  step: number,
+): LessonRun {
+  const run = initialLessonRun(lesson, cast, 0);
+  return step === 0 || hasSecretCards(lesson)
+    ? run
+    : enterLessonStep(lesson, { ...run, replayTo: step }, 0);
+}
+
+/** The run before its step, whose question is asked anew; after the verdict, at the start. */
+export function rewindLessonStep(
+  lesson: Lesson,
+  run: LessonRun,
+  cast: LessonRun['cast'],
+): LessonRun {
+  const step =
+    run.phase === 'verdict' || hasSecretCards(lesson) ? 0 : Math.max(run.step, run.replayTo);
+  const votes = run.votes.filter((vote) => vote.step < step);
+  return restartLessonStep(lesson, { ...run, step, replayTo: step, votes }, cast);
+}
+
+/**
+ * The same step again, with its votes. Nobody can take back an election or a commit. So the cluster starts again, and
+ * bots play the earlier steps. A lesson with secret cards begins anew.
+ */
+export function restartLessonStep(
+  lesson: Lesson,
+  run: LessonRun,
+  cast: LessonRun['cast'],
+): LessonRun {
+  if (!lessonHasCluster(lesson)) return enterLessonStep(lesson, run, run.step);
+  const replayTo = hasSecretCards(lesson) ? 0 : Math.max(run.step, run.replayTo);
+  return replayClusterTo(lesson, { ...run, cast }, replayTo);
+}
+
+/** Starts the cluster of the step `replayTo` again. Bots play the steps before that one. */
+export function replayClusterTo(lesson: Lesson, run: LessonRun, replayTo: number): LessonRun {
+  const first = clusterStartStep(lesson, replayTo);
+  const votes = run.votes.filter(({ step }) => step <= replayTo);
+  const results = run.results.filter(({ step }) => step < first);
+  return enterLessonStep(lesson, { ...run, replayTo, votes, results }, first);
+}
+
+/** The same, because a player's tab has reloaded or been away. */
+export function restartInterruptedStep(
+  lesson: Lesson,
+  run: LessonRun,
+  cast: LessonRun['cast'],
+): LessonRun {
+  const again = restartLessonStep(lesson, run, cast);
+  return { ...again, interrupted: [...(run.interrupted ?? []), again.replayTo] };
+}
+
+/** What follows the question of `step`. Without a cluster, nothing has to happen, and the last step is the verdict. */
+export function phaseAfterQuestion(lesson: Lesson, step: number): LessonRun['phase'] {
+  if (!lessonHasCluster(lesson)) return step + 1 < lesson.steps.length ? 'result' : 'verdict';
+  const { cluster, isReview } = lessonStepOf(lesson, { step });
+  if (isReview) return 'result';
+  return cluster ? 'setup' : 'act';
+}
+
+/** If `run` has just reached the result of a review, that moves from its `reviews` to its `results`. */
+export function withReviewResult(run: LessonRun): LessonRun {
+  const [next, ...reviews] = run.reviews ?? [];
+  if (run.phase !== 'result' || next?.step !== run.step) return run;
+  return { ...run, results: [...run.results, next], reviews, replay: { earlier: [], shown: 0 } };
+}
+
+export function enterLessonStep(lesson: Lesson, run: LessonRun, step: number): LessonRun {
+  if (step >= lesson.steps.length) return { ...run, phase: 'verdict' };
+  const { ask, cluster } = lessonStepOf(lesson, { step });
+  const isLate = step < run.replayTo;
+  const voteState = run.votes.find((vote) => vote.step === step)?.phase ?? 'ask';
+  const phase =
+    ask && !isLate && voteState !== 'over' ? voteState : phaseAfterQuestion(lesson, step);
+  return { ...run, turn: run.turn + 1, step, phase, isLate, epoch: cluster ? 0 : run.epoch };
+}

@@ -1,0 +1,126 @@
+/** What the result of a step says by the players' reports, and on whose reports that rests. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { list } from '#protocols/shared/contract/display/words.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import {
+  unexpectedOutcome,
+  type LessonOutcome,
+  type LessonStep,
+  type ObservedCluster,
+} from '../lesson.ts';
+import {
+  isReviewed,
+  lessonStepOf,
+  memberMentionOf,
+  sortedById,
+  substituteRoles,
+} from '../lesson-run.ts';
+import { outcomeSchema } from '../messages.ts';
+import {
+  observeCluster,
+  withoutReportOf,
+  type CollectedLessonReports,
+} from '../reports/observed-cluster.ts';
+import { buildLessonScene } from '../scenes/build-scene.ts';
+import { isSimulatedStep, simulatedSource } from './simulated-steps.ts';
+import { assertSendable } from './step-guard.ts';
+
+/** As JSON. A verdict quotes the text, and must still fit its own schema. */
+const outcomeCharactersMax = 900;
+
+/** Stands for a result that its step cannot make of the reports. */
+export const senselessOutcome = unexpectedOutcome('The reports make no sense together.');
+
+/** Whether what `step` waits for has happened. It has not if `until` throws. */
+export function hasEffect({ until }: LessonStep, observed: ObservedCluster): boolean {
+  try {
+    return until(observed);
+  } catch {
+    return false;
+  }
+}
+
+/** With mentions in the place of roles. `null` if the step has no result, or if its effect has not happened. */
+export function stepOutcomeOf(
+  collected: CollectedLessonReports,
+  leftOut: MemberId | null,
+): LessonOutcome | null {
+  const observed = observeCluster(collected, leftOut);
+  const step = lessonStepOf(collected.lesson, collected.run);
+  if (!step.result || !hasEffect(step, observed)) return null;
+  try {
+    const result = step.result(observed);
+    const written = typeof result === 'string' ? { text: result, isExpected: true } : result;
+    const outcome = { ...written, text: substituteRoles(collected.run, written.text) };
+    assertSendable(outcomeSchema, outcome, outcomeCharactersMax);
+    return outcome;
+  } catch {
+    return senselessOutcome;
+  }
+}
+
+/** The same reports for each review that follows their step. */
+export function reviewsAfter(collected: CollectedLessonReports): readonly CollectedLessonReports[] {
+  const { lesson, run } = collected;
+  if (!isReviewed(lesson, run)) return [];
+  const next = { ...collected, run: { ...run, step: run.step + 1 } };
+  return [next, ...reviewsAfter(next)];
+}
+
+/** The outcome of a step that has run. It is unexpected also if one of its reviews would be, so that none of them is shown. */
+export const runOutcomeOf = (
+  collected: CollectedLessonReports,
+  leftOut: MemberId | null,
+): LessonOutcome | null =>
+  reviewsAfter(collected)
+    .map((review) => stepOutcomeOf(review, leftOut))
+    .find((outcome) => outcome?.isExpected === false) ?? stepOutcomeOf(collected, leftOut);
+
+/** Names the players without whose report the step would have another outcome. */
+function outcomeSourceOf(collected: CollectedLessonReports, leftOut: MemberId | null): string {
+  const outcome = stepOutcomeOf(collected, leftOut);
+  const players = sortedById(collected.run.cast).map(({ id }) => id);
+  const needed = players.filter(
+    (id) => !isSame(outcome, stepOutcomeOf(withoutReportOf(collected, id), leftOut)),
+  );
+  const who =
+    needed.length === players.length ? 'every replica' : list(needed.map(memberMentionOf));
+  return [
+    needed.length > 0 && `Reported by ${who}.`,
+    leftOut &&
+      `The report of ${memberMentionOf(leftOut)} did not fit the others, and was left out.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+interface StepEnding {
+  readonly leftOut: MemberId | null;
+  /** In whole ms. */
+  readonly at: number;
+  /** If it ends without its effect: why, as a sentence. */
+  readonly missed?: string;
+}
+
+/** The result of a step that ends now, if it has one, and those of the reviews that follow it. */
+export function resultsOfStep(
+  collected: CollectedLessonReports,
+  { leftOut, at, missed }: StepEnding,
+) {
+  const resultOf = (of: CollectedLessonReports, outcome: LessonOutcome | null) =>
+    outcome && {
+      ...outcome,
+      scene: buildLessonScene(of, { sentence: outcome.text, leftOut }),
+      step: of.run.step,
+      source: missed ? '' : outcomeSourceOf(of, leftOut),
+      ...(leftOut && { leftOut }),
+      ...(isSimulatedStep(of.lesson, of.run) && simulatedSource),
+      at,
+    };
+  const outcome = missed ? unexpectedOutcome(missed) : runOutcomeOf(collected, leftOut);
+  const following = outcome?.isExpected === false ? [] : reviewsAfter(collected);
+  return {
+    result: resultOf(collected, outcome),
+    reviews: following.flatMap((one) => resultOf(one, stepOutcomeOf(one, leftOut)) ?? []),
+  };
+}

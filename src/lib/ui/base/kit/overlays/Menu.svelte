@@ -1,0 +1,129 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import Text from '#ui/base/translation/Text.svelte';
+  import Icon from '../graphics/Icon.svelte';
+  import type { IconName } from '../graphics/icons.ts';
+
+  /** A tool of a bar that opens a list of buttons. A press on one of them, Esc or a press outside closes it. */
+  interface Props {
+    readonly label: string;
+    readonly icon: IconName;
+    /** How many things in the list wait for a decision. */
+    readonly waiting?: number;
+    /** For a tool at the left end of a foot. */
+    readonly opensUp?: boolean;
+    readonly children: Snippet;
+  }
+  const { label, icon, waiting = 0, opensUp = false, children }: Props = $props();
+  let isOpen = $state(false);
+  let menu: HTMLElement;
+  let opener: HTMLElement;
+
+  /** A sheet that one of the buttons opens gives the focus back to the opener. */
+  function close() {
+    isOpen = false;
+    opener.focus({ preventScroll: true });
+  }
+
+  function closeIfOutside({ target }: Event) {
+    if (isOpen && !menu.contains(target as Node)) isOpen = false;
+  }
+
+  function onkeydown(event: KeyboardEvent) {
+    if (event.key !== 'Escape' || !isOpen) return;
+    event.preventDefault();
+    close();
+  }
+</script>
+
+<svelte:document onpointerdown={closeIfOutside} onfocusin={closeIfOutside} {onkeydown} />
+
+<div class="menu" bind:this={menu}>
+  <button
+    bind:this={opener}
+    class="tool"
+    type="button"
+    aria-expanded={isOpen}
+    onclick={() => (isOpen = !isOpen)}
+  >
+    <Icon name={icon} /><Text value={label} />
+    {#if waiting > 0}<b class="count">
+        <Text value={waiting} /><span class="unseen"> waiting</span>
+      </b>{/if}
+  </button>
+  <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions (it receives the clicks of its buttons) -->
+  <div
+    class="list stack tight"
+    class:closed={!isOpen}
+    class:up={opensUp}
+    role="group"
+    aria-label={label}
+    onclick={({ target }) => isOpen && (target as Element).closest('button') && close()}
+  >
+    {@render children()}
+  </div>
+</div>
+
+<style>
+  .menu {
+    position: relative;
+  }
+
+  .list {
+    position: absolute;
+    top: calc(100% + var(--s1));
+    right: 0;
+    z-index: 9;
+    width: min(20.5rem, 100vw - 2 * var(--s2));
+    max-height: calc(100dvh - 60px);
+    padding: var(--s2);
+    overflow: auto;
+    background: var(--raised);
+    border: 1px solid var(--line-strong);
+    border-radius: var(--radius-l);
+    box-shadow: var(--lift);
+  }
+
+  /* Not removed: a sheet that one of its buttons has opened stays visible. */
+  .closed {
+    visibility: hidden;
+  }
+
+  .list :global(:is(button, .button):not(dialog *, li *, [role='radio'])) {
+    flex-direction: row;
+    gap: var(--s3);
+    justify-content: flex-start;
+    padding-inline: var(--s2);
+    color: var(--ink);
+    font-size: var(--t-m);
+    font-weight: var(--semibold);
+    text-align: left;
+    background: none;
+    border-color: transparent;
+  }
+
+  .list :global(:is(button, .button):hover:not(dialog *, li *, [role='radio'])) {
+    background: var(--sunken);
+  }
+
+  .list :global(button:disabled:not(dialog *, li *, [role='radio'])) {
+    color: var(--ink-faint);
+  }
+
+  @media (--phone) {
+    .list {
+      position: fixed;
+      top: 44px;
+      max-height: calc(100dvh - 48px);
+      right: max(var(--s2), env(safe-area-inset-right));
+    }
+  }
+
+  /* Its width follows the type, which is larger on a wall. */
+  .up {
+    position: absolute;
+    inset: auto auto calc(100% + var(--s1)) 0;
+    width: min(20.5 * var(--t-m), 100vw - 2 * var(--s2));
+    max-height: calc(100dvh - 100% - 2 * var(--s2));
+  }
+</style>

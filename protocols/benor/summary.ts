@@ -3,7 +3,11 @@ import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { Counts } from '#protocols/shared/contract/display/counts.ts';
 import { bitSchema } from '#protocols/shared/contract/instances.ts';
-import type { Frozen, MessageSummary, ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
+import type {
+  Frozen,
+  MessageSummary,
+  ReplicaSummary,
+} from '#protocols/shared/contract/display/summary.ts';
 import { announcersOf, summarizeSeries } from '#protocols/shared/instances/series.ts';
 import type { BenOrMessage } from './messages.ts';
 import { counted, phaseOf, resultsMax, steps, type BenOrState } from './state.ts';

@@ -3,7 +3,11 @@ import { signedRequestSchema } from '#protocols/shared/contract/service/client.t
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
-import { byzantineTerms, crashTerms, type Terms } from '#protocols/shared/contract/display/terms.ts';
+import {
+  byzantineTerms,
+  crashTerms,
+  type Terms,
+} from '#protocols/shared/contract/display/terms.ts';
 import { seconds } from '#protocols/shared/contract/display/words.ts';
 import { answersTimer } from '#protocols/shared/kit/answers.ts';
 import { executedAbove } from '#protocols/shared/slots/execution.ts';

@@ -1,6 +1,10 @@
 /** Why a HoneyBadger replica refuses or leaves out something: the purpose of each rule, in plain words. */
 import type { Reasons } from '#protocols/shared/contract/display/events.ts';
-import { byzantineReasons, twoStories, unproven } from '#protocols/shared/contract/display/reasons.ts';
+import {
+  byzantineReasons,
+  twoStories,
+  unproven,
+} from '#protocols/shared/contract/display/reasons.ts';
 import type { BadgerNote } from './events.ts';
 
 const lesson = 'nobody-to-slow-down';

@@ -1,7 +1,11 @@
 /** What screens show of HoneyBadger, and how its messages are counted. */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
-import type { Counts, CountSorter, MessageCounts } from '#protocols/shared/contract/display/counts.ts';
+import type {
+  Counts,
+  CountSorter,
+  MessageCounts,
+} from '#protocols/shared/contract/display/counts.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import {
   logTailMax,

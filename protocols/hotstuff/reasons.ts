@@ -1,6 +1,10 @@
 /** Why a HotStuff replica refuses, removes or gives up something: the purpose of each rule, in plain words. */
 import type { Reasons } from '#protocols/shared/contract/display/events.ts';
-import { byzantineReasons, twoStories, unproven } from '#protocols/shared/contract/display/reasons.ts';
+import {
+  byzantineReasons,
+  twoStories,
+  unproven,
+} from '#protocols/shared/contract/display/reasons.ts';
 import type { HotStuffNote } from './events.ts';
 
 export const reasons: Reasons<HotStuffNote> = {

@@ -9,7 +9,10 @@ import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import { cutIntoPieces, type Pieces, withDigests } from '#protocols/shared/kit/certified-state.ts';
 import { digestSchema, sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
-import { serviceCheckpointSchema, type Service } from '#protocols/shared/contract/service/service.ts';
+import {
+  serviceCheckpointSchema,
+  type Service,
+} from '#protocols/shared/contract/service/service.ts';
 import { parseSlices } from '#protocols/shared/kit/encoding/slices.ts';
 import type { Node } from './certificates.ts';
 

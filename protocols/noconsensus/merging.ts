@@ -1,7 +1,10 @@
 /** How a version gets into the store, whether it comes from a client, a write or a repair. */
 import type { StoreCommand } from '#protocols/shared/contract/service/commands.ts';
 import { ownerOf } from '#protocols/shared/contract/ids.ts';
-import { type CommandsSummary, summarizeBatch } from '#protocols/shared/contract/display/summary.ts';
+import {
+  type CommandsSummary,
+  summarizeBatch,
+} from '#protocols/shared/contract/display/summary.ts';
 import { isInherited, versionWrite } from './durable.ts';
 import type { Version } from './messages.ts';
 import { bytesOf, compareStamps, isUnseen, mergedBytesMax } from './rules.ts';

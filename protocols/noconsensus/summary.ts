@@ -1,10 +1,18 @@
 /** What screens get of a replica and of its messages. */
 import * as v from 'valibot';
-import { commandSchema, integerSchema, writerSchema } from '#protocols/shared/contract/service/client.ts';
+import {
+  commandSchema,
+  integerSchema,
+  writerSchema,
+} from '#protocols/shared/contract/service/client.ts';
 import { shortCommand, shortenCommand } from '#protocols/shared/contract/service/command-text.ts';
 import type { Counts } from '#protocols/shared/contract/display/counts.ts';
 import { ownerOf } from '#protocols/shared/contract/ids.ts';
-import type { Frozen, MessageSummary, ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
+import type {
+  Frozen,
+  MessageSummary,
+  ReplicaSummary,
+} from '#protocols/shared/contract/display/summary.ts';
 import { entryCharactersMax } from '#protocols/shared/contract/display/words.ts';
 import { isInherited } from './durable.ts';
 import { commandOf, lossesMax } from './merging.ts';

@@ -1,6 +1,9 @@
 /** What checkers and screens can read of a replica that runs a file. */
 import * as v from 'valibot';
-import { type ClientRequest, clientRequestSchema } from '#protocols/shared/contract/service/client.ts';
+import {
+  type ClientRequest,
+  clientRequestSchema,
+} from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import type { FileStatus } from './calls.ts';

@@ -1,6 +1,9 @@
 /** The messages of all three forms. Each type follows from the schema that checks it. */
 import * as v from 'valibot';
-import { clientRequestSchema, integerSchema as int } from '#protocols/shared/contract/service/client.ts';
+import {
+  clientRequestSchema,
+  integerSchema as int,
+} from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Frozen } from '#protocols/shared/contract/display/summary.ts';
 import { requestBytes } from '#protocols/shared/kit/requests/batches.ts';

@@ -1,10 +1,17 @@
 /** The three forms of Paxos as the registry knows them. */
 import * as v from 'valibot';
-import { clientQuerySchema, clientRequestSchema } from '#protocols/shared/contract/service/client.ts';
+import {
+  clientQuerySchema,
+  clientRequestSchema,
+} from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Protocol, ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
-import { crashTerms, type LetterMeaning, type Terms } from '#protocols/shared/contract/display/terms.ts';
+import {
+  crashTerms,
+  type LetterMeaning,
+  type Terms,
+} from '#protocols/shared/contract/display/terms.ts';
 import { seconds } from '#protocols/shared/contract/display/words.ts';
 import { transfersTimer } from '#protocols/shared/log/transfers.ts';
 import { logReads } from '#protocols/shared/log/messages.ts';

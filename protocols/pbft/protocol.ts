@@ -1,6 +1,9 @@
 /** PBFT as the registry knows it. */
 import * as v from 'valibot';
-import { clientQuerySchema, signedRequestSchema } from '#protocols/shared/contract/service/client.ts';
+import {
+  clientQuerySchema,
+  signedRequestSchema,
+} from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import {
   byzantineTerms,

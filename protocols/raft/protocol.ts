@@ -1,6 +1,9 @@
 /** Raft as the registry knows it. */
 import * as v from 'valibot';
-import { clientQuerySchema, clientRequestSchema } from '#protocols/shared/contract/service/client.ts';
+import {
+  clientQuerySchema,
+  clientRequestSchema,
+} from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';

@@ -1,6 +1,10 @@
 /** Why a Tendermint replica refuses or gives up something: the purpose of each rule, in plain words. */
 import type { Reasons, Why } from '#protocols/shared/contract/display/events.ts';
-import { byzantineReasons, twoStories, unproven } from '#protocols/shared/contract/display/reasons.ts';
+import {
+  byzantineReasons,
+  twoStories,
+  unproven,
+} from '#protocols/shared/contract/display/reasons.ts';
 import type { TendermintNote } from './events.ts';
 
 const why = (text: string): Why => ({ lesson: 'locked-in', text });

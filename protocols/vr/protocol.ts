@@ -1,6 +1,9 @@
 /** Viewstamped Replication as the registry knows it. */
 import * as v from 'valibot';
-import { clientQuerySchema, clientRequestSchema } from '#protocols/shared/contract/service/client.ts';
+import {
+  clientQuerySchema,
+  clientRequestSchema,
+} from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { absentInARow, type Outage } from '#protocols/shared/contract/display/outage.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';

@@ -1,6 +1,9 @@
 /** The messages of Zab, phase by phase. A zxid is a position in the log: its `term` is the epoch. */
 import * as v from 'valibot';
-import { integerSchema as count, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
+import {
+  integerSchema as count,
+  replicaIdSchema,
+} from '#protocols/shared/contract/service/client.ts';
 import type { Frozen } from '#protocols/shared/contract/display/summary.ts';
 import {
   constant,

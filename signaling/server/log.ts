@@ -6,7 +6,7 @@ import { createTokenBucket, spendTokens, type TokenBucket } from '../rules/token
 
 type Fields = Readonly<Record<string, string | number | boolean>>;
 
-/** Log entries never contain a room's code, a name, a key or a token. Foreign text belongs into `fields`. */
+/** Log entries never contain a room's code, a name, a key or a token. Untrusted text belongs into `fields`. */
 export interface ServerLog {
   /** Normal operation. Only the JSON log has it. */
   info(event: string, fields?: Fields): void;

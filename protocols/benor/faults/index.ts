@@ -10,7 +10,7 @@ import { modelOf } from '../setting.ts';
 import type { BenOrState } from '../state.ts';
 import { bugs, variants } from './bugs.ts';
 import { behaviours } from './byzantine.ts';
-import { deepStates } from './hunting.ts';
+import { deepStates } from './deep-states.ts';
 import { BenOrInvariants } from './invariants.ts';
 import { findLivelock } from './livelock.ts';
 import { scenarios } from './scenarios.ts';

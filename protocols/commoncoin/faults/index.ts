@@ -10,7 +10,7 @@ import type { CoinState } from '../state.ts';
 import { findLivelock } from './attack.ts';
 import { bugs } from './bugs.ts';
 import { behaviours } from './byzantine.ts';
-import { deepStates } from './hunting.ts';
+import { deepStates } from './deep-states.ts';
 import { CoinInvariants } from './invariants.ts';
 import { scenarios } from './scenarios.ts';
 

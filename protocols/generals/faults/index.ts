@@ -5,7 +5,7 @@ import { generals } from '../protocol.ts';
 import { tolerated } from '../setting.ts';
 import { bugs } from './bugs.ts';
 import { behaviours, cards } from './byzantine.ts';
-import { deepStates } from './hunting.ts';
+import { deepStates } from './deep-states.ts';
 import { GeneralsInvariants } from './invariants.ts';
 import { scenarios } from './scenarios.ts';
 

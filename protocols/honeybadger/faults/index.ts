@@ -9,7 +9,7 @@ import { createReplica } from '../replica.ts';
 import * as rules from '../rules.ts';
 import { bugs } from './bugs.ts';
 import { behaviours } from './byzantine.ts';
-import { deepStates } from './hunting.ts';
+import { deepStates } from './deep-states.ts';
 import { createChecker } from './invariants.ts';
 import { scenarios } from './scenarios.ts';
 

@@ -8,7 +8,7 @@ import { basicBugs, bugs, type HotStuffBug, onlyTheLock } from './bugs.ts';
 import { type FirstVote, hotStuffBehaviours, hotStuffPlots } from './byzantine.ts';
 import { digestOf, saidIn } from '../certificates.ts';
 import * as chainedRules from '../chained.ts';
-import { deepStates, repeats } from './hunting.ts';
+import { deepStates, repeats } from './deep-states.ts';
 import { ClusterInvariants } from './invariants.ts';
 import * as jolteonRules from '../jolteon.ts';
 import type { HotStuffNote } from '../events.ts';

@@ -8,7 +8,7 @@ import { createReplica } from '../replica.ts';
 import * as rules from '../rules.ts';
 import { bugsOf, compacting } from './bugs.ts';
 import { paxosBehaviours } from './byzantine.ts';
-import { deepStatesOf, repeats } from './hunting.ts';
+import { deepStatesOf, repeats } from './deep-states.ts';
 import { PaxosInvariants } from './invariants.ts';
 import { scenarios } from './scenarios.ts';
 

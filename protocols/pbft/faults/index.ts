@@ -6,7 +6,7 @@ import { pieceRepeat, slotMilestoneOf } from '#protocols/shared/slots/faults.ts'
 import { bugs } from './bugs.ts';
 import { pbftBehaviours, pbftPlots } from './byzantine.ts';
 import type { PbftNote } from '../events.ts';
-import { deepStates } from './hunting.ts';
+import { deepStates } from './deep-states.ts';
 import { ClusterInvariants } from './invariants.ts';
 import { scenarios } from './scenarios.ts';
 import { pbft } from '../protocol.ts';

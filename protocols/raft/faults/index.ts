@@ -8,7 +8,7 @@ import { raft } from '../protocol.ts';
 import { createReplica } from '../replica.ts';
 import { bugs } from './bugs.ts';
 import { raftBehaviours } from './byzantine.ts';
-import { deepStates, repeats } from './hunting.ts';
+import { deepStates, repeats } from './deep-states.ts';
 import { ClusterInvariants } from './invariants.ts';
 import { scenarios } from './scenarios.ts';
 import * as rules from '../rules.ts';

@@ -4,7 +4,11 @@
  * of the roster, clients from 0; in network addresses, clients come after the machines.
  */
 import * as v from 'valibot';
-import { commandSchema, readModes, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
+import {
+  commandSchema,
+  readModes,
+  replicaIdSchema,
+} from '#protocols/shared/contract/service/client.ts';
 import { behaviourSchema } from './behaviour.ts';
 import { clockSchema } from '#protocols/shared/contract/device-clock.ts';
 import { diskFaultSchema } from '#protocols/shared/contract/disk-fault.ts';

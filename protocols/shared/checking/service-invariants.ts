@@ -1,7 +1,11 @@
 /** Invariants of execution: all replicas get the same results, and each client request has one outcome. */
 import type { Violation } from './checker.ts';
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
-import { wasExecuted, type ClientReply, type Result } from '#protocols/shared/contract/service/client.ts';
+import {
+  wasExecuted,
+  type ClientReply,
+  type Result,
+} from '#protocols/shared/contract/service/client.ts';
 import type { ClientId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Effect } from '#protocols/shared/contract/replica.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';

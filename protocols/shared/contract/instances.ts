@@ -5,7 +5,7 @@
  */
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from './service/client.ts';
-import { foreignText } from './display/foreign-text.ts';
+import { untrustedText } from './display/untrusted-text.ts';
 import { limits } from './limits.ts';
 
 export const bitSchema = v.pipe(integerSchema, v.picklist([0, 1]));
@@ -26,7 +26,7 @@ const upToVoters = <T>(item: v.GenericSchema<unknown, T>) =>
 
 const tallySchema = v.strictObject({
   /** The name of the message that is counted. */
-  name: foreignText('words', v.pipe(v.string(), v.maxLength(40))),
+  name: untrustedText('words', v.pipe(v.string(), v.maxLength(40))),
   /** How many votes the replica waits for. */
   needed: v.pipe(integerSchema, v.maxValue(limits.votersMax)),
   /** `value` is `null` in a vote for neither value, or for both. */

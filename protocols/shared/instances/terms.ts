@@ -1,5 +1,9 @@
 /** The words of screens for a protocol without a log. */
-import { byzantineTerms, crashTerms, type Terms } from '#protocols/shared/contract/display/terms.ts';
+import {
+  byzantineTerms,
+  crashTerms,
+  type Terms,
+} from '#protocols/shared/contract/display/terms.ts';
 
 /**
  * For a protocol without a leader that tolerates f liars among 3f + 1 replicas.

@@ -2,7 +2,10 @@
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { ExecutedSlot } from '#protocols/shared/contract/protocol.ts';
-import { type Service, serviceCheckpointSchema } from '#protocols/shared/contract/service/service.ts';
+import {
+  type Service,
+  serviceCheckpointSchema,
+} from '#protocols/shared/contract/service/service.ts';
 import type { RequestOutcome } from '#protocols/shared/contract/service/sessions.ts';
 import { cutIntoPieces, withDigests } from '#protocols/shared/kit/certified-state.ts';
 import { digestSchema, sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';

@@ -7,7 +7,7 @@ import {
   send,
   victimsOf,
 } from '#protocols/shared/byzantine/edits.ts';
-import { madeUpKeys } from '#protocols/shared/byzantine/made-up-keys.ts';
+import { madeUpKeys } from '#protocols/shared/byzantine/sybil.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
 import { forge, isOwn, type Mutator, withoutClient } from '#protocols/shared/byzantine/mutator.ts';
 import { otherBatch, waitingForTwo } from '#protocols/shared/byzantine/two-commands.ts';

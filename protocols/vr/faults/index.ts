@@ -8,7 +8,7 @@ import { createReplica } from '../replica.ts';
 import { memoryOnly } from '../state.ts';
 import { bugs } from './bugs.ts';
 import { behaviours } from './byzantine.ts';
-import { deepStates, repeats } from './hunting.ts';
+import { deepStates, repeats } from './deep-states.ts';
 import { VrInvariants } from './invariants.ts';
 import { scenarios } from './scenarios.ts';
 

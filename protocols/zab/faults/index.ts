@@ -7,7 +7,7 @@ import { createReplica } from '../replica.ts';
 import * as rules from '../rules.ts';
 import { bugs } from './bugs.ts';
 import { behaviours } from './byzantine.ts';
-import { deepStates, repeats } from './hunting.ts';
+import { deepStates, repeats } from './deep-states.ts';
 import { ZabInvariants } from './invariants.ts';
 import { scenarios } from './scenarios.ts';
 

@@ -1,6 +1,6 @@
 /** T10 in a whole cluster: made-up keys cost only the seat that brings them, and one seat gives no order. */
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { keysPerBurst } from '#protocols/shared/byzantine/made-up-keys.ts';
+import { keysPerBurst } from '#protocols/shared/byzantine/sybil.ts';
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import { isOrder } from '#protocols/shared/contract/service/commands.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';

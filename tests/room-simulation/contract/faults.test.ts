@@ -1,6 +1,6 @@
 /** Faults that a test cannot cause in Chromium. These tests show that they really happen in the simulation. */
 import { describe, expect } from 'vitest';
-import { delay } from '#runtime/tab/clock.ts';
+import { delay } from '#runtime/platform/clock.ts';
 import { present } from '../../setup/present.ts';
 import { connectDataChannel, dialDataChannel } from './data-channel-suite.ts';
 import { createSeat } from './indexed-db-suite.ts';

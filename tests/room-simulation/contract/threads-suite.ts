@@ -7,7 +7,7 @@ import {
   checkHistoryInWorker,
   type FromHistoryWorker,
 } from '#runtime/tab/client/history-worker-client.ts';
-import { delay, WorkerClock } from '#runtime/tab/clock.ts';
+import { delay, WorkerClock } from '#runtime/platform/clock.ts';
 import type { EpochConfig, ToClientWorker } from '#runtime/tab/worker-messages.ts';
 import { r } from '../../protocols/fixtures/ids.ts';
 import {

@@ -1,5 +1,5 @@
 /** Snapshots of screens: what all screens of a room must agree on, as texts. */
-import { hiddenTextPlaceholder } from '#ui/cluster/model/foreign/text-filter.ts';
+import { hiddenTextPlaceholder } from '#ui/cluster/model/untrusted/text-filter.ts';
 import type { RoomView } from '#ui/screens/room/room-view.ts';
 
 export interface ScreenSnapshot {

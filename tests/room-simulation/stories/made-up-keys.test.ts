@@ -1,6 +1,6 @@
 /** T10 in a room: one seat of four signs requests with real keys, and takes nothing from the others. */
 import { expect, test } from 'vitest';
-import { keysPerBurst } from '#protocols/shared/byzantine/made-up-keys.ts';
+import { keysPerBurst } from '#protocols/shared/byzantine/sybil.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import type { ProtocolName } from '#protocols/registry.ts';

@@ -18,7 +18,7 @@ import {
 const alone = { people: plainDevices(1) };
 /** Names with invisible joiners: an emoji, and a Persian half-space. */
 const joinedNames = ['👩\u200d🚀 Zoe', 'علی\u200cرضا'] as const;
-/** The tag of a foreign text begins with it. It must never reach a screen. */
+/** The tag of an untrusted text begins with it. It must never reach a screen. */
 const tagMark = '\ufdd0';
 
 /** Resolves when the founder has a link to the guest. */

@@ -1,7 +1,7 @@
 /** A seat is a key, a name and a disk. One tab holds it, a reload returns to it, and a wiped disk loses it. */
 import { describe, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { delay } from '#runtime/tab/clock.ts';
+import { delay } from '#runtime/platform/clock.ts';
 import { deleteSeatDb } from '#runtime/tab/storage/seat-db.ts';
 import { storedFormats } from '#runtime/version/formats.ts';
 import { noticeTexts } from '#ui/base/kit/text/notices.ts';

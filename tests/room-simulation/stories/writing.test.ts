@@ -10,7 +10,7 @@ import { isSampleText, sampleKeys } from '#runtime/controls/sample-commands.ts';
 import { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
 import { announceEveryMs, restAfterMs } from '#runtime/room/writing/idle-tracker.ts';
 import { startedInstancesOf } from '#ui/cluster/model/consensus-instances.ts';
-import { hideableTextsOf } from '#ui/cluster/model/foreign/hideable-texts.ts';
+import { hideableTextsOf } from '#ui/cluster/model/untrusted/hideable-texts.ts';
 import { ofSampledProtocols, sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
 import { present } from '../../setup/present.ts';
 import { bySuiteSize, isFullSize } from '../../setup/suite-size.ts';

@@ -1,7 +1,7 @@
 /** One load of a page in a simulated browser: the {@link MemberPlatform} that the real code of a room runs on. */
 import type { WebRtcDriver } from '#runtime/mesh/webrtc/channel-attempt.ts';
 import type { MemberPlatform, Platform } from '#runtime/platform/platform.ts';
-import { delay } from '#runtime/tab/clock.ts';
+import { delay } from '#runtime/platform/clock.ts';
 import type { TabEvent } from '#runtime/tab/lifecycle.ts';
 import { keyValueStorageOf, type SimulatedBrowser } from './browser.ts';
 import type { SimulatedSocket } from './server.ts';

@@ -6,7 +6,7 @@ import * as memberCode from '#app/room/member-modules.ts';
 import type { TabScreen } from '#app/room/select-screen.ts';
 import { InvitedTab } from '#app/tabs/invited-tab.svelte.ts';
 import type { MemberPlatform } from '#runtime/platform/platform.ts';
-import { repeatOnClock } from '#runtime/tab/clock.ts';
+import { repeatOnClock } from '#runtime/platform/clock.ts';
 import type { TabEvent } from '#runtime/tab/lifecycle.ts';
 import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
 import type { RoomView } from '#ui/screens/room/room-view.ts';

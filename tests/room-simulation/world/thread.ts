@@ -1,5 +1,5 @@
 /** A page, a worker or the server, as the scheduler sees it: it runs one task at a time, has timers, and can be stopped or ended. */
-import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
+import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
 import type { SimulatedDevice } from './device.ts';
 
 /** A shorter time is an error of rounding. */

@@ -4,7 +4,7 @@ import type { Platform, WorkerHandle, WorkerKind } from '#runtime/platform/platf
 import type { SettledCommand } from '#runtime/tab/client/client-machine.ts';
 import { ClientProcess } from '#runtime/tab/client/client-process.ts';
 import { checkHistory } from '#runtime/tab/client/history-check.ts';
-import { createClockWorkerHandler } from '#runtime/tab/clock.ts';
+import { createClockWorkerHandler } from '#runtime/platform/clock.ts';
 import { ReplicaProcess } from '#runtime/tab/replica/replica-process.ts';
 import {
   transferablesOf,

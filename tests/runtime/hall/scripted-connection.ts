@@ -8,7 +8,7 @@ import {
   createIdentitySigner,
   type Identity,
 } from '#runtime/room/seats/identity.ts';
-import { PlainClock } from '#runtime/tab/clock.ts';
+import { PlainClock } from '#runtime/platform/clock.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 import { nodeSocketOpener } from '../../signaling/node-socket.ts';
 

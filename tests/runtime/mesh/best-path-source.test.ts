@@ -4,7 +4,7 @@ import type { Channel, ChannelSource } from '#runtime/mesh/channel.ts';
 import { LoopbackHub, type LoopbackSource } from '#runtime/mesh/loopback.ts';
 import { BestPathSource } from '#runtime/mesh/best-path-source.ts';
 import type { LinkPath } from '#runtime/mesh/transport.ts';
-import { PlainClock } from '#runtime/tab/clock.ts';
+import { PlainClock } from '#runtime/platform/clock.ts';
 import { meshLimits } from '#runtime/mesh/limits.ts';
 import { meshContract } from './contract.ts';
 import { ManualClock } from './manual-clock.ts';

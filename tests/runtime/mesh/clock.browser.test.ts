@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { PlainClock, WorkerClock, type Clock } from '#runtime/tab/clock.ts';
+import { PlainClock, WorkerClock, type Clock } from '#runtime/platform/clock.ts';
 import { browserMemberPlatform } from '#runtime/platform/browser-member.ts';
 
 const wait = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { SimplePeerSource } from '#runtime/mesh/webrtc/simple-peer-source.ts';
-import { PlainClock } from '#runtime/tab/clock.ts';
+import { PlainClock } from '#runtime/platform/clock.ts';
 import { simplePeerWebRtc } from '#runtime/mesh/webrtc/simple-peer-channel.ts';
 import type { GuestWindow } from './guest-page.ts';
 import { newTestKeys, TestMember } from './test-member.ts';

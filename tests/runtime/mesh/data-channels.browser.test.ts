@@ -1,7 +1,7 @@
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { LoopbackHub, type LoopbackSource } from '#runtime/mesh/loopback.ts';
 import { SimplePeerSource } from '#runtime/mesh/webrtc/simple-peer-source.ts';
-import { PlainClock } from '#runtime/tab/clock.ts';
+import { PlainClock } from '#runtime/platform/clock.ts';
 import { meshContract } from './contract.ts';
 import {
   newSortedTestKeys,

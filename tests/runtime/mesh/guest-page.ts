@@ -1,6 +1,6 @@
 /** A tab of its own for closing-tab.browser.test.ts: one member that says goodbye when its page closes. */
 import { SimplePeerSource } from '#runtime/mesh/webrtc/simple-peer-source.ts';
-import { PlainClock } from '#runtime/tab/clock.ts';
+import { PlainClock } from '#runtime/platform/clock.ts';
 import { simplePeerWebRtc } from '#runtime/mesh/webrtc/simple-peer-channel.ts';
 import { newTestKeys, TestMember } from './test-member.ts';
 import type { InMemorySignaling } from './in-memory-signaling.ts';

@@ -15,7 +15,7 @@ import {
 } from '#runtime/mesh/hello.ts';
 import { meshLimits } from '#runtime/mesh/limits.ts';
 import { LoopbackHub } from '#runtime/mesh/loopback.ts';
-import { PlainClock, type Clock } from '#runtime/tab/clock.ts';
+import { PlainClock, type Clock } from '#runtime/platform/clock.ts';
 import { ManualClock } from './manual-clock.ts';
 import { newSortedTestKeys, verifyEd25519, type TestKeys } from './test-member.ts';
 import { flushPendingTasks, waitUntil } from './wait-until.ts';

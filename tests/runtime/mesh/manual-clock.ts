@@ -1,4 +1,4 @@
-import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
+import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
 
 /** A clock that moves only when a test moves it. */
 export class ManualClock implements Clock {

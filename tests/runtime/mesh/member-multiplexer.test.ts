@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { LoopbackHub, type LoopbackSource } from '#runtime/mesh/loopback.ts';
 import { MemberMultiplexer } from '#runtime/mesh/member-multiplexer.ts';
-import { PlainClock } from '#runtime/tab/clock.ts';
+import { PlainClock } from '#runtime/platform/clock.ts';
 import { meshContract } from './contract.ts';
 import {
   type TestKeys,

@@ -9,7 +9,7 @@ import {
 import { meshLimits } from '#runtime/mesh/limits.ts';
 import type { PeerCall } from '#runtime/mesh/webrtc/peerjs-call.ts';
 import { PeerJsSource, type PeerJsDialer } from '#runtime/mesh/webrtc/peerjs-source.ts';
-import { PlainClock, type Clock } from '#runtime/tab/clock.ts';
+import { PlainClock, type Clock } from '#runtime/platform/clock.ts';
 import { roomCodeAlphabet, peerIdOf } from '#signaling/rules/messages.ts';
 import { meshContract } from './contract.ts';
 import { ManualClock } from './manual-clock.ts';

@@ -8,7 +8,7 @@ import { RelaySource } from '#runtime/mesh/relay/relay-source.ts';
 import type { FrameRelay } from '#runtime/mesh/signaling.ts';
 import { newRelayKeyPair, RelayCipher } from '#runtime/mesh/relay/relay-cipher.ts';
 import { SignalingClient } from '#runtime/room/entry/signaling-client.ts';
-import { PlainClock } from '#runtime/tab/clock.ts';
+import { PlainClock } from '#runtime/platform/clock.ts';
 import { openLiveServer, type LiveServer } from '../../signaling/live-server.ts';
 import { present } from '../../setup/present.ts';
 import { meshLimits } from '#runtime/mesh/limits.ts';

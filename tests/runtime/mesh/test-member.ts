@@ -7,7 +7,7 @@ import type { ChannelSource } from '#runtime/mesh/channel.ts';
 
 import { Mesh, type MeshOptions } from '#runtime/mesh/mesh.ts';
 import type { LinkStatus, FrameSection } from '#runtime/mesh/transport.ts';
-import { PlainClock } from '#runtime/tab/clock.ts';
+import { PlainClock } from '#runtime/platform/clock.ts';
 
 export interface TestKeys extends HelloSigner {
   readonly id: MemberId;

@@ -6,7 +6,7 @@ import type { StoreSnapshot } from '#protocols/shared/contract/service/state-mac
 import { storeDigestOf, storePiecesOf } from '#runtime/host/store-pieces.ts';
 import { BaseStateStore } from '#runtime/room/epoch/base-state-store.ts';
 import type { SendStateMessages, StateMessage } from '#runtime/room/epoch/state-download.ts';
-import { PlainClock } from '#runtime/tab/clock.ts';
+import { PlainClock } from '#runtime/platform/clock.ts';
 import { r, roster } from '../../protocols/fixtures/ids.ts';
 import { present } from '../../setup/present.ts';
 

@@ -2,7 +2,7 @@
 import { beforeEach, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { DevicePairing, pairingMsMax } from '#runtime/room/config/device-pairing.ts';
-import { pairingRepeatMs, pairingSilenceMsMax } from '#runtime/room/config/pairing-request.ts';
+import { pairingRepeatMs, pairingSilenceMsMax } from '#runtime/hall/pairing-request.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 import { present } from '../../setup/present.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';

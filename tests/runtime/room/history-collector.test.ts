@@ -9,7 +9,7 @@ import {
   type HistoryReport,
 } from '#runtime/room/epoch/history-collector.ts';
 import { ClientHistory } from '#runtime/tab/client/client-history.ts';
-import { PlainClock } from '#runtime/tab/clock.ts';
+import { PlainClock } from '#runtime/platform/clock.ts';
 import { isFullSize } from '../../setup/suite-size.ts';
 
 const member = (n: number) => n.toString(16).padStart(32, '0') as MemberId;

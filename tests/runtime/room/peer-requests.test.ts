@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { PeerRequests, type PeerRequest } from '#runtime/room/peer-requests.ts';
-import { PlainClock } from '#runtime/tab/clock.ts';
+import { PlainClock } from '#runtime/platform/clock.ts';
 
 let clock: PlainClock;
 let requests: PeerRequests<string, number>;

@@ -10,7 +10,7 @@ import { roomCodeOf } from '#runtime/room/entry/rendezvous.ts';
 import { PeerServerConnector } from '#runtime/room/entry/peer-server-connector.ts';
 import { createSeat, forgetSeat, type Seat } from '#runtime/room/seats/seats.ts';
 import { SignalingClient, type SignalingEvent } from '#runtime/room/entry/signaling-client.ts';
-import { PlainClock } from '#runtime/tab/clock.ts';
+import { PlainClock } from '#runtime/platform/clock.ts';
 import { textSignerOf } from '#runtime/room/config/room-config.ts';
 import {
   initialOpenDoor,

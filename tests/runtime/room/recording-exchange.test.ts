@@ -20,7 +20,7 @@ import {
   readGzipLines,
   toJsonLine,
 } from '#runtime/room/recording/gzip-lines.ts';
-import { PlainClock, type Clock } from '#runtime/tab/clock.ts';
+import { PlainClock, type Clock } from '#runtime/platform/clock.ts';
 import { r } from '../../protocols/fixtures/ids.ts';
 
 const ana = r(0);

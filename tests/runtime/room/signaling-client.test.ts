@@ -20,7 +20,7 @@ import {
   type SignalingEvent,
   type SignalingClientOptions,
 } from '#runtime/room/entry/signaling-client.ts';
-import { PlainClock } from '#runtime/tab/clock.ts';
+import { PlainClock } from '#runtime/platform/clock.ts';
 import { browserPagePlatform } from '#runtime/platform/browser.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
 import { newTestKeys } from '../mesh/test-member.ts';

@@ -8,7 +8,7 @@ import {
   traceMessageRules,
   type MessageType,
 } from '#runtime/room/guard/message-table.ts';
-import type { Clock } from '#runtime/tab/clock.ts';
+import type { Clock } from '#runtime/platform/clock.ts';
 import { appMessageTable } from './guard/app-message-table.ts';
 
 export function textSection(type: MessageType, text: string): FrameSection {

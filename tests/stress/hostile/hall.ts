@@ -8,7 +8,7 @@ import { hallBroadcastId } from '#signaling/rules/messages.ts';
 import { HallGuest } from '#runtime/hall/guest.ts';
 import { guestMessageRules } from '#runtime/hall/message-table.ts';
 import { hallWriteLimits } from '#runtime/hall/write-queue.ts';
-import { PlainClock } from '#runtime/tab/clock.ts';
+import { PlainClock } from '#runtime/platform/clock.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 import { hallContentSchemas } from '#features/workshop/lessons/public-view.ts';
 import {

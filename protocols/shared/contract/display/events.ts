@@ -11,7 +11,7 @@ import { integerSchema, replicaIdSchema } from '../service/client.ts';
 import { describeCommand, shortCommand } from '../service/command-text.ts';
 import { withTexts } from '../service/commands.ts';
 import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
-import { foreignText } from './foreign-text.ts';
+import { untrustedText } from './untrusted-text.ts';
 import type { ReplicaId } from '../ids.ts';
 import { limits } from '../limits.ts';
 import type { OperatorRequest } from '../replica.ts';
@@ -110,7 +110,7 @@ export const digestField: Field<string> = { schema: digestSchema, say: (digest) 
 
 /** A replica's own words. They lose their quotation marks on arrival, so they cannot end those of their sentence. */
 export const quoted: Field<string> = {
-  schema: foreignText(
+  schema: untrustedText(
     'words',
     v.pipe(
       v.string(),

@@ -12,7 +12,7 @@ import {
 } from '../service/client.ts';
 import { shortCommand, shortenCommand } from '../service/command-text.ts';
 import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
-import { foreignText } from './foreign-text.ts';
+import { untrustedText } from './untrusted-text.ts';
 import { ownerOf } from '../ids.ts';
 import { instancesSummarySchema } from '../instances.ts';
 import { limits } from '../limits.ts';
@@ -68,7 +68,7 @@ export type CommandsSummary = Frozen<v.InferOutput<typeof commandsSummarySchema>
 export const batchSummarySchema = v.strictObject({
   ...commandsSummarySchema.entries,
   /** Shown for what is no command, such as a configuration or the digest of a missing batch. */
-  label: v.exactOptional(foreignText('words', textSchema(batchCharactersMax))),
+  label: v.exactOptional(untrustedText('words', textSchema(batchCharactersMax))),
 });
 export type BatchSummary = Frozen<v.InferOutput<typeof batchSummarySchema>>;
 
@@ -123,7 +123,7 @@ const common = {
   /** The configuration known to this replica. */
   configuration: configurationSchema,
   /** Set when the replica detected a violation of its fault model and stopped voting. */
-  assumptionBroken: v.nullable(foreignText('words', textSchema(400))),
+  assumptionBroken: v.nullable(untrustedText('words', textSchema(400))),
   /** Set while a replica without a disk fetches what it forgot in a crash. Until then it counts as down. */
   isRecovering: v.exactOptional(v.literal(true)),
   /**
@@ -152,7 +152,7 @@ export function summarySchema(
 
 export const messageSummarySchema = v.strictObject({
   /** The name in the paper, for example `AppendEntries`. */
-  name: foreignText('words', textSchema(40)),
+  name: untrustedText('words', textSchema(40)),
   /** `null`: the message belongs to no term or view. */
   term: v.nullable(integerSchema),
   /** Requests are drawn filled, replies hollow with a plus or a minus. */

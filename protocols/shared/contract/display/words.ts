@@ -8,7 +8,7 @@ const rightToLeft =
 export const isolated = (text: string): string =>
   rightToLeft.test(text) ? `\u2068${text}\u2069` : text;
 
-/** Foreign text in a sentence of ours can neither close its quotation marks nor reorder its words. */
+/** Untrusted text in a sentence of ours can neither close its quotation marks nor reorder its words. */
 export const inSentence = (text: string): string =>
   isolated(text.replace(/[“”]/g, '"').replace(/\p{Cc}/gu, ' '));
 

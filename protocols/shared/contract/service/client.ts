@@ -13,7 +13,7 @@ import {
   storeErrors,
   valueField,
 } from './commands.ts';
-import { foreignText, writerId } from '../display/foreign-text.ts';
+import { untrustedText, writerId } from '../display/untrusted-text.ts';
 import { limits } from '../limits.ts';
 import type { Ticks } from '../replica.ts';
 
@@ -177,14 +177,14 @@ export const commandSchema = v.variant(
       ...Object.fromEntries(
         fieldsOf(op).map(({ name, holds, schema }) => [
           name,
-          holds === 'member' ? schema : foreignText(holds, schema),
+          holds === 'member' ? schema : untrustedText(holds, schema),
         ]),
       ),
     }),
   ),
 ) as v.GenericSchema as v.GenericSchema<unknown, Command>;
 
-const foundSchema = foreignText('result', v.nullable(valueField.schema));
+const foundSchema = untrustedText('result', v.nullable(valueField.schema));
 
 export const resultSchema: v.GenericSchema<unknown, Result> = v.variant('ok', [
   v.strictObject({ ok: v.literal(true), value: foundSchema }),

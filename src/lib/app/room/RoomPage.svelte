@@ -5,7 +5,7 @@
   import type { RoomActions } from '#ui/screens/room/room-view.ts';
   import type { LobbyActions } from '#ui/screens/lobby/lobby-view.ts';
   import type { RoomMoveActions } from '#ui/cluster/status/facilitation.ts';
-  import { setTextFilter } from '#ui/cluster/model/foreign/text-filter-context.ts';
+  import { setTextFilter } from '#ui/cluster/model/untrusted/text-filter-context.ts';
   import { setPeopleDirectory } from '#ui/cluster/model/people-context.ts';
   import { keyAction } from '#ui/base/kit/shortcuts.ts';
   import { media } from '#ui/base/kit/styles/media.ts';

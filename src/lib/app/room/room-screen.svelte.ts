@@ -62,12 +62,15 @@ import { TimeTravel } from '#ui/cluster/time/time-travel.svelte.ts';
 import { EventLogger } from '#ui/cluster/model/events/event-logger.ts';
 import type { RoomView } from '#ui/screens/room/room-view.ts';
 import type { SignalingView } from '#ui/cluster/status/signaling-view.ts';
-import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
-import { createTextFilter, type ForeignTextFilter } from '#ui/cluster/model/foreign/text-filter.ts';
+import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
+import {
+  createTextFilter,
+  type UntrustedTextFilter,
+} from '#ui/cluster/model/untrusted/text-filter.ts';
 import type { HistoryVerdict } from '#protocols/shared/checking/linearizability/index.ts';
 import { commandSchema } from '#protocols/shared/contract/service/client.ts';
-import { ForeignTextTagger } from '#ui/cluster/model/foreign/text-tagger.ts';
-import { missingHiddenFingerprints } from '#ui/cluster/model/foreign/hideable-texts.ts';
+import { UntrustedTextTagger } from '#ui/cluster/model/untrusted/text-tagger.ts';
+import { missingHiddenFingerprints } from '#ui/cluster/model/untrusted/hideable-texts.ts';
 import { isolated } from '#protocols/shared/contract/display/words.ts';
 import type { MemberPlatform } from '#runtime/platform/platform.ts';
 
@@ -77,8 +80,8 @@ const idleMs = 2_000;
 export class RoomScreen {
   /** Replaced as a whole at each publication. */
   view = $state.raw<RoomView | null>(null);
-  /** Replaces the tags of foreign text. `view` and `timeTravel` have passed it; other data must pass it in a component. */
-  filterText = $state.raw<ForeignTextFilter>((data) => data);
+  /** Replaces the tags of untrusted text. `view` and `timeTravel` have passed it; other data must pass it in a component. */
+  filterText = $state.raw<UntrustedTextFilter>((data) => data);
   readonly seatChoice: SeatChoice;
   /** Unlike `view`, it is also current in a hidden tab. */
   tabStatus = $state.raw<TabStatus>({ title: '', icon: null });
@@ -87,8 +90,8 @@ export class RoomScreen {
     nameOf: (id) => this.filterText(memberNameTag(id)),
     isSelf: (id) => id === this.session.id,
   };
-  readonly #filter: () => ForeignTextFilter;
-  readonly #tagging: ForeignTextTagger;
+  readonly #filter: () => UntrustedTextFilter;
+  readonly #tagging: UntrustedTextTagger;
   readonly #history = new PictureHistory();
   readonly timeTravel: TimeTravel;
   readonly session: RoomSession;
@@ -134,7 +137,7 @@ export class RoomScreen {
     });
     const { moderation } = this.session;
     this.#filter = createTextFilter(moderation);
-    this.#tagging = new ForeignTextTagger(moderation);
+    this.#tagging = new UntrustedTextTagger(moderation);
     moderation.writers.load(this.#platform.tabStorage, this.#writersKey);
     this.facilitatorActions = facilitatorActionsOf(handle, (problem) => this.setProblem(problem));
     this.#eventLogger = new EventLogger(

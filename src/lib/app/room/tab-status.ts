@@ -4,7 +4,7 @@ import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import type { SessionEvent } from '#runtime/room/session-events.ts';
-import type { TimerHandle } from '#runtime/tab/clock.ts';
+import type { TimerHandle } from '#runtime/platform/clock.ts';
 import { deviceFaults, liarLabels, replicaConditionLabels } from '#ui/cluster/model/seat-text.ts';
 import { liarStatusOf } from '#ui/cluster/model/seat-view.ts';
 import { tabIconOf, type ReplicaSigns } from './tab-icon.ts';

@@ -2,7 +2,7 @@
 import type { PeerServerConfig } from '#runtime/room/entry/rendezvous.ts';
 import { loadPeerServerConfig } from '#runtime/room/entry/room-record.ts';
 import type { Seat } from '#runtime/room/seats/seats.ts';
-import { delay } from '#runtime/tab/clock.ts';
+import { delay } from '#runtime/platform/clock.ts';
 import { parseRoomCode } from '#signaling/rules/messages.ts';
 import {
   parseFounderId,

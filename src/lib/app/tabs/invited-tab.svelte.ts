@@ -2,7 +2,7 @@
 import { parseRoomCode } from '#signaling/rules/messages.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
 import type { PeerServerConfig } from '#runtime/room/entry/rendezvous.ts';
-import { repeatOnClock } from '#runtime/tab/clock.ts';
+import { repeatOnClock } from '#runtime/platform/clock.ts';
 import { seatOfTab } from '#runtime/tab/storage/seat-index.ts';
 import { parsePeerServerParams } from '#ui/base/addresses/addresses.ts';
 import { ticketKey } from './open-tab.ts';

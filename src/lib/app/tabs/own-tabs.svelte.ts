@@ -10,7 +10,7 @@ import type { RoomProtocolName } from '#protocols/registry.ts';
 import { areNamesConfusable } from '#signaling/rules/names.ts';
 import { hasLocalPath } from '#runtime/mesh/webrtc/local-path.ts';
 import { hasProvedKeyOverLink } from '#runtime/room/entry/guest-list.ts';
-import { repeatOnClock } from '#runtime/tab/clock.ts';
+import { repeatOnClock } from '#runtime/platform/clock.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
 import type { PeerServerConfig } from '#runtime/room/entry/rendezvous.ts';
 import { roomHash } from '#ui/base/addresses/addresses.ts';

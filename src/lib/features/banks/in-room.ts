@@ -6,7 +6,7 @@ import { RateLimiter } from '#runtime/mesh/rate-limiter.ts';
 import type { ActivityChannel } from '#runtime/room/router.ts';
 import { runClientProgram } from '#runtime/room/run-client-program.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
-import type { TimerHandle } from '#runtime/tab/clock.ts';
+import type { TimerHandle } from '#runtime/platform/clock.ts';
 import { banksActivity } from './activity.ts';
 import { BankClient } from './device/bank-client.ts';
 import type { HillBank } from './device/hill-bank.ts';

@@ -19,7 +19,7 @@ import {
   printServerStateSchema,
   type PrintServerStorage,
 } from './device/print-server.ts';
-import type { TimerHandle } from '#runtime/tab/clock.ts';
+import type { TimerHandle } from '#runtime/platform/clock.ts';
 import { activityConfigOf } from '#runtime/room/activity.ts';
 import type { ActivityChannel } from '#runtime/room/router.ts';
 import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';

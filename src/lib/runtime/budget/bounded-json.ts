@@ -16,7 +16,7 @@ const closeObject = 0x7d;
 
 /**
  * @throws OverBudgetError if `text` is too long, has too many values or is nested too deeply
- * @throws SyntaxError if it is no JSON, or has a key of the prototype. No message repeats foreign text
+ * @throws SyntaxError if it is no JSON, or has a key of the prototype. No message repeats untrusted text
  */
 export function parseBoundedJson(text: string): unknown {
   if (text.length > charactersMax) throw jsonTooLongError();

@@ -14,7 +14,7 @@ import { firstFacilitatorOf } from '#runtime/room/entry/hall-hosting.ts';
 import { randomBelowOf } from '#runtime/room/random.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import type { SessionEvent } from '#runtime/room/session-events.ts';
-import { repeatOnClock } from '#runtime/tab/clock.ts';
+import { repeatOnClock } from '#runtime/platform/clock.ts';
 import type { GroupMessage } from './link-messages.ts';
 import {
   groupLimits,

@@ -8,7 +8,7 @@ import type { HallStore } from '#runtime/hall/connection.ts';
 import type { RollCallStep } from '#runtime/hall/roll-call.ts';
 import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
-import { repeatOnClock, type Clock } from '#runtime/tab/clock.ts';
+import { repeatOnClock, type Clock } from '#runtime/platform/clock.ts';
 import type { GroupEntry, GroupEntryHost } from './group-entry.ts';
 import {
   groupNumberSchema,

@@ -15,7 +15,7 @@ import { MemberDirectory } from '#runtime/room/member-directory.ts';
 import { Moderation } from '#runtime/room/moderation/moderation.ts';
 import { noModeration } from '#runtime/room/moderation/moderation-config.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
-import { repeatOnClock } from '#runtime/tab/clock.ts';
+import { repeatOnClock } from '#runtime/platform/clock.ts';
 import type { GroupOrder, GroupPlace, GroupReport } from './messages.ts';
 import { GroupReporter } from './reporter.ts';
 import { isAllowedInGroup } from './rules.ts';

@@ -1,7 +1,11 @@
 /** What the coordinator and the other tabs tell each other about groups. A guest of the hall loads it, so it imports no protocol. */
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
-import { shortDigestSchema, textSchema, type Frozen } from '#protocols/shared/contract/display/summary.ts';
+import {
+  shortDigestSchema,
+  textSchema,
+  type Frozen,
+} from '#protocols/shared/contract/display/summary.ts';
 import { roomCodeSchema } from '#signaling/rules/messages.ts';
 import { nameSchema } from '#signaling/rules/names.ts';
 

@@ -1,6 +1,6 @@
 /** When a guest downloads the code of members, so that a split or a seat need not wait for it. */
 import type { PagePlatform } from '#runtime/platform/platform.ts';
-import { repeatOnClock } from '#runtime/tab/clock.ts';
+import { repeatOnClock } from '#runtime/platform/clock.ts';
 import type { HallGuest } from './guest.ts';
 
 /** All in ms. */

@@ -8,8 +8,8 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { delegationSchema, type RoomIdentity } from '#signaling/rules/signed-policy.ts';
 import type { GroupAssignment, GroupOrder, GroupStatus } from '#runtime/groups/messages.ts';
-import { PairingRequest, type PairingRequestState } from '#runtime/room/config/pairing-request.ts';
-import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
+import { PairingRequest, type PairingRequestState } from './pairing-request.ts';
+import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
 import {
   emptyHallContent,
   audienceVoteSchema,

@@ -13,7 +13,7 @@ import {
 } from '#signaling/rules/signed-policy.ts';
 import type { KeyAgreement } from '#runtime/host/crypto/key-agreement.ts';
 import { bytesOfJson, decodeJson } from '#runtime/host/wire.ts';
-import type { Clock } from '#runtime/tab/clock.ts';
+import type { Clock } from '#runtime/platform/clock.ts';
 import type { HallContentSchemas } from './content.ts';
 import type { HallIdentity, HallConnection } from './connection.ts';
 import {

@@ -11,8 +11,8 @@ import type { GroupAssignment, GroupOrder, GroupStatus } from '#runtime/groups/m
 import type { Ed25519Sign } from '#runtime/host/crypto/ed25519.ts';
 import type { KeyAgreement } from '#runtime/host/crypto/key-agreement.ts';
 import { bytesOfJson, encodeJson, validateWithSchema, parseJsonBytes } from '#runtime/host/wire.ts';
-import type { PairingAnswer } from '#runtime/room/config/pairing-request.ts';
-import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
+import type { PairingAnswer } from './pairing-request.ts';
+import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
 import { HallBroadcaster } from './broadcaster.ts';
 import {
   emptyHallContent,

@@ -10,7 +10,7 @@ import {
   groupOrderSchema,
   groupStatusSchema,
 } from '#runtime/groups/messages.ts';
-import { pairingAnswerSchema } from '#runtime/room/config/pairing-request.ts';
+import { pairingAnswerSchema } from './pairing-request.ts';
 import { ownAudienceVotesSchema, audienceVoteSchema, type HallContentSchemas } from './content.ts';
 import { clusterSceneSchema } from './cluster-scene.ts';
 import { rollCallAttemptEntries, rollCallCodeSchema, rollCallReceiptSchema } from './roll-call.ts';

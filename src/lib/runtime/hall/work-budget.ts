@@ -9,7 +9,7 @@ import {
   spendWithDebt,
   type TokenBucket,
 } from '#signaling/rules/token-bucket.ts';
-import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
+import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
 
 /** What work costs. One unit is about 80 µs on a slow laptop. */
 export const hallWorkCosts = {

@@ -4,7 +4,7 @@
  */
 import type { Result } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { Clock } from '#runtime/tab/clock.ts';
+import type { Clock } from '#runtime/platform/clock.ts';
 import type {
   HallGuestUpdate,
   HallPut,

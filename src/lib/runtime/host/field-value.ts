@@ -1,7 +1,7 @@
-/** The value of one field of a message, in short. It stays data until a screen has moderated its foreign text. */
+/** The value of one field of a message, in short. It stays data until a screen has moderated its untrusted text. */
 import * as v from 'valibot';
 import { shortCommand } from '#protocols/shared/contract/service/command-text.ts';
-import { foreignText } from '#protocols/shared/contract/display/foreign-text.ts';
+import { untrustedText } from '#protocols/shared/contract/display/untrusted-text.ts';
 import {
   commandsSummarySchema,
   type Frozen,
@@ -17,12 +17,12 @@ export const fieldValueSchema = v.variant('type', [
   /** The first digits of a digest, a key or an id. */
   v.strictObject({ type: v.literal('digest'), digits: shortDigestSchema }),
   /** Any other string, cut off to fit into a table cell. */
-  v.strictObject({ type: v.literal('string'), text: foreignText('unknown', v.string()) }),
+  v.strictObject({ type: v.literal('string'), text: untrustedText('unknown', v.string()) }),
   /** A list without commands. */
   v.strictObject({ type: v.literal('list'), length: v.number() }),
   v.strictObject({ type: v.literal('commands'), batch: commandsSummarySchema }),
   /** What the describing tab calls the value, such as `tea` for a bit. It must not quote a key or a value. */
-  v.strictObject({ type: v.literal('label'), text: foreignText('words', v.string()) }),
+  v.strictObject({ type: v.literal('label'), text: untrustedText('words', v.string()) }),
 ]);
 export type FieldValue = Frozen<v.InferOutput<typeof fieldValueSchema>>;
 

@@ -1,5 +1,9 @@
 /** Counts the messages that one replica has sent to others since it started, by kind. */
-import { countedIds, type Counts, type CountSorter } from '#protocols/shared/contract/display/counts.ts';
+import {
+  countedIds,
+  type Counts,
+  type CountSorter,
+} from '#protocols/shared/contract/display/counts.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { TraceEvent } from './trace.ts';
 

@@ -132,7 +132,7 @@ export const wireEffectSchema = <N>({ terms, events }: Outline<N>) =>
     v.strictObject({ type: v.literal('note'), note: events.schema }),
   ]);
 
-/** The form of {@link TraceBatch} with one protocol's notes and details. It marks all foreign text in a trace. */
+/** The form of {@link TraceBatch} with one protocol's notes and details. It marks all untrusted text in a trace. */
 export function traceBatchSchema<N>(protocol: Outline<N>): v.GenericSchema<unknown, TraceBatch<N>> {
   const counted = countedIds(protocol.counts);
   return v.strictObject({

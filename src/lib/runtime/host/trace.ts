@@ -1,5 +1,9 @@
 /** The trace: one event per step of a replica. Screens, checkers, exports and replays read only this. */
-import type { ClientMessage, ClientReply, Result } from '#protocols/shared/contract/service/client.ts';
+import type {
+  ClientMessage,
+  ClientReply,
+  Result,
+} from '#protocols/shared/contract/service/client.ts';
 import type { Command, StoreCommand } from '#protocols/shared/contract/service/commands.ts';
 import type { ClientId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { JobResult, Job, OperatorRequest, Ticks } from '#protocols/shared/contract/replica.ts';

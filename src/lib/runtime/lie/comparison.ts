@@ -1,7 +1,7 @@
 /** The honest message beside those that a lie sent in its place, field by field, with the differences marked. */
 import * as v from 'valibot';
 import { commandSchema } from '#protocols/shared/contract/service/client.ts';
-import { foreignText } from '#protocols/shared/contract/display/foreign-text.ts';
+import { untrustedText } from '#protocols/shared/contract/display/untrusted-text.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { type Frozen, summarizeBatch } from '#protocols/shared/contract/display/summary.ts';
 import { shorten } from '#protocols/shared/contract/display/words.ts';
@@ -26,7 +26,7 @@ export interface LieCall {
 }
 
 /** A text that the lie may have chosen. */
-const lieTextSchema = foreignText('words', v.string());
+const lieTextSchema = untrustedText('words', v.string());
 
 const comparedMessageSchema = v.strictObject({
   type: lieTextSchema,
@@ -53,7 +53,7 @@ const rowSchema = v.strictObject({
 });
 type ComparedRow = Frozen<v.InferOutput<typeof rowSchema>>;
 
-/** The messages of one type in one step of the liar. The schema tells a room's screen where the foreign text is. */
+/** The messages of one type in one step of the liar. The schema tells a room's screen where the untrusted text is. */
 export const lieComparisonSchema = v.strictObject({
   type: lieTextSchema,
   rows: v.array(rowSchema),

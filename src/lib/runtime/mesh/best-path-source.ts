@@ -3,7 +3,7 @@
  * dialling side tries both. While the server relays, it goes on trying to open a direct channel.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
+import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
 import { isDialer, type Channel, type ChannelSource } from './channel.ts';
 import { meshLimits } from './limits.ts';
 

@@ -13,7 +13,7 @@ import {
   noLinkFault,
   type LinkFault,
 } from '#runtime/controls/link-fault.ts';
-import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
+import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
 import { DelayedFrameSections } from './delayed-frame-sections.ts';
 import { meshLimits } from './limits.ts';
 import type {

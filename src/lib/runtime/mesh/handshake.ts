@@ -16,7 +16,7 @@ import {
   type HelloSigner,
   type HelloVerifier,
 } from './hello.ts';
-import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
+import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
 import type { Channel } from './channel.ts';
 import { encodeByeFrame, decodeByeReason } from './control-frames.ts';
 import type { CloseReason } from './close-reasons.ts';

@@ -2,7 +2,7 @@
  * One link to a member that has proved its key, over one channel. It sends urgent frames first and watches the
  * heartbeats. It notices when the other side is silent or gone, and when only this page itself has slept.
  */
-import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
+import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
 import type { Channel } from './channel.ts';
 import { encodePingPong, decodePingId, encodeByeFrame, decodeByeReason } from './control-frames.ts';
 import {

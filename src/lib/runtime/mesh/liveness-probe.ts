@@ -1,5 +1,5 @@
 /** Checks whether the network stack at the other end of a silent link still answers. If so, its page is only slow. */
-import type { Clock } from '#runtime/tab/clock.ts';
+import type { Clock } from '#runtime/platform/clock.ts';
 import type { Channel } from './channel.ts';
 import { meshLimits } from './limits.ts';
 

@@ -10,7 +10,7 @@
  */
 import { bytesToHex, concatBytes, hexToBytes } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { Clock } from '#runtime/tab/clock.ts';
+import type { Clock } from '#runtime/platform/clock.ts';
 import type { ChannelSource } from './channel.ts';
 import { LoopbackHub } from './loopback.ts';
 import type { Mesh } from './mesh.ts';

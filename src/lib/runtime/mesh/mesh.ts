@@ -6,7 +6,7 @@ import { memberIdOf } from '#protocols/shared/contract/keys.ts';
 import type { AdmissionCheck, MeshMember, HelloSigner, HelloVerifier } from './hello.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { periodicCheckSlackMs, type Clock } from '#runtime/tab/clock.ts';
+import { periodicCheckSlackMs, type Clock } from '#runtime/platform/clock.ts';
 import type { ChannelSource } from './channel.ts';
 import { ChunkAssemblerPool } from './framing.ts';
 import { meshLimits } from './limits.ts';

@@ -3,7 +3,7 @@
  * existing link is replaced only after a successful handshake.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
+import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
 import { isDialer, type Channel, type ChannelSource } from './channel.ts';
 import type { ChunkAssemblerPool } from './framing.ts';
 import { Handshake, type HandshakeOptions, type HandshakeResult } from './handshake.ts';

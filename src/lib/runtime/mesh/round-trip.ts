@@ -1,5 +1,5 @@
 /** Measures the round trip of a link. All pings show whether the other end lives, but only some are measured. */
-import type { Clock } from '#runtime/tab/clock.ts';
+import type { Clock } from '#runtime/platform/clock.ts';
 import { meshLimits } from './limits.ts';
 
 export class RoundTripMeter {

@@ -1,7 +1,7 @@
 /** The platform of a browser's thread. It also works in Node, but for its storage. */
 import { browserSubtleCrypto } from '#runtime/host/crypto/ed25519.ts';
 import { cryptographyOf } from '#runtime/host/crypto/cryptography.ts';
-import { PlainClock } from '#runtime/tab/clock.ts';
+import { PlainClock } from './clock.ts';
 import type { Platform } from './platform.ts';
 
 export const browserThreadPlatform: Platform = {

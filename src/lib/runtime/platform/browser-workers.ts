@@ -5,9 +5,7 @@ import type { WorkerKind } from './platform.ts';
 /** The bundler needs each `new Worker(new URL(…))` spelt out. */
 const programs: Readonly<Record<WorkerKind, () => Worker>> = {
   clock: () =>
-    watchLoading(
-      new Worker(new URL('../tab/clock.worker.ts', import.meta.url), { type: 'module' }),
-    ),
+    watchLoading(new Worker(new URL('./clock.worker.ts', import.meta.url), { type: 'module' })),
   replica: () =>
     watchLoading(
       new Worker(new URL('../tab/replica/replica.worker.ts', import.meta.url), { type: 'module' }),

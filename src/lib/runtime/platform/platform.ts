@@ -10,7 +10,7 @@ import type {
   PeerIdClaimOptions,
   PeerIdOutcome,
 } from '#runtime/mesh/webrtc/peer-server-connection.ts';
-import type { Clock } from '#runtime/tab/clock.ts';
+import type { Clock } from './clock.ts';
 import type { TabEvent } from '#runtime/tab/lifecycle.ts';
 
 /** What every thread has: a page, or one of its workers. */

@@ -5,7 +5,7 @@ import type { ChannelSource } from '#runtime/mesh/channel.ts';
 import { FaultyMesh } from '#runtime/mesh/faults.ts';
 import type { AdmissionCheck } from '#runtime/mesh/hello.ts';
 import { Mesh } from '#runtime/mesh/mesh.ts';
-import type { Clock } from '#runtime/tab/clock.ts';
+import type { Clock } from '#runtime/platform/clock.ts';
 import { mutedCloseReason } from './guard/member-budgets.ts';
 import { RoomSession } from './session.ts';
 import type { SessionOptions } from './session-options.ts';

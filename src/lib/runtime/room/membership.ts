@@ -5,7 +5,10 @@ import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { configurationSchema, type ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
+import {
+  configurationSchema,
+  type ReplicaSummary,
+} from '#protocols/shared/contract/display/summary.ts';
 
 /** A configuration, and the term and index of the last entry of a log in which it is in force. */
 export interface ConfigurationAtLogEnd {

@@ -2,7 +2,7 @@
  * The one way to ask another tab and to wait for its answer. Any tab may be gone, slow or hostile, so each request
  * has a limit, and takes one answer. The guard refuses answers to no request before they are unpacked (guard/message-table.ts).
  */
-import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
+import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
 
 /** Give at least one of `waitMs`, `until` and `signal`. The first that is reached ends the request. */
 export interface PeerRequest<Answer> {

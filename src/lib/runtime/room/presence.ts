@@ -1,7 +1,7 @@
 /** Keeps the list of members up to date: announces this member, and records what they say of themselves. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
-import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
+import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
 import type { FacilitatorPresence } from './config/facilitator-presence.ts';
 import type { DeviceReport } from './entry/device-report.ts';
 import { saveWantsSeat } from './entry/room-record.ts';

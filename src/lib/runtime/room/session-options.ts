@@ -1,7 +1,7 @@
 /** What a member's session in a room needs. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { FaultyMesh } from '#runtime/mesh/faults.ts';
-import type { Clock } from '#runtime/tab/clock.ts';
+import type { Clock } from '#runtime/platform/clock.ts';
 import type { Activity } from './activity.ts';
 import type { RoomConfigStoreOptions } from './config/config-store.ts';
 import type { SeatFileOptions } from './files/seat-file.ts';

@@ -14,7 +14,7 @@ import {
 import type { FaultyMesh } from '#runtime/mesh/faults.ts';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
 import type { ReplicaMachineState } from '#runtime/tab/replica/replica-machine.ts';
-import { periodicCheckSlackMs } from '#runtime/tab/clock.ts';
+import { periodicCheckSlackMs } from '#runtime/platform/clock.ts';
 import {
   otherPartitionSide,
   type RoomConfig,

@@ -2,7 +2,7 @@
  * Measures how late this tab runs, with two regular timers. One is in a worker and shows how late messages reach the
  * page. The other is the page's own, which browsers slow down when the page is hidden.
  */
-import type { Clock, TimerHandle } from './clock.ts';
+import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
 
 export interface TimerLag {
   /** The longest recent delay of messages to the page, in ms. */

@@ -11,7 +11,7 @@ import {
   commandSchema,
   isQuery,
 } from '#protocols/shared/contract/service/client.ts';
-import { foreignText } from '#protocols/shared/contract/display/foreign-text.ts';
+import { untrustedText } from '#protocols/shared/contract/display/untrusted-text.ts';
 import type { Instances } from '#protocols/shared/contract/instances.ts';
 import {
   type BatchSummary,
@@ -35,7 +35,7 @@ export const messageDescriptionSchema = v.variant('type', [
   v.strictObject({
     type: v.literal('message'),
     fields: v.array(
-      v.strictObject({ name: foreignText('words', v.string()), value: fieldValueSchema }),
+      v.strictObject({ name: untrustedText('words', v.string()), value: fieldValueSchema }),
     ),
   }),
   /** `more`: the number of requests besides those in `commands`. */
@@ -96,7 +96,7 @@ export function descriptionText(description: MessageDescription): string {
   }
 }
 
-/** The description as text. Only for a message without foreign text, or where nobody moderates. */
+/** The description as text. Only for a message without untrusted text, or where nobody moderates. */
 export const formatMessage = (message: unknown, instances?: Instances): string =>
   descriptionText(describeMessage(message, instances));
 

@@ -2,7 +2,7 @@
  * A clock for time limits. It counts only the time in which this page ran. It stops while the page is suspended, and
  * runs slower while the page runs late on a busy machine. So no peer times out only because this page is slow.
  */
-import type { Clock, TimerHandle } from './clock.ts';
+import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
 
 /** Timers may fire a fraction of a millisecond early. */
 const earlyMs = 1;

@@ -15,7 +15,7 @@ import {
   type Served,
 } from '#protocols/shared/contract/service/client.ts';
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
-import { foreignText } from '#protocols/shared/contract/display/foreign-text.ts';
+import { untrustedText } from '#protocols/shared/contract/display/untrusted-text.ts';
 import type { DeviceSettings } from '#runtime/controls/actions.ts';
 import type { UnstoredWrites } from '#runtime/host/disk-cache.ts';
 import type { SummarizedStep } from '#runtime/host/trace.ts';
@@ -126,7 +126,7 @@ export interface WitnessedStatements {
 const lieReportMessageSchema = v.strictObject({
   /** The receivers, or the sender of a received message. Clients appear as their members. */
   with: v.array(replicaIdSchema),
-  name: foreignText('words', v.string()),
+  name: untrustedText('words', v.string()),
   description: messageDescriptionSchema,
   /** The commands in it; without a log, its value as a label. Absent if it has neither. */
   carries: v.exactOptional(batchSummarySchema),
@@ -137,16 +137,16 @@ const lieReportMessageSchema = v.strictObject({
     v.strictObject({
       act: v.picklist(['proposal', 'vote']),
       /** `slot 3`. */
-      about: foreignText('words', v.string()),
+      about: untrustedText('words', v.string()),
     }),
   ),
 });
 export type LieReportMessage = Frozen<v.InferOutput<typeof lieReportMessageSchema>>;
 
-/** One lie, for the liar's own screen. The schema tells that screen where the foreign text is. */
+/** One lie, for the liar's own screen. The schema tells that screen where the untrusted text is. */
 export const lieReportSchema = v.strictObject({
   /** Its number on the menu. */
-  what: foreignText('words', v.string()),
+  what: untrustedText('words', v.string()),
   /** Messages that an honest replica would have sent in this step, and that were not sent. */
   instead: v.array(lieReportMessageSchema),
   sent: v.array(lieReportMessageSchema),

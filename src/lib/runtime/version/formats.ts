@@ -21,7 +21,7 @@ export const storedFormats = {
 } as const satisfies Record<string, StoredFormat>;
 
 /**
- * One sentence for people if data of `format` has another version. It repeats no foreign text.
+ * One sentence for people if data of `format` has another version. It repeats no untrusted text.
  *
  * @param found the version that the data names, unchecked. `undefined` counts as older: the format had no version then
  * @returns `null` if `found` is this version, or is no version at all. The format's schema then decides

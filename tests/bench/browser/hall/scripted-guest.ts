@@ -3,7 +3,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { HallGuest, type HallGuestState } from '#runtime/hall/guest.ts';
 import type { HallStore } from '#runtime/hall/connection.ts';
-import { PlainClock } from '#runtime/tab/clock.ts';
+import { PlainClock } from '#runtime/platform/clock.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 import { hallContentSchemas, type HallView } from '#features/workshop/lessons/public-view.ts';
 import {

@@ -6,7 +6,10 @@ import { findTheLiarLesson } from '#features/workshop/lessons/content/byzantine/
 import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { whoTakesOverLesson } from '#features/workshop/lessons/content/crashes/who-takes-over.ts';
 import { assignRoles } from '#features/workshop/lessons/roles/assign-roles.ts';
-import { emptyLessonProgress, lessonTimeoutsMs } from '#features/workshop/lessons/runner/lesson-runner.ts';
+import {
+  emptyLessonProgress,
+  lessonTimeoutsMs,
+} from '#features/workshop/lessons/runner/lesson-runner.ts';
 import type { LessonParticipant } from '#features/workshop/lessons/participant/participant.ts';
 import { isQuestionPhase, lessonRecordOf } from '#features/workshop/lessons/lesson-run.ts';
 import { publicLessonRun } from '#features/workshop/lessons/roles/secret-roles.ts';

@@ -17,7 +17,10 @@ import {
   type SlideItem,
 } from '#features/workshop/lessons/agenda/agenda.ts';
 import { Ballots } from '#features/workshop/lessons/votes/ballots.ts';
-import { LessonRunner, emptyLessonProgress } from '#features/workshop/lessons/runner/lesson-runner.ts';
+import {
+  LessonRunner,
+  emptyLessonProgress,
+} from '#features/workshop/lessons/runner/lesson-runner.ts';
 import {
   builtInAgendas,
   lessonNamed,

@@ -2,7 +2,10 @@
 import { describe, expect, test } from 'vitest';
 import { Ballots } from '#features/workshop/lessons/votes/ballots.ts';
 import type { StepCommand } from '#features/workshop/lessons/runner/commands.ts';
-import { LessonRunner, emptyLessonProgress } from '#features/workshop/lessons/runner/lesson-runner.ts';
+import {
+  LessonRunner,
+  emptyLessonProgress,
+} from '#features/workshop/lessons/runner/lesson-runner.ts';
 import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import {
   lessonPhases,
@@ -16,7 +19,10 @@ import {
   pageDisplayMsMin,
   type LecturerCommandContext,
 } from '#features/workshop/lessons/runner/command-rules.ts';
-import { adjacentLessonPages, appendLessonPage } from '#features/workshop/lessons/runner/page-history.ts';
+import {
+  adjacentLessonPages,
+  appendLessonPage,
+} from '#features/workshop/lessons/runner/page-history.ts';
 import { StepDurations } from '#features/workshop/lessons/runner/step-durations.ts';
 import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
 import { formatAgendaClock } from '#features/workshop/ui/remote/agenda-clock.ts';

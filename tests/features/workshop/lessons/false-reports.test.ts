@@ -5,7 +5,10 @@ import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two
 import { lessonNamed, lessons } from '#features/workshop/lessons/content/index.ts';
 import type { Lesson, LessonStep } from '#features/workshop/lessons/lesson.ts';
 import { hasSecretCards, lessonStepOf } from '#features/workshop/lessons/lesson-run.ts';
-import { emptyLessonProgress, lessonTimeoutsMs } from '#features/workshop/lessons/runner/lesson-runner.ts';
+import {
+  emptyLessonProgress,
+  lessonTimeoutsMs,
+} from '#features/workshop/lessons/runner/lesson-runner.ts';
 import {
   lessonPageSchema,
   type LessonRun,

@@ -19,7 +19,10 @@ import {
   type LessonRun,
 } from '#features/workshop/lessons/messages.ts';
 import { audienceVoteSchema } from '#runtime/hall/content.ts';
-import { enterLessonStep, initialLessonRun } from '#features/workshop/lessons/runner/run-transitions.ts';
+import {
+  enterLessonStep,
+  initialLessonRun,
+} from '#features/workshop/lessons/runner/run-transitions.ts';
 import {
   unknownStringPlaceholder,
   LessonStringTable,

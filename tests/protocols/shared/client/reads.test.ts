@@ -1,7 +1,11 @@
 /** Reads that the pure client sends to all replicas: which answers count, and when the read goes through the log. */
 import { describe, expect, test } from 'vitest';
 import { Client, timersPerRetry } from '#protocols/shared/client/core.ts';
-import { isQuery, type ClientEffect, type ClientReply } from '#protocols/shared/contract/service/client.ts';
+import {
+  isQuery,
+  type ClientEffect,
+  type ClientReply,
+} from '#protocols/shared/contract/service/client.ts';
 import { clientOptionsFor } from './client-options.ts';
 import { r, roster } from '../../fixtures/ids.ts';
 

@@ -4,7 +4,7 @@ import { fieldsOf, storeOps, type Command } from '#protocols/shared/contract/ser
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import { simulatedMemberNames } from '#ui/screens/alone/scenarios.ts';
 import { splitAtGlossaryWords } from '#ui/base/kit/glossary/glossary.ts';
-import { markCommandVerbatim } from '#ui/cluster/model/foreign/mark-verbatim.ts';
+import { markCommandVerbatim } from '#ui/cluster/model/untrusted/mark-verbatim.ts';
 import {
   addVerbatimName,
   addVerbatimValue,

@@ -17,7 +17,7 @@ import {
   listResumableSeats,
   type Seat,
 } from '#runtime/room/seats/seats.ts';
-import { WorkerClock } from '#runtime/tab/clock.ts';
+import { WorkerClock } from '#runtime/platform/clock.ts';
 import { seatOfTab } from '#runtime/tab/storage/seat-index.ts';
 import {
   type FacilitatorActions,

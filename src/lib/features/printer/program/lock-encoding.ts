@@ -58,7 +58,7 @@ export function lockStateOf(text: string | null): LockState {
   return { type: 'held', holder, token: Number(token), beat: Number(beat), ttl: Number(ttl) };
 }
 
-/** 0 for a foreign text. */
+/** 0 for an untrusted text. */
 export function lockTokenOf(text: string | null): number {
   const state = lockStateOf(text);
   return state.type === 'foreign' ? 0 : state.token;

@@ -3,7 +3,10 @@
  * players. So questions, results and pictures reach the screens as those of any other step do.
  */
 import { isStepRunning } from '#features/workshop/lessons/lesson-run.ts';
-import type { LessonRunner, LessonRunnerInput } from '#features/workshop/lessons/runner/lesson-runner.ts';
+import type {
+  LessonRunner,
+  LessonRunnerInput,
+} from '#features/workshop/lessons/runner/lesson-runner.ts';
 import { simulatedEpoch } from '#features/workshop/lessons/runner/simulated-steps.ts';
 import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';
 

@@ -1,7 +1,13 @@
 /** The cluster of the running lesson, as the presenter's tab knows it: an epoch of the room, or a simulation. */
-import type { LessonRunner, LessonRunnerInput } from '#features/workshop/lessons/runner/lesson-runner.ts';
+import type {
+  LessonRunner,
+  LessonRunnerInput,
+} from '#features/workshop/lessons/runner/lesson-runner.ts';
 import type { LessonRun } from '#features/workshop/lessons/messages.ts';
-import { isSimulatedStep, simulatedEpoch } from '#features/workshop/lessons/runner/simulated-steps.ts';
+import {
+  isSimulatedStep,
+  simulatedEpoch,
+} from '#features/workshop/lessons/runner/simulated-steps.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import { startLessonCluster, type LessonClusterControls } from './cluster-setup.ts';
 import type { ClusterSimulation } from './cluster-simulation.ts';

@@ -31,7 +31,7 @@ import { withMentionsResolved } from '#features/workshop/lessons/lesson-run.ts';
 import { areRolesSecret, withOwnRole } from '#features/workshop/lessons/roles/secret-roles.ts';
 import type { ClusterScene } from '#runtime/hall/cluster-scene.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
-import type { TimerHandle } from '#runtime/tab/clock.ts';
+import type { TimerHandle } from '#runtime/platform/clock.ts';
 import { completeLesson } from '#features/workshop/ui/learn/completion.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import { WorkshopController, type FacilitatorScreen } from './workshop-controller.ts';

@@ -2,7 +2,10 @@
  * A facilitator's side of lessons in a room: it assigns the roles, starts the epochs, and drives the lesson runner.
  * Only the presenter does so. Another facilitator takes over by changing the room config, which also settles a tie.
  */
-import { lessonFromItem, withRightAnswer } from '#features/workshop/lessons/agenda/agenda-lesson.ts';
+import {
+  lessonFromItem,
+  withRightAnswer,
+} from '#features/workshop/lessons/agenda/agenda-lesson.ts';
 import type { Agenda, AgendaItem, GroupsItem } from '#features/workshop/lessons/agenda/agenda.ts';
 import { lessonOf } from '#features/workshop/lessons/content/index.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';

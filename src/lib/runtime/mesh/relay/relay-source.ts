@@ -11,7 +11,7 @@
  */
 import { bytesToHex, randomBytes } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { Clock } from '#runtime/tab/clock.ts';
+import type { Clock } from '#runtime/platform/clock.ts';
 import { isDialer, type Channel, type ChannelSource } from '../channel.ts';
 import type { Bytes } from '../framing.ts';
 import { meshLimits } from '../limits.ts';

@@ -1,7 +1,7 @@
 /** Tests whether WebRTC can link two tabs of this browser. Even that needs a network interface. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { MemberPlatform } from '#runtime/platform/platform.ts';
-import { repeatOnClock, type Clock } from '#runtime/tab/clock.ts';
+import { repeatOnClock, type Clock } from '#runtime/platform/clock.ts';
 import { meshLimits } from '../limits.ts';
 import type { ChannelAttempt, ChannelAttemptOptions } from './channel-attempt.ts';
 

@@ -1,7 +1,7 @@
 /** Limits the steps of negotiations by sender. They come through a server, before there is a link. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
-import type { Clock } from '#runtime/tab/clock.ts';
+import type { Clock } from '#runtime/platform/clock.ts';
 import { RateLimiter } from '../rate-limiter.ts';
 import { meshLimits } from '../limits.ts';
 

@@ -6,7 +6,7 @@
  */
 import type { Peer } from 'peerjs';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
+import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
 import { meshLimits } from '../limits.ts';
 import { PeerCall } from './peerjs-call.ts';
 import {

@@ -5,7 +5,7 @@
 import { bytesToHex, randomBytes } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
-import type { Clock } from '#runtime/tab/clock.ts';
+import type { Clock } from '#runtime/platform/clock.ts';
 import { isDialer, type Channel, type ChannelSource } from '../channel.ts';
 import { hasWebRtc } from '../rtc-connection.ts';
 import { meshLimits } from '../limits.ts';

@@ -5,7 +5,7 @@
 import { bytesToHex, randomBytes } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
-import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
+import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
 import { isDialer, type Channel, type ChannelSource } from '../channel.ts';
 import { meshLimits } from '../limits.ts';
 import { OfferRateLimiter } from './offer-rate-limiter.ts';

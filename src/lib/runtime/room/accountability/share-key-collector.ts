@@ -4,7 +4,7 @@
  */
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { Clock } from '#runtime/tab/clock.ts';
+import type { Clock } from '#runtime/platform/clock.ts';
 import type { MemberDirectory } from '../member-directory.ts';
 import type { RoomMessage } from '../messages.ts';
 import type { Seat } from '../seats/seats.ts';

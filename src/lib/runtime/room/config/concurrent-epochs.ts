@@ -9,7 +9,7 @@ import type { RoomConfigStore } from './config-store.ts';
 import type { FacilitatorPresence } from './facilitator-presence.ts';
 import { hasGenesis } from './next-epoch.ts';
 import { earlierClustersMax, epochSignerOf, type RoomConfig } from './room-config.ts';
-import type { Clock } from '#runtime/tab/clock.ts';
+import type { Clock } from '#runtime/platform/clock.ts';
 
 /** An echo outweighs any likely number of plain orders, and a new epoch outweighs all echoes of the one before. */
 const numberSteps = { order: 1, echo: 1_000, epoch: 100_000 } as const;

@@ -17,7 +17,7 @@ import {
   signDelegation,
   policySignerOf,
 } from '#signaling/rules/signed-policy.ts';
-import type { Clock } from '#runtime/tab/clock.ts';
+import type { Clock } from '#runtime/platform/clock.ts';
 import {
   type RoomConfig,
   roomConfigProblem,

@@ -14,7 +14,7 @@ import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { roomCodeSchema } from '#signaling/rules/messages.ts';
-import type { Clock } from '#runtime/tab/clock.ts';
+import type { Clock } from '#runtime/platform/clock.ts';
 import type { RoomConfigStore } from './config-store.ts';
 import {
   PairingRequest,
@@ -23,7 +23,7 @@ import {
   pairingSilenceMsMax,
   type PairingAnswer,
   type PairingRequestState,
-} from './pairing-request.ts';
+} from '#runtime/hall/pairing-request.ts';
 import { generateRoomCode, randomBelowOf } from '../random.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 

@@ -4,7 +4,7 @@
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { MeshTransport } from '#runtime/mesh/transport.ts';
-import type { Clock } from '#runtime/tab/clock.ts';
+import type { Clock } from '#runtime/platform/clock.ts';
 
 /** A room counts as abandoned after this long without a facilitator, in ms. A reload takes a slow phone ten seconds. */
 export const roomAbandonedAfterMs = 20_000;

@@ -4,7 +4,7 @@ import type { ChannelSource } from '#runtime/mesh/channel.ts';
 import { BestPathSource } from '#runtime/mesh/best-path-source.ts';
 import { RelaySource } from '#runtime/mesh/relay/relay-source.ts';
 import { SimplePeerSource } from '#runtime/mesh/webrtc/simple-peer-source.ts';
-import type { Clock } from '#runtime/tab/clock.ts';
+import type { Clock } from '#runtime/platform/clock.ts';
 import { signalingOverWebSocket, type OpenSignalingConnection } from './signaling-connection.ts';
 import type { Rendezvous } from './rendezvous.ts';
 import { PeerServerConnector } from './peer-server-connector.ts';

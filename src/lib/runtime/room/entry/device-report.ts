@@ -4,7 +4,7 @@ import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/servi
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { LinkStatus, MeshTransport } from '#runtime/mesh/transport.ts';
-import type { Clock } from '#runtime/tab/clock.ts';
+import type { Clock } from '#runtime/platform/clock.ts';
 import type { DeviceCapabilities } from '#runtime/platform/platform.ts';
 
 /** Links of one member; a room holds 64. */

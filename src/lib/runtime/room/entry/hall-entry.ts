@@ -11,7 +11,7 @@ import { saveRoomRecord, loadRoomRecord } from './room-record.ts';
 import { SignalingClient, type SignalingEvent } from './signaling-client.ts';
 import { signalingOverWebSocket } from './signaling-connection.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
-import { repeatOnClock } from '#runtime/tab/clock.ts';
+import { repeatOnClock } from '#runtime/platform/clock.ts';
 
 /** How often a visible tab checks whether it has slept, in ms. */
 const pollMs = 2_000;

@@ -11,7 +11,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { memberSchema, type PresentMember } from '#signaling/rules/messages.ts';
 import type { MeshSignaling } from '#runtime/mesh/signaling.ts';
 import type { PagePlatform, TabChannel } from '#runtime/platform/platform.ts';
-import { repeatOnClock, type Clock } from '#runtime/tab/clock.ts';
+import { repeatOnClock, type Clock } from '#runtime/platform/clock.ts';
 import { buildVersion } from '#runtime/version/version.ts';
 
 const messageSchema = v.variant('type', [

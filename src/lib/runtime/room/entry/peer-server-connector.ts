@@ -24,7 +24,7 @@ import {
 } from '#runtime/mesh/webrtc/peer-server-connection.ts';
 import { PeerJsSource, type PeerJsDialer } from '#runtime/mesh/webrtc/peerjs-source.ts';
 import type { MemberPlatform } from '#runtime/platform/platform.ts';
-import type { Clock } from '#runtime/tab/clock.ts';
+import type { Clock } from '#runtime/platform/clock.ts';
 import { SignalingHost, slotOfPeerId } from './signaling-host.ts';
 import type {
   SignalingConnection,

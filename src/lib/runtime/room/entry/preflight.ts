@@ -1,6 +1,6 @@
 /** What a device can test before a room is opened. Each test runs by itself and leaves nothing behind. */
 import { surveyIce, type IceSurvey } from '#runtime/mesh/webrtc/ice-survey.ts';
-import { WorkerClock } from '#runtime/tab/clock.ts';
+import { WorkerClock } from '#runtime/platform/clock.ts';
 import { measureDiskWrite } from '#runtime/tab/storage/disk-probe.ts';
 import { LagMeter } from '#runtime/tab/lag-meter.ts';
 import { parseServerMessage, toRtcIceServer } from './signaling-events.ts';

@@ -15,7 +15,7 @@ import type { Mesh } from '#runtime/mesh/mesh.ts';
 import type { ChannelSource } from '#runtime/mesh/channel.ts';
 import { RoutingChannelSource } from '#runtime/mesh/routing-channel-source.ts';
 import { SimplePeerSource } from '#runtime/mesh/webrtc/simple-peer-source.ts';
-import { WorkerClock } from '#runtime/tab/clock.ts';
+import { WorkerClock } from '#runtime/platform/clock.ts';
 import { UptimeClock } from '#runtime/tab/uptime-clock.ts';
 import type { TabState } from '#runtime/tab/lifecycle.ts';
 import { LagMeter } from '#runtime/tab/lag-meter.ts';

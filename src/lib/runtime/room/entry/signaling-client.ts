@@ -20,7 +20,7 @@ import {
 } from '#signaling/rules/messages.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import type { FrameRelay, MeshSignaling } from '#runtime/mesh/signaling.ts';
-import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
+import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
 import { buildVersion } from '#runtime/version/version.ts';
 import type { SignalingConnection, OpenSignalingConnection } from './signaling-connection.ts';
 import {

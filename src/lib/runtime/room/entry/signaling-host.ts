@@ -39,7 +39,7 @@ import type { ConnectionId, SignalingRoom } from '#signaling/rules/room-state.ts
 import { meshLimits } from '#runtime/mesh/limits.ts';
 import type { PeerCall } from '#runtime/mesh/webrtc/peerjs-call.ts';
 import type { PeerServerConnection } from '#runtime/mesh/webrtc/peer-server-connection.ts';
-import type { Clock } from '#runtime/tab/clock.ts';
+import type { Clock } from '#runtime/platform/clock.ts';
 import type { SignalingConnection, SignalingConnectionEvents } from './signaling-connection.ts';
 
 export interface SignalingHostOptions {

@@ -14,7 +14,7 @@ import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { parseSlices } from '#protocols/shared/kit/encoding/slices.ts';
 import { storePiecesOf } from '#runtime/host/store-pieces.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
-import type { Clock } from '#runtime/tab/clock.ts';
+import type { Clock } from '#runtime/platform/clock.ts';
 import { PeerRequests, type PeerRequest } from '../peer-requests.ts';
 import type { Seat } from '../seats/seats.ts';
 import type { EpochEndReport } from './base-state.ts';

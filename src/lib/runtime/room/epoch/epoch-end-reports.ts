@@ -1,6 +1,6 @@
 /** Who has reported that the `stop` of an epoch was executed, this tab included. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { Clock } from '#runtime/tab/clock.ts';
+import type { Clock } from '#runtime/platform/clock.ts';
 import type { FromReplicaWorker } from '#runtime/tab/worker-messages.ts';
 import type { RoomMessage } from '../messages.ts';
 import type { RoomRouter } from '../router.ts';

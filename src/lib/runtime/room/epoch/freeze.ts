@@ -2,7 +2,7 @@
  * Whether the room is frozen for this tab: as ordered, until {@link freezeMsMax} after the order or the last step, and
  * only while a facilitator is here who could end it. It is also frozen for as long as its people are in groups.
  */
-import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
+import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
 import { freezeMsMax, type RoomConfig } from '../config/room-config.ts';
 
 export class RoomFreeze {

@@ -19,7 +19,7 @@ import {
   type HistoryPage,
   type RecordedOperation,
 } from '#runtime/tab/client/client-history.ts';
-import type { Clock } from '#runtime/tab/clock.ts';
+import type { Clock } from '#runtime/platform/clock.ts';
 import { isCorroborated, type ClaimSource } from '../corroboration.ts';
 import { PeerRequests } from '../peer-requests.ts';
 import type { CollectedHistory, ClockSample } from './merge-histories.ts';

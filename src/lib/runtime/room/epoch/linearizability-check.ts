@@ -10,7 +10,7 @@ import type {
 } from '#protocols/shared/checking/linearizability/index.ts';
 import { historyOperationsMax } from '#runtime/tab/client/client-history.ts';
 import { checkHistoryInWorker } from '#runtime/tab/client/history-worker-client.ts';
-import type { Clock } from '#runtime/tab/clock.ts';
+import type { Clock } from '#runtime/platform/clock.ts';
 import type { EpochRun } from './epoch-run.ts';
 import type { RoomSession } from '../session.ts';
 import {

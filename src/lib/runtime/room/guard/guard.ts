@@ -13,7 +13,7 @@ import { unpackedSizeOf } from '#runtime/host/packing.ts';
 import { RateLimiter } from '#runtime/mesh/rate-limiter.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import type { FrameSection } from '#runtime/mesh/transport.ts';
-import type { Clock } from '#runtime/tab/clock.ts';
+import type { Clock } from '#runtime/platform/clock.ts';
 import { MemberBudgets, type MemberBudgetsOptions } from './member-budgets.ts';
 import type { MessageRule, SenderRole } from './message-rule.ts';
 import { classifySection, type ClassifiedSection } from './sections.ts';

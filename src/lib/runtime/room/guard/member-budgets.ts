@@ -8,7 +8,7 @@ import { schemaMismatchError } from '#runtime/host/wire.ts';
 import { RateLimiter } from '#runtime/mesh/rate-limiter.ts';
 import { meshLimits } from '#runtime/mesh/limits.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
-import type { Clock } from '#runtime/tab/clock.ts';
+import type { Clock } from '#runtime/platform/clock.ts';
 import type { MessageType } from './message-table.ts';
 
 export const memberBudgetMs = 30_000;

@@ -7,7 +7,7 @@ import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { inputBudgets } from '#runtime/budget/limits.ts';
-import type { Clock } from '#runtime/tab/clock.ts';
+import type { Clock } from '#runtime/platform/clock.ts';
 import type { RoomConfigStore } from '../config/config-store.ts';
 import { PeerRequests } from '../peer-requests.ts';
 import {

@@ -140,7 +140,7 @@ const lineSchema = v.variant('type', [
 ]);
 export type SavedRunLine = v.InferOutput<typeof lineSchema>;
 
-/** @throws OverBudgetError, FormatVersionError, or another error if `text` is no line. No message repeats foreign text */
+/** @throws OverBudgetError, FormatVersionError, or another error if `text` is no line. No message repeats untrusted text */
 export function parseSavedRunLine(text: string): SavedRunLine {
   const value = parseBoundedJson(text);
   const line = v.safeParse(lineSchema, value, { abortEarly: true });

@@ -14,7 +14,7 @@ import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import { RateLimiter } from '#runtime/mesh/rate-limiter.ts';
 import type { HelloSigner, HelloVerifier } from '#runtime/mesh/hello.ts';
 import type { MeshTransport, FrameSection } from '#runtime/mesh/transport.ts';
-import type { Clock } from '#runtime/tab/clock.ts';
+import type { Clock } from '#runtime/platform/clock.ts';
 import { guardBurstMs, fitsSizeLimit, isRelayable, type MessageGuard } from '../guard/guard.ts';
 import { classifySection, type ClassifiedSection } from '../guard/sections.ts';
 import { builtInMessageRules, messageCostMsOf } from '../guard/message-table.ts';

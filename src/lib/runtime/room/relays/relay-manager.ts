@@ -10,7 +10,7 @@ import type { LinkStatus, MeshTransport, FrameSection } from '#runtime/mesh/tran
 import type { MachineReport } from '../messages.ts';
 import { RoomMessenger, type MessengerOptions } from './messenger.ts';
 import { relayTreeOf } from './relay-tree.ts';
-import { periodicCheckSlackMs } from '#runtime/tab/clock.ts';
+import { periodicCheckSlackMs } from '#runtime/platform/clock.ts';
 import { reportIntervalMsFor } from '../status-reports.ts';
 import type { Seat } from '../seats/seats.ts';
 import type { RoomSession } from '../session.ts';

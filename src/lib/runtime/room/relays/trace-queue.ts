@@ -5,7 +5,7 @@
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { MeshTransport, FrameSection } from '#runtime/mesh/transport.ts';
-import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
+import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
 
 /** At most this many batches of one author wait for one link. When one more comes, only that one is kept. */
 export const queuedTraceBatchesMax = 4;

@@ -16,7 +16,7 @@ import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import type { HallHost, HallHostEvent } from '#runtime/hall/host.ts';
 import { RollCallAnswer, type RollCallStep } from '#runtime/hall/roll-call.ts';
 import { sharedSecretOf } from '#runtime/host/crypto/key-agreement.ts';
-import type { TimerHandle } from '#runtime/tab/clock.ts';
+import type { TimerHandle } from '#runtime/platform/clock.ts';
 import type { DoorController } from '../entry/door-controller.ts';
 import { firstFacilitatorOf } from '../entry/hall-hosting.ts';
 import { randomBelowOf } from '../random.ts';

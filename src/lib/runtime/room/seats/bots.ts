@@ -8,7 +8,7 @@
  * with another disk could vote twice.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { periodicCheckSlackMs, type Clock } from '#runtime/tab/clock.ts';
+import { periodicCheckSlackMs, type Clock } from '#runtime/platform/clock.ts';
 import type { ChannelSource } from '#runtime/mesh/channel.ts';
 import { MemberMultiplexer } from '#runtime/mesh/member-multiplexer.ts';
 import { botsMax, type RoomConfig } from '../config/room-config.ts';

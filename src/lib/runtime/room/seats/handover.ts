@@ -5,7 +5,7 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSeatHeld } from '../entry/seat-claim.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
-import { delay } from '#runtime/tab/clock.ts';
+import { delay } from '#runtime/platform/clock.ts';
 
 export type HandoverRequest = 'let go' | 'twin';
 

@@ -19,7 +19,7 @@ import { claimNewSeat, claimSeat, isSeatHeld, type SeatLock } from '../entry/sea
 import { createIdentity } from './identity.ts';
 import { Seat } from './seat.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
-import { delay } from '#runtime/tab/clock.ts';
+import { delay } from '#runtime/platform/clock.ts';
 
 export { Seat } from './seat.ts';
 

@@ -7,7 +7,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { TraceBatch } from '#runtime/host/trace-wire.ts';
-import type { TimerHandle } from '#runtime/tab/clock.ts';
+import type { TimerHandle } from '#runtime/platform/clock.ts';
 import type { EpochRun } from '../epoch/epoch-run.ts';
 import { encodeSection, sectionOfBody } from '../guard/sections.ts';
 import type { TraceDetail } from '../messages.ts';

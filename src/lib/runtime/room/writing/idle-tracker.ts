@@ -8,7 +8,7 @@ import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaAction } from '#runtime/controls/actions.ts';
 import { sampleKeys } from '#runtime/controls/sample-commands.ts';
-import type { Clock } from '#runtime/tab/clock.ts';
+import type { Clock } from '#runtime/platform/clock.ts';
 
 /** The room rests once nobody has done anything for this long, in ms. */
 export const restAfterMs = 120_000;

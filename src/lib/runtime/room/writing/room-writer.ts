@@ -11,7 +11,7 @@ import { protocolNamed } from '#protocols/registry.ts';
 import { policySignerOf } from '#signaling/rules/signed-policy.ts';
 import { isSampleText } from '#runtime/controls/sample-commands.ts';
 import { RateLimiter } from '#runtime/mesh/rate-limiter.ts';
-import type { TimerHandle } from '#runtime/tab/clock.ts';
+import type { TimerHandle } from '#runtime/platform/clock.ts';
 import type { RoomConfigUpdate } from '../config/config-store.ts';
 import type { EpochRun } from '../epoch/epoch-run.ts';
 import type { RoomSession } from '../session.ts';

@@ -21,7 +21,11 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import type { Effect } from '#protocols/shared/contract/replica.ts';
-import { strangers, type InitialRights, type Share } from '#protocols/shared/contract/service/rights.ts';
+import {
+  strangers,
+  type InitialRights,
+  type Share,
+} from '#protocols/shared/contract/service/rights.ts';
 import { entryBytesOf } from '#protocols/shared/contract/service/share-bytes.ts';
 
 type Effects = readonly Effect<unknown, unknown>[];

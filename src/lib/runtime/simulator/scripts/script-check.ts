@@ -14,7 +14,7 @@ import { inputBudgets, formatThousands, formatMebibytes } from '#runtime/budget/
 import { formatVersionProblem, storedFormats } from '#runtime/version/formats.ts';
 
 const budget = inputBudgets.script;
-/** Of a foreign text in an error. */
+/** Of an untrusted text in an error. */
 const quotedCharactersMax = 80;
 
 const short = (text: string, charactersMax = quotedCharactersMax): string =>

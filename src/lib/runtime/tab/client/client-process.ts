@@ -23,7 +23,7 @@ import type {
   ToClientWorker,
 } from '../worker-messages.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
-import type { Clock, TimerHandle } from '../clock.ts';
+import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
 
 type Boot = Extract<ToClientWorker, { type: 'boot' }>;
 type Settled = Extract<FromClientWorker, { type: 'settled' }>;

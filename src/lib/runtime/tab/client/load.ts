@@ -1,7 +1,7 @@
 /** A steady load from one client: a fixed number of commands in flight, for a fixed time. The worker measures it. */
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import type { ClientLoadReport } from '../worker-messages.ts';
-import type { Clock } from '../clock.ts';
+import type { Clock } from '#runtime/platform/clock.ts';
 
 export interface ClientLoadOptions {
   /** Commands in flight at any time, at least 1. */

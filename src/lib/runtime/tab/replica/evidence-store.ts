@@ -6,7 +6,7 @@ import { StatementStore } from '../storage/statement-store.ts';
 import type { EvidencePool } from './evidence-pool.ts';
 import type { EpochConfig } from '../worker-messages.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
-import { repeatOnClock } from '../clock.ts';
+import { repeatOnClock } from '#runtime/platform/clock.ts';
 
 /** Interval of the writes in ms: a crash loses at most this much. */
 const writeMs = 1_000;

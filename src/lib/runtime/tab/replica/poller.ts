@@ -1,5 +1,5 @@
 /** Repeats a task often while it has work, and lets it rest otherwise: each wake-up of an idle worker costs battery. */
-import type { Clock, TimerHandle } from '../clock.ts';
+import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
 
 export class Poller {
   readonly #clock: Clock;

@@ -19,7 +19,7 @@ import { faultlessDevice, type DeviceSettings } from '#runtime/controls/actions.
 import type { ReplicaStepId, TraceEvent } from '#runtime/host/trace.ts';
 import { checksumOfValue } from '../storage/checksum.ts';
 import type { AnyReplica } from './switchable-replica.ts';
-import type { Clock } from '../clock.ts';
+import type { Clock } from '#runtime/platform/clock.ts';
 
 /** One line of a recording. `at`: in ms since 1970 on the replica's machine. */
 export type RecordedLine =

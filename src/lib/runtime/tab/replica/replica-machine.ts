@@ -17,7 +17,7 @@ import type {
   ToReplicaWorker,
 } from '../worker-messages.ts';
 import type { MemberPlatform, WorkerHandle } from '#runtime/platform/platform.ts';
-import { repeatOnClock } from '../clock.ts';
+import { repeatOnClock } from '#runtime/platform/clock.ts';
 
 export type ReplicaMachineState =
   | { readonly condition: 'starting' | 'running' | 'paused' | 'crashed' }

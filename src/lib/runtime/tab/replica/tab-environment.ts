@@ -18,7 +18,7 @@ import { encodeJson } from '#runtime/host/wire.ts';
 import type { FrameSection } from '#runtime/mesh/transport.ts';
 import type { OutgoingSections, ReplicaToClientMessage } from '../worker-messages.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
-import type { TimerHandle } from '../clock.ts';
+import type { TimerHandle } from '#runtime/platform/clock.ts';
 
 export interface TabEnvironmentOptions<M, N> {
   readonly platform: Platform;

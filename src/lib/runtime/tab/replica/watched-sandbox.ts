@@ -4,7 +4,7 @@
  */
 import type { Sandbox } from '#protocols/shared/contract/sandbox.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
-import { repeatOnClock } from '../clock.ts';
+import { repeatOnClock } from '#runtime/platform/clock.ts';
 
 const aliveEveryMs = 500;
 

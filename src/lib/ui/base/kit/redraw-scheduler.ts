@@ -1,6 +1,6 @@
 /** Decides when a screen is redrawn: a few times a second, less often on a slow device, and never while hidden. */
 import type { PagePlatform } from '#runtime/platform/platform.ts';
-import { repeatOnClock, type Clock, type TimerHandle } from '#runtime/tab/clock.ts';
+import { repeatOnClock, type Clock, type TimerHandle } from '#runtime/platform/clock.ts';
 
 /**
  * A page draws when the clock passes a multiple of this, in ms. Heartbeats come more often than people can see, and

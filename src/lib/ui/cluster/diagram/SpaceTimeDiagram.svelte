@@ -5,7 +5,7 @@
   import { layoutDiagramColumns, diagramRowHeight, rowCentreY } from './layout.ts';
   import type { RecordedStepFinder } from './recorded-steps.ts';
   import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
-  import { getTextFilter } from '#ui/cluster/model/foreign/text-filter-context.ts';
+  import { getTextFilter } from '#ui/cluster/model/untrusted/text-filter-context.ts';
   import { getPeopleDirectory } from '#ui/cluster/model/people-context.ts';
   import ReplicaColumns from './ReplicaColumns.svelte';
   import { pointAfterKeyPress } from './keyboard-navigation.ts';

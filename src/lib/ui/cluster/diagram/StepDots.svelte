@@ -2,7 +2,7 @@
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
   import type { SpaceTimePoint } from '#ui/cluster/model/events/space-time-chart.ts';
   import { diagramRowHeight, timeColumnWidth } from './layout.ts';
-  import { getTextFilter } from '#ui/cluster/model/foreign/text-filter-context.ts';
+  import { getTextFilter } from '#ui/cluster/model/untrusted/text-filter-context.ts';
 
   /** The steps on the columns, with the names of the messages that they send. */
   interface Props {

@@ -7,7 +7,7 @@ import type { Bytes } from '#runtime/mesh/framing.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import { messageDescriptionSchema } from '#runtime/tab/message-description.ts';
 import type { SpaceTimePoint } from '#ui/cluster/model/events/space-time-chart.ts';
-import { ForeignTextTagger } from '#ui/cluster/model/foreign/text-tagger.ts';
+import { UntrustedTextTagger } from '#ui/cluster/model/untrusted/text-tagger.ts';
 
 /** This tab may not ask for the recording. */
 export class RecordingAccessError extends Error {}
@@ -16,7 +16,7 @@ export type RecordedStepFinder = (point: SpaceTimePoint) => Promise<RecordedStep
 
 /** @returns a function that resolves to `null` if nobody has a recording of the step */
 export function createStepFinder(session: RoomSession): RecordedStepFinder {
-  const tagger = new ForeignTextTagger(session.moderation);
+  const tagger = new UntrustedTextTagger(session.moderation);
   const find = finderOf(session);
   return async (point) => {
     const step = await find(point);

@@ -8,7 +8,7 @@ import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import { replicaConditionLabels } from '#ui/cluster/model/seat-text.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 import { formatDuration } from '#ui/base/kit/text/durations.ts';
-import type { ForeignTextFilter } from '#ui/cluster/model/foreign/text-filter.ts';
+import type { UntrustedTextFilter } from '#ui/cluster/model/untrusted/text-filter.ts';
 
 export interface StepSentence {
   readonly text: string;
@@ -22,8 +22,8 @@ export interface StepTextContext {
   readonly protocol: RoomProtocolName;
   readonly quorum: number;
   readonly nameOf: (id: ReplicaId) => string;
-  /** Points have not passed the filter for foreign text. */
-  readonly filterText: ForeignTextFilter;
+  /** Points have not passed the filter for untrusted text. */
+  readonly filterText: UntrustedTextFilter;
 }
 
 /** What happened at `point`: its events, or else its message. Never empty. */

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-  import { PlainClock } from '#runtime/tab/clock.ts';
+  import { PlainClock } from '#runtime/platform/clock.ts';
   import { fitToHeight } from '#ui/base/kit/layout/fit-to-height.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import WhyButton from '#ui/base/kit/glossary/WhyButton.svelte';

@@ -3,7 +3,7 @@
  * those in between are never shown.
  */
 import { isSame } from '#protocols/shared/kit/same.ts';
-import type { Clock, TimerHandle } from '#runtime/tab/clock.ts';
+import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
 import type { Headline } from './headline.ts';
 import { type HeadlineTopic, titleText } from './line.ts';
 

@@ -1,12 +1,12 @@
-/** Lies on the screen of a live room, during one epoch. All text in it has tags for the filter of foreign text. */
+/** Lies on the screen of a live room, during one epoch. All text in it has tags for the filter of untrusted text. */
 import type { RoomProtocolName } from '#protocols/registry.ts';
 import { lieComparisonSchema } from '#runtime/lie/comparison.ts';
 import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import { lieReportSchema, type NumberedLie } from '#runtime/tab/worker-messages.ts';
 import type { ProposalIndex } from '#ui/cluster/model/events/proposal-index.ts';
-import { ForeignTextTagger } from '#ui/cluster/model/foreign/text-tagger.ts';
-import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
+import { UntrustedTextTagger } from '#ui/cluster/model/untrusted/text-tagger.ts';
+import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import {
   type DrawnLie,
@@ -25,7 +25,7 @@ export class RoomLies {
   readonly #run: EpochRun;
   readonly #proposals: ProposalIndex;
   readonly #onLoaded: () => void;
-  readonly #tagger: ForeignTextTagger;
+  readonly #tagger: UntrustedTextTagger;
   #schedule = emptyLieSchedule;
   /** `null` until this tab's replica lies: only a liar needs to load them. */
   #menu: readonly LieDescription[] | null = null;
@@ -36,7 +36,7 @@ export class RoomLies {
     this.#run = run;
     this.#proposals = proposals;
     this.#onLoaded = onLoaded;
-    this.#tagger = new ForeignTextTagger(session.moderation);
+    this.#tagger = new UntrustedTextTagger(session.moderation);
   }
 
   at(now: number, seats: readonly SeatView[]): { forensics: ForensicsView; lie: DrawnLie | null } {

@@ -1,7 +1,7 @@
 /** The numbers of *Health of this tab*, in the inspector. */
 import type { RoomSession } from '#runtime/room/session.ts';
 import type { SeatTrackers } from '#ui/cluster/model/seat-tracker.ts';
-import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
+import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 
 /** Numbers for when something is slow or odd. */
 export interface TabHealth {

@@ -3,7 +3,7 @@ import { describeCommand } from '#protocols/shared/contract/service/command-text
 import { type Command, withTexts } from '#protocols/shared/contract/service/commands.ts';
 import { type BatchSummary, moreText } from '#protocols/shared/contract/display/summary.ts';
 import { inSentence } from '#protocols/shared/contract/display/words.ts';
-import { markCommandVerbatim } from './foreign/mark-verbatim.ts';
+import { markCommandVerbatim } from './untrusted/mark-verbatim.ts';
 
 /** A no-op in plain words. Only *Details* has each protocol's own term. */
 export const noCommandLabel = 'no command';

@@ -1,6 +1,9 @@
 /** What screens say about the replicas of a protocol without a log. */
 import type { Instances } from '#protocols/shared/contract/instances.ts';
-import type { InstanceSummary, ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
+import type {
+  InstanceSummary,
+  ReplicaSummary,
+} from '#protocols/shared/contract/display/summary.ts';
 import { list } from '#protocols/shared/contract/display/words.ts';
 import { highestPlausibleNumber } from '#runtime/room/corroboration.ts';
 import type { SeatView, SeatProgress } from './seat-view.ts';

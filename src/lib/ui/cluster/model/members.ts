@@ -4,7 +4,7 @@ import type { LinkStatus } from '#runtime/mesh/transport.ts';
 import type { DeviceReport } from '#runtime/room/entry/device-report.ts';
 import { hasProvedKeyOverLink } from '#runtime/room/entry/guest-list.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
-import { memberNameTag } from './foreign/text-tags.ts';
+import { memberNameTag } from './untrusted/text-tags.ts';
 
 export interface LobbyMember {
   readonly id: MemberId;

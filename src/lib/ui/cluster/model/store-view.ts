@@ -1,7 +1,7 @@
 /** The copy of the replicated state that a screen shows. */
 import type { RoomSession } from '#runtime/room/session.ts';
 import type { SeatUpdate } from './events/causal-order.ts';
-import { memberNameTag } from './foreign/text-tags.ts';
+import { memberNameTag } from './untrusted/text-tags.ts';
 
 export interface StoreView {
   /** The latest entries, newest first. */

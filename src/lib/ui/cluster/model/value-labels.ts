@@ -6,7 +6,7 @@ import { fieldIn, fieldsOf } from '#protocols/shared/contract/service/commands.t
 import type { BatchSummary } from '#protocols/shared/contract/display/summary.ts';
 import { valueColour } from '#ui/base/kit/graphics/colours.ts';
 import { batchText } from './batch-text.ts';
-import { hiddenTextPlaceholder } from './foreign/text-filter.ts';
+import { hiddenTextPlaceholder } from './untrusted/text-filter.ts';
 import { inSentence } from '#protocols/shared/contract/display/words.ts';
 
 export interface ValueLabel {
@@ -26,7 +26,7 @@ export interface ValueLabelOptions {
   readonly empty: string;
 }
 
-/** The colour of a value that has passed the filter of foreign text. Hidden ones are grey. */
+/** The colour of a value that has passed the filter of untrusted text. Hidden ones are grey. */
 export const filteredValueColour = (value: string | null): string =>
   valueColour(value?.includes(hiddenTextPlaceholder) ? null : value);
 
@@ -35,7 +35,7 @@ const alphabet = Array.from({ length: 26 }, (_, i) => String.fromCharCode(65 + i
 /**
  * One for each batch, in their order.
  *
- * @param batches different values, after the filter of foreign text; `null`: its commands are not known here
+ * @param batches different values, after the filter of untrusted text; `null`: its commands are not known here
  */
 export function valueLabelsOf(
   batches: readonly (BatchSummary | null)[],

@@ -6,7 +6,7 @@ import { stateAfterRemoval } from '#runtime/room/epoch/removed-seats.ts';
 import type { Invitation } from '#runtime/room/invitations.ts';
 import type { PairingState } from '#runtime/room/config/device-pairing.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
-import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
+import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 
 /** All facilitators of a room are gone. */
 export interface FacilitatorAbsenceView {

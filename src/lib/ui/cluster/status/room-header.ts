@@ -12,7 +12,7 @@ import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import type { WritingBlocker, WritingState } from '#runtime/room/writing/room-writer.ts';
 import { isVotingSeat, type SeatView } from '#ui/cluster/model/seat-view.ts';
-import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
+import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 import { type FacilitationView, displayedFacilitatorOf } from './facilitation.ts';
 import type { SignalingView } from './signaling-view.ts';
 import { quorumCountsOf } from './status-text.ts';

@@ -3,7 +3,12 @@
  * can show the same moment on all screens.
  */
 import type { LookBackMessage } from '#runtime/room/messages.ts';
-import { PlainClock, repeatOnClock, type Clock, type TimerHandle } from '#runtime/tab/clock.ts';
+import {
+  PlainClock,
+  repeatOnClock,
+  type Clock,
+  type TimerHandle,
+} from '#runtime/platform/clock.ts';
 import { liveStageClock, readStageClock, type StageClock } from './stage-clock.ts';
 import {
   milestonesOf,

@@ -9,7 +9,7 @@ import type { Membership } from '#runtime/room/membership.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import type { LobbyMember } from '#ui/cluster/model/members.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
-import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
+import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 
 export interface NamedMember {
   readonly id: MemberId;

@@ -7,7 +7,7 @@ import { describeBotHost } from '#ui/cluster/model/members.ts';
 import type { Membership } from '#runtime/room/membership.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { SeatView, SeatMembership } from '#ui/cluster/model/seat-view.ts';
-import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
+import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 
 /** A button for the person of the leading replica. If it is disabled, it stays visible and says why. */
 export interface LeaderAction {

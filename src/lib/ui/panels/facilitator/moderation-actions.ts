@@ -12,7 +12,7 @@ import {
   unhideTexts,
 } from '#runtime/room/moderation/moderation-config.ts';
 import type { ReturningMember } from '#runtime/room/moderation/second-device.ts';
-import { hideableTextsOf, type HideableText } from '#ui/cluster/model/foreign/hideable-texts.ts';
+import { hideableTextsOf, type HideableText } from '#ui/cluster/model/untrusted/hideable-texts.ts';
 
 export interface ReturningMemberView extends ReturningMember {
   /** As screens show `id`, and as they show `was`. */

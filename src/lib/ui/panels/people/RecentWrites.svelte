@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { ModerationActions } from '#ui/panels/facilitator/moderation-actions.ts';
-  import { hiddenTextPlaceholder } from '#ui/cluster/model/foreign/text-filter.ts';
-  import { getTextFilter } from '#ui/cluster/model/foreign/text-filter-context.ts';
+  import { hiddenTextPlaceholder } from '#ui/cluster/model/untrusted/text-filter.ts';
+  import { getTextFilter } from '#ui/cluster/model/untrusted/text-filter-context.ts';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { maskText } from './people-view.ts';

@@ -2,7 +2,7 @@
 import type { RollCallStep } from '#runtime/hall/roll-call.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { RollCallCount } from '#runtime/room/roll-call/messages.ts';
-import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
+import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 
 export interface RollCallView {
   readonly id: number;

@@ -6,7 +6,7 @@ import { isTrueClock } from '#protocols/shared/contract/device-clock.ts';
 import { list } from '#protocols/shared/contract/display/words.ts';
 import { protocolNamed, type AnyProtocol, type ProtocolName } from '#protocols/registry.ts';
 import { timerActionText } from '#ui/panels/controls/by-hand/pending-steps.ts';
-import { markCommandVerbatim } from '#ui/cluster/model/foreign/mark-verbatim.ts';
+import { markCommandVerbatim } from '#ui/cluster/model/untrusted/mark-verbatim.ts';
 import { describeClockChange, describeDiskChange } from '#ui/cluster/model/seat-text.ts';
 
 export const protocolOfScript = ({ protocol }: Script): AnyProtocol =>

@@ -9,7 +9,7 @@ import {
   type SceneSeat,
 } from '#runtime/hall/cluster-scene.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
-import type { TimerHandle } from '#runtime/tab/clock.ts';
+import type { TimerHandle } from '#runtime/platform/clock.ts';
 import type { PeopleDirectory } from '#ui/cluster/model/people-context.ts';
 import { isSeatAlive, type SeatView } from '#ui/cluster/model/seat-view.ts';
 import type { LostWrite, LostWritesFinder } from '#ui/cluster/protocols/protocol-ui.ts';

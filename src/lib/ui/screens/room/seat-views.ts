@@ -19,7 +19,7 @@ import {
   seatView,
   type SeatViewInput,
 } from '#ui/cluster/model/seat-view.ts';
-import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
+import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 
 /** A seat that has sent nothing this long after the tab entered the epoch is stale, in ms. Links and workers need time. */
 const firstReportMsMax = 10_000;

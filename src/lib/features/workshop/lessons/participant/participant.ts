@@ -10,7 +10,11 @@ import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { settingActionsAfter, type ReplicaAction } from '#runtime/controls/actions.ts';
 import { noLinkFault } from '#runtime/controls/link-fault.ts';
-import { applicationOf, isApplicationAction, type ApplicationAction } from '../applications/applications.ts';
+import {
+  applicationOf,
+  isApplicationAction,
+  type ApplicationAction,
+} from '../applications/applications.ts';
 import type { RoleAct, LessonAction, Lesson, SendAction, RoleSelector } from '../lesson.ts';
 import type { LessonReplicaState, ProtocolEvent, LessonReplica } from './lesson-replica.ts';
 import {

@@ -1,6 +1,6 @@
 /**
  * A replica's state as numbers, and back. People can write any value, and a console can report any. So a report only
- * points into a table of the strings in the lesson's file, and no foreign text can get into a result (T6).
+ * points into a table of the strings in the lesson's file, and no untrusted text can get into a result (T6).
  */
 import { callsRandom, dieFaces, withRoll } from '#protocols/shared/checking/dice.ts';
 import { isMemberId, type MemberId } from '#protocols/shared/contract/ids.ts';

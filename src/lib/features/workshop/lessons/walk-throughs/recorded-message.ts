@@ -1,4 +1,4 @@
-/** A message of Raft, PBFT or HotStuff as a report has it: its name and a few numbers, and no foreign text (T6). */
+/** A message of Raft, PBFT or HotStuff as a report has it: its name and a few numbers, and no untrusted text (T6). */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { Frozen } from '#protocols/shared/contract/display/summary.ts';

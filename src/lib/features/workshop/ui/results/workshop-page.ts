@@ -18,7 +18,7 @@ export interface RenderedScenes {
 const escaped = (text: string): string =>
   text.replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 
-/** An element with a foreign text in any language; nothing if that is empty. */
+/** An element with an untrusted text in any language; nothing if that is empty. */
 const element = (tag: string, text: string): string =>
   text && `<${tag} dir="auto">${escaped(text)}</${tag}>`;
 

@@ -13,7 +13,7 @@
 </script>
 
 <div class="qr" role="img" aria-label={label}>
-  <!-- eslint-disable-next-line svelte/no-at-html-tags -- drawn by uqr from our own URL, holds no foreign text -->
+  <!-- eslint-disable-next-line svelte/no-at-html-tags -- drawn by uqr from our own URL, holds no untrusted text -->
   {@html svg}
 </div>
 

@@ -1,10 +1,14 @@
 /** The commands that this tab's client sent, and their results. */
 import type { Result, Served } from '#protocols/shared/contract/service/client.ts';
 import { describeCommand } from '#protocols/shared/contract/service/command-text.ts';
-import { definitionOf, isStoreError, storeErrors } from '#protocols/shared/contract/service/commands.ts';
+import {
+  definitionOf,
+  isStoreError,
+  storeErrors,
+} from '#protocols/shared/contract/service/commands.ts';
 import type { ClientCommand } from '#runtime/controls/actions.ts';
 import type { SettledCommand } from '#runtime/tab/client/client-machine.ts';
-import { markCommandVerbatim } from '../foreign/mark-verbatim.ts';
+import { markCommandVerbatim } from '../untrusted/mark-verbatim.ts';
 import { describeCommandError, leavesOutcomeOpen } from './command-error-text.ts';
 
 /** A command this tab's client sent. */

@@ -8,7 +8,7 @@ import {
   highestCorroboratedNumber,
   type ClaimSource,
 } from '#runtime/room/corroboration.ts';
-import { markCommandVerbatim } from '../foreign/mark-verbatim.ts';
+import { markCommandVerbatim } from '../untrusted/mark-verbatim.ts';
 import type { ConsistentCut } from './causal-order.ts';
 import type { EventLog } from './event-log.ts';
 

@@ -4,7 +4,7 @@ import { detailOf, type ShownVersion } from '#protocols/noconsensus/summary.ts';
 import { clientOfMember } from '#runtime/simulator/client-members.ts';
 import { seatColour } from '#ui/base/kit/graphics/colours.ts';
 import { formatDuration } from '#ui/base/kit/text/durations.ts';
-import { markCommandVerbatim } from '#ui/cluster/model/foreign/mark-verbatim.ts';
+import { markCommandVerbatim } from '#ui/cluster/model/untrusted/mark-verbatim.ts';
 import { inSentence } from '#protocols/shared/contract/display/words.ts';
 import type { PeopleDirectory } from '#ui/cluster/model/people-context.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';

@@ -3,7 +3,11 @@
  * instances or keys. In a partition, each side has its own cards. An entry on which the logs differ stays in sight.
  */
 import type { Instances } from '#protocols/shared/contract/instances.ts';
-import { logTailMax, moreText, type EntrySummary } from '#protocols/shared/contract/display/summary.ts';
+import {
+  logTailMax,
+  moreText,
+  type EntrySummary,
+} from '#protocols/shared/contract/display/summary.ts';
 import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import { inSentence, list } from '#protocols/shared/contract/display/words.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';

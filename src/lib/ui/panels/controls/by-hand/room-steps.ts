@@ -5,8 +5,8 @@ import type { CommandHistoryEntry } from '#ui/cluster/model/events/command-histo
 import type { RoomSession } from '#runtime/room/session.ts';
 import { messageDescriptionSchema, descriptionText } from '#runtime/tab/message-description.ts';
 import type { ManualStep, WaitingMessage } from '#runtime/tab/replica/waiting-input.ts';
-import { ForeignTextTagger } from '#ui/cluster/model/foreign/text-tagger.ts';
-import { memberNameTag } from '#ui/cluster/model/foreign/text-tags.ts';
+import { UntrustedTextTagger } from '#ui/cluster/model/untrusted/text-tagger.ts';
+import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 import {
   clientTimerView,
   describePendingMessages,
@@ -33,7 +33,7 @@ export function pendingStepsInRoom(
     return { messages: [], total: 0, timers: ofClient };
   }
   const { terms } = protocolNamed(run.setting.protocol);
-  const tagging = new ForeignTextTagger(session.moderation);
+  const tagging = new UntrustedTextTagger(session.moderation);
   const messages = run.waiting.messages.map((message): PendingMessageView<ManualStep> => ({
     ...describeWaitingMessage(message, terms, tagging),
     id: message.id,
@@ -51,7 +51,7 @@ export function pendingStepsInRoom(
 function describeWaitingMessage(
   message: WaitingMessage,
   terms: Terms,
-  tagging: ForeignTextTagger,
+  tagging: UntrustedTextTagger,
 ): PendingMessageText {
   const { from, what } = message;
   const writer = what === 'requests' ? from : null;

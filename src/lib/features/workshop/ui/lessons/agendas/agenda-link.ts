@@ -1,4 +1,4 @@
-/** An agenda as a link and as a file. Every error is one sentence for people, and repeats no foreign text. */
+/** An agenda as a link and as a file. Every error is one sentence for people, and repeats no untrusted text. */
 import * as v from 'valibot';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { parseBoundedJson } from '#runtime/budget/bounded-json.ts';

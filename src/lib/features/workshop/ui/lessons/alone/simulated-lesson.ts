@@ -16,7 +16,10 @@ import {
 } from '#runtime/controls/actions.ts';
 import { Ballots } from '#features/workshop/lessons/votes/ballots.ts';
 import { isLinkCut } from '#runtime/controls/link-fault.ts';
-import { LessonRunner, type LessonRunnerInput } from '#features/workshop/lessons/runner/lesson-runner.ts';
+import {
+  LessonRunner,
+  type LessonRunnerInput,
+} from '#features/workshop/lessons/runner/lesson-runner.ts';
 import {
   restartLessonStep,
   rewindLessonStep,

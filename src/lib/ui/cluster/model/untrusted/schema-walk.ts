@@ -1,6 +1,9 @@
-/** Reads valibot's schemas: where they have foreign text (`contract/display/foreign-text.ts`), and which words they declare. */
+/** Reads valibot's schemas: where they have untrusted text (`contract/display/untrusted-text.ts`), and which words they declare. */
 import type * as v from 'valibot';
-import { type ForeignKind, markOf } from '#protocols/shared/contract/display/foreign-text.ts';
+import {
+  type UntrustedTextKind,
+  markOf,
+} from '#protocols/shared/contract/display/untrusted-text.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 
 /** The parts of a schema. Its `type` says which of them it has. */
@@ -19,16 +22,16 @@ export interface SchemaNode extends v.GenericSchema {
 }
 
 /** @param writer the member whom the data names as the author of this text; `null`: it names nobody */
-export type ForeignTextReplacer = (
+export type UntrustedTextReplacer = (
   text: string,
-  kind: ForeignKind,
+  kind: UntrustedTextKind,
   writer: MemberId | null,
 ) => string;
 
-type Mapper = (value: unknown, replace: ForeignTextReplacer, writer: MemberId | null) => unknown;
+type Mapper = (value: unknown, replace: UntrustedTextReplacer, writer: MemberId | null) => unknown;
 type Fields = Readonly<Record<string, unknown>>;
 
-/** `null` for a schema without foreign text. A screen tags every trace, so it reads each schema only once. */
+/** `null` for a schema without untrusted text. A screen tags every trace, so it reads each schema only once. */
 const mappers = new WeakMap<SchemaNode, Mapper | null>();
 
 /**
@@ -37,10 +40,10 @@ const mappers = new WeakMap<SchemaNode, Mapper | null>();
  * @param data must fit `schema`. Further fields stay as they are
  * @throws if two options of a variant with marks have the same value in its key
  */
-export function mapForeignText<T>(
+export function mapUntrustedText<T>(
   schema: v.GenericSchema,
   data: T,
-  replace: ForeignTextReplacer,
+  replace: UntrustedTextReplacer,
 ): T {
   const map = mapperOf(schema);
   return map ? (map(data, replace, null) as T) : data;

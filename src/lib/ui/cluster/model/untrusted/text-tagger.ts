@@ -1,6 +1,6 @@
 /**
- * Puts tags in place of the foreign text in what replicas report, and notes who wrote it. The schema of the data says
- * where that text is (`contract/display/foreign-text.ts`).
+ * Puts tags in place of the untrusted text in what replicas report, and notes who wrote it. The schema of the data says
+ * where that text is (`contract/display/untrusted-text.ts`).
  */
 import type * as v from 'valibot';
 import { protocolNamed, type RoomProtocolName, roomProtocolNames } from '#protocols/registry.ts';
@@ -9,7 +9,7 @@ import type {
   HistoryVerdict,
 } from '#protocols/shared/checking/linearizability/index.ts';
 import { commandSchema, resultSchema } from '#protocols/shared/contract/service/client.ts';
-import type { ForeignKind } from '#protocols/shared/contract/display/foreign-text.ts';
+import type { UntrustedTextKind } from '#protocols/shared/contract/display/untrusted-text.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Frozen } from '#protocols/shared/contract/display/summary.ts';
 import { type TraceBatch, traceBatchSchema } from '#runtime/host/trace-wire.ts';
@@ -22,7 +22,7 @@ import type {
 } from '#runtime/room/moderation/writer-index.ts';
 import type { SessionEvent } from '#runtime/room/session-events.ts';
 import { markVerbatim } from './mark-verbatim.ts';
-import { schemaLiteralsOf, mapForeignText } from './schema-walk.ts';
+import { schemaLiteralsOf, mapUntrustedText } from './schema-walk.ts';
 import { freeTextTag, storeValueTag } from './text-tags.ts';
 
 type StoreEvent = Extract<SessionEvent, { type: 'store' }>;
@@ -49,7 +49,7 @@ function isProtocolWord(text: string): boolean {
   return protocolWords.has(text);
 }
 
-export class ForeignTextTagger {
+export class UntrustedTextTagger {
   readonly #writers: WriterIndex;
   readonly #parts: ValuePartIndex;
 
@@ -86,7 +86,7 @@ export class ForeignTextTagger {
     reporter: MemberId,
     writer: MemberId | null = null,
   ): Data {
-    return mapForeignText(schema, data, (text, kind, named) =>
+    return mapUntrustedText(schema, data, (text, kind, named) =>
       this.#tagMarked(text, kind, { writer: named ?? writer, reporter }),
     );
   }
@@ -109,7 +109,7 @@ export class ForeignTextTagger {
     return { ...verdict, key, witness: operations, unexplained };
   }
 
-  #tagMarked(text: string, kind: ForeignKind, claim: WriterClaim): string {
+  #tagMarked(text: string, kind: UntrustedTextKind, claim: WriterClaim): string {
     const { reporter } = claim;
     switch (kind) {
       case 'key':

@@ -1,7 +1,7 @@
 /**
  * Marks the strings in a schema that somebody else may have chosen, so that a room's screen can find them and moderate
  * them (T6). Any other string that reaches a screen must be from a closed set, or be made of hex digits.
- * `tests/ui/cluster/model/foreign-text-marks.test.ts` checks that for every protocol.
+ * `tests/ui/cluster/model/untrusted-text-marks.test.ts` checks that for every protocol.
  */
 import * as v from 'valibot';
 
@@ -11,15 +11,15 @@ import * as v from 'valibot';
  * - `words`: a text of the replica that reports it, such as the name of a message.
  * - `unknown`: a string from any place in a message. It may be a word of the protocol, a key or a value.
  */
-export type ForeignKind = 'key' | 'value' | 'result' | 'words' | 'unknown';
+export type UntrustedTextKind = 'key' | 'value' | 'result' | 'words' | 'unknown';
 
-type Mark = ForeignKind | 'writer';
+type Mark = UntrustedTextKind | 'writer';
 
 const marked = <T>(mark: Mark, schema: v.GenericSchema<unknown, T>): v.GenericSchema<unknown, T> =>
   v.pipe(schema, v.metadata({ mark }));
 
 /** Marks a string, which may be nullable. The result accepts what `schema` accepts. */
-export const foreignText = <T>(kind: ForeignKind, schema: v.GenericSchema<unknown, T>) =>
+export const untrustedText = <T>(kind: UntrustedTextKind, schema: v.GenericSchema<unknown, T>) =>
   marked(kind, schema);
 
 /** Marks the id of the member who wrote the commands in the same object, at any depth. */

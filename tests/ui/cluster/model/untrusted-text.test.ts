@@ -37,13 +37,16 @@ import {
   writerClaimsMax,
   indexedTextCharactersMax,
 } from '#runtime/room/moderation/writer-index.ts';
-import { createTextFilter, type ForeignTextFilter } from '#ui/cluster/model/foreign/text-filter.ts';
-import { ForeignTextTagger } from '#ui/cluster/model/foreign/text-tagger.ts';
-import { memberNameTag, freeTextTag } from '#ui/cluster/model/foreign/text-tags.ts';
+import {
+  createTextFilter,
+  type UntrustedTextFilter,
+} from '#ui/cluster/model/untrusted/text-filter.ts';
+import { UntrustedTextTagger } from '#ui/cluster/model/untrusted/text-tagger.ts';
+import { memberNameTag, freeTextTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 import {
   missingHiddenFingerprints,
   hideableTextsOf,
-} from '#ui/cluster/model/foreign/hideable-texts.ts';
+} from '#ui/cluster/model/untrusted/hideable-texts.ts';
 import { seatFixture } from './fixtures.ts';
 import { put, r } from '../../../protocols/fixtures/ids.ts';
 import { ModerationFixture } from '../../../runtime/room/moderation-fixture.ts';
@@ -54,12 +57,12 @@ const ana = r(0);
 const ben = r(1);
 const eve = r(2);
 let room: ModerationFixture;
-let tagger: ForeignTextTagger;
-let filter: () => ForeignTextFilter;
+let tagger: UntrustedTextTagger;
+let filter: () => UntrustedTextFilter;
 
 beforeEach(() => {
   room = new ModerationFixture({ [ana]: 'Ana', [ben]: 'Ben', [eve]: 'RUDE NAME' });
-  tagger = new ForeignTextTagger(room.moderation);
+  tagger = new UntrustedTextTagger(room.moderation);
   filter = createTextFilter(room.moderation);
 });
 
@@ -360,7 +363,7 @@ describe('a value to which several people appended', () => {
     const { hidden } = room.moderation.rules;
     room = new ModerationFixture({ [ana]: 'Ana' });
     room.order(hideTexts(hidden));
-    tagger = new ForeignTextTagger(room.moderation);
+    tagger = new UntrustedTextTagger(room.moderation);
     filter = createTextFilter(room.moderation);
   }
 
@@ -469,7 +472,7 @@ describe('a value to which several people appended', () => {
   });
 });
 
-test('[T6] foreign text cannot reorder a sentence, nor cover the lines around it', () => {
+test('[T6] untrusted text cannot reorder a sentence, nor cover the lines around it', () => {
   room.order(renameMember(eve, 'علی'));
   const tower = `e${'\u0301'.repeat(50)}`;
   expect(

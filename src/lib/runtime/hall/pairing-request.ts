@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { roomCodeSchema } from '#signaling/rules/messages.ts';
-import type { Clock } from '#runtime/tab/clock.ts';
+import type { Clock } from '#runtime/platform/clock.ts';
 
 /** A device repeats its request this often, in ms, also while it shows its number. So it learns when the code ends. */
 export const pairingRepeatMs = 3_000;

@@ -2,11 +2,11 @@
 import { textsIn, type Command } from '#protocols/shared/contract/service/commands.ts';
 import { inSentence } from '#protocols/shared/contract/display/words.ts';
 import { addVerbatimValue } from '#ui/base/translation/verbatim.ts';
-import { hasForeignTextTags } from './text-tags.ts';
+import { hasUntrustedTextTags } from './text-tags.ts';
 
 /** A tag is skipped: its text was marked when the tag was made. */
 export function markVerbatim(text: string): void {
-  if (hasForeignTextTags(text)) return;
+  if (hasUntrustedTextTags(text)) return;
   addVerbatimValue(text);
   addVerbatimValue(inSentence(text));
 }

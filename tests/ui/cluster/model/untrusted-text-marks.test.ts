@@ -12,7 +12,7 @@ import {
   writerSchema,
 } from '#protocols/shared/contract/service/client.ts';
 import { event, eventTable, number } from '#protocols/shared/contract/display/events.ts';
-import { foreignText, markOf } from '#protocols/shared/contract/display/foreign-text.ts';
+import { untrustedText, markOf } from '#protocols/shared/contract/display/untrusted-text.ts';
 import { textSchema } from '#protocols/shared/contract/display/summary.ts';
 import { traceBatchSchema } from '#runtime/host/trace-wire.ts';
 import { lieComparisonSchema } from '#runtime/lie/comparison.ts';
@@ -20,9 +20,9 @@ import { machineReportSchema } from '#runtime/room/messages.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import { messageDescriptionSchema } from '#runtime/tab/message-description.ts';
 import { lieReportSchema } from '#runtime/tab/worker-messages.ts';
-import { createTextFilter } from '#ui/cluster/model/foreign/text-filter.ts';
-import { mapForeignText, type SchemaNode } from '#ui/cluster/model/foreign/schema-walk.ts';
-import { ForeignTextTagger } from '#ui/cluster/model/foreign/text-tagger.ts';
+import { createTextFilter } from '#ui/cluster/model/untrusted/text-filter.ts';
+import { mapUntrustedText, type SchemaNode } from '#ui/cluster/model/untrusted/schema-walk.ts';
+import { UntrustedTextTagger } from '#ui/cluster/model/untrusted/text-tagger.ts';
 import { put, r } from '../../../protocols/fixtures/ids.ts';
 import { ModerationFixture } from '../../../runtime/room/moderation-fixture.ts';
 import { nonEmpty } from '../../../setup/present.ts';
@@ -42,7 +42,7 @@ const isId = (step: SchemaNode): boolean => step === replicaIdSchema || step ===
 
 /**
  * The paths at which `schema` accepts a text of the sender's choice that a screen would not tag. It knows only the kinds
- * of schemas that `mapForeignText` enters, and reports all others.
+ * of schemas that `mapUntrustedText` enters, and reports all others.
  */
 function freeStringsIn(schema: SchemaNode, path = '', isMarked = false): readonly string[] {
   const mark = markOf(schema);
@@ -97,7 +97,7 @@ describe.each(roomProtocolNames)('a trace of %s', (name) => {
     const ana = r(0);
     const eve = r(1);
     const room = new ModerationFixture({ [ana]: 'Ana', [eve]: 'Eve' });
-    const tagger = new ForeignTextTagger(room.moderation);
+    const tagger = new UntrustedTextTagger(room.moderation);
     const filter = createTextFilter(room.moderation);
     const extremes = new ExtremeValueGenerator(new SeededRandom(1, name), [ana, eve], [1]);
     const notes = nonEmpty((protocol.events.schema as SchemaNode).options ?? []);
@@ -125,7 +125,7 @@ test.each(
 describe('the check', () => {
   const raft = protocolNamed('raft');
   const text = textSchema(20);
-  const markedKey = foreignText('words', text) as v.GenericSchema<string>;
+  const markedKey = untrustedText('words', text) as v.GenericSchema<string>;
 
   test('finds a free string in the note of a new protocol', () => {
     const motto = { schema: text, say: (words: string) => words };
@@ -142,8 +142,8 @@ describe('the check', () => {
     ['a pattern with letters', v.pipe(text, v.regex(/^[a-z]*$/))],
     ['a pattern for one of several lines', v.pipe(text, v.regex(/^[0-9a-f]*$/m))],
     ['the keys of a record', v.record(markedKey, v.number())],
-    ['a mark on a list', foreignText('words', v.array(text))],
-    ['a mark in a union, which nothing reads', v.union([foreignText('words', text), v.number()])],
+    ['a mark on a list', untrustedText('words', v.array(text))],
+    ['a mark in a union, which nothing reads', v.union([untrustedText('words', text), v.number()])],
     ['an object with further fields', v.looseObject({})],
     ['a check of its own', v.custom((value) => typeof value === 'string')],
     ['anything', v.unknown()],
@@ -157,10 +157,10 @@ describe('the check', () => {
 
 describe('the marks of a schema', () => {
   const spelled = (schema: v.GenericSchema, data: unknown) =>
-    mapForeignText(schema, data, (text, kind, writer) => `${kind} ${text} ${writer}`);
+    mapUntrustedText(schema, data, (text, kind, writer) => `${kind} ${text} ${writer}`);
 
   test('decide what is foreign, and the names of the fields do not', () => {
-    const words = foreignText('words', v.string());
+    const words = untrustedText('words', v.string());
     const schema = v.strictObject({
       text: v.picklist(['closed']),
       motto: v.nullable(words),

@@ -15,7 +15,11 @@ import {
 } from '#runtime/room/moderation/moderation-config.ts';
 import { valuePrefixesOf, type WrittenValuePart } from '#runtime/room/moderation/value-parts.ts';
 import { addVerbatimName } from '#ui/base/translation/verbatim.ts';
-import { hasForeignTextTags, replaceForeignTextTags, type ForeignTextTag } from './text-tags.ts';
+import {
+  hasUntrustedTextTags,
+  replaceUntrustedTextTags,
+  type UntrustedTextTag,
+} from './text-tags.ts';
 
 export const hiddenTextPlaceholder = '(hidden)';
 
@@ -23,12 +27,12 @@ export const hiddenTextPlaceholder = '(hidden)';
 const stringsMax = 4_096;
 
 /** A copy of plain data without tags. Parts without tags stay the same objects, and so do instances of classes. */
-export type ForeignTextFilter = <T>(data: T) => T;
+export type UntrustedTextFilter = <T>(data: T) => T;
 
 type Source = Pick<Moderation, 'rules' | 'names' | 'nameOf' | 'isAdmitted' | 'lacksWriter'>;
 
 /** Returns the filter for the current rules and names. It stays the same function while its results are valid. */
-export function createTextFilter(moderation: Source): () => ForeignTextFilter {
+export function createTextFilter(moderation: Source): () => UntrustedTextFilter {
   let filter = new Filter(moderation);
   return () => {
     if (!filter.isCurrent()) filter = new Filter(moderation);
@@ -64,7 +68,7 @@ class Filter {
     return [...this.#used].every(([id, name]) => moderation.nameOf(id) === name);
   }
 
-  readonly apply: ForeignTextFilter = (data) => this.#any(data) as typeof data;
+  readonly apply: UntrustedTextFilter = (data) => this.#any(data) as typeof data;
 
   #any(value: unknown): unknown {
     if (typeof value === 'string') return this.#string(value);
@@ -85,10 +89,10 @@ class Filter {
   }
 
   #string(text: string): string {
-    if (!hasForeignTextTags(text)) return text;
+    if (!hasUntrustedTextTags(text)) return text;
     const known = this.#strings.get(text);
     if (known !== undefined) return known;
-    const filtered = replaceForeignTextTags(text, (tag) => {
+    const filtered = replaceUntrustedTextTags(text, (tag) => {
       const plain = this.#plain(tag);
       return tag.isAlone ? plain : inSentence(plain);
     });
@@ -98,7 +102,7 @@ class Filter {
     return filtered;
   }
 
-  #plain(tag: ForeignTextTag): string {
+  #plain(tag: UntrustedTextTag): string {
     if (tag.type === 'name') {
       const name = this.#moderation.nameOf(tag.id);
       this.#used.set(tag.id, name);

@@ -1,5 +1,5 @@
 /**
- * Names, keys and values are foreign text: the facilitator may take them back at any time, also in the past. So nothing
+ * Names, keys and values are untrusted text: the facilitator may take them back at any time, also in the past. So nothing
  * that a screen keeps contains them as they are. It contains tags, which are strings that may be joined into sentences
  * but not cut. The filter (text-filter.ts) replaces the tags on the way to the components.
  */
@@ -24,18 +24,18 @@ export function storeValueTag(parts: readonly WrittenValuePart[]): string {
   return body === '' ? '' : `${open}v${body}${close}`;
 }
 
-export const hasForeignTextTags = (text: string): boolean => text.includes(open);
+export const hasUntrustedTextTags = (text: string): boolean => text.includes(open);
 
 /** `isAlone`: the tag is the whole string, not a part of a sentence. */
-export type ForeignTextTag = { readonly isAlone: boolean } & (
+export type UntrustedTextTag = { readonly isAlone: boolean } & (
   | { readonly type: 'name'; readonly id: MemberId }
   | { readonly type: 'text'; readonly text: string }
   | { readonly type: 'value'; readonly parts: readonly WrittenValuePart[] }
 );
 
-export function replaceForeignTextTags(
+export function replaceUntrustedTextTags(
   sentence: string,
-  by: (tag: ForeignTextTag) => string,
+  by: (tag: UntrustedTextTag) => string,
 ): string {
   return sentence.replace(tagPattern, (whole, type: string, body: string) => {
     const isAlone = whole.length === sentence.length;

@@ -3,7 +3,7 @@
  * one a minute, but not those of a dedicated worker (measured: always 20 a second, Chromium 156 and Firefox 153). So a
  * worker counts the time and posts a message back.
  */
-import type { MemberPlatform, WorkerHandle } from '#runtime/platform/platform.ts';
+import type { MemberPlatform, WorkerHandle } from './platform.ts';
 
 export type TimerHandle = number;
 

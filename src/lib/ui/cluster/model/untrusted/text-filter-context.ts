@@ -1,0 +1,14 @@
+/** The filter for untrusted text, for components that read more than the published view (text-filter.ts). */
+import { getContext, setContext } from 'svelte';
+import type { UntrustedTextFilter } from './text-filter.ts';
+
+const key = Symbol('untrusted text');
+
+export const setTextFilter = (shown: () => UntrustedTextFilter): void =>
+  void setContext(key, shown);
+
+/** Outside a live room, data has no tags. */
+export function getTextFilter(): UntrustedTextFilter {
+  const current = getContext<(() => UntrustedTextFilter) | undefined>(key);
+  return (data) => (current ? current()(data) : data);
+}

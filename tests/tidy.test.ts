@@ -94,6 +94,10 @@ hold('imports point one way', importFindings, {
     ['src/lib/ui/cluster/protocols/pbft/x.ts', `import type { A } from '#protocols/raft/a.ts';`],
     ['src/lib/ui/cluster/stage/x.ts', `import { a } from '#ui/cluster/protocols/pbft/a.ts';`],
     ['src/lib/features/printer/x.ts', `import { a } from '#features/own-code/judge/judge.ts';`],
+    ['src/lib/runtime/hall/x.ts', `import type { A } from '#runtime/room/messages.ts';`],
+    ['src/lib/runtime/mesh/x.ts', `import type { A } from '#runtime/tab/lifecycle.ts';`],
+    ['src/lib/app/room/x.ts', `import type { A } from '#runtime/room/session.ts';`],
+    ['src/lib/features/banks/x.ts', `import type { A } from '#runtime/room/joined-room.ts';`],
     ['src/lib/features/workshop/x.ts', `import { a } from '#app/shell/a.ts';`],
   ],
   good: [

@@ -7,8 +7,8 @@ import { seatOfTab } from '#runtime/tab/storage/seat-index.ts';
 import { parseFounderId } from '#ui/base/addresses/addresses.ts';
 import type { HallView } from '#features/workshop/lessons/public-view.ts';
 import type { TabNavigationState } from '#app/shell/tab-navigation-state.ts';
-import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
 import type { RoomView } from '#ui/screens/room/room-view.ts';
+import type { InspectedScreen } from '../setup/inspected-app.ts';
 import type { SimulatedBrowser } from './world/browser.ts';
 import type { SimulatedDevice } from './world/device.ts';
 import { SimulatedTab } from './world/tab.ts';
@@ -52,8 +52,8 @@ export class Person {
     return this.browser.device;
   }
 
-  get screen(): RoomScreen | null {
-    return this.tab.screen;
+  get screen(): InspectedScreen | null {
+    return this.tab.screen as InspectedScreen | null;
   }
 
   get view(): RoomView | null {
@@ -78,7 +78,7 @@ export class Person {
 
   /** This person's session, then those of the bots in the tab. */
   get sessions(): readonly RoomSession[] {
-    return this.tab.app?.screens.all.map(({ session }) => session) ?? [];
+    return this.tab.app?.screens.all.map(({ session }) => session as RoomSession) ?? [];
   }
 
   /** `null` unless this tab knows that its room is split. */

@@ -145,7 +145,7 @@ export class SimulatedRoom {
   /** All people, also later ones, get the link of the room that the founder is in. */
   shareLink(): void {
     const { screen, tab } = this.founder;
-    if (screen) this.#link = roomHash(screen.session.options, tab.app?.rendezvous.place ?? null);
+    if (screen) this.#link = roomHash(screen.session, tab.app?.rendezvous.place ?? null);
     for (const person of this.people) person.link = this.#link;
   }
 

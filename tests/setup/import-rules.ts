@@ -23,6 +23,22 @@ const layers = [
   ['src/'],
 ];
 
+/** Imports that the layers would allow, but that are forbidden all the same. */
+const exceptions = [
+  { from: /^src\/lib\/runtime\/hall\//, to: /\/runtime\/room\//, why: 'the room imports the hall' },
+  { from: /^src\/lib\/runtime\/mesh\//, to: /\/runtime\/tab\//, why: 'the tab imports the mesh' },
+  {
+    from: /^src\/(?!lib\/runtime\/)/,
+    to: /\/runtime\/room\/(session|session-options|connected-member)\.ts$/,
+    why: 'the session is private to the runtime',
+  },
+  {
+    from: /^src\/lib\/features\//,
+    to: /\/runtime\/room\/(joined-room|entry\/room-entry|seats\/seats?)\.ts$/,
+    why: 'a feature gets a RoomHandle',
+  },
+];
+
 interface Layer {
   /** The folder, with `*` filled in. */
   readonly folder: string;
@@ -53,6 +69,8 @@ function importProblem(from: string, to: string): string | null {
   if (!imported || (imported.folder !== importer.folder && imported.line >= importer.line)) {
     return `${importer.folder} imports ${to}`;
   }
+  const exception = exceptions.find((rule) => rule.from.test(from) && rule.to.test(to));
+  if (exception) return `imports ${to}, but ${exception.why}`;
   // So a new protocol costs one folder and one line in a registry.
   const mayKnowProtocols = from.endsWith('protocols/registry.ts') || from.includes('/features/');
   if (protocolOf(to) && protocolOf(to) !== protocolOf(from) && !mayKnowProtocols) {

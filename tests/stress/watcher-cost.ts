@@ -65,7 +65,7 @@ export async function checkWatcherCost(
     await StressRoom.gather(voters, profile, protocol);
     const [first, writer] = voters;
     if (!first || !writer) throw new Error('a room needs two seats');
-    const code = await first.inPage(({ synod }) => synod.screen?.session.options.code ?? '');
+    const code = await first.inPage(({ synod }) => synod.screen?.session.code ?? '');
     for (const tab of others) await tab.joinRoom(code);
     for (const tab of all) await countBytes(tab);
     for (const tab of all.slice(1)) await tab.inPage(({ synod }) => synod.screen?.show(false));

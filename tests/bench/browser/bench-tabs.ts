@@ -5,13 +5,13 @@ import { join } from 'node:path';
 import { chromium, type BrowserContext, type Page } from '@playwright/test';
 import type { ProfileName } from '#protocols/shared/contract/timing.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
-import type { App } from '#app/shell/app.svelte.ts';
 import type { ClientLoadOptions } from '#runtime/tab/client/load.ts';
 import type { ClientLoadReport } from '#runtime/tab/worker-messages.ts';
+import type { InspectedApp } from '../../setup/inspected-app.ts';
 import { chromiumLaunchOptions } from '../../setup/chromium.ts';
 
 declare global {
-  var synod: App;
+  var synod: InspectedApp;
 }
 
 const names = ['Ana', 'Ben', 'Eva', 'Ida', 'Leo', 'Max', 'Noa'];
@@ -81,7 +81,7 @@ async function enter(
   const page = await context.newPage();
   await page.goto(`${url}/#/rooms`);
   await page.waitForFunction(() => 'synod' in globalThis);
-  const code = await pages[0]?.evaluate(() => synod.screen?.session.options.code ?? '');
+  const code = await pages[0]?.evaluate(() => synod.screen?.session.code ?? '');
   await page.evaluate(([code, name]) => (code ? synod.join(code, name) : synod.startRoom(name)), [
     code ?? '',
     name,

@@ -68,7 +68,7 @@ async function gather(room: SimulatedRoom, { situation, people }: SplitSetup): P
 /** Reads the worker itself, and no report: this person's replica has executed a command in its present group. */
 function hasCommitted(phone: Person): boolean {
   const session = phone.screen?.session;
-  if (!session || session.options.code !== phone.groups?.place?.code) return false;
+  if (!session || session.code !== phone.groups?.place?.code) return false;
   return [...phone.device.replicas].some((replica) => {
     const { id, cluster, executedAt = 0 } = replica.inspect() ?? {};
     return id === session.id && cluster === session.run?.setting.cluster && executedAt > 0;

@@ -37,7 +37,7 @@ export async function scriptedGuestTarget(wall: Page): Promise<ScriptedRoomAddre
   const names = await wall.evaluate(() => {
     const session = globalThis.synod.screen?.session;
     if (!session) throw new Error('the wall has no room');
-    return { code: session.options.code, founder: session.founder };
+    return { code: session.code, founder: session.founder };
   });
   return { url: new URL(wall.url()).origin, ...names, version: builtVersion() };
 }

@@ -1,14 +1,14 @@
 /** Reads what a screen says about the room. Where its words are too coarse, reads the published view. */
 import type { Locator, Page } from '@playwright/test';
+import type { InspectedApp } from '../../setup/inspected-app.ts';
 import { expect } from './expect.ts';
 import { waitTimeoutMs } from './timeout.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
-import type { App } from '#app/shell/app.svelte.ts';
 import type { RoomView } from '#ui/screens/room/room-view.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 
 declare global {
-  var synod: App;
+  var synod: InspectedApp;
 }
 
 /** Screens draw at most this often, so it is useless to look more often. */

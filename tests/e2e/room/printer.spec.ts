@@ -19,7 +19,7 @@ const sendLine = (page: Page, token: number): Promise<void> =>
     if (!printer?.config) throw new Error('this tab has no bot with a printer');
     const request = { epoch: 1, believes: true, lines: [{ serial: 1, number: 1, token: ticket }] };
     const message = { type: 'printRequest', printer: printer.config.id, request };
-    printer.handle.session.router.channel(printer.ui.activity).send(printer.config.tab, message);
+    printer.room.channel(printer.ui.activity).send(printer.config.tab, message);
   }, token);
 
 test('by keyboard, the facilitator turns fencing on, prints, and puts the printer away', async ({

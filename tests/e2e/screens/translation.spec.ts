@@ -94,7 +94,8 @@ test('a translated page says what an English one says', { tag: '@tabs' }, async 
 const crash = (page: Page, name: string): Promise<void> =>
   page.evaluate((owner) => {
     for (const { session } of globalThis.synod.screens.all) {
-      if (session.options.seat.name === owner) session.controls.perform({ type: 'crash' });
+      if (session.members.get(session.id)?.name === owner)
+        session.controls.perform({ type: 'crash' });
     }
   }, name);
 

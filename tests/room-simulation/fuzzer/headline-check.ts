@@ -75,7 +75,7 @@ export function falseClaimIn(room: SimulatedRoom, oracle: FuzzOracle): string | 
   for (const reading of readingsIn(room)) {
     const { viewer, session, claims } = reading;
     const says = (id: MemberId, what: string) =>
-      `${viewer.name}’s headline says that ${session.moderation.nameOf(id)} ${what}`;
+      `${viewer.name}’s headline says that ${session.nameOf(id)} ${what}`;
     if (claims.leader && !reallyLeads(room, claims.leader, reading)) {
       return says(claims.leader, 'leads');
     }
@@ -195,7 +195,7 @@ async function checkWrites(room: SimulatedRoom, oracle: FuzzOracle): Promise<Che
     const open = probes.filter((probe) => !probe.isCommitted());
     return !open.some((probe) => can.has(probe)) && (cannot.size === 0 || room.now >= silenceEnd);
   });
-  const nameOf = ({ session }: Probe): string => session.options.seat.name;
+  const nameOf = ({ session }: Probe): string => session.seat.name;
   for (const [claimed, isExpected] of [
     [can, true],
     [cannot, false],

@@ -70,7 +70,7 @@ export class FuzzOracle {
   }
 
   noteLiar(session: RoomSession): void {
-    this.#liars.set(session.id, session.options.seat.name);
+    this.#liars.set(session.id, session.seat.name);
     if (this.toleratesLie(session)) this.liar = session.id;
     else this.#noteHarm('too many lies');
   }
@@ -132,7 +132,7 @@ export class FuzzOracle {
     const replicas = world.inspectReplicas().filter(({ id }) => id !== this.liar);
     for (const replica of replicas) {
       const owner = sessions.find(({ id }) => id === replica.id);
-      if (owner) this.writes.checkReplica(owner.options.seat.name, replica);
+      if (owner) this.writes.checkReplica(owner.seat.name, replica);
     }
     for (const cluster of new Set(replicas.map((replica) => replica.cluster)))
       this.writes.checkReads(cluster, this.#hadWrongClock ? ['local', 'lease'] : ['local']);

@@ -36,8 +36,7 @@ const screenStates = {
   },
   'a demo': ({ tab, view }) => view && tab.app?.tabs.isDemo(view.header.code),
   'a bot that another tab has restarted': ({ sessions: [own, ...bots] }) =>
-    own?.options.seat.pageIncarnation === 1 &&
-    bots.some(({ options }) => options.seat.pageIncarnation > 1),
+    own?.seat.pageIncarnation === 1 && bots.some(({ seat }) => seat.pageIncarnation > 1),
   'a wiped seat': ({ view }) => view?.seats.some(({ condition }) => condition === 'wiped'),
   'a convicted liar': ({ view }) => view?.seats.some(({ liar }) => liar === 'convicted'),
   'a write without an outcome': ({ view }) =>

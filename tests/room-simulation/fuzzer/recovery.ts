@@ -358,7 +358,7 @@ export class RecoveryCheck {
     const ghost = shown.find(({ id }) => !here.some((session) => session.id === id));
     if (ghost) return `the screens show ${ghost.name}, who has gone`;
     const missing = here.find(({ id }) => !shown.some((member) => member.id === id));
-    return missing ? `no screen shows ${missing.options.seat.name}` : null;
+    return missing ? `no screen shows ${missing.seat.name}` : null;
   }
 
   #differs(

@@ -45,16 +45,16 @@ test('[T1] a guest cannot throw the founder out, by an order or by a goodbye', (
 
 /** The room's next order, signed by `signer`. It opens the hall, and only facilitators stay members. */
 async function hallOrderBy(room: SimulatedRoom, signer: Person): Promise<SignedPolicy> {
-  const { policy, options } = sessionOf(signer);
+  const { policy, seat } = sessionOf(signer);
   const { delegation, number, door, roomConfig } = present(policy);
   const unsigned = {
     delegation,
     number: number + 1,
     door: { ...door, hall: { members: [] } },
     roomConfig,
-    signerKey: bytesToHex(options.seat.signer.publicKey),
+    signerKey: bytesToHex(seat.signer.publicKey),
   };
-  const signing = options.seat.signer.sign(utf8ToBytes(policyText(unsigned)));
+  const signing = seat.signer.sign(utf8ToBytes(policyText(unsigned)));
   await room.pass(10);
   return { ...unsigned, signature: bytesToHex(await signing) };
 }
@@ -63,8 +63,8 @@ test('[T1] a member follows the server into the hall only for an order that a fa
   inRoom(async (room, [ana, ben, cleo]) => {
     const session = sessionOf(ben);
     const sendToHall = async (policy: SignedPolicy): Promise<void> => {
-      const { founder, options } = session;
-      const message: MessageToTab = { type: 'inHall', code: options.code, founder, policy };
+      const { founder, code } = session;
+      const message: MessageToTab = { type: 'inHall', code: code, founder, policy };
       const socket = present(present(ben.tab.page).sockets.findLast(({ isOpen }) => isOpen));
       socket.far.send(JSON.stringify(message));
       await room.pass(2_000);

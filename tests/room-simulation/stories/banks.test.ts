@@ -45,7 +45,7 @@ test('[SH2] Hill Bank answers only players, and only so often', () =>
     const latecomer = room.invite();
     const { epoch } = await waitFor(room, screenWaitMsMax, () => slideOn(latecomer));
     async function answersTo(sender: Person): Promise<number> {
-      const channel = sessionOf(sender).router.channel(banksActivity);
+      const channel = sessionOf(sender).channel(banksActivity);
       const command = { op: 'get', key: accountKey(1) } as const;
       let answers = 0;
       channel.listen((_, { id }) => (answers += Number(id === 0)));

@@ -101,7 +101,7 @@ test('if the disk of one new bot fails, the others have their names', () =>
 
 test('a facilitator who calls a guest’s seat in another room a bot can neither run nor delete it', () =>
   inLobby(async (room, [ana, ben]) => {
-    const { platform, seat: own } = sessionOf(ben).options;
+    const { platform, seat: own } = sessionOf(ben);
     const creating = createSeat(platform, { room: 'K7PQ2X', name: 'Ben', role: 'facilitator' });
     await room.pass(500);
     const created = await creating;

@@ -133,8 +133,8 @@ test('a new tab keeps nothing of the storage that it got from its opener', () =>
 test('a stranger with the code gets no seat and no right, and a guessed or used ticket gets nothing', () =>
   play(async (room) => {
     const ana = await pressRun(room, 'raft', ['opens', 'slow']);
-    const { options } = await waitFor(room, 5_000, () => ana.screen?.session);
-    const stranger = new Person(room.world, room.world.addBrowser('Zoe'), `#/r/${options.code}`);
+    const { code } = await waitFor(room, 5_000, () => ana.screen?.session);
+    const stranger = new Person(room.world, room.world.addBrowser('Zoe'), `#/r/${code}`);
     room.people.push(stranger);
     const elsewhere = loadTab(room, stranger, 'Eva');
     await waitFor(room, 5_000, () => stranger.view);
@@ -344,7 +344,7 @@ test('the title and the icon of a hidden tab follow its role and its fault', () 
     expect(new Set([...icons, iconOf(ben)]).size).toBe(4);
 
     void present(ana.screen).session.configStore.update(() => ({ presenter: sessionOf(ana).id }));
-    const plain = { title: `Ben in room ${sessionOf(ben).options.code}`, icon: null };
+    const plain = { title: `Ben in room ${sessionOf(ben).code}`, icon: null };
     await expectOnScreens(room, [ben], ({ screen }) => screen?.tabStatus, plain);
   }));
 

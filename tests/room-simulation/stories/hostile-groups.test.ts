@@ -32,8 +32,8 @@ const inGroup = (
 
 test('[T1] a phone refuses each order of its first member that a group does not need', () =>
   inGroup(async (room, first, second) => {
-    const { id, configStore, router, options } = sessionOf(first);
-    const { signer } = options.seat;
+    const { id, configStore, router, seat } = sessionOf(first);
+    const { signer } = seat;
     const { roomConfig, policy } = present(configStore.newest);
     const victim = sessionOf(second);
     const isFollowed = async (
@@ -87,10 +87,10 @@ if (isFullSize) {
 
   test('a person whom the first member calls a bot keeps the name on the wall', () =>
     inGroup(async (room, first, second) => {
-      const { configStore, run, options } = sessionOf(first);
+      const { configStore, run, seat } = sessionOf(first);
       const { genesis } = present(run);
       const roster = genesis.roster.map((seat, i) => ({ ...seat, name: `Bot ${i}` }));
-      void signGenesis({ ...genesis, epoch: 9, roster }, options.seat.signer).then((signed) =>
+      void signGenesis({ ...genesis, epoch: 9, roster }, seat.signer).then((signed) =>
         configStore.update(() => ({ genesis: signed })),
       );
       await room.pass(5_000);

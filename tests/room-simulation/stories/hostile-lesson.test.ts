@@ -1,6 +1,6 @@
 /** A guest or a deputy with a console, during a lesson. */
 import { expect, test } from 'vitest';
-import { lessonChannelOf } from '#features/workshop/activity.ts';
+import { lessonsActivity } from '#features/workshop/activity.ts';
 import { deadOrSlowLesson } from '#features/workshop/lessons/content/basics/dead-or-slow.ts';
 import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { answerTextOf, lessonQuestionOf } from '../../features/workshop/lessons/lesson-text.ts';
@@ -48,7 +48,7 @@ function listenForFaults(person: Person): ReadonlySet<string> {
 /** Sends an order that ends the lesson, and a vote that it has not sealed. */
 function forge(person: Person): void {
   const { presenter } = sessionOf(person);
-  const channel = lessonChannelOf(sessionOf(person));
+  const channel = sessionOf(person).channel(lessonsActivity);
   const { progress } = present(slideOn(person));
   const workshop = { ...present(roomLessonsOf(person).workshop), run: null };
   channel.broadcast({ type: 'lesson', version: highestVersion, workshop, progress });
@@ -91,7 +91,7 @@ test('[T6] a console learns no secret role, and its forged orders and votes coun
 
 /** The tab stops presenting, and sends a false summary with the highest version. */
 function sendFalseSummary(person: Person): void {
-  const channel = lessonChannelOf(sessionOf(person));
+  const channel = sessionOf(person).channel(lessonsActivity);
   const lessons = roomLessonsOf(person);
   const record = { lesson: '', title: 'RUDE', verdict: '', results: [], polls: [] };
   const workshop = { ...present(lessons.workshop), run: null, past: [record] };

@@ -141,7 +141,7 @@ async function flood(
   [sender, victim]: readonly [Person, Person],
   { kind, bytes }: { readonly kind: FrameSectionKind; readonly bytes: Buffer },
 ): Promise<void> {
-  const warn = vi.spyOn(sessionOf(victim).options.platform, 'warn').mockReturnValue();
+  const warn = vi.spyOn(sessionOf(victim).platform, 'warn').mockReturnValue();
   const sections = [{ kind, bytes: new Uint8Array(bytes) }];
   const sendOnce = () => sessionOf(sender).mesh.send(sessionOf(victim).id, sections);
   await waitFor(room, 10_000, () => Array.from({ length: 100 }, sendOnce).includes('no-link'));

@@ -1,11 +1,12 @@
 /** Groups as an item of an agenda, and a split in the middle of a lesson. Ana's screen is the wall. */
 import { describe, expect, test } from 'vitest';
 import { openPrinter } from '#features/printer/ui/controller.ts';
-import { lessonChannelOf } from '#features/workshop/activity.ts';
+import { lessonsActivity } from '#features/workshop/activity.ts';
 import type { Agenda } from '#features/workshop/lessons/agenda/agenda.ts';
 import { aNewDiskLesson } from '#features/workshop/lessons/content/crashes/a-new-disk.ts';
 import { emptyLessonProgress } from '#features/workshop/lessons/runner/lesson-runner.ts';
 import { initialLessonRun } from '#features/workshop/lessons/runner/run-transitions.ts';
+import type { GroupFollower } from '#runtime/groups/follower.ts';
 import { present } from '../../setup/present.ts';
 import { bySuiteSize, isFullSize } from '../../setup/suite-size.ts';
 import { Attendee, lessonShownTo } from '../lectures/attendee.ts';
@@ -280,8 +281,9 @@ if (isFullSize) {
       const { id } = sessionOf(victim);
       expect(roomLessonsOf(first)).toMatchObject({ controller: null, agenda: null });
       const printer = printerControllerOf(first);
-      present(printer.handle.group).allows = () => true;
-      void printer.handle.facilitator.setPresenter(session.id);
+      const follower = first.tab.app?.groupActions as GroupFollower;
+      present(follower.entry).allows = () => true;
+      void roomLessonsOf(first).handle.facilitator.setPresenter(session.id);
       void openPrinter(printer, 'fencing');
       await waitFor(room, screenWaitMsMax, () => session.presenter && printer.instance);
       const start = initialLessonRun(aNewDiskLesson, [{ role: 'A', id, isBot: false }], 1);
@@ -295,7 +297,7 @@ if (isFullSize) {
       };
       for (const lesson of [aNewDiskLesson.id, 'two-banks-order']) {
         const run = { ...start, lesson, step: 1, phase: 'watch', epoch: 1 } as const;
-        const channel = lessonChannelOf(session);
+        const channel = session.channel(lessonsActivity);
         channel.broadcast({
           type: 'lesson',
           version: 1,

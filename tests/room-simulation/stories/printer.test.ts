@@ -167,7 +167,7 @@ test('[LK13] a console sends a huge token: the room sees who it was, and prints 
       lines: [{ serial: 1, number: 1, token: 10 ** 12 }],
     };
     sessionOf(cleo)
-      .router.channel(printerActivity)
+      .channel(printerActivity)
       .send(tab, { type: 'printRequest', printer: id, request });
     const alertOn = (one: Person) =>
       describeIgnoredSender(printerOn(one).board, printerOn(one).people);

@@ -41,7 +41,7 @@ test('a run with a crash, a cut and a lie is saved without a secret key, and eve
 
       const { file, missing } = await saveRun(room, ana);
       const text = gunzipText(file);
-      const secrets = room.people.map((one) => sessionOf(one).options.seat.identity.secretKey);
+      const secrets = room.people.map((one) => sessionOf(one).seat.identity.secretKey);
       expect(secrets.map(({ length }) => length)).toEqual([32, 32, 32, 32]);
       expect(secrets.map(bytesToHex).filter((secret) => text.includes(secret))).toEqual([]);
       expect(missing).toEqual([]);

@@ -104,13 +104,13 @@ afterEach(() => {
 });
 
 test('[T2] a removed member gets the signed policy, then loses its links, and gets no new ones', async () => {
-  const { id, options } = eve.session;
+  const { id, seat } = eve.session;
   await ana.session.configStore.updateDoor((door) => ({ ...door, removed: [id] }));
   await allFollowAna(ben, eve);
   await pass(disconnectGraceMs);
   await waitUntil('its links are gone', () => linksOf(eve).length === 0);
   eve.session.leave('it left the room');
-  const again = await enter({ id, ...options.seat.signer }, 'Eve');
+  const again = await enter({ id, ...seat.signer }, 'Eve');
   await expectRefused(again, 'a facilitator removed this member');
 });
 
@@ -118,10 +118,10 @@ test('[T2] a lock holds on the links: a spare key stays out, and a member on the
   const admitted = [ben.session.id, eve.session.id];
   await ana.session.configStore.updateDoor((door) => ({ ...door, entry: 'locked', admitted }));
   await allFollowAna(ben, eve);
-  const { id, options } = eve.session;
+  const { id, seat } = eve.session;
   eve.session.leave('it left the room');
   await expectRefused(await enter(newTestKeys(), 'Spare'), 'the room is locked');
-  const again = await enter({ id, ...options.seat.signer }, 'Eve');
+  const again = await enter({ id, ...seat.signer }, 'Eve');
   await waitUntil('it is back', () => linksOf(again).includes(ana.session.id));
 });
 
@@ -143,7 +143,7 @@ test('[T1] a guest who claims to be the founder gets nothing, also from a tab th
 test('[T1] without the founder a freeze ends, whatever a guest reports, and then all is as before', async () => {
   await ana.session.configStore.update(() => ({ frozen: 1 }));
   await allFollowAna(ben, eve);
-  await waitUntil('it is frozen', () => ben.session.freeze.frozen);
+  await waitUntil('it is frozen', () => ben.session.isFrozen);
   ana.session.leave('it left the room');
   await waitUntil('Ana is gone', () => linksOf(ben).length === 1);
   const lie = {
@@ -154,13 +154,13 @@ test('[T1] without the founder a freeze ends, whatever a guest reports, and then
   eve.session.presence.introduce = () => eve.session.router.broadcast(lie);
   eve.session.presence.introduce();
   await pass(roomAbandonedAfterMs + 2_000);
-  expect(ben.session.freeze.frozen).toBe(false);
+  expect(ben.session.isFrozen).toBe(false);
   expect(ben.session.facilitators).toEqual([founder.id]);
 
   ana = await enter(founder, 'Ana');
   await waitUntil('Ana is back', () => linksOf(ben).length === 2);
   await pass(1_000);
-  expect([ana, ben].map(({ session }) => session.freeze.frozen)).toEqual([true, true]);
+  expect([ana, ben].map(({ session }) => session.isFrozen)).toEqual([true, true]);
 });
 
 test('[T5] a flood at one guest closes that link for a minute, also after a reload, and the facilitator is told', async () => {

@@ -26,7 +26,7 @@ function tab() {
   const run = { membership: { members: [self, ana, ben] }, setDevice: vi.fn() };
   const session = {
     id: self,
-    options: { platform: browserPagePlatform },
+    platform: browserPagePlatform,
     mesh,
     run,
     roomConfig: { lies: true },

@@ -66,7 +66,8 @@ export class SaveRunFixture {
     const session = {
       id: ids[0],
       trustedFacilitators: isFacilitator ? [ids[0]] : [],
-      options: { code: genesis.room, clock },
+      code: genesis.room,
+      clock,
       moderation: { names },
       recordings,
       members,

@@ -68,12 +68,12 @@ export class Attacker {
   #isStopped = false;
 
   constructor(session: RoomSession, plan: AttackPlan) {
-    const { run, options, configStore, members } = session;
+    const { run, seat, configStore, members } = session;
     if (!run) throw new Error('the attacker has no epoch');
     const { protocol, cluster } = run.setting;
     if (!isBuiltIn(protocol)) throw new Error('the attacker knows only built-in protocols');
     const { forwardsFor, mark, role, seed } = plan;
-    const identity = forwardsFor ? identityOf(new Uint8Array(forwardsFor)) : options.seat.identity;
+    const identity = forwardsFor ? identityOf(new Uint8Array(forwardsFor)) : seat.identity;
     this.role = role;
     this.#session = session;
     this.#table = session.guard.table;
@@ -178,7 +178,7 @@ export class Attacker {
 
   async #relayed(to: MemberId, { kind, bytes }: FrameSection): Promise<FrameSection> {
     const header = { kind: kind as RelayedKind, number: ++this.#relayedNumber, to };
-    const context = { room: this.#session.options.code, signer: await this.#signer };
+    const context = { room: this.#session.code, signer: await this.#signer };
     const relayed = await encodeRelayedMessage(header, bytes, context);
     return { kind: kind === 'trace' ? 'relayedTrace' : 'relayed', bytes: relayed };
   }

@@ -69,10 +69,10 @@ export class HallAttack {
     const members = [...room.honest, room.hostile.watcher, room.hostile.seat].map(({ id }) => id);
     const { code, version } = await host.tab.inPage(async ({ synod }, ids) => {
       if (!synod.screen) throw new Error('the facilitator is in no room');
-      const { configStore, options } = synod.screen.session;
+      const { configStore, seat, code } = synod.screen.session;
       await configStore.updateDoor((door) => ({ ...door, hall: { members: ids } }));
-      const kept = await options.seat.get('version');
-      return { code: options.code, version: String(kept.ok && kept.value) };
+      const kept = await seat.get('version');
+      return { code, version: String(kept.ok && kept.value) };
     }, members);
     // The server must have the order before the first script comes.
     await sleep(3_000);

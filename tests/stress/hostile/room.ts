@@ -87,7 +87,7 @@ export async function openHostileRoom(
   const all = [...honest, watcher, seat, removed];
   const seats = [...honest.slice(0, honestSeats), seat];
   await StressRoom.gather(seats, profile, protocol);
-  const code = await seat.inPage(({ synod }) => synod.screen?.session.options.code ?? '');
+  const code = await seat.inPage(({ synod }) => synod.screen?.session.code ?? '');
   for (const tab of all) if (!seats.includes(tab)) await tab.joinRoom(code);
   for (const tab of all) {
     const isReady = async () =>
@@ -147,7 +147,7 @@ export async function beginAttack(
       },
     );
   const key = await hostile.removed.tab.inPage(({ synod }) => [
-    ...(synod.screen?.session.options.seat.identity.secretKey ?? []),
+    ...(synod.screen?.session.seat.identity.secretKey ?? []),
   ]);
   for (const role of attackerRoles) await begin(hostile[role], role, null);
   const { id } = hostile.removed;

@@ -9,9 +9,9 @@ import type { MessageRule } from '#runtime/room/guard/message-rule.ts';
 import type { ClassifiedSection } from '#runtime/room/guard/sections.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
+import type { InspectedScreen } from '../../setup/inspected-app.ts';
 import { allMessageSchemasOf } from '../../runtime/room/guard/schemas.ts';
 import { clusterCommitIndex } from '#ui/cluster/model/confirmed-state.ts';
-import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
 
 /** Calls `taken` with each message that the table lets through to its handler. */
 export function onAcceptedMessage(
@@ -64,12 +64,12 @@ export class TabMonitor {
   readonly claimedIndices = new Set<number>();
   /** By attacker and fingerprint. */
   readonly #taken = new Map<MemberId, Map<string, number>>();
-  readonly #screen: RoomScreen;
+  readonly #screen: InspectedScreen;
   #lastEvent = -1;
   #answeredAt = 0;
   #silenceMs = 0;
 
-  constructor(screen: RoomScreen, attackers: readonly MemberId[]) {
+  constructor(screen: InspectedScreen, attackers: readonly MemberId[]) {
     const { session } = screen;
     this.#screen = screen;
     for (const id of attackers) this.#taken.set(id, new Map());

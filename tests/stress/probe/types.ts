@@ -2,8 +2,8 @@
  * The data that the probe in a page collects, and its interface for checks. The probe only observes the session's
  * events, the disk, and the messages that the replica's worker gives to the page. It never changes or delays them.
  */
-import type { App } from '#app/shell/app.svelte.ts';
 import type { ReplicaMachineState } from '#runtime/tab/replica/replica-machine.ts';
+import type { InspectedApp } from '../../setup/inspected-app.ts';
 
 /** One log entry on the disk. `client` is `null` for a no-op. */
 export interface ProbedLogEntry {
@@ -130,7 +130,7 @@ export interface SharedProbeState {
 
 /** The page's global object, as far as the probe uses it. */
 export interface ProbedPage {
-  readonly synod: App;
+  readonly synod: InspectedApp;
   Worker: typeof Worker;
   readonly gathered: SharedProbeState;
   readonly journal: {

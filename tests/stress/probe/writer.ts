@@ -31,7 +31,7 @@ export function installWriter(): void {
     if (!options) return;
     const wait = 2 * options.thinkMs * Math.random();
     if (wait < 1) submit();
-    else page.synod.screen?.session.options.clock.setTimeout(submit, wait);
+    else page.synod.screen?.session.clock.setTimeout(submit, wait);
   }
 
   function take(event: SessionEvent): void {

@@ -28,7 +28,7 @@
   const isStarting = $derived.by(() => {
     const [person] = app.screens.all;
     const phase = person?.view?.header.phase ?? 'joining';
-    const skipsLobby = person?.session.options.code === app.tabs.skipsLobbyOf;
+    const skipsLobby = person?.session.code === app.tabs.skipsLobbyOf;
     return skipsLobby && (phase === 'joining' || phase === 'lobby');
   });
   const onLeave = () => void goto('#/rooms');
@@ -84,7 +84,7 @@
   {@const mayWipe = !watching && app.screens.chosen === 0}
   {#if isStarting}<StartingReplicas awaitedTabs={app.tabs.awaitedTabs} />{/if}
   <!-- Open sheets and typed text belong to one room. -->
-  {#key screen.session.options.code}
+  {#key screen.session.code}
     <memberCode.RoomPage
       {screen}
       selected={selected.type === 'loading' || isStarting ? null : selected}

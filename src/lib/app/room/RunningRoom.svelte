@@ -70,7 +70,7 @@
   {/snippet}
   {#snippet menuItems()}
     {#if !workshop.isOn}
-      <ResultsButton session={screen.session} lessons={workshop} />
+      <ResultsButton lessons={workshop} />
       {@render startButtons()}
       <RemoteButton header={view.header} {actions} controls={workshop.controls} />
     {/if}

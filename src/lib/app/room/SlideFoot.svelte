@@ -56,7 +56,7 @@
     </MenuGroup>
     <MenuGroup title="Workshop">
       <LessonPicker bind:this={picker} {lessons} members={view.members} quiet />
-      <ResultsButton session={screen.session} {lessons} />
+      <ResultsButton {lessons} />
       <RemoteButton header={view.header} {actions} {controls} />
     </MenuGroup>
     <MenuGroup title="The room">

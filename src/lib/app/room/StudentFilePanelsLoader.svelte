@@ -12,7 +12,7 @@
 
 <div>
   {#await import('#features/own-code/ui/own-file/RoomFilesPanels.svelte') then { default: RoomFilesPanels }}
-    {#key screen}<RoomFilesPanels session={screen.session} {view} />{/key}
+    {#key screen}<RoomFilesPanels room={screen.session} files={screen.session.files} {view} />{/key}
   {:catch}
     <p role="alert">The panel for your file did not load. Check your network, and reload.</p>
   {/await}

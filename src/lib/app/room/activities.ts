@@ -3,7 +3,7 @@ import { banksActivity } from '#features/banks/activity.ts';
 import { printerUi } from '#features/printer/ui/activity.ts';
 import { lessonsActivity } from '#features/workshop/activity.ts';
 import type { Activity } from '#runtime/room/activity.ts';
-import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
+import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 import {
   ActivityController,
   type ActivityUi,
@@ -30,7 +30,7 @@ export type ActivityControllers = {
   readonly [Name in keyof typeof uis]: ControllerOf<(typeof uis)[Name]>;
 } & { readonly all: readonly ActivityController[] };
 
-export function openActivityControllers(handle: RoomHandle): ActivityControllers {
+export function openActivityControllers(handle: JoinedRoom): ActivityControllers {
   // A controller gives its UI only that UI's own config and instance. The compiler cannot follow this through a list.
   const named = Object.entries(uis as unknown as Record<string, ActivityController['ui']>).map(
     ([name, ui]) => [name, new ActivityController(ui, handle)] as const,

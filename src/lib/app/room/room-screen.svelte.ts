@@ -7,14 +7,12 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { ClientCommand } from '#runtime/controls/actions.ts';
 import type { LinkFault } from '#runtime/controls/link-fault.ts';
 import { replicaPanelViewInRoom } from '#ui/panels/controls/replica-buttons.ts';
-import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import { epochLossOf } from '#runtime/room/config/concurrent-epochs.ts';
 import { hasGenesis } from '#runtime/room/config/next-epoch.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
 import type { RoomConfigUpdate } from '#runtime/room/config/config-store.ts';
 import { firstFacilitatorOf } from '#runtime/room/entry/hall-hosting.ts';
 import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
-import type { RoomSession } from '#runtime/room/session.ts';
 import type { SessionEvent } from '#runtime/room/session-events.ts';
 import { trustedClaimSource } from '#runtime/room/corroboration.ts';
 import { LeaderRequestStatus } from '#ui/cluster/model/events/leader-request-status.ts';
@@ -42,6 +40,7 @@ import { peopleViewOf } from '#ui/panels/people/people-view.ts';
 import type { ActivityController } from '#ui/screens/room/activity-controller.svelte.ts';
 import { openActivityControllers, type ActivityControllers } from './activities.ts';
 import { SeatChoice } from './seat-choice.svelte.ts';
+import { workshopRoomOf } from './workshop-room.ts';
 import { TabStatusTracker, type TabStatus } from './tab-status.ts';
 import { leaderActionsInRoom } from '#ui/panels/controls/leader-actions.ts';
 import { liveSeatViewsOf } from '#ui/screens/room/seat-views.ts';
@@ -71,8 +70,8 @@ import type { HistoryVerdict } from '#protocols/shared/checking/linearizability/
 import { commandSchema } from '#protocols/shared/contract/service/client.ts';
 import { UntrustedTextTagger } from '#ui/cluster/model/untrusted/text-tagger.ts';
 import { missingHiddenFingerprints } from '#ui/cluster/model/untrusted/hideable-texts.ts';
-import { isolated } from '#protocols/shared/contract/display/words.ts';
 import type { MemberPlatform } from '#runtime/platform/platform.ts';
+import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
 
 /** An idle screen takes a picture this often, in ms, to spare batteries. */
 const idleMs = 2_000;
@@ -94,13 +93,13 @@ export class RoomScreen {
   readonly #tagging: UntrustedTextTagger;
   readonly #history = new PictureHistory();
   readonly timeTravel: TimeTravel;
-  readonly session: RoomSession;
+  readonly session: ScreenSession;
   /** The facilitator's buttons. */
   readonly facilitatorActions: FacilitatorActions;
   readonly lessons: RoomLessons;
   readonly activities: ActivityControllers;
   readonly applications: RoomApplications;
-  readonly #handle: RoomHandle;
+  readonly #handle: JoinedRoom;
   /** The invitation, from `#` on. */
   readonly #inviteHash: string;
   #siteUrl = '';
@@ -124,15 +123,15 @@ export class RoomScreen {
   #isInspecting = false;
   readonly #redraw: RedrawScheduler;
 
-  constructor(handle: RoomHandle, inviteHash: string) {
+  constructor(handle: JoinedRoom, inviteHash: string) {
     this.#handle = handle;
     this.session = handle.session;
-    this.#platform = handle.session.options.platform;
+    this.#platform = handle.session.platform;
     this.#inviteHash = inviteHash;
     this.seatChoice = new SeatChoice(handle);
     this.timeTravel = new TimeTravel({
       run: () => this.filterText(this.#history.run),
-      broadcast: (order) => this.session.router.broadcast(order),
+      broadcast: (order) => this.session.broadcast(order),
       pageClock: this.#platform.clock,
     });
     const { moderation } = this.session;
@@ -163,7 +162,7 @@ export class RoomScreen {
     );
     this.activities = openActivityControllers(handle);
     this.applications = new RoomApplications(this.session, this.activities.printer);
-    this.lessons = new RoomLessons(handle, this, (id) => isolated(moderation.nameOf(id)));
+    this.lessons = new RoomLessons(workshopRoomOf(handle), this);
     if (this.session.run) this.#begin(this.session.run);
     this.session.reporter.forget();
     this.#stop.push(
@@ -267,7 +266,7 @@ export class RoomScreen {
   }
 
   #onLinkSet({ peer, cut }: LinkFault): void {
-    if (!cut && this.session.mesh.faultOf(peer).cut) this.#problem = partitionCannotEndText;
+    if (!cut && this.session.links.cutOf(peer)) this.#problem = partitionCannotEndText;
     this.#redraw.now();
   }
 
@@ -353,7 +352,7 @@ export class RoomScreen {
       self: this.session.id,
       eventLogger: this.#eventLogger,
       requestStatus,
-      seesAcross: (id) => this.session.isFacilitator && this.session.mesh.isOnOtherSide(id),
+      seesAcross: (id) => this.session.isFacilitator && this.session.links.isOnOtherSide(id),
     });
     const { proposals } = this.#liveCluster.tracker;
     this.#lies = new RoomLies(this.session, run, proposals, this.#redraw.soon);
@@ -395,9 +394,9 @@ export class RoomScreen {
 
   /** The class looks back on a wall or on a facilitator's screen, so these always get the full trace. */
   get #showsAllSteps(): boolean {
-    const { isFacilitator, presence } = this.session;
+    const { isFacilitator, wantsSeat } = this.session;
     if (this.#handle.group) return false;
-    return (isFacilitator || !presence.wantsSeat) && !this.lessons.controls.isRemote;
+    return (isFacilitator || !wantsSeat) && !this.lessons.controls.isRemote;
   }
 
   #publish(): void {
@@ -481,6 +480,6 @@ export class RoomScreen {
   }
 
   get #writersKey(): string {
-    return `synod-writers/${this.session.options.code}/${this.session.id}`;
+    return `synod-writers/${this.session.code}/${this.session.id}`;
   }
 }

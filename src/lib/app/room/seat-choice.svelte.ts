@@ -4,26 +4,26 @@
  *
  * A replica that runs in a new wall goes on, so that the cluster loses no vote. The next cluster is planned without it.
  */
-import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
-
-/** Has the id of the founder who has chosen last in this browser. It outlasts the tab, as the choice does. */
-const chosenKey = 'synod-seat-chosen';
+import type { JoinedRoom } from '#runtime/room/joined-room.ts';
+import type { BrowserFlag } from '#runtime/room/seats/member-storage.ts';
 
 export class SeatChoice {
   wantsSeat = $state(true);
-  readonly #handle: RoomHandle;
+  readonly #handle: JoinedRoom;
+  /** Whether the founder has chosen. It outlasts the tab, as the choice does. */
+  readonly #hasChosen: BrowserFlag;
   #isLarge = false;
   #isLecture = false;
 
-  constructor(handle: RoomHandle) {
+  constructor(handle: JoinedRoom) {
     this.#handle = handle;
+    this.#hasChosen = handle.session.storage.flag('seat-chosen');
     this.refresh();
   }
 
   /** The person's own choice. */
   choose(wantsSeat: boolean): void {
-    const { session } = this.#handle;
-    if (this.#isLecturer) session.options.platform.browserStorage.set(chosenKey, session.id);
+    if (this.#isLecturer) this.#hasChosen.set(true);
     this.#set(wantsSeat);
   }
 
@@ -41,13 +41,13 @@ export class SeatChoice {
 
   /** Follows the session, in which a remote also gives up its seat. */
   refresh(): void {
-    this.wantsSeat = this.#handle.session.presence.wantsSeat;
+    this.wantsSeat = this.#handle.session.wantsSeat;
   }
 
   #becomeWallIfDue(): void {
-    const { id, presence, options } = this.#handle.session;
-    if (!this.#isLecture || !this.#isLarge || !this.#isLecturer || !presence.wantsSeat) return;
-    if (options.platform.browserStorage.get(chosenKey) !== id) this.#set(false);
+    const { wantsSeat } = this.#handle.session;
+    if (!this.#isLecture || !this.#isLarge || !this.#isLecturer || !wantsSeat) return;
+    if (!this.#hasChosen.isSet()) this.#set(false);
   }
 
   #set(wantsSeat: boolean): void {

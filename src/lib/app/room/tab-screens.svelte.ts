@@ -1,6 +1,6 @@
 /** The screens of all members in this tab: its owner and its bots. */
 import type { GroupState } from '#runtime/groups/follower.ts';
-import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
+import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 import type { RoomScreen } from './room-screen.svelte.ts';
 import type { SignalingView } from '#ui/cluster/status/signaling-view.ts';
 import type { TabNavigationState } from '#app/shell/tab-navigation-state.ts';
@@ -42,10 +42,10 @@ export class TabScreens {
    * Makes the screens match the people and bots of `rooms`. The first room covers the others. Existing screens stay, and so
    * does the choice of the visible one.
    */
-  sync(rooms: readonly RoomHandle[], open: (handle: RoomHandle) => RoomScreen): void {
+  sync(rooms: readonly JoinedRoom[], open: (handle: JoinedRoom) => RoomScreen): void {
     const before = this.#open;
     const current = this.current;
-    const screenOf = (handle: RoomHandle): RoomScreen =>
+    const screenOf = (handle: JoinedRoom): RoomScreen =>
       before.find(({ session }) => session === handle.session) ?? this.#initialize(open(handle));
     const [shown = [], ...covered] = rooms.map((room) =>
       [room, ...room.bots.handles].map(screenOf),

@@ -1,10 +1,9 @@
 /** What the browser's tab says about its replica: a title and an icon. People read both while the tab is hidden. */
 import { protocolNamed } from '#protocols/registry.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
-import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
-import type { RoomSession } from '#runtime/room/session.ts';
 import type { SessionEvent } from '#runtime/room/session-events.ts';
 import type { TimerHandle } from '#runtime/platform/clock.ts';
+import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
 import { deviceFaults, liarLabels, replicaConditionLabels } from '#ui/cluster/model/seat-text.ts';
 import { liarStatusOf } from '#ui/cluster/model/seat-view.ts';
 import { tabIconOf, type ReplicaSigns } from './tab-icon.ts';
@@ -23,7 +22,7 @@ type Role = ReplicaSummary['role'];
 
 /** Follows a session's own replica. It draws no view and has no timer at rest, so a hidden tab can afford it. */
 export class TabStatusTracker {
-  readonly #session: RoomSession;
+  readonly #session: ScreenSession;
   /** `room K7PQ2X`, or `group 3`. */
   readonly #place: string;
   readonly #onChange: (status: TabStatus) => void;
@@ -34,9 +33,9 @@ export class TabStatusTracker {
   #crownTimer: TimerHandle | null = null;
 
   /** Calls `onChange` at once, and then with each new status. */
-  constructor({ session, group }: RoomHandle, onChange: (status: TabStatus) => void) {
+  constructor({ session, group }: JoinedRoom, onChange: (status: TabStatus) => void) {
     this.#session = session;
-    this.#place = group ? `group ${group.place.number}` : `room ${session.options.code}`;
+    this.#place = group ? `group ${group.place.number}` : `room ${session.code}`;
     this.#onChange = onChange;
     this.#stopListening = session.listen((event) => this.#onEvent(event));
     this.#update();
@@ -60,7 +59,7 @@ export class TabStatusTracker {
       this.#cancelCrown();
       this.#role = role;
     } else if (this.#role !== 'leader') {
-      this.#crownTimer ??= this.#session.options.clock.setTimeout(() => {
+      this.#crownTimer ??= this.#session.clock.setTimeout(() => {
         this.#role = 'leader';
         this.#update();
       }, crownAfterMs);
@@ -68,7 +67,7 @@ export class TabStatusTracker {
   }
 
   #cancelCrown(): void {
-    if (this.#crownTimer !== null) this.#session.options.clock.clear(this.#crownTimer);
+    if (this.#crownTimer !== null) this.#session.clock.clear(this.#crownTimer);
     this.#crownTimer = null;
   }
 
@@ -86,7 +85,7 @@ export class TabStatusTracker {
 
 /** Faults come before the role. `null` without a seat, and in lessons: their roles and their answers may be secret. */
 function describeOwnReplica(
-  session: RoomSession,
+  session: ScreenSession,
   role: Role | null,
 ): { readonly words: readonly string[]; readonly signs: ReplicaSigns } | null {
   const { id, run, machine, forensics, controls } = session;
@@ -101,7 +100,7 @@ function describeOwnReplica(
     return { words, signs: { leads: false, liar, mark } };
   }
   const others = run.membership.members.filter((member) => member !== id);
-  const cut = others.filter((peer) => session.mesh.faultOf(peer).cut !== null).length;
+  const cut = others.filter((peer) => session.links.cutOf(peer)).length;
   const links = cut === 0 ? [] : [cut === others.length ? 'cut off' : 'partly cut off'];
   const device = deviceFaults({ ...controls.device, hasLostWrites: lostWrites });
   const { roles } = protocolNamed(run.setting.protocol).terms;

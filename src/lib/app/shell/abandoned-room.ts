@@ -1,25 +1,25 @@
 /** A room whose facilitators are gone, while this tab opens a new one. The tab stays until it has invited the others. */
 import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
-import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { RoomConnection } from '#runtime/room/entry/room-connection.ts';
+import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 
 /** Time for the invitation to get out, in ms. */
 const invitingMs = 2_000;
 
 export class AbandonedRoom {
   readonly #connection: Pick<RoomConnection, 'leave'>;
-  readonly #handle: RoomHandle;
+  readonly #handle: JoinedRoom;
 
-  constructor(connection: Pick<RoomConnection, 'leave'>, handle: RoomHandle) {
+  constructor(connection: Pick<RoomConnection, 'leave'>, handle: JoinedRoom) {
     this.#connection = connection;
     this.#handle = handle;
   }
 
   /** Invites everybody to the given room, and then leaves. */
-  inviteTo({ code, session: { founder } }: RoomHandle): void {
-    const { router, options } = this.#handle.session;
-    router.broadcast({ type: 'invitation', code, founder });
-    options.platform.clock.setTimeout(() => this.leave('it went to another room'), invitingMs);
+  inviteTo({ session: { code, founder } }: JoinedRoom): void {
+    const { session } = this.#handle;
+    session.broadcast({ type: 'invitation', code, founder });
+    session.platform.clock.setTimeout(() => this.leave('it went to another room'), invitingMs);
   }
 
   leave(reason: CloseReason): void {

@@ -3,7 +3,6 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { parseRoomCode, type SignalingError } from '#signaling/rules/messages.ts';
 import { saveBuildVersion } from '#runtime/room/entry/room-record.ts';
 import type { GroupFollower } from '#runtime/groups/follower.ts';
-import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { PeerServerConfig } from '#runtime/room/entry/rendezvous.ts';
 import type { Invitation } from '#runtime/room/invitations.ts';
 import {
@@ -26,12 +25,7 @@ import {
 } from '#runtime/room/entry/room-connection.ts';
 import { skipOfflineCopy } from '#runtime/version/offline-copy.ts';
 import { dropSeatOfTab, seatOfTab, setSeatOfTab } from '#runtime/tab/storage/seat-index.ts';
-import {
-  parseFounderId,
-  roomLinkOf,
-  roomHash,
-  type RoomLink,
-} from '#ui/base/addresses/addresses.ts';
+import { parseFounderId, roomHash, type RoomLink } from '#ui/base/addresses/addresses.ts';
 import { isHallInvitation } from '#ui/base/addresses/invitation-params.ts';
 import { hallContentSchemas, type HallView } from '#features/workshop/lessons/public-view.ts';
 import {
@@ -61,6 +55,7 @@ import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
 import type { MemberPlatform, PagePlatform } from '#runtime/platform/platform.ts';
 import type { RoomVersionStatus } from '#ui/base/upgrade/upgrade-notes.ts';
 import { SerialQueue } from '#runtime/tab/serial-queue.ts';
+import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 
 const notLoaded = 'The room did not load. Check your network, and reload this page.';
 
@@ -98,13 +93,13 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
   readonly #transitions = new SerialQueue();
   /** Calls of {@link goHome} that wait for their turn. The address has left the room already. */
   #pendingHomeCalls = 0;
-  #session: RoomConnection<HallView> | null = null;
+  #connection: RoomConnection<HallView> | null = null;
   #seat: Seat | null = null;
   /** The seat of the tab that this one was duplicated from. */
   #duplicatedSeat: MemberId | null = null;
   /** As a member of the big room, and of a group's room. */
-  #handle: RoomHandle | null = null;
-  #group: RoomHandle | null = null;
+  #handle: JoinedRoom | null = null;
+  #group: JoinedRoom | null = null;
   /** Where this tab is in the big room. A group covers that place. */
   #home: { readonly link: RoomLink; readonly place: TabNavigationState } | null = null;
   #abandoned: AbandonedRoom | null = null;
@@ -124,7 +119,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     site.onChange = () => this.screens.setSiteUrl(site.url);
     this.tabs = new OwnTabs(this);
     this.lifecycle = new TabLifecycle(platform, {
-      entries: () => this.#session?.entries ?? [],
+      entries: () => this.#connection?.entries ?? [],
       enterAgain: () => void this.#enterAgain(),
     });
   }
@@ -136,7 +131,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
 
   /** What a person can ask of the big room while it is split; `null` outside a room. */
   get groupActions(): Pick<GroupFollower, 'choose' | 'answerRollCall'> | null {
-    return this.#session?.groups ?? null;
+    return this.#connection?.groups ?? null;
   }
 
   /** Loads the code of members, ahead of its use if possible. Resolves to `null` if that fails. */
@@ -277,38 +272,38 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
 
   /** Leaves a room whose facilitators are gone for a new one, and invites its people. */
   async openNewRoom(): Promise<void> {
-    const session = this.#session;
+    const connection = this.#connection;
     const [handle] = this.#rooms;
-    if (!session || !handle) return;
-    this.#session = null;
+    if (!connection || !handle) return;
+    this.#connection = null;
     this.#leave('it went to another room');
-    this.#abandoned = new AbandonedRoom(session, handle);
+    this.#abandoned = new AbandonedRoom(connection, handle);
     this.#link = null;
     this.place = { at: 'entering' };
-    await this.startRoom(handle.session.options.seat.name);
+    await this.startRoom(handle.seat.name);
   }
 
   /** Leaves a room whose facilitators are gone for the room of `invitation`, with the same name. */
   acceptInvitation(invitation: Invitation): Promise<void> {
-    return this.#moveFromRoom(async ({ session }) => {
+    return this.#moveFromRoom(async ({ session, seat: { name } }) => {
       this.#leave('it went to another room');
       this.place = { at: 'entering' };
       this.#link = invitation;
-      const seat = await openSeatByName(this.platform, invitation.code, session.options.seat.name);
-      await this.#enterWithSeat(seat, session.presence.wantsSeat ? 'as usual' : 'to watch');
+      const seat = await openSeatByName(this.platform, invitation.code, name);
+      await this.#enterWithSeat(seat, session.wantsSeat ? 'as usual' : 'to watch');
     });
   }
 
   /** Wipes the disk of the crashed replica. Its owner comes back as a new member. */
   wipe(): Promise<void> {
-    return this.#moveFromRoom(async ({ session, group }) => {
+    return this.#moveFromRoom(async ({ session, seat, group }) => {
       // The founder's key runs the room. Otherwise a deputy could destroy it with a lesson.
       if (session.founder === session.id) return;
       this.#link = this.#currentRoom;
       for (const room of this.#rooms) await room.session.forensics.loseDisk();
       this.#leave('its disk was wiped');
       this.place = { at: 'entering' };
-      const wiped = await wipeSeat(this.platform, session.options.seat);
+      const wiped = await wipeSeat(this.platform, seat);
       await this.#enterWithSeat(wiped, 'came back wiped', group?.place.number);
     });
   }
@@ -317,13 +312,13 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
   #enterFromOutside(enter: () => Promise<void>): Promise<void> {
     this.busy = true;
     return this.#transitions.run(async () => {
-      if (!this.#session) await enter();
+      if (!this.#connection) await enter();
       else if (this.#currentRoom) this.busy = false;
     });
   }
 
   /** Runs `move`, unless an earlier press has led out of the room that this tab is in now. */
-  #moveFromRoom(move: (handle: RoomHandle) => Promise<void>): Promise<void> {
+  #moveFromRoom(move: (handle: JoinedRoom) => Promise<void>): Promise<void> {
     const [handle] = this.#rooms;
     return this.#transitions.run(async () => {
       if (handle && handle === this.#rooms[0]) await move(handle);
@@ -336,7 +331,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
   }
 
   /** The rooms that this tab is a member of, the visible one first. */
-  get #rooms(): readonly RoomHandle[] {
+  get #rooms(): readonly JoinedRoom[] {
     return [this.#group, this.#handle].filter((room) => room !== null);
   }
 
@@ -389,31 +384,30 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
       draft: async () => (await this.platform.load(loadStudentDraft)).studentDraft(),
       loadMembers: async () => {
         const code = await this.loadMembers();
-        if (!code && session === this.#session) this.#showNotice('problem', notLoaded);
+        if (!code && connection === this.#connection) this.#showNotice('problem', notLoaded);
         return code;
       },
     };
-    const session: RoomConnection<HallView> = new RoomConnection(options, (event) => {
-      if (session === this.#session) this.#onEntryEvent(event);
+    const connection: RoomConnection<HallView> = new RoomConnection(options, (event) => {
+      if (connection === this.#connection) this.#onEntryEvent(event);
     });
-    this.#session = session;
-    await session.start();
+    this.#connection = connection;
+    await connection.start();
   }
 
   #onEntryEvent(event: RoomConnectionEvent<HallView>): void {
     switch (event.type) {
-      case 'inside':
+      case 'inside': {
+        const { code, founder } = event.handle.session;
         this.#handle = event.handle;
-        this.#home = {
-          link: roomLinkOf(event.handle),
-          place: { at: 'room', code: event.handle.code },
-        };
+        this.#home = { link: { code, founder }, place: { at: 'room', code } };
         this.#onMember(event.handle);
         this.#abandoned?.inviteTo(event.handle);
         this.#abandoned = null;
         if (this.screen) this.#onOpen?.(this.screen);
         this.#onOpen = null;
-        return this.#finishEntry(event.handle.code);
+        return this.#finishEntry(code);
+      }
       case 'inGroup':
         // The address stays that of the big room: a group's room ends, and knows nothing of a lost seat.
         this.#group = event.handle;
@@ -494,7 +488,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     this.#syncScreens();
     const group = this.#group;
     this.place = group
-      ? { at: 'room', code: group.code }
+      ? { at: 'room', code: group.session.code }
       : (this.#home?.place ?? { at: 'entering' });
   }
 
@@ -506,7 +500,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     this.screens.sync(this.#rooms, (handle) => new code.RoomScreen(handle, inviteHash));
   }
 
-  #onMember(handle: RoomHandle): void {
+  #onMember(handle: JoinedRoom): void {
     handle.bots.onChange(() => this.#syncScreens());
     this.#show();
     this.#noteStanding();
@@ -520,7 +514,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     this.tabs.onLeave();
     this.screens.close();
     if (this.place.at === 'hall') this.place = { at: 'entering' };
-    this.#session?.leave(reason);
+    this.#connection?.leave(reason);
     this.#abandoned?.leave(reason);
     this.#abandoned = null;
     this.#onOpen = null;
@@ -528,7 +522,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     this.#group = null;
     this.#home = null;
     this.onStanding(null);
-    this.#session = null;
+    this.#connection = null;
     this.busy = false;
   }
 
@@ -537,7 +531,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
    * the seat's disk, as iPhones do when a tab sleeps. Opening the seat shows whether it still exists.
    */
   async #enterAgain(): Promise<void> {
-    if (!this.#session) return;
+    if (!this.#connection) return;
     const currentRoom = this.#currentRoom;
     if (!currentRoom) return this.platform.reload();
     this.#leave('it comes back');

@@ -9,7 +9,6 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { RoomProtocolName } from '#protocols/registry.ts';
 import { areNamesConfusable } from '#signaling/rules/names.ts';
 import { hasLocalPath } from '#runtime/mesh/webrtc/local-path.ts';
-import { hasProvedKeyOverLink } from '#runtime/room/entry/guest-list.ts';
 import { repeatOnClock } from '#runtime/platform/clock.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
 import type { PeerServerConfig } from '#runtime/room/entry/rendezvous.ts';
@@ -202,7 +201,7 @@ export class OwnTabs {
   }
 
   async #startDemo(host: SeatingHost, plan: DemoPlan): Promise<void> {
-    const { code, clock } = host.session.options;
+    const { code, clock } = host.session;
     this.#starting = host;
     this.skipsLobbyOf = code;
     this.awaitedTabs = 0;
@@ -222,7 +221,7 @@ export class OwnTabs {
   /** Invites the tabs of a demo, and resolves to the members of those that have come. */
   async #gatherTabs(host: SeatingHost, tabs: readonly OpenedTab[]): Promise<readonly MemberId[]> {
     const { session, facilitatorActions } = host;
-    const { platform, clock, code } = session.options;
+    const { platform, clock, code } = session;
     if (tabs.length === 0) return [];
     // A server of ours relays where WebRTC finds no path.
     const hasPath = this.#app.rendezvous.place === null || (await hasLocalPath(platform, clock));
@@ -253,7 +252,7 @@ export class OwnTabs {
     this.#starting = null;
     if (!session || session.roomConfig?.genesis) return;
     this.skipsLobbyOf = null;
-    this.#channel.send({ type: 'notStarting', code: session.options.code });
+    this.#channel.send({ type: 'notStarting', code: session.code });
   }
 
   #onMessage(message: OwnTabMessage): void {
@@ -273,33 +272,32 @@ export class OwnTabs {
 
   #takeFile(source: string): void {
     const session = this.#host?.session;
-    if (!session?.presence.wantsSeat) return;
+    if (!session?.wantsSeat) return;
     const protocol = session.run?.setting.protocol ?? session.roomConfig?.protocol;
     if (protocol !== 'own') return;
     session.files.choose({ origin: 'draft', source, passed: [] });
-    this.#channel.send({ type: 'fileTaken', code: session.options.code });
+    this.#channel.send({ type: 'fileTaken', code: session.code });
   }
 
   #answer(ticket: string): void {
     const tab = this.#expected.get(ticket);
     // A ticket is used up when its tab has linked. Until then, a reload asks again.
-    if (!tab || (tab.host && tab.member && hasProvedKeyOverLink(tab.host.session, tab.member)))
-      return;
+    if (!tab || (tab.host && tab.member && tab.host.session.links.hasProvedKey(tab.member))) return;
     if (tab.state === 'noPath') this.#channel.send({ type: 'noPath', ticket });
     else if (!tab.host) {
       const problem = this.#entryProblem;
       if (problem !== null) this.#channel.send({ type: 'wait', ticket, problem });
     } else if (tab.host === this.#host) {
-      const { options, founder } = tab.host.session;
+      const { code, founder } = tab.host.session;
       tab.name ||= this.#freeName(tab.host);
-      const address = roomHash({ code: options.code, founder }, this.#app.rendezvous.place);
+      const address = roomHash({ code: code, founder }, this.#app.rendezvous.place);
       this.#channel.send({ type: 'invitation', ticket, address, name: tab.name });
     }
   }
 
   #onEntering({ ticket, code, member }: Extract<OwnTabMessage, { type: 'entering' }>): void {
     const host = this.#host;
-    if (host?.session.options.code !== code) return;
+    if (host?.session.code !== code) return;
     // This does nothing unless the tab is the founder's. A deputy's tab may have been the opener.
     void host.facilitatorActions.delegate(member);
     const tab = this.#expected.get(ticket);

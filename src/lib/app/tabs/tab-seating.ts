@@ -1,13 +1,12 @@
 /** Gives seats to the tabs that this tab has opened: in the first cluster of a demo, or later in place of a bot. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { hasProvedKeyOverLink, isReachableMember } from '#runtime/room/entry/guest-list.ts';
 import { waitUntil } from '#runtime/room/wait-until.ts';
-import type { RoomSession } from '#runtime/room/session.ts';
+import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
 
 /** A facilitator in a room. */
 export interface SeatingHost {
-  readonly session: RoomSession;
+  readonly session: ScreenSession;
   readonly facilitatorActions: FacilitatorActions;
   readonly seatChoice: { choose(wantsSeat: boolean): void };
 }
@@ -28,7 +27,7 @@ const stepMsMax = 120_000;
 /** Of orders that were given at the same moment, one holds. So each tab that comes at that moment may cost one try. */
 const seatTriesMax = 5;
 
-export const botIdsOf = ({ roomConfig }: RoomSession): MemberId[] =>
+export const botIdsOf = ({ roomConfig }: ScreenSession): MemberId[] =>
   roomConfig?.bots.map(({ id }) => id) ?? [];
 
 /**
@@ -38,12 +37,12 @@ export const botIdsOf = ({ roomConfig }: RoomSession): MemberId[] =>
  * @returns the members of the tabs that have come
  */
 export async function waitForTabs(
-  session: RoomSession,
+  session: ScreenSession,
   tabs: readonly AwaitedTab[],
   onRound: (awaited: number) => void,
 ): Promise<readonly MemberId[]> {
   const isLinked = (id: MemberId | null): id is MemberId =>
-    id !== null && isReachableMember(session, id);
+    id !== null && session.links.isReachable(id);
   const awaited = () => tabs.filter((tab) => !isLinked(tab.member()) && !tab.isGivenUp()).length;
   const isOver = () =>
     session.run !== null || (awaited() === 0 && botIdsOf(session).every(isLinked));
@@ -71,7 +70,7 @@ export async function replaceBot(
     const { roomConfig, run } = session;
     const isSettled =
       !roomConfig?.next && roomConfig?.genesis?.genesis.epoch === run?.genesis.epoch;
-    return run !== null && isSettled && hasProvedKeyOverLink(session, member);
+    return run !== null && isSettled && session.links.hasProvedKey(member);
   };
   for (let tries = 0; tries < seatTriesMax; tries++) {
     if (!(await waitUntil(session, stepMsMax, mayOrder)) || session.presenter) return;

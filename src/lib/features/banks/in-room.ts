@@ -5,8 +5,8 @@ import type { ProgramCommand } from '#protocols/shared/programs/program.ts';
 import { RateLimiter } from '#runtime/mesh/rate-limiter.ts';
 import type { ActivityChannel } from '#runtime/room/router.ts';
 import { runClientProgram } from '#runtime/room/run-client-program.ts';
-import type { RoomSession } from '#runtime/room/session.ts';
 import type { TimerHandle } from '#runtime/platform/clock.ts';
+import type { RoomHandle } from '#runtime/room/handle.ts';
 import { banksActivity } from './activity.ts';
 import { BankClient } from './device/bank-client.ts';
 import type { HillBank } from './device/hill-bank.ts';
@@ -40,7 +40,7 @@ interface PendingRequest {
 export class RoomBanksDriver {
   /** `null` without an account, and until this tab knows the room's time. */
   client: BankClient | null = null;
-  readonly #session: RoomSession;
+  readonly #room: RoomHandle;
   readonly #setup: RoomBanksSetup;
   readonly #channel: ActivityChannel<BankingMessage>;
   readonly #stopListening: () => void;
@@ -52,30 +52,30 @@ export class RoomBanksDriver {
   #nextId: number;
   #timer: TimerHandle | null = null;
 
-  constructor(session: RoomSession, setup: RoomBanksSetup) {
-    this.#session = session;
+  constructor(room: RoomHandle, setup: RoomBanksSetup) {
+    this.#room = room;
     this.#setup = setup;
-    this.#channel = session.router.channel(banksActivity);
+    this.#channel = room.channel(banksActivity);
     this.#stopListening = this.#channel.listen((from, message) => this.#onMessage(from, message));
     this.#limiters = setup.players.map(() => new RateLimiter(1_000));
     this.#openedAt = this.#now;
     // A late answer to an earlier page must fit no request of this one.
-    this.#nextId = Math.floor(session.options.platform.random() * 2 ** 44);
-    if (setup.players.includes(session.id)) this.#askForTime();
+    this.#nextId = Math.floor(room.platform.random() * 2 ** 44);
+    if (setup.players.includes(room.id)) this.#askForTime();
   }
 
   close(): void {
     this.#stopListening();
-    if (this.#timer !== null) this.#session.options.clock.clear(this.#timer);
+    if (this.#timer !== null) this.#room.clock.clear(this.#timer);
     this.client?.close();
   }
 
   get #now(): number {
-    return this.#session.options.clock.now();
+    return this.#room.clock.now();
   }
 
   #askForTime(): void {
-    this.#timer = this.#session.options.clock.setTimeout(() => this.#askForTime(), timePauseMs);
+    this.#timer = this.#room.clock.setTimeout(() => this.#askForTime(), timePauseMs);
     this.#request(null);
   }
 
@@ -88,7 +88,7 @@ export class RoomBanksDriver {
   }
 
   #send(to: MemberId, message: BankingMessage): void {
-    if (to === this.#session.id) this.#onMessage(to, message);
+    if (to === this.#room.id) this.#onMessage(to, message);
     else this.#channel.send(to, message);
   }
 
@@ -119,16 +119,16 @@ export class RoomBanksDriver {
   }
 
   #openClient(): BankClient {
-    const session = this.#session;
+    const room = this.#room;
     const { players, switches } = this.#setup;
     return new BankClient({
-      self: players.indexOf(session.id),
+      self: players.indexOf(room.id),
       switches,
       roomTime: () => {
         const { differenceMs = 0, errorMs = 0 } = this.#time.best ?? {};
         return { ms: Math.round(this.#now + differenceMs), errorMs };
       },
-      run: (program, owner) => runClientProgram(session, program, owner),
+      run: (program, owner) => runClientProgram(room, program, owner),
       sendToOtherBank: (command, answer) => this.#request(command, answer),
     });
   }

@@ -1,6 +1,7 @@
 /** One member's print client in a room, and the print server if this tab has it. `simulation/` does the same alone. */
 import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { Frozen } from '#protocols/shared/contract/display/summary.ts';
 import { hasLog } from '#protocols/shared/contract/protocol.ts';
 import { printerActivity } from './activity.ts';
 import { lockRules } from './program/rules.ts';
@@ -22,34 +23,30 @@ import {
 import type { TimerHandle } from '#runtime/platform/clock.ts';
 import { activityConfigOf } from '#runtime/room/activity.ts';
 import type { ActivityChannel } from '#runtime/room/router.ts';
-import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
 import { continuesEpoch } from '#runtime/room/epoch/genesis.ts';
 import { runClientProgram } from '#runtime/room/run-client-program.ts';
-import type { RoomSession } from '#runtime/room/session.ts';
 import type { SessionEvent } from '#runtime/room/session-events.ts';
+import type { EpochHandle, RoomHandle } from '#runtime/room/handle.ts';
 
 /** In ms: the board goes out this often if the paper has not changed, and without it the printer counts as gone. */
 const boardMs = 1_000;
 const silentMs = 6_000;
 
-const storedStateSchema = v.pipe(
-  v.string(),
-  v.parseJson(),
-  v.strictObject({ id: v.number(), state: printServerStateSchema }),
-);
+const storedStateSchema = v.strictObject({ id: v.number(), state: printServerStateSchema });
+type StoredState = Frozen<v.InferOutput<typeof storedStateSchema>>;
 
 /** The components that serve one printer and one store. */
 interface Components {
   readonly printClient: PrintClient;
   readonly printServer: PrintServer | null;
-  run: EpochRun;
+  run: EpochHandle;
 }
 
 /** It follows one printer config, and the switches of later configs with the same `id` and `tab`. */
 export class RoomPrinterDriver {
   /** The printer's newest; `null` before the first. */
   board: PrinterStatusBoard | null = null;
-  readonly #session: RoomSession;
+  readonly #room: RoomHandle;
   readonly #config: PrinterConfig;
   readonly #onChange: () => void;
   readonly #channel: ActivityChannel<PrintingMessage>;
@@ -63,18 +60,18 @@ export class RoomPrinterDriver {
     null;
 
   /** @param onChange called a few times a second */
-  constructor(session: RoomSession, config: PrinterConfig, onChange: () => void) {
-    const { clock } = session.options;
-    this.#session = session;
+  constructor(room: RoomHandle, config: PrinterConfig, onChange: () => void) {
+    const { clock } = room;
+    this.#room = room;
     this.#config = config;
     this.#onChange = onChange;
     this.#receivedAt = clock.now();
-    this.#channel = session.router.channel(printerActivity);
+    this.#channel = room.channel(printerActivity);
     this.#stop = [
-      session.listen((event) => this.#onSessionEvent(event)),
+      room.listen((event) => this.#onSessionEvent(event)),
       this.#channel.listen((from, message) => this.#onMessage(from, message)),
     ];
-    if (session.run) this.#enter(session.run);
+    if (room.run) this.#enter(room.run);
     this.#timer = clock.setTimeout(() => this.#tick(), 0);
   }
 
@@ -84,12 +81,12 @@ export class RoomPrinterDriver {
   }
 
   get isPrinterSilent(): boolean {
-    return this.#session.options.clock.now() - this.#receivedAt > silentMs;
+    return this.#room.clock.now() - this.#receivedAt > silentMs;
   }
 
   close(): void {
     for (const stop of this.#stop) stop();
-    this.#session.options.clock.clear(this.#timer);
+    this.#room.clock.clear(this.#timer);
     this.#components?.run.watch([]);
     this.#closeComponents();
   }
@@ -116,7 +113,7 @@ export class RoomPrinterDriver {
   }
 
   /** Programs go on in an epoch with the same store (LK7). */
-  #enter(run: EpochRun): void {
+  #enter(run: EpochHandle): void {
     const protocol = protocolNamed(run.genesis.protocol);
     if (!hasLog(protocol)) {
       this.board = null;
@@ -130,7 +127,7 @@ export class RoomPrinterDriver {
       components.printServer?.lockView.onEpoch();
     } else {
       this.#closeComponents();
-      this.#receivedAt = this.#session.options.clock.now();
+      this.#receivedAt = this.#room.clock.now();
       const device = this.#device();
       const printServer =
         this.#config.tab === device.self ? new PrintServer(device, this.#storage()) : null;
@@ -145,13 +142,13 @@ export class RoomPrinterDriver {
 
   #send(request: PrintRequest): void {
     const { id: printer, tab } = this.#config;
-    if (tab === this.#session.id) this.#onRequest(tab, request);
+    if (tab === this.#room.id) this.#onRequest(tab, request);
     else this.#channel.send(tab, { type: 'printRequest', printer, request });
   }
 
   /** In a lesson, only the players print. */
   #onRequest(from: MemberId, request: PrintRequest): void {
-    const { presenter, run } = this.#session;
+    const { presenter, run } = this.#room;
     if (presenter === null || run?.membership.voters.includes(from)) {
       this.#components?.printServer?.onRequest(from, request);
     }
@@ -159,15 +156,15 @@ export class RoomPrinterDriver {
 
   #onBoard(board: PrinterStatusBoard): void {
     this.board = board;
-    this.#receivedAt = this.#session.options.clock.now();
+    this.#receivedAt = this.#room.clock.now();
     this.printClient?.onBoard(board);
   }
 
   #tick(): void {
-    const { options, presenter } = this.#session;
+    const { clock, presenter } = this.#room;
     const { printClient, printServer } = this.#components ?? {};
-    const now = options.clock.now();
-    this.#timer = options.clock.setTimeout(() => this.#tick(), printerTickMs);
+    const now = clock.now();
+    this.#timer = clock.setTimeout(() => this.#tick(), printerTickMs);
     // In a lesson, a step says when sessions open.
     if (presenter === null) printClient?.perform({ type: 'openSession' });
     printClient?.tick();
@@ -184,32 +181,27 @@ export class RoomPrinterDriver {
   }
 
   #device(): PrintingDevice {
-    const session = this.#session;
+    const room = this.#room;
     return {
-      self: session.id,
+      self: room.id,
       ttl: () => this.#ttl,
       rules: lockRules,
-      now: () => session.options.clock.wallClock(),
-      random: session.options.platform.random,
-      epoch: () => session.run?.genesis.epoch ?? 0,
-      seats: () => session.run?.membership.voters ?? [],
-      switches: () => activityConfigOf(session.roomConfig, printerActivity) ?? this.#config,
-      run: (program, output) => runClientProgram(session, program, { output }),
+      now: () => room.clock.wallClock(),
+      random: room.platform.random,
+      epoch: () => room.run?.genesis.epoch ?? 0,
+      seats: () => room.run?.membership.voters ?? [],
+      switches: () => activityConfigOf(room.roomConfig, printerActivity) ?? this.#config,
+      run: (program, output) => runClientProgram(room, program, { output }),
     };
   }
 
   #storage(): PrintServerStorage {
     const { id } = this.#config;
-    const { tabStorage } = this.#session.options.platform;
-    const key = `synod-printer/${this.#session.id}`;
-    const parsed = v.safeParse(storedStateSchema, tabStorage.get(key));
+    const value = this.#room.storage.inTab<StoredState>('printer', storedStateSchema);
+    const last = value.load();
     return {
-      stored: parsed.success && parsed.output.id === id ? parsed.output.state : null,
-      save(state) {
-        // An older state must not outlive a newer one that the browser has refused.
-        tabStorage.drop(key);
-        tabStorage.set(key, JSON.stringify({ id, state }));
-      },
+      stored: last?.id === id ? last.state : null,
+      save: (state) => value.save({ id, state }),
     };
   }
 }

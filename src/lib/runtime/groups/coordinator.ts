@@ -9,7 +9,6 @@ import { isSame } from '#protocols/shared/kit/same.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { admissionOf } from '#signaling/rules/signed-policy.ts';
 import type { HallHost } from '#runtime/hall/host.ts';
-import { isReachableMember } from '#runtime/room/entry/guest-list.ts';
 import { firstFacilitatorOf } from '#runtime/room/entry/hall-hosting.ts';
 import { randomBelowOf } from '#runtime/room/random.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
@@ -84,7 +83,7 @@ export class GroupCoordinator {
 
   /** Before the session begins. Runs until the session's clock is closed. */
   async begin(): Promise<void> {
-    const record = await this.#session.options.seat.get(this.#recordKey);
+    const record = await this.#session.seat.get(this.#recordKey);
     const stored = v.safeParse(groupTableSchema, record.ok ? record.value : undefined);
     if (stored.success) this.#edit(stored.output);
     this.#session.listen((event) => this.#onSessionEvent(event));
@@ -113,11 +112,11 @@ export class GroupCoordinator {
   }
 
   get #now(): number {
-    return this.#session.options.clock.now();
+    return this.#session.clock.now();
   }
 
   get #recordKey(): string {
-    return `groups/${this.#session.options.code}`;
+    return `groups/${this.#session.code}`;
   }
 
   /** `null` if this tab has no table of the present split. */
@@ -126,13 +125,13 @@ export class GroupCoordinator {
   }
 
   #onSessionEvent(event: SessionEvent): void {
-    const { isFacilitator, roomConfig, options } = this.#session;
+    const { isFacilitator, roomConfig, clock } = this.#session;
     if (event.type === 'groups' && isFacilitator) this.#onMessage(event.from, event.message);
     if (event.type === 'link' && event.status.state === 'up') this.#sendTable([event.status.peer]);
     if (event.type !== 'roomConfig') return;
     if (isFacilitator && roomConfig?.split) {
       if (!this.#stopTicks) this.#tickedAt = this.#now;
-      this.#stopTicks ??= repeatOnClock(options.clock, tickMs, () => this.#tick());
+      this.#stopTicks ??= repeatOnClock(clock, tickMs, () => this.#tick());
     } else {
       this.#stopTicks?.();
       this.#stopTicks = null;
@@ -167,7 +166,7 @@ export class GroupCoordinator {
 
   #edit(table: GroupTable): GroupTableEditor {
     this.#editor = new GroupTableEditor(table, {
-      below: randomBelowOf(this.#session.options.platform),
+      below: randomBelowOf(this.#session.platform),
       isPresent: (id) => this.#attendees.has(id),
       isReady: (id) => Boolean(this.#statusOf(id)?.report),
     });
@@ -175,7 +174,7 @@ export class GroupCoordinator {
   }
 
   #tick(): void {
-    const { id, roomConfig, facilitators, options } = this.#session;
+    const { id, roomConfig, facilitators, platform } = this.#session;
     if (this.#now - this.#tickedAt > catchUpMs) this.#awakeSince = this.#now;
     this.#tickedAt = this.#now;
     const isCatchingUp = facilitators.length > 1 && this.#now - this.#awakeSince < catchUpMs;
@@ -190,8 +189,7 @@ export class GroupCoordinator {
       if (!this.#attendees.has(sender) || status.split !== split.id) this.#contacts.delete(sender);
     }
     const editor =
-      this.#current ??
-      this.#edit(drawGroupTable(split, this.drawable, randomBelowOf(options.platform)));
+      this.#current ?? this.#edit(drawGroupTable(split, this.drawable, randomBelowOf(platform)));
     editor.setProtocol(split.protocol);
     const unplaced = this.#assignPlaces(editor);
     if (this.#now - this.#boardAt >= boardEveryMs) this.#review(editor, unplaced);
@@ -210,8 +208,7 @@ export class GroupCoordinator {
     const { members, facilitators, roomConfig } = session;
     const attendees = new Map<MemberId, Attendee>();
     for (const { id, wantsSeat } of members.present()) {
-      if (!isReachableMember(session, id) || roomConfig?.bots.some((bot) => bot.id === id))
-        continue;
+      if (!session.links.isReachable(id) || roomConfig?.bots.some((bot) => bot.id === id)) continue;
       const role = facilitators.includes(id) ? 'facilitator' : wantsSeat ? 'person' : 'screen';
       attendees.set(id, { role, via: 'link' });
     }
@@ -259,7 +256,7 @@ export class GroupCoordinator {
     const context: GroupPictureContext = {
       protocol: editor.table.protocol,
       statusOf: (id) => this.#statusOf(id),
-      nameOf: (id) => this.#session.moderation.nameOf(id),
+      nameOf: (id) => this.#session.nameOf(id),
     };
     const groups: GroupPicture[] = [];
     const problemSince = new Map<string, number>();
@@ -284,7 +281,7 @@ export class GroupCoordinator {
     const table = this.#current?.table;
     if (!table || isSame(table, this.#shared)) return;
     this.#shared = structuredClone(table);
-    void this.#session.options.seat.put(this.#recordKey, this.#shared);
+    void this.#session.seat.put(this.#recordKey, this.#shared);
     this.#sendTable(this.#session.facilitators);
   }
 
@@ -332,7 +329,7 @@ export class GroupCoordinator {
       code,
       founder: first.id,
       protocol,
-      members: members.map(({ id }) => ({ id, name: this.#session.moderation.nameOf(id) })),
+      members: members.map(({ id }) => ({ id, name: this.#session.nameOf(id) })),
       removed: former.filter((id) => !this.#isAdmitted(id)),
     };
   }

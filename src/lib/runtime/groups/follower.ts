@@ -7,8 +7,8 @@ import { isSame } from '#protocols/shared/kit/same.ts';
 import type { HallStore } from '#runtime/hall/connection.ts';
 import type { RollCallStep } from '#runtime/hall/roll-call.ts';
 import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
-import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import { repeatOnClock, type Clock } from '#runtime/platform/clock.ts';
+import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 import type { GroupEntry, GroupEntryHost } from './group-entry.ts';
 import {
   groupNumberSchema,
@@ -54,7 +54,7 @@ export type GroupFollowerEvent =
   /** `null`: the room is whole. */
   | { readonly type: 'groups'; readonly state: GroupState | null }
   /** The tab has entered the room of its group; `null`: it has left that room. */
-  | { readonly type: 'inGroup'; readonly handle: RoomHandle | null };
+  | { readonly type: 'inGroup'; readonly handle: JoinedRoom | null };
 
 export interface GroupFollowerOptions {
   readonly clock: Clock;

@@ -5,17 +5,13 @@ import { isSame } from '#protocols/shared/kit/same.ts';
 import { defaultProtocol, type RoomProtocolName } from '#protocols/registry.ts';
 import { initialOpenDoor } from '#signaling/rules/signed-policy.ts';
 import { initialRoomConfig, type SignedRoomConfig } from '#runtime/room/config/room-config.ts';
-import {
-  RoomEntry,
-  type RoomEntryOptions,
-  type RoomHandle,
-} from '#runtime/room/entry/room-entry.ts';
+import { RoomEntry, type RoomEntryOptions } from '#runtime/room/entry/room-entry.ts';
 import { protocolNameSchema } from '#runtime/room/epoch/genesis.ts';
 import { MemberDirectory } from '#runtime/room/member-directory.ts';
 import { Moderation } from '#runtime/room/moderation/moderation.ts';
 import { noModeration } from '#runtime/room/moderation/moderation-config.ts';
-import type { RoomSession } from '#runtime/room/session.ts';
 import { repeatOnClock } from '#runtime/platform/clock.ts';
+import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
 import type { GroupOrder, GroupPlace, GroupReport } from './messages.ts';
 import { GroupReporter } from './reporter.ts';
 import { isAllowedInGroup } from './rules.ts';
@@ -27,7 +23,7 @@ export interface GroupEntryHost {
   readonly order: GroupOrder;
   readonly place: GroupPlace;
   isCoordinatorHere(): boolean;
-  onInside(handle: RoomHandle): void;
+  onInside(handle: JoinedRoom): void;
   /** After each new report. It is on time also in a hidden page. */
   onTick(): void;
 }
@@ -112,12 +108,12 @@ export class GroupEntry implements GroupMembership {
     this.#bigRoom.door = { ...initialOpenDoor, removed: [...this.place.removed] };
   }
 
-  #onInside(handle: RoomHandle): void {
+  #onInside(handle: JoinedRoom): void {
     const { session } = handle;
     const reporter = new GroupReporter(handle);
     const starter = session.id === session.founder ? new GroupStarter(handle, this) : null;
     this.#host.onInside(handle);
-    repeatOnClock(session.options.clock, tickMs, () => {
+    repeatOnClock(session.clock, tickMs, () => {
       this.#enforce(handle);
       starter?.tick();
       this.report = reporter.report();
@@ -125,7 +121,7 @@ export class GroupEntry implements GroupMembership {
     });
   }
 
-  #enforce({ session, bots }: RoomHandle): void {
+  #enforce({ session, bots }: JoinedRoom): void {
     const { heals, lies } = this.order;
     for (const member of bots.sessions) {
       if (heals !== this.#heals) heal(member);
@@ -139,7 +135,7 @@ export class GroupEntry implements GroupMembership {
 }
 
 /** Unlike *Heal all* in one room, it also ends crashes and lies: a lecturer cannot ask 200 people to do that. */
-function heal({ controls, machine }: RoomSession): void {
+function heal({ controls, machine }: ScreenSession): void {
   controls.stopLying();
   controls.perform({ type: 'healMine' });
   if (machine?.condition === 'paused') controls.perform({ type: 'wake' });

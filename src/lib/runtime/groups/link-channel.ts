@@ -1,11 +1,16 @@
 /** How a member of the big room reaches the coordinator: over the link that it keeps with each facilitator. */
 import { firstFacilitatorOf } from '#runtime/room/entry/hall-hosting.ts';
-import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
+import type { JoinedRoom } from '#runtime/room/joined-room.ts';
+import type { RoomSession } from '#runtime/room/session.ts';
 import type { GroupChannel } from './follower.ts';
 import type { GroupAssignment } from './messages.ts';
 import { groupOrderOf } from './rules.ts';
 
-export function groupChannelOverLink({ session, coordinator, rollCall }: RoomHandle): GroupChannel {
+export function groupChannelOverLink({
+  session,
+  coordinator,
+  rollCall,
+}: JoinedRoom<RoomSession>): GroupChannel {
   let received: GroupAssignment | null = null;
   return {
     order: () => (session.roomConfig ? groupOrderOf(session.roomConfig) : undefined),

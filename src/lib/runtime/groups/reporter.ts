@@ -4,10 +4,9 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { botNameSchema } from '#runtime/room/config/room-config.ts';
-import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
-import type { RoomSession } from '#runtime/room/session.ts';
 import { turnMsOf } from '#runtime/room/writing/turns.ts';
+import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
 import type { GroupReplicaReport, GroupReport } from './messages.ts';
 
 /** A replica commits if it has done so within this many turns of the room's own writes. */
@@ -22,18 +21,19 @@ interface Progress {
 }
 
 export class GroupReporter {
-  readonly #handle: RoomHandle;
-  readonly #watched = new WeakSet<RoomSession>();
+  readonly #handle: JoinedRoom;
+  readonly #watched = new WeakSet<ScreenSession>();
   readonly #progress = new WeakMap<EpochRun, Progress>();
 
-  constructor(handle: RoomHandle) {
+  constructor(handle: JoinedRoom) {
     this.#handle = handle;
     this.#watch(handle.session);
   }
 
   /** To be called about twice a second. */
   report(): GroupReport {
-    const { code, session, bots, group } = this.#handle;
+    const { session, bots, group } = this.#handle;
+    const { code } = session;
     const { run, roomConfig, forensics } = session;
     for (const member of bots.sessions) this.#watch(member);
     if (!run) return { code, cluster: null };
@@ -59,10 +59,10 @@ export class GroupReporter {
   }
 
   get #now(): number {
-    return this.#handle.session.options.platform.clock.now();
+    return this.#handle.session.platform.clock.now();
   }
 
-  #watch(member: RoomSession): void {
+  #watch(member: ScreenSession): void {
     if (this.#watched.has(member)) return;
     this.#watched.add(member);
     member.listen((event) => {
@@ -81,7 +81,7 @@ export class GroupReporter {
     });
   }
 
-  #replicaReport(member: RoomSession, run: EpochRun): GroupReplicaReport {
+  #replicaReport(member: ScreenSession, run: EpochRun): GroupReplicaReport {
     const { voters, timing, protocol } = run.setting;
     const { leader = null, grewAt = null } = this.#progress.get(run) ?? {};
     const isRecent = (at: number): boolean => this.#now - at < recentTurns * turnMsOf(timing);
@@ -101,11 +101,11 @@ export class GroupReporter {
 }
 
 function conditionOf(
-  { id, machine, mesh }: RoomSession,
+  { id, machine, links }: ScreenSession,
   voters: readonly MemberId[],
 ): GroupReplicaReport['condition'] {
   const condition = machine?.condition ?? 'starting';
   if (condition !== 'running') return condition === 'halted' ? 'crashed' : condition;
-  const isCutOff = voters.every((other) => other === id || mesh.faultOf(other).cut === 'both');
+  const isCutOff = voters.every((other) => other === id || links.cutOf(other) === 'both');
   return isCutOff ? 'cut off' : 'running';
 }

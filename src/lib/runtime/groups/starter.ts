@@ -1,9 +1,8 @@
 /** The work of a group's first member: it keeps the door and the seats of the group's room as the coordinator has assigned them. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
-import { isReachableMember } from '#runtime/room/entry/guest-list.ts';
-import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import { waitUntil } from '#runtime/room/wait-until.ts';
+import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 import type { GroupMembership } from './group-entry.ts';
 import { groupDoor, groupEpochRules, groupQuorum, groupSeatsMin } from './rules.ts';
 
@@ -16,24 +15,24 @@ const settleMs = 2_000;
 const absenceMsMax = 60_000;
 
 export class GroupStarter {
-  readonly #handle: RoomHandle;
+  readonly #handle: JoinedRoom;
   readonly #group: GroupMembership;
   /** Since when the seats are not as they should be. */
   #wrongSince: number | null = null;
   #noQuorumSince: number | null = null;
   #isOrdering = false;
 
-  constructor(handle: RoomHandle, group: GroupMembership) {
+  constructor(handle: JoinedRoom, group: GroupMembership) {
     this.#handle = handle;
     this.#group = group;
   }
 
   /** To be called about twice a second. */
   tick(): void {
-    const { run, roomConfig, options } = this.#handle.session;
+    const { run, roomConfig, clock } = this.#handle.session;
     if (this.#isOrdering) return;
     this.#followOrders();
-    const now = options.clock.now();
+    const now = clock.now();
     const hasQuorum = this.#hasQuorum();
     // A tab that does not hear the coordinator either may be the one that is absent.
     const isDeserted = !hasQuorum && this.#group.isCoordinatorHere();
@@ -72,7 +71,7 @@ export class GroupStarter {
   }
 
   #isHere(id: MemberId): boolean {
-    return this.#belongs(id) && isReachableMember(this.#handle.session, id);
+    return this.#belongs(id) && this.#handle.session.links.isReachable(id);
   }
 
   /** A member who sleeps keeps its seat. */

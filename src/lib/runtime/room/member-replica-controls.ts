@@ -50,10 +50,10 @@ export class MemberReplicaControls implements ReplicaControls {
   constructor(session: RoomSession, options: TabControlsOptions) {
     this.#session = session;
     this.#options = options;
-    this.#storageKey = `synod-device/${session.options.code}/${session.id}`;
+    this.#storageKey = `synod-device/${session.code}/${session.id}`;
     const stored = v.safeParse(
       storedDeviceSchema,
-      session.options.platform.tabStorage.get(this.#storageKey),
+      session.platform.tabStorage.get(this.#storageKey),
     );
     this.#device = stored.success ? stored.output.device : faultlessDevice;
     this.#heals = stored.success ? stored.output.heals : null;
@@ -142,7 +142,7 @@ export class MemberReplicaControls implements ReplicaControls {
 
   #setDevice(device: DeviceSettings): void {
     this.#device = device;
-    const { tabStorage } = this.#session.options.platform;
+    const { tabStorage } = this.#session.platform;
     if (device === faultlessDevice) tabStorage.drop(this.#storageKey);
     else tabStorage.set(this.#storageKey, JSON.stringify({ device, heals: this.#heals }));
     this.#session.run?.setDevice(device);

@@ -7,21 +7,21 @@ import {
   type ProgramOwner,
 } from '#runtime/host/program-runner.ts';
 import { continuesEpoch } from './epoch/genesis.ts';
-import type { RoomSession } from './session.ts';
+import type { RoomHandle } from './handle.ts';
 
 /**
- * Starts `program` now, with the client of `session`. It follows the device's clock, *Pause* and *Freeze*, and survives
+ * Starts `program` now, with the client of `room`. It follows the device's clock, *Pause* and *Freeze*, and survives
  * a crash of the replica and a new epoch. The caller must end it before the member leaves the room.
  */
 export function runClientProgram<Input, Output>(
-  session: RoomSession,
+  room: RoomHandle,
   program: Program<Input, Output>,
   owner: ProgramOwner<Output>,
 ): ProgramRunner<Input, Output> {
-  const { clock, platform } = session.options;
+  const { clock, platform } = room;
   /** By the ids of this epoch's client. */
   const unanswered = new Map<number, (result: Result) => void>();
-  let genesis = session.run?.genesis;
+  let genesis = room.run?.genesis;
   const device: ProgramDevice = {
     now: () => clock.now(),
     after(ms, run) {
@@ -30,18 +30,18 @@ export function runClientProgram<Input, Output>(
     },
     random: platform.random,
     send(command, answer) {
-      if (session.run) unanswered.set(session.run.submit(command), answer);
+      if (room.run) unanswered.set(room.run.submit(command), answer);
     },
     ended: () => stopListening(),
   };
   const runner = new ProgramRunner(program, device, owner);
   const follow = (): void =>
     runner.setCondition({
-      ...session.controls.device.clock,
-      isPaused: session.machine?.condition === 'paused',
-      isFrozen: session.freeze.frozen,
+      ...room.controls.device.clock,
+      isPaused: room.machine?.condition === 'paused',
+      isFrozen: room.isFrozen,
     });
-  const stopListening = session.listen((event) => {
+  const stopListening = room.listen((event) => {
     if (event.type === 'changed') follow();
     else if (event.type === 'settled') {
       unanswered.get(event.id)?.(event.result);

@@ -14,7 +14,7 @@ import {
 import type { FaultyMesh } from '#runtime/mesh/faults.ts';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
 import type { ReplicaMachineState } from '#runtime/tab/replica/replica-machine.ts';
-import { periodicCheckSlackMs } from '#runtime/platform/clock.ts';
+import { periodicCheckSlackMs, type Clock } from '#runtime/platform/clock.ts';
 import {
   otherPartitionSide,
   type RoomConfig,
@@ -51,13 +51,19 @@ import {
   workerMessageRules,
   type TraceMessageType,
 } from './guard/message-table.ts';
+import type { MemberPlatform } from '#runtime/platform/platform.ts';
+import type { Activity, TaggedMessage } from './activity.ts';
+import type { RoomHandle } from './handle.ts';
+import { RoomLinks } from './links.ts';
+import { MemberStorage } from './seats/member-storage.ts';
+import type { Seat } from './seats/seats.ts';
 import { Invitations } from './invitations.ts';
 import { MemberDirectory } from './member-directory.ts';
 import { MembershipExchange } from './membership-exchange.ts';
 import type { RoomMessage } from './messages.ts';
 import { PresenceTracker } from './presence.ts';
 import { RecordingExchange } from './recording/recording-exchange.ts';
-import { RoomRouter } from './router.ts';
+import { RoomRouter, type ActivityChannel } from './router.ts';
 import { catchUpMessagesOf, messageRoutesOf } from './message-routes.ts';
 import { RelayManager, roomTopologyOf } from './relays/relay-manager.ts';
 import { reportIntervalMsFor } from './status-reports.ts';
@@ -74,9 +80,20 @@ import { TraceSender } from './traces/trace-sender.ts';
 import { OrderSender } from './epoch/order-sender.ts';
 import { RoomWriter } from './writing/room-writer.ts';
 
-export class RoomSession {
+/** Only the runtime may name this class. {@link RoomHandle} documents the part that features get. */
+export class RoomSession implements RoomHandle {
   readonly id: MemberId;
-  readonly options: SessionOptions;
+  readonly code: string;
+  readonly founder: MemberId;
+  readonly clock: Clock;
+  readonly platform: MemberPlatform;
+  readonly seat: Seat;
+  readonly storage: MemberStorage;
+  /** The disk of an earlier seat was wiped: this is a new member with the old name. */
+  readonly cameBackWiped: boolean;
+  readonly lag: SessionOptions['lag'];
+
+  readonly links: RoomLinks = new RoomLinks(this);
   readonly mesh: FaultyMesh;
   /** Checks everything that arrives against the table, and keeps each peer's budget. */
   readonly guard: MessageGuard;
@@ -100,7 +117,6 @@ export class RoomSession {
   readonly recordings: RecordingExchange;
   /** Who lies, by declaration and by evidence. */
   readonly forensics: RoomForensics;
-  /** What this member's person can do to its replica. */
   readonly controls: MemberReplicaControls;
   readonly files: RoomFiles;
   readonly freeze: RoomFreeze;
@@ -113,6 +129,7 @@ export class RoomSession {
   machine: ReplicaMachineState | null = null;
   /** Whether one order explains what the clients of this epoch saw. */
   linearizability: LinearizabilityCheck | null = null;
+  readonly #options: SessionOptions;
   readonly #listeners = new Set<(event: SessionEvent) => void>();
   #left = false;
   #isSecret = false;
@@ -120,11 +137,19 @@ export class RoomSession {
 
   constructor(options: SessionOptions) {
     const { mesh, clock, seat, activities } = options;
-    this.options = options;
+    this.#options = options;
     this.id = seat.id;
+    this.code = options.code;
+    this.founder = options.founder;
+    this.clock = clock;
+    this.platform = options.platform;
+    this.seat = seat;
+    this.storage = new MemberStorage(options);
+    this.cameBackWiped = options.cameBackWiped;
+    this.lag = options.lag;
     this.mesh = mesh;
     const parts = this.#sharedOptions();
-    const { emit, send, broadcast } = parts;
+    const { emit, send } = parts;
     this.controls = new MemberReplicaControls(this, {
       emit,
       onAction: (action) => this.writer.idle.noteAction(action),
@@ -141,14 +166,8 @@ export class RoomSession {
     this.floodReports = new FloodReports(parts);
     this.facilitatorPresence = new FacilitatorPresence(parts);
     this.invitations = new Invitations(this.facilitatorPresence);
-    const { router, members, facilitatorPresence } = this;
-    this.presence = new PresenceTracker({
-      ...parts,
-      router,
-      messenger,
-      members,
-      facilitatorPresence,
-    });
+    const { router, members } = this;
+    this.presence = this.#createPresence();
     this.configStore = new RoomConfigStore({
       ...parts,
       onNewest: (signed) => this.#passOn(signed),
@@ -165,13 +184,7 @@ export class RoomSession {
     });
     this.shareKeys = new ShareKeyCollector(parts, members, send);
     this.recordings = new RecordingExchange(parts, this.configStore, send);
-    this.forensics = new RoomForensics({
-      ...parts,
-      signer: seat.signer,
-      broadcast: (message) => {
-        if (!this.#isSecret) broadcast(message);
-      },
-    });
+    this.forensics = this.#createForensics();
     this.files = new RoomFiles({
       ...parts,
       facilitators: () => this.trustedFacilitators,
@@ -192,7 +205,7 @@ export class RoomSession {
   /** Each part takes from these what its own options name. */
   #sharedOptions() {
     return {
-      ...this.options,
+      ...this.#options,
       self: this.id,
       facilitators: () => this.facilitators,
       keyOf: (member: MemberId) => this.relays.keyOf(member),
@@ -209,8 +222,8 @@ export class RoomSession {
   #createGuard(): MessageGuard {
     return new MessageGuard({
       self: this.id,
-      table: new MessageTable(this.options.activities),
-      clock: this.options.clock,
+      table: new MessageTable(this.#options.activities),
+      clock: this.clock,
       rolesOf: (member) => this.#rolesOf(member),
       isReady: (from, type) =>
         !hasRuleIn(workerMessageRules, type) || (this.run?.isReadyFor(from, type) ?? true),
@@ -221,11 +234,33 @@ export class RoomSession {
 
   #createRelays(): RelayManager {
     return new RelayManager({
-      ...this.options,
+      ...this.#options,
       now: () => roomTopologyOf(this),
       knows: (member) => this.members.get(member) !== undefined,
       guard: this.guard,
       receive: (from, message) => this.#receive(from, message),
+    });
+  }
+
+  #createPresence(): PresenceTracker {
+    const { router, members, facilitatorPresence } = this;
+    const { messenger } = this.relays;
+    return new PresenceTracker({
+      ...this.#sharedOptions(),
+      router,
+      messenger,
+      members,
+      facilitatorPresence,
+    });
+  }
+
+  #createForensics(): RoomForensics {
+    return new RoomForensics({
+      ...this.#sharedOptions(),
+      signer: this.seat.signer,
+      broadcast: (message) => {
+        if (!this.#isSecret) this.router.broadcast(message);
+      },
     });
   }
 
@@ -239,15 +274,9 @@ export class RoomSession {
     this.relays.begin();
     const over = (): boolean => this.#left || this.run !== null;
     const emit = (device: DeviceReport): void => this.presence.reportDevice(device);
-    if (this.options.facts) new DeviceReporter({ ...this.options, emit, over }).begin();
+    if (this.#options.facts) new DeviceReporter({ ...this.#options, emit, over }).begin();
   }
 
-  /** Who opened the room. It never changes, and all authority comes from its key. */
-  get founder(): MemberId {
-    return this.options.founder;
-  }
-
-  /** All who may give orders: the founder, then the deputies. */
   get facilitators(): readonly MemberId[] {
     return this.configStore.facilitators;
   }
@@ -258,7 +287,12 @@ export class RoomSession {
 
   /** Those who may send a facilitator's messages, and so get recordings. The first member of a group only signs its epochs. */
   get trustedFacilitators(): readonly MemberId[] {
-    return this.options.group ? [] : this.facilitators;
+    return this.#options.group ? [] : this.facilitators;
+  }
+
+  /** The newest room config with its signatures; `null` before the first. */
+  get signedConfig(): SignedRoomConfig | null {
+    return this.configStore.newest;
   }
 
   /** The policy that signs {@link roomConfig}; `null` before the first. */
@@ -274,7 +308,6 @@ export class RoomSession {
     return this.configStore.newest?.roomConfig ?? null;
   }
 
-  /** The facilitator who presents lessons; `null` if there are none, or if that deputy was withdrawn. */
   get presenter(): MemberId | null {
     const presenter = this.roomConfig?.presenter;
     return presenter && this.facilitators.includes(presenter) ? presenter : null;
@@ -286,6 +319,14 @@ export class RoomSession {
       this.policy,
       this.roomConfig?.bots.find(({ id }) => id === member)?.tab ?? member,
     );
+  }
+
+  nameOf(member: MemberId): string {
+    return this.moderation.nameOf(member);
+  }
+
+  get isFrozen(): boolean {
+    return this.freeze.frozen;
   }
 
   get isSecret(): boolean {
@@ -304,10 +345,22 @@ export class RoomSession {
     for (const message of this.forensics.catchUpMessages()) this.router.broadcast(message);
   }
 
-  /** Calls `listener` with every event. Returns a function that stops this. */
   listen(listener: (event: SessionEvent) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
+  }
+
+  channel<M extends TaggedMessage>(activity: Activity<unknown, M>): ActivityChannel<M> {
+    return this.router.channel(activity);
+  }
+
+  /** Sends one of the messages that start on a screen to all other members. */
+  broadcast(message: Extract<RoomMessage, { type: 'lookBack' | 'stepped' | 'invitation' }>): void {
+    this.router.broadcast(message);
+  }
+
+  get wantsSeat(): boolean {
+    return this.presence.wantsSeat;
   }
 
   setWantsSeat(wantsSeat: boolean): void {
@@ -318,7 +371,7 @@ export class RoomSession {
 
   /** A member that the signaling server announced or lost. */
   noteMember(id: MemberId, update: { name?: string; present: boolean }): void {
-    const isLinked = this.mesh.links().some(({ peer, state }) => peer === id && state === 'up');
+    const isLinked = this.links.isUp(id);
     if (update.present) this.relays.arrived(id);
     this.presence.onServerReport(id, { ...update, isLinked });
   }
@@ -384,7 +437,7 @@ export class RoomSession {
 
   /** A closed link costs this page nothing, while an ignored one still costs an event for each frame. */
   #mute(member: MemberId, ms: number): void {
-    const { dialler, clock, platform } = this.options;
+    const { dialler, clock, platform } = this.#options;
     platform.warn(`Member ${member} sent too much. This tab does not listen for ${ms / 1_000} s.`);
     dialler.drop(member, mutedCloseReason);
     this.floodReports.muted(member, ms);
@@ -439,12 +492,10 @@ export class RoomSession {
     this.run?.close();
     this.machine = null;
     this.mesh.setBaseDelay(timingOf(genesis.profile).flightTicks);
-    const run = new EpochRun(genesis, this.options.seat, this, (event) =>
-      this.#onEpoch(run, event),
-    );
+    const run = new EpochRun(genesis, this.seat, this, (event) => this.#onEpoch(run, event));
     this.run = run;
     this.seatClaims.begin(run);
-    this.linearizability = new LinearizabilityCheck(this.id, this, run, this.options);
+    this.linearizability = new LinearizabilityCheck(this.id, this, run, this.#options);
     this.forensics.begin(run);
     run.setFrozen(this.freeze.frozen);
     run.setDevice(this.controls.device);
@@ -530,7 +581,7 @@ export class RoomSession {
     this.presence.remind();
     if (this.facilitatorPresence.isAbandoned) this.freeze.suspend();
     else this.freeze.resume();
-    this.options.clock.setTimeout(
+    this.clock.setTimeout(
       () => this.#reportLater(),
       reportIntervalMsFor(members),
       periodicCheckSlackMs,

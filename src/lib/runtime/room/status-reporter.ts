@@ -55,10 +55,10 @@ export class StatusReporter {
 
   /** Reports the machine, unless the others know all that already. */
   reportChange(to: 'all' | 'own screen' = 'all', except?: ReadonlySet<MemberId>): void {
-    const { id, options, relays } = this.#session;
+    const { id, clock, relays } = this.#session;
     const report = this.#currentReport();
     if (!report) return;
-    const isDue = to === 'all' && this.#filter.passes(report, options.clock.now());
+    const isDue = to === 'all' && this.#filter.passes(report, clock.now());
     if (isDue && this.#isPublic) relays.messenger.broadcast(encodeSection(report), except);
     this.#emit({ type: 'machine', from: id, report });
   }
@@ -76,7 +76,7 @@ export class StatusReporter {
 
   /** The replica's trace was sent. */
   traced(): void {
-    this.#filter.traced(this.#session.options.clock.now());
+    this.#filter.traced(this.#session.clock.now());
   }
 
   /** The store of the replica of `run` has changed. */
@@ -87,11 +87,11 @@ export class StatusReporter {
 
   /** To be called every second or two. `members`: this one and those that it has links with. */
   tick(members: number): void {
-    const { roomConfig, machine, options, traceSender } = this.#session;
+    const { roomConfig, machine, clock, traceSender } = this.#session;
     // In a large room, hidden pages and relays get no trace, and rely on these reports.
     if (roomConfig?.relayed || members > limits.smallRoomMax) this.report(traceSender.served);
     else this.reportChange();
-    const isDue = options.clock.now() >= this.#storeDueAt;
+    const isDue = clock.now() >= this.#storeDueAt;
     if (isDue && machine?.condition === 'running') this.#reportStore();
   }
 
@@ -100,17 +100,17 @@ export class StatusReporter {
   }
 
   #currentReport(): MachineReport | null {
-    const { run, machine, mesh, controls, options } = this.#session;
+    const { run, machine, mesh, controls, lag } = this.#session;
     if (!run?.machine || !machine) return null;
     const settings = { ...controls.settings, faults: declaredFaults(run, mesh) };
-    return buildMachineReport(run, machine, settings, options.lag());
+    return buildMachineReport(run, machine, settings, lag());
   }
 
   #reportStore(): void {
-    const { id, run, relays, moderation, options } = this.#session;
+    const { id, run, relays, moderation, clock } = this.#session;
     if (!run?.seated || this.#store?.run !== run) return;
     const { update } = this.#store;
-    this.#storeDueAt = options.clock.now() + storeRepeatMs;
+    this.#storeDueAt = clock.now() + storeRepeatMs;
     this.#emit({ ...update, from: id });
     relays.reportStore(() => encodeSection(buildStoreReport(run, update, moderation)));
   }

@@ -1,14 +1,14 @@
 /** Waits for a state of a room. */
-import type { RoomSession } from './session.ts';
+import type { ScreenSession } from './joined-room.ts';
 
 /** Resolves to `true` as soon as `holds()`, or to `false` after `msMax`. It also works in a hidden tab. */
 export function waitUntil(
-  session: RoomSession,
+  session: ScreenSession,
   msMax: number,
   holds: () => boolean,
 ): Promise<boolean> {
   if (holds()) return Promise.resolve(true);
-  const { clock } = session.options;
+  const { clock } = session;
   return new Promise((resolve) => {
     const end = (hasHeld: boolean): void => {
       stopListening();

@@ -48,7 +48,7 @@ export async function openLectureTabs(url: string): Promise<LectureTabs> {
   const names = await wall.evaluate(() => {
     const session = synod.screen?.session;
     if (!session) throw new Error('the wall has no room');
-    return { code: session.options.code, founder: session.founder };
+    return { code: session.code, founder: session.founder };
   });
   const room = { url, ...names, version: builtVersion() };
   const enter = async (link: string, name: string): Promise<Page> => {

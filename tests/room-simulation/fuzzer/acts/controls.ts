@@ -172,6 +172,6 @@ export const controlFuzzActions = {
   }),
   'check the history': screenFuzzAction(1, ({ screen }) => screen.startLinearizabilityCheck(false)),
   'change the wish for a seat': screenFuzzAction(1, ({ screen: { session } }) =>
-    session.setWantsSeat(!session.presence.wantsSeat),
+    session.setWantsSeat(!session.wantsSeat),
   ),
 } satisfies Record<string, FuzzAction>;

@@ -1,7 +1,7 @@
 /** What all acts of the fuzzer share. */
 import type { SeededRandom } from '#runtime/simulator/random.ts';
-import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
 import type { RoomView } from '#ui/screens/room/room-view.ts';
+import type { InspectedScreen } from '../../../setup/inspected-app.ts';
 import type { SimulatedRoom } from '../../simulated-room.ts';
 import type { Person } from '../../person.ts';
 import type { FuzzOracle } from '../oracle.ts';
@@ -29,7 +29,7 @@ export interface FuzzAction {
 
 export interface ScreenFuzzContext extends FuzzActionContext {
   /** The screen that the person sees, and what it has drawn last. That may be a bot's. */
-  readonly screen: RoomScreen;
+  readonly screen: InspectedScreen;
   readonly view: RoomView;
 }
 
@@ -40,7 +40,7 @@ export const screenFuzzAction = (
 ): FuzzAction => ({
   weight,
   run(context) {
-    const screen = context.person.tab.app?.screen;
+    const screen = context.person.tab.app?.screen as InspectedScreen | null | undefined;
     return screen?.view ? press({ ...context, screen, view: screen.view }) !== false : false;
   },
 });

@@ -66,7 +66,7 @@ export class BoardCheck {
   /** Those whose pages run, and whom the room has let in. The script's tabs run the real code too. */
   get #awake(): readonly Person[] {
     const { people, founder } = this.#room;
-    const code = founder.screen?.session.options.code;
+    const code = founder.screen?.session.code;
     return [...people, ...(this.#oracle.script?.tabs ?? [])].filter(({ tab, device, place }) => {
       const isOutside = place?.at === 'notice' || place?.at === 'name';
       const isLetIn = !isOutside && tab.app?.signaling.state !== 'waiting';
@@ -110,7 +110,7 @@ export class BoardCheck {
       if (second) return wrong('is in two groups');
       if (!isSame(told, due))
         return wrong(`has ${JSON.stringify(told)}, not ${JSON.stringify(due)}`);
-      if (place && screen?.session.options.code !== place.code) return wrong('is not in that room');
+      if (place && screen?.session.code !== place.code) return wrong('is not in that room');
       if (!place && wantsPlace(person) && groups.board.unplaced === 0) return wrong('has none');
     }
     return null;
@@ -186,6 +186,4 @@ export class BoardCheck {
 
 /** For somebody who is in no group. */
 const wantsPlace = ({ screen, link }: Person): boolean =>
-  screen
-    ? !screen.session.isFacilitator && screen.session.presence.wantsSeat
-    : !link.includes('watch');
+  screen ? !screen.session.isFacilitator && screen.session.wantsSeat : !link.includes('watch');

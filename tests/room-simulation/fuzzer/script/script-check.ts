@@ -180,7 +180,7 @@ export class ScriptCheck {
     const scores = topScoresOn(founder);
     for (const voter of voters) {
       const { memberId } = voter;
-      const name = memberId && founder.screen?.session.moderation.nameOf(memberId);
+      const name = memberId && founder.screen?.session.nameOf(memberId);
       if (!table.includes(`\n"${name}",`)) return lost(`the table has no row for ${voter.name}`);
       const hasSpace = scores.length > 0 && !scores.some(({ id }) => script.owns(id));
       const isDue = hasSpace && answerOf(script, voter) === rightAnswer;

@@ -66,7 +66,7 @@ export class Script {
     this.setup = setup;
     this.forger = new StatusForger(room);
     this.#random = new SeededRandom(room.world.seed, 'what the script does');
-    this.#address = { code: screen.session.options.code, founder: screen.session.id, link };
+    this.#address = { code: screen.session.code, founder: screen.session.id, link };
     const browser = room.world.addBrowser('script');
     const host = { browser, notes: new Map(), href: link, isHidden: false, reload() {} };
     this.#platform = new SimulatedPage(room.world, host).platform;

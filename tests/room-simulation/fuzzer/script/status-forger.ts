@@ -89,7 +89,7 @@ export class StatusForger {
         (this.#accusers.get(own.number) ?? new Set<ScriptKey>()).add(key),
       );
     const member = this.#room.people.find(({ groups }) => groups?.place?.code === place.code);
-    const isInside = member?.screen?.session.options.code === place.code;
+    const isInside = member?.screen?.session.code === place.code;
     const real = isInside && forgery !== 'false roster' ? member.screen?.session.run : null;
     const seats =
       real?.genesis.roster.map(({ id, name }) => (name.startsWith('Bot ') ? null : id)) ??

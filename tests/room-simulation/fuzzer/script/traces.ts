@@ -18,7 +18,7 @@ export interface Trace {
 export function exportsOf({ screen }: Person) {
   const results = screen?.lessons.controller;
   if (!results) return null;
-  const nameOf = voterNameLookup(screen.session, results.ballots);
+  const nameOf = voterNameLookup(screen.lessons.handle, results.ballots);
   const records = withMentionsResolved(results.records, nameOf);
   const byPerson = csvByPerson(records, results.ballots, nameOf);
   return { records, byQuestion: csvByQuestion(records), byPerson };

@@ -45,8 +45,7 @@ export class SilentSocket {
   readonly link: SimulatedSocket;
 
   constructor(room: SimulatedRoom, { member, prove }: TestIdentity) {
-    const { founder, options } = sessionOf(room.founder);
-    const { code } = options;
+    const { founder, code } = sessionOf(room.founder);
     const { device } = room.world.addBrowser(`script of ${member.name} at ${room.now}`);
     this.link = room.world.server.connect(new SimulatedThread(device), {
       message: (data) => {

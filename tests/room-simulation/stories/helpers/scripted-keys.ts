@@ -25,7 +25,7 @@ export async function enterWithKeys(
   name: string,
   count: number,
 ): Promise<readonly ScriptedKey[]> {
-  const { founder, options } = sessionOf(room.founder);
+  const { founder, code } = sessionOf(room.founder);
   const browser = room.world.addBrowser(`script of ${name}`);
   const tab = { browser, notes: new Map(), href: '', isHidden: false, reload: () => undefined };
   const { platform } = new SimulatedPage(room.world, tab);
@@ -49,7 +49,7 @@ export async function enterWithKeys(
       clock,
       schemas: hallContentSchemas,
     });
-    connection.enter({ type: 'join', code: options.code, founder });
+    connection.enter({ type: 'join', code, founder });
     const leave = (): void => {
       guest.close();
       connection.close();

@@ -4,7 +4,6 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { GroupCoordinator } from '#runtime/groups/coordinator.ts';
 import { LoopbackHub } from '#runtime/mesh/loopback.ts';
 import { Bots } from '#runtime/room/seats/bots.ts';
-import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import { ProxyLog } from '#runtime/room/moderation/proxy-log.ts';
 import { RollCall } from '#runtime/room/roll-call/roll-call.ts';
 import { DoorController } from '#runtime/room/entry/door-controller.ts';
@@ -24,6 +23,7 @@ import {
   facilitatorActionsOf,
 } from '#ui/panels/facilitator/facilitator-actions.ts';
 import { browserMemberPlatform } from '#runtime/platform/browser-member.ts';
+import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 import { present } from '../../../setup/present.ts';
 import { createMessagePorts } from '../../../runtime/mesh/message-ports.ts';
 
@@ -60,6 +60,7 @@ async function open(seat: Seat, hub: LoopbackHub, founder = seat.id): Promise<Ta
     platform: browserMemberPlatform,
     seat,
     clock,
+    activities: [],
     lag: () => lag,
     isLinkAllowed: () => true,
   });
@@ -83,9 +84,9 @@ async function open(seat: Seat, hub: LoopbackHub, founder = seat.id): Promise<Ta
   const connection = { ...noServer, relay() {}, onHallFrame: () => () => {} };
   const hall = createHallHost(session, new ProxyLog(session, facilitator), connection, () => []);
   const door = new DoorController(session, facilitator, noServer, hall);
-  const handle: RoomHandle = {
-    code,
+  const handle: JoinedRoom = {
     session,
+    seat,
     facilitator,
     door,
     hall,
@@ -199,7 +200,7 @@ test('bots leave and return with their tab, and their seats are offered to nobod
   tabs = [];
   const again = await open(leo.seat, hub);
   expect(again.bots.sessions.map(({ id }) => id)).toEqual(ids);
-  expect(again.bots.sessions.map(({ options }) => options.seat.pageIncarnation)).toEqual([1, 2, 2]);
+  expect(again.bots.handles.map(({ seat }) => seat.pageIncarnation)).toEqual([2, 2]);
   await again.facilitatorActions.remove(ids[1] as (typeof ids)[number]);
   expect(again.session.roomConfig?.bots.map(({ id }) => id)).toEqual([ids[2]]);
   expect((await indexedDB.databases()).map(({ name }) => name).join()).not.toContain(ids[1]);

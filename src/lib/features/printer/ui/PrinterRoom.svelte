@@ -27,7 +27,7 @@
 
   /** A room with a printer, outside lessons: on a phone the print client and the paper, on a wall only the paper. */
   const { controller, frame }: ActivityScreenProps<PrinterConfig, RoomPrinterModel> = $props();
-  const { session } = $derived(controller.handle);
+  const { room } = $derived(controller);
   const isWall = $derived(frame.isWall);
   setGlossarySubject(() => printerDictionary);
 
@@ -48,7 +48,7 @@
       controller.instance?.refresh();
     },
     setRate(rate) {
-      const { controls } = session;
+      const { controls } = room;
       controls.perform({
         type: 'setDevice',
         device: { clock: { ...controls.device.clock, rate } },
@@ -100,7 +100,7 @@
     <div class="wrap">
       <button type="button" onclick={() => openPrinter(controller, switches.guard)}>
         <Text
-          value={controller.config?.tab === session.id
+          value={controller.config?.tab === room.id
             ? 'Start again with new paper'
             : 'Move the printer to this tab'}
         />

@@ -7,7 +7,7 @@ export type PrinterController = ActivityController<PrinterConfig, RoomPrinterMod
 
 /** Puts a new printer into this tab, in the place of any other. */
 export function openPrinter(controller: PrinterController, guard: PrinterGuard): Promise<void> {
-  const { id: tab, options } = controller.handle.session;
-  const config = { tab, id: options.clock.wallClock(), guard, waitsAtRandom: true };
+  const { id: tab, clock } = controller.room;
+  const config = { tab, id: clock.wallClock(), guard, waitsAtRandom: true };
   return controller.set(() => config);
 }

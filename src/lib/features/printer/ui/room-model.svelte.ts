@@ -14,7 +14,7 @@ export class RoomPrinterModel implements ActivityInstance {
 
   constructor(controller: PrinterController, config: PrinterConfig) {
     this.#controller = controller;
-    this.#printing = new RoomPrinterDriver(controller.handle.session, config, () => this.refresh());
+    this.#printing = new RoomPrinterDriver(controller.room, config, () => this.refresh());
   }
 
   /** `null` before the first. */

@@ -14,19 +14,18 @@ import {
 
 /** A `$derived` that calls this follows the printer. */
 export function printerRoomView(controller: PrinterController) {
-  const { instance, handle } = controller;
-  const { session } = handle;
-  const seats = session.run?.membership.voters ?? [];
+  const { instance, room } = controller;
+  const seats = room.run?.membership.voters ?? [];
   const people: PrinterUsers = {
     seats,
-    all: [...seats, ...session.members.present().map(({ id }) => id)],
-    nameOf: (id) => isolated(session.moderation.nameOf(id)),
+    all: [...seats, ...room.members.present().map(({ id }) => id)],
+    nameOf: (id) => isolated(room.nameOf(id)),
   };
   return {
     board: instance?.board ?? emptyPrinterBoard,
     printClient: instance?.printClient?.view ?? null,
     people,
-    rate: session.controls.device.clock.rate,
+    rate: room.controls.device.clock.rate,
     problem: problemOf(controller, people),
   };
 }
@@ -43,8 +42,8 @@ export function printerHallSceneOf(controller: PrinterController): ClusterScene 
 
 /** Empty if there is none. */
 function problemOf(controller: PrinterController, { nameOf }: PrinterUsers): string {
-  const { instance, config, hasFailed, handle } = controller;
-  const { run } = handle.session;
+  const { instance, config, hasFailed, room } = controller;
+  const { run } = room;
   if (hasFailed) return controller.failureText;
   if (run && !hasLog(protocolNamed(run.genesis.protocol))) {
     return 'This protocol has no log, so it cannot keep a lock.';

@@ -3,9 +3,9 @@
  * other facilitators alone, sealed: they show its notes, and can take over.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { lessonChannelOf } from '#features/workshop/activity.ts';
+import type { RoomHandle } from '#runtime/room/handle.ts';
+import { lessonsActivity } from '#features/workshop/activity.ts';
 import type { Agenda } from '#features/workshop/lessons/agenda/agenda.ts';
-import type { RoomSession } from '#runtime/room/session.ts';
 import type { LessonCipher } from './lesson-cipher.ts';
 
 /**
@@ -23,12 +23,12 @@ interface SentAgenda {
 }
 
 export class AgendaSender {
-  readonly #session: RoomSession;
+  readonly #room: RoomHandle;
   readonly #cipher: LessonCipher;
   readonly #sent = new Map<MemberId, SentAgenda>();
 
-  constructor(session: RoomSession, cipher: LessonCipher) {
-    this.#session = session;
+  constructor(room: RoomHandle, cipher: LessonCipher) {
+    this.#room = room;
     this.#cipher = cipher;
   }
 
@@ -40,8 +40,8 @@ export class AgendaSender {
 
   /** While this tab presents: sends what is due. */
   share(agenda: Agenda): void {
-    const { id, facilitators, members, options } = this.#session;
-    const now = options.clock.now();
+    const { id, facilitators, members, clock } = this.#room;
+    const now = clock.now();
     for (const { id: member } of members.present()) {
       if (member === id || !facilitators.includes(member)) continue;
       const sent = this.#sent.get(member);
@@ -49,7 +49,7 @@ export class AgendaSender {
       if (sent && now - sent.at < waitMs) continue;
       const sealed = this.#cipher.sealAgenda(member, agenda);
       if (!sealed) continue;
-      lessonChannelOf(this.#session).send(member, { type: 'lessonAgenda', sealed });
+      this.#room.channel(lessonsActivity).send(member, { type: 'lessonAgenda', sealed });
       this.#sent.set(member, { agenda, at: now, againMs: Math.min(2 * waitMs, pauseMsMax) });
     }
   }

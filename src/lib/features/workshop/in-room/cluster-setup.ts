@@ -4,9 +4,9 @@ import type { LessonRunner } from '#features/workshop/lessons/runner/lesson-runn
 import { isLieAction } from '#features/workshop/lessons/roles/assign-roles.ts';
 import { publicSeatOrderOf } from '#features/workshop/lessons/roles/secret-roles.ts';
 import { lessonActionsOf, lessonClusterOf } from '#features/workshop/lessons/lesson-run.ts';
-import type { RoomSession } from '#runtime/room/session.ts';
 import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
 import type { RoomApplications } from './room-applications.ts';
+import type { WorkshopRoom } from './workshop-room.ts';
 
 export interface LessonClusterControls {
   readonly facilitatorActions: FacilitatorActions;
@@ -15,7 +15,7 @@ export interface LessonClusterControls {
 
 /** Starts the epoch that the current step needs, and notifies the runner. Does nothing while a seat's key is missing. */
 export async function startLessonCluster(
-  session: RoomSession,
+  { room, links }: WorkshopRoom,
   controls: LessonClusterControls,
   runner: LessonRunner,
 ): Promise<void> {
@@ -25,14 +25,13 @@ export async function startLessonCluster(
   const { protocol, profile = 'wifi', bug = null, switches = [] } = cluster;
   const seats = publicSeatOrderOf(lesson, run);
   // A new bot proves its key a moment later.
-  if (seats.some((id) => id !== session.id && !session.relays.keyOf(id))) return;
-  if (!session.roomConfig?.lies && lessonActionsOf(lesson).some(isLieAction))
+  if (seats.some((id) => !links.hasProvedKey(id))) return;
+  if (!room.roomConfig?.lies && lessonActionsOf(lesson).some(isLieAction))
     await facilitatorActions.allowLies(true);
   await facilitatorActions.healAll();
   await controls.applications.open(cluster);
   await facilitatorActions.newEpoch({ protocol, profile, seats, state: 'empty', bug, switches });
-  if (lessonClusterOf(lesson, runner.run) === cluster)
-    runner.started(session.run?.genesis.epoch ?? 0);
+  if (lessonClusterOf(lesson, runner.run) === cluster) runner.started(room.run?.genesis.epoch ?? 0);
 }
 
 /** Gives everybody a seat in a new epoch of the default protocol, without an application. */

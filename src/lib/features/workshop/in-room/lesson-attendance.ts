@@ -1,9 +1,9 @@
 /** Who is here to play and to vote, as the presenter's tab knows it. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { WorkshopRoom } from './workshop-room.ts';
 import type { RoleCandidate } from '#features/workshop/lessons/lesson-run.ts';
 import type { LessonRunnerInput } from '#features/workshop/lessons/runner/lesson-runner.ts';
 import type { LessonRun } from '#features/workshop/lessons/messages.ts';
-import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 
 /** A member that has not reported for this long counts as gone, in ms. */
 const silentMs = 10_000;
@@ -11,7 +11,7 @@ const silentMs = 10_000;
 const overdueMs = 3_000;
 
 export class LessonAttendance {
-  readonly #handle: RoomHandle;
+  readonly #handle: WorkshopRoom;
   /** For how many ms each member has not reported. */
   readonly #silent = new Map<MemberId, number>();
   /** As of the last tick. */
@@ -19,16 +19,16 @@ export class LessonAttendance {
   /** For so many more ms, people may still be on their way back. */
   #returningMs = 0;
 
-  constructor(handle: RoomHandle) {
+  constructor(handle: WorkshopRoom) {
     this.#handle = handle;
   }
 
   /** Without bots and screens, and without those whose key has not arrived yet. */
   get people(): readonly RoleCandidate[] {
-    const { roomConfig, relays, id: own } = this.#handle.session;
+    const { roomConfig } = this.#handle.room;
     return this.#present
       .filter(({ id, wantsSeat }) => wantsSeat && !roomConfig?.bots.some((bot) => bot.id === id))
-      .filter(({ id }) => id === own || relays.keyOf(id))
+      .filter(({ id }) => this.#handle.links.hasProvedKey(id))
       .map(({ id }) => ({ id, isBot: false }));
   }
 
@@ -57,8 +57,8 @@ export class LessonAttendance {
   }
 
   tick(ms: number, { phase }: LessonRun): void {
-    const { session, hall } = this.#handle;
-    for (const { id } of session.members.present())
+    const { room, hall } = this.#handle;
+    for (const { id } of room.members.present())
       this.#silent.set(id, (this.#silent.get(id) ?? 0) + ms);
     const guests = hall.guests.filter(({ isPresent, isWatching }) => isPresent && !isWatching);
     const voters = new Set([...this.people, ...guests].map(({ id }) => id));
@@ -70,18 +70,18 @@ export class LessonAttendance {
   runnerInputOf(
     cast: readonly MemberId[],
   ): Pick<LessonRunnerInput, 'voters' | 'areVotersKnown' | 'isKnown' | 'present' | 'overdue'> {
-    const { session, hall } = this.#handle;
+    const { room, hall } = this.#handle;
     return {
       voters: this.#voters,
       areVotersKnown: this.isSettled,
-      isKnown: (id) => hall.mayVote(id) || session.members.get(id) !== undefined,
+      isKnown: (id) => hall.mayVote(id) || room.members.get(id) !== undefined,
       present: this.#present.map(({ id }) => id),
       overdue: cast.filter((id) => (this.#silent.get(id) ?? 0) >= overdueMs),
     };
   }
 
   get #present() {
-    return this.#handle.session.members
+    return this.#handle.room.members
       .present()
       .filter(({ id }) => (this.#silent.get(id) ?? 0) < silentMs);
   }

@@ -12,8 +12,8 @@ import {
   type Workshop,
 } from '#features/workshop/lessons/messages.ts';
 import { assignRoles, wipesDisks } from '#features/workshop/lessons/roles/assign-roles.ts';
-import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import { SeatRotation } from './seat-rotation.ts';
+import type { WorkshopRoom } from './workshop-room.ts';
 
 interface CastingOptions {
   /** Who gets the first secret card; `null`: it is drawn. */
@@ -23,17 +23,17 @@ interface CastingOptions {
 }
 
 export class LessonCasting {
-  readonly #handle: RoomHandle;
+  readonly #handle: WorkshopRoom;
   readonly #seatRotation: SeatRotation;
 
-  constructor(handle: RoomHandle) {
+  constructor(handle: WorkshopRoom) {
     this.#handle = handle;
     this.#seatRotation = new SeatRotation(handle);
   }
 
   /** `players` with the people of `cast` at their end, in an order that tells nothing about the roles. */
   withPlayersOf(cast: LessonRun['cast'], players: Workshop['players'] = []) {
-    const { members } = this.#handle.session;
+    const { members } = this.#handle.room;
     const added = sortedById(cast).flatMap(({ id, isBot }) => {
       const name = members.get(id)?.name;
       return name && !isBot ? { id, name } : [];
@@ -47,7 +47,7 @@ export class LessonCasting {
    * it has a link to this tab, where the bots are.
    */
   areLinked(cast: LessonRun['cast']): boolean {
-    const { members } = this.#handle.session;
+    const { members } = this.#handle.room;
     const people = cast.flatMap(({ id, isBot }) => (isBot ? [] : id));
     const reports = (a: MemberId, b: MemberId) => members.get(a)?.linkedWith.includes(b);
     return people.every((a, i) => people.slice(i + 1).every((b) => reports(a, b) || reports(b, a)));
@@ -59,25 +59,25 @@ export class LessonCasting {
     willing: readonly RoleCandidate[],
     { holder, staying }: CastingOptions,
   ): Promise<LessonRun['cast']> {
-    const { bots: own, session } = this.#handle;
+    const { seating, room } = this.#handle;
     // A wiped disk takes the key with it. Only one role is safe from that, and the presenter gets it.
     const isAtRisk = ({ id }: RoleCandidate): boolean =>
-      wipesDisks(lesson) && id !== session.id && session.facilitators.includes(id);
+      wipesDisks(lesson) && id !== room.id && room.facilitators.includes(id);
     const seats = lessonRolesOf(lesson, Infinity).length;
     const members = willing.filter((person) => !isAtRisk(person));
     const people = await this.#seatRotation.fill(seats, members, staying);
     const missing = (): number =>
-      lessonRolesOf(lesson, people.length).length - people.length - own.handles.length;
-    const problem = missing() > 0 ? await own.add(missing()) : '';
+      lessonRolesOf(lesson, people.length).length - people.length - seating.bots().length;
+    const problem = missing() > 0 ? await seating.addBots(missing()) : '';
     if (missing() > 0)
-      throw new Error(`This lesson needs ${missing()} more people or bots. ${problem}`);
-    const bots = own.handles.map(({ session: { id } }) => ({ id, isBot: true }));
+      throw new Error(`This lesson needs ${missing()} more people or bots. ${problem}`.trim());
+    const bots = seating.bots().map((id) => ({ id, isBot: true }));
     return assignRoles(lesson, {
       people,
       bots,
       holder,
-      facilitator: session.id,
-      random: session.options.platform.random,
+      facilitator: room.id,
+      random: room.platform.random,
     });
   }
 }

@@ -1,8 +1,8 @@
 /** Handles the lecturer's commands in the presenter's tab: it builds the status, and checks and executes each command. */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
-import type { Json } from '#protocols/shared/contract/replica.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
+import type { DiskValue } from '#runtime/room/seats/member-storage.ts';
 import {
   presenterStatusLimits,
   type CommandRefusal,
@@ -28,9 +28,9 @@ import {
 import { isUnexpectedResult } from '#features/workshop/lessons/lesson-run.ts';
 import { simulatedEpoch } from '#features/workshop/lessons/runner/simulated-steps.ts';
 import { StepDurations } from '#features/workshop/lessons/runner/step-durations.ts';
-import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import { publicItemTitleOf } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
 import { nextAgendaItem, type WorkshopController } from './workshop-controller.ts';
+import type { WorkshopRoom } from './workshop-room.ts';
 import { setPendingAgenda } from '#features/workshop/ui/lessons/agendas/stored-agendas.ts';
 
 const minuteMs = 60_000;
@@ -46,31 +46,32 @@ interface ShownHistory {
 }
 
 export class LessonCommandHandler {
-  readonly #handle: RoomHandle;
+  readonly #handle: WorkshopRoom;
   readonly #controller: WorkshopController;
   readonly #durations = new StepDurations();
+  readonly #storedHistory: DiskValue<ShownHistory>;
   #history: ShownHistory = { began: null, pages: [] };
   /** It starts at the time of day, so that no command from before a reload fits. */
   #commands: number;
-  /** The page on the screens, and since when it is shown, on the session's clock. */
+  /** The page on the screens, and since when it is shown, on the room's clock. */
   #page = { key: '', since: 0 };
   /** The last `playAgain`: how many seconds it should take, and when it began. */
   #replay: { readonly seconds: number; readonly since: number } | null = null;
 
-  constructor(handle: RoomHandle, controller: WorkshopController) {
+  constructor(handle: WorkshopRoom, controller: WorkshopController) {
     this.#handle = handle;
-    this.#commands = handle.session.options.clock.wallClock();
+    this.#commands = handle.room.clock.wallClock();
     this.#controller = controller;
-    void handle.session.options.seat.get(this.#key).then((stored) => {
-      const parsed = v.safeParse(shownHistorySchema, stored.ok ? stored.value : null);
-      if (parsed.success) this.#history = parsed.output;
+    this.#storedHistory = handle.room.storage.onDisk('pages', shownHistorySchema);
+    void this.#storedHistory.load().then((history) => {
+      if (history) this.#history = history;
     });
   }
 
   get status(): PresenterStatus {
     const context = this.#context();
     const { began } = this.#history;
-    const { hall, session } = this.#handle;
+    const { hall, moderation } = this.#handle;
     const hands = hall.guests
       .filter(({ isPresent, handSince }) => isPresent && handSince !== null)
       .toSorted((a, b) => (a.handSince ?? 0) - (b.handSince ?? 0));
@@ -85,13 +86,10 @@ export class LessonCommandHandler {
       minutes:
         began === null
           ? null
-          : Math.max(
-              0,
-              Math.floor((this.#handle.session.options.clock.wallClock() - began) / minuteMs),
-            ),
+          : Math.max(0, Math.floor((this.#handle.room.clock.wallClock() - began) / minuteMs)),
       hands: hands.length,
       firstHands: hands.slice(0, presenterStatusLimits.handsMax).map(({ id }) => id),
-      written: session.moderation.writers.latestProxied,
+      written: moderation.writers.latestProxied,
       problem: this.#controller.problem.slice(0, 1_000),
     };
   }
@@ -108,7 +106,7 @@ export class LessonCommandHandler {
     if (minutes === null || minutes === this.status.minutes) return;
     this.#save({
       ...this.#history,
-      began: this.#handle.session.options.clock.wallClock() - minutes * minuteMs,
+      began: this.#handle.room.clock.wallClock() - minutes * minuteMs,
     });
   }
 
@@ -182,8 +180,7 @@ export class LessonCommandHandler {
   ): void {
     const isOther = 'agenda' in choice && !isSame(choice.agenda, this.#controller.workshop.agenda);
     if ('agenda' in choice) setPendingAgenda(null);
-    if (isOther || !isOn)
-      this.#save({ began: this.#handle.session.options.clock.wallClock(), pages: [] });
+    if (isOther || !isOn) this.#save({ began: this.#handle.room.clock.wallClock(), pages: [] });
     void this.#controller.start(choice, { isScored, isByName, holder });
   }
 
@@ -193,7 +190,7 @@ export class LessonCommandHandler {
     const shown = context.earlier ?? context.run;
     if (!shown) return;
     const { what, seconds } = this.#again(context);
-    this.#replay = { seconds, since: this.#handle.session.options.clock.now() };
+    this.#replay = { seconds, since: this.#handle.room.clock.now() };
     if (what === 'step') return controller.playAgain(Math.max(shown.step, shown.replayTo));
     const choice =
       agenda && shown.place ? { agenda, index: shown.place.index } : { lesson: shown.lesson };
@@ -216,7 +213,7 @@ export class LessonCommandHandler {
     if (!isUnderWay) this.#replay = null;
     if (!this.#replay) return null;
     const { seconds, since } = this.#replay;
-    const passed = Math.floor((this.#handle.session.options.clock.now() - since) / 1_000);
+    const passed = Math.floor((this.#handle.room.clock.now() - since) / 1_000);
     return { seconds, left: Math.max(0, seconds - passed) };
   }
 
@@ -249,15 +246,15 @@ export class LessonCommandHandler {
   }
 
   #context(): LecturerCommandContext {
-    const { session } = this.#handle;
+    const { room } = this.#handle;
     const { progress, isBusy, isSplit, workshop, run: currentRun } = this.#controller;
-    const isOn = session.presenter !== null;
+    const isOn = room.presenter !== null;
     const run = isOn ? currentRun : null;
     const earlier = workshop.earlier?.run ?? null;
     const { isCounting, isSlow } = progress;
     const parts = [run?.turn, run?.phase, run?.isLate, isCounting, isSlow, isSplit];
     const key = [...parts, earlier?.turn, earlier?.phase].join(' ');
-    const now = session.options.clock.now();
+    const now = room.clock.now();
     if (key !== this.#page.key) this.#page = { key, since: now };
     return {
       version: { commands: this.#commands, page: key },
@@ -280,10 +277,6 @@ export class LessonCommandHandler {
 
   #save(history: ShownHistory): void {
     this.#history = history;
-    void this.#handle.session.options.seat.put(this.#key, history as unknown as Json);
-  }
-
-  get #key(): string {
-    return `synod-pages/${this.#handle.code}/${this.#handle.session.id}`;
+    void this.#storedHistory.save(history);
   }
 }

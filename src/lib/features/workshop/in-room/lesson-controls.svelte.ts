@@ -12,19 +12,16 @@ import {
   type VersionedCommand,
 } from '#features/workshop/lessons/runner/commands.ts';
 import type { LessonMessage } from '#features/workshop/lessons/messages.ts';
-import { lessonChannelOf } from '#features/workshop/activity.ts';
-import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
+import { lessonsActivity } from '#features/workshop/activity.ts';
 import { PeerRequests } from '#runtime/room/peer-requests.ts';
+import type { BrowserFlag } from '#runtime/room/seats/member-storage.ts';
 import type { WorkshopController } from './workshop-controller.ts';
-import type { LessonCipher } from './lesson-cipher.ts';
 import { LessonCommandHandler } from './lesson-command-handler.ts';
+import type { WorkshopRoom } from './workshop-room.ts';
 
 /** In ms: the status is resent this often, and counts as lost after this long. A command times out then too. */
 const repeatMs = 1_000;
 const lostMs = 5_000;
-
-/** Has the id of the seat that this browser uses as a remote. */
-const remoteKey = 'synod-remote';
 
 export class LessonControls {
   /** The last one that came; `null` for a guest, and before the first. */
@@ -36,8 +33,9 @@ export class LessonControls {
   isRemote = $state(false);
   /** Why the last press did nothing. Each press makes a new object. */
   ignored = $state.raw<{ readonly why: string } | null>(null);
-  readonly #handle: RoomHandle;
-  readonly #cipher: LessonCipher;
+  readonly #handle: WorkshopRoom;
+  /** Whether this browser uses this member as a remote. */
+  readonly #remoteFlag: BrowserFlag;
   readonly #changed: () => void;
   readonly #answers: PeerRequests<number, { readonly refusal: CommandRefusal | null }>;
   #own: {
@@ -50,19 +48,19 @@ export class LessonControls {
   #lastId: number;
 
   /** @param changed shows a change of the workshop at once */
-  constructor(handle: RoomHandle, cipher: LessonCipher, changed: () => void) {
-    const { id, options } = handle.session;
+  constructor(handle: WorkshopRoom, changed: () => void) {
+    const { clock, storage } = handle.room;
     this.#handle = handle;
-    this.#cipher = cipher;
     this.#changed = changed;
-    this.#answers = new PeerRequests(options.clock);
-    this.#lastId = options.clock.wallClock();
-    this.isRemote = options.platform.browserStorage.get(remoteKey) === id;
+    this.#answers = new PeerRequests(clock);
+    this.#lastId = clock.wallClock();
+    this.#remoteFlag = storage.flag('remote');
+    this.isRemote = this.#remoteFlag.isSet();
   }
 
   /** The facilitator whose tab executes commands: the presenter, or else the founder. */
   get owner(): MemberId {
-    const { presenter, founder } = this.#handle.session;
+    const { presenter, founder } = this.#handle.room;
     return presenter ?? founder;
   }
 
@@ -73,12 +71,9 @@ export class LessonControls {
 
   /** A remote takes no seat, no role and no vote. */
   setRemote(isRemote: boolean): void {
-    const { session } = this.#handle;
-    const { browserStorage } = session.options.platform;
     this.isRemote = isRemote;
-    if (isRemote) browserStorage.set(remoteKey, session.id);
-    else browserStorage.drop(remoteKey);
-    if (isRemote) session.setWantsSeat(false);
+    this.#remoteFlag.set(isRemote);
+    if (isRemote) this.#handle.own.setWantsSeat(false);
   }
 
   /** Resolves to whether it was executed. If not, `ignored` says why. A start in this tab resolves when it is done. */
@@ -97,7 +92,7 @@ export class LessonControls {
 
   /** @param controller `null` unless this member is a facilitator */
   tick(controller: WorkshopController | null): void {
-    const { id, facilitators, facilitatorPresence, members, options } = this.#handle.session;
+    const { id, facilitators, members, clock } = this.#handle.room;
     if (controller !== (this.#own?.controller ?? null))
       this.#own = controller && {
         controller,
@@ -107,10 +102,10 @@ export class LessonControls {
       this.status = null;
       return;
     }
-    const now = options.clock.now();
+    const now = clock.now();
     const isOwner = this.owner === id;
     this.isConnected = isOwner || now - this.#receivedAt < lostMs;
-    this.isOwnerGone = !this.isConnected && !facilitatorPresence.isHere(this.owner);
+    this.isOwnerGone = !this.isConnected && !this.#handle.isFacilitatorHere(this.owner);
     if (this.isRemote) this.#announceRemote(now);
     if (!isOwner) return;
     const { status } = this.#own.commandHandler;
@@ -120,14 +115,14 @@ export class LessonControls {
     this.#sentAt = now;
     for (const { id: member } of members.present())
       if (member !== id && facilitators.includes(member))
-        lessonChannelOf(this.#handle.session).send(member, { type: 'lessonStatus', status });
+        this.#handle.room.channel(lessonsActivity).send(member, { type: 'lessonStatus', status });
   }
 
   /** The guard has checked that a facilitator sent it. */
   receive(from: MemberId, message: LessonMessage): void {
-    const { options } = this.#handle.session;
+    const { clock } = this.#handle.room;
     if (message.type === 'lessonStatus' && from === this.owner && this.#own) {
-      this.#receivedAt = options.clock.now();
+      this.#receivedAt = clock.now();
       this.isConnected = true;
       this.isOwnerGone = false;
       if (!isSame(message.status, this.status)) this.status = message.status;
@@ -136,10 +131,10 @@ export class LessonControls {
     }
     if (message.type === 'lessonReply') this.#answers.answer(message.id, message);
     if (message.type !== 'lessonCommand') return;
-    const sent = this.#own && this.#cipher.openCommand(from, message.command);
+    const sent = this.#own && this.#handle.cipher.openCommand(from, message.command);
     if (!sent) return;
-    const refusal = this.owner === this.#handle.session.id ? this.#executeNow(sent) : 'elsewhere';
-    lessonChannelOf(this.#handle.session).send(from, {
+    const refusal = this.owner === this.#handle.room.id ? this.#executeNow(sent) : 'elsewhere';
+    this.#handle.room.channel(lessonsActivity).send(from, {
       type: 'lessonReply',
       id: message.id,
       refusal,
@@ -148,22 +143,22 @@ export class LessonControls {
 
   /** The founder's laptop then becomes a wall. It is repeated, because that tab may be reloading. */
   #announceRemote(now: number): void {
-    const { session } = this.#handle;
-    if (session.id === session.founder || now - this.#announcedAt < lostMs) return;
+    const { room } = this.#handle;
+    if (room.id === room.founder || now - this.#announcedAt < lostMs) return;
     this.#announcedAt = now;
-    lessonChannelOf(session).send(session.founder, { type: 'lessonRemote' });
+    room.channel(lessonsActivity).send(room.founder, { type: 'lessonRemote' });
   }
 
   /** Guests of the hall talk only with its host. With the host's status, *People* works on a remote as it does there. */
   #followHall(host: MemberId, { firstHands, written }: PresenterStatus): void {
-    const { hall, session } = this.#handle;
+    const { hall, moderation } = this.#handle;
     if (!hall.isHost) hall.followHands(firstHands);
-    for (const one of written) session.moderation.writers.onProxiedWrite(one, host);
+    for (const one of written) moderation.writers.onProxiedWrite(one, host);
   }
 
   /** A facilitator who starts a lesson becomes the presenter, unless the device is a remote of a tab that is here. */
   #isForOwnTab({ type }: LecturerCommand): boolean {
-    if (this.owner === this.#handle.session.id) return true;
+    if (this.owner === this.#handle.room.id) return true;
     if (this.isRemote) return type === 'start' && this.isOwnerGone;
     return type === 'start' || type === 'leave';
   }
@@ -171,7 +166,7 @@ export class LessonControls {
   async #execute(command: LecturerCommand): Promise<CommandRefusal | null> {
     if (!this.#own) return 'elsewhere';
     const { commandHandler, controller } = this.#own;
-    const shown = this.owner === this.#handle.session.id ? this.status : null;
+    const shown = this.owner === this.#handle.room.id ? this.status : null;
     const refusal = this.#executeNow({
       version: (shown ?? commandHandler.status).version,
       command,
@@ -193,11 +188,11 @@ export class LessonControls {
     const sealed =
       status &&
       this.isConnected &&
-      this.#cipher.sealCommand(owner, { version: status.version, command });
+      this.#handle.cipher.sealCommand(owner, { version: status.version, command });
     if (!sealed) return 'silent';
     const id = ++this.#lastId;
     const message = { type: 'lessonCommand', id, command: sealed } as const;
-    const send = (): void => lessonChannelOf(this.#handle.session).send(owner, message);
+    const send = (): void => this.#handle.room.channel(lessonsActivity).send(owner, message);
     const answer = await this.#answers.ask(id, { send, waitMs: lostMs });
     return answer ? answer.refusal : 'silent';
   }

@@ -8,20 +8,20 @@ import {
   isSimulatedStep,
   simulatedEpoch,
 } from '#features/workshop/lessons/runner/simulated-steps.ts';
-import type { RoomSession } from '#runtime/room/session.ts';
 import { startLessonCluster, type LessonClusterControls } from './cluster-setup.ts';
 import type { ClusterSimulation } from './cluster-simulation.ts';
+import type { WorkshopRoom } from './workshop-room.ts';
 
 export class PresentedCluster {
-  readonly #session: RoomSession;
+  readonly #handle: WorkshopRoom;
   readonly #controls: LessonClusterControls;
   /** The epoch that this tab last started for a lesson, with the ids of its cluster and of those before it. */
   #started: { readonly epoch: number; readonly lineage: readonly string[] } | null = null;
   /** It is only in memory. */
   #simulation: ClusterSimulation | null = null;
 
-  constructor(session: RoomSession, controls: LessonClusterControls) {
-    this.#session = session;
+  constructor(handle: WorkshopRoom, controls: LessonClusterControls) {
+    this.#handle = handle;
     this.#controls = controls;
   }
 
@@ -29,8 +29,8 @@ export class PresentedCluster {
   async start(runner: LessonRunner): Promise<void> {
     this.#simulation = null;
     if (isSimulatedStep(runner.lesson, runner.run)) return this.#simulate(runner);
-    await startLessonCluster(this.#session, this.#controls, runner);
-    const { run, roomConfig } = this.#session;
+    await startLessonCluster(this.#handle, this.#controls, runner);
+    const { run, roomConfig } = this.#handle.room;
     const lineage = [...(roomConfig?.earlierClusters ?? []), run?.setting.cluster ?? ''];
     this.#started = { epoch: runner.run.epoch, lineage };
   }
@@ -58,14 +58,14 @@ export class PresentedCluster {
 
   /** Whether a facilitator has started an epoch of their own. If they did not hear this tab, it can have any number. */
   isReplaced({ epoch }: LessonRun): boolean {
-    const { run } = this.#session;
+    const { run } = this.#handle.room;
     if (!run) return false;
     if (run.genesis.epoch > epoch) return true;
     return this.#started?.epoch === epoch && !this.#started.lineage.includes(run.setting.cluster);
   }
 
   async #simulate(runner: LessonRunner): Promise<void> {
-    this.#simulation = await this.#session.options.platform.load(async () => {
+    this.#simulation = await this.#handle.room.platform.load(async () => {
       const { ClusterSimulation } = await import('./cluster-simulation.ts');
       return ClusterSimulation.load(runner);
     });

@@ -15,7 +15,7 @@ import { lessonClusterOf } from '#features/workshop/lessons/lesson-run.ts';
 import type { LessonRun } from '#features/workshop/lessons/messages.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { activityConfigOf } from '#runtime/room/activity.ts';
-import type { RoomSession } from '#runtime/room/session.ts';
+import type { RoomHandle } from '#runtime/room/handle.ts';
 
 function settingsOf(run: LessonRun | null): ApplicationSettings {
   const lesson = lessonOf(run);
@@ -23,7 +23,7 @@ function settingsOf(run: LessonRun | null): ApplicationSettings {
 }
 
 export class RoomApplications {
-  readonly #session: RoomSession;
+  readonly #room: RoomHandle;
   readonly #printer: PrinterController;
   /** Of the newest cluster that this tab has started as the presenter. It is only in memory. */
   #hillBank: HillBank | null = null;
@@ -31,8 +31,8 @@ export class RoomApplications {
   #banks: { readonly key: string; driver: RoomBanksDriver | null } | null = null;
   #settings: ApplicationSettings = {};
 
-  constructor(session: RoomSession, printer: PrinterController) {
-    this.#session = session;
+  constructor(room: RoomHandle, printer: PrinterController) {
+    this.#room = room;
     this.#printer = printer;
   }
 
@@ -54,7 +54,7 @@ export class RoomApplications {
 
   /** The presenter ends the last application, and opens its part of the next one, before that one's epoch starts. */
   async open({ printer, banks }: ApplicationSettings): Promise<void> {
-    const { load } = this.#session.options.platform;
+    const { load } = this.#room.platform;
     this.#hillBank = null;
     if (printer) await openPrinter(this.#printer, printer);
     else if (this.#hasPrinter) await this.#printer.set(() => null);
@@ -67,11 +67,11 @@ export class RoomApplications {
 
   /** Takes the run that this member knows; `null` outside lessons. A printer follows the room config by itself. */
   follow(run: LessonRun | null): void {
-    const session = this.#session;
-    const { presenter } = session;
+    const room = this.#room;
+    const { presenter } = room;
     this.#settings = settingsOf(run);
     const { banks: switches } = this.#settings;
-    const isOpen = run && presenter && switches && run.epoch === session.run?.genesis.epoch;
+    const isOpen = run && presenter && switches && run.epoch === room.run?.genesis.epoch;
     const key = isOpen ? `${run.epoch}/${presenter}` : undefined;
     if (key === this.#banks?.key) return;
     this.#banks?.driver?.close();
@@ -79,19 +79,19 @@ export class RoomApplications {
     const banks = this.#banks;
     if (!isOpen || !banks) return;
     const players = run.cast.map(({ id }) => id);
-    const hillBank = presenter === session.id ? this.#hillBank : null;
-    if (!hillBank && !players.includes(session.id)) return;
+    const hillBank = presenter === room.id ? this.#hillBank : null;
+    if (!hillBank && !players.includes(room.id)) return;
     const setup = { epoch: run.epoch, presenter, players, switches, hillBank };
-    session.options.platform
+    room.platform
       .load(() => import('#features/banks/in-room.ts'))
       .then(({ RoomBanksDriver }) => {
-        if (this.#banks === banks) banks.driver = new RoomBanksDriver(session, setup);
+        if (this.#banks === banks) banks.driver = new RoomBanksDriver(room, setup);
       })
       // Its report then has no client, and the step goes on without it, as for any player that holds it up.
       .catch(() => undefined);
   }
 
   get #hasPrinter(): boolean {
-    return activityConfigOf(this.#session.roomConfig, printerActivity) !== null;
+    return activityConfigOf(this.#room.roomConfig, printerActivity) !== null;
   }
 }

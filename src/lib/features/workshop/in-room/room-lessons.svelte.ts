@@ -4,12 +4,12 @@
  * another presenter need nothing else.
  */
 import * as v from 'valibot';
-import { lessonChannelOf } from '#features/workshop/activity.ts';
+import { lessonsActivity } from '#features/workshop/activity.ts';
 import type { Agenda } from '#features/workshop/lessons/agenda/agenda.ts';
 import { lessonNamed, lessonOf } from '#features/workshop/lessons/content/index.ts';
 import { replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { Json } from '#protocols/shared/contract/replica.ts';
+import { isolated } from '#protocols/shared/contract/display/words.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { emptyLessonProgress } from '#features/workshop/lessons/runner/lesson-runner.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
@@ -30,18 +30,17 @@ import { verdictSummaryOf, type PublicLessonView } from '#features/workshop/less
 import { withMentionsResolved } from '#features/workshop/lessons/lesson-run.ts';
 import { areRolesSecret, withOwnRole } from '#features/workshop/lessons/roles/secret-roles.ts';
 import type { ClusterScene } from '#runtime/hall/cluster-scene.ts';
-import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { TimerHandle } from '#runtime/platform/clock.ts';
+import type { DiskValue, TabValue } from '#runtime/room/seats/member-storage.ts';
 import { completeLesson } from '#features/workshop/ui/learn/completion.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import { WorkshopController, type FacilitatorScreen } from './workshop-controller.ts';
-import { LessonCipher } from './lesson-cipher.ts';
 import { pendingAgenda } from '#features/workshop/ui/lessons/agendas/stored-agendas.ts';
 import { LessonControls } from './lesson-controls.svelte.ts';
 import { LiveScenePacer } from './live-scene-pacer.ts';
 import { RoomVotes } from './room-votes.ts';
 import { AgendaSender } from './agenda-sender.ts';
-import { tabLessonReplica } from './tab-replica.ts';
+import type { WorkshopRoom } from './workshop-room.ts';
 import {
   earlierPageView,
   publicLessonView,
@@ -99,13 +98,14 @@ export class RoomLessons implements LessonActions {
   presenterName = $state('');
   /** All that a facilitator does to the lessons goes through this. */
   readonly controls: LessonControls;
-  readonly nameOf: MemberNameLookup;
-  readonly #handle: RoomHandle;
+  readonly nameOf: MemberNameLookup = (id) => isolated(this.handle.room.nameOf(id));
+  readonly handle: WorkshopRoom;
   readonly #screen: FacilitatorScreen;
   readonly #replica: LessonReplica;
-  readonly #cipher: LessonCipher;
   readonly #votes: RoomVotes;
   readonly #agendaSender: AgendaSender;
+  readonly #storedWorkshop: DiskValue<StoredWorkshop>;
+  readonly #storedParticipant: TabValue<LessonParticipant['savedState']>;
   readonly #stop: () => void;
   #participant: LessonParticipant | null = null;
   #progress = emptyLessonProgress;
@@ -123,35 +123,30 @@ export class RoomLessons implements LessonActions {
   /** By member: when it last got the whole workshop as an answer. */
   readonly #answeredAt = new MemberMap<number>();
 
-  constructor(handle: RoomHandle, screen: FacilitatorScreen, nameOf: MemberNameLookup) {
-    const { session } = handle;
-    const { seat } = session.options;
-    this.#handle = handle;
+  constructor(handle: WorkshopRoom, screen: FacilitatorScreen) {
+    const { room } = handle;
+    this.handle = handle;
     this.#screen = screen;
-    this.nameOf = nameOf;
-    this.#cipher = new LessonCipher(session.options.platform, seat.identity, (member) =>
-      session.relays.keyOf(member),
-    );
-    this.#votes = new RoomVotes(handle, this.#cipher, (from, vote) =>
-      this.controller?.onVote(from, vote),
-    );
-    this.controls = new LessonControls(handle, this.#cipher, () => this.#tick());
-    this.#agendaSender = new AgendaSender(session, this.#cipher);
-    this.#replica = tabLessonReplica(session, {
+    this.#storedWorkshop = room.storage.onDisk('lessons', storedWorkshopSchema);
+    this.#storedParticipant = room.storage.inTab('lessons', savedParticipantSchema);
+    this.#votes = new RoomVotes(handle, (from, vote) => this.controller?.onVote(from, vote));
+    this.controls = new LessonControls(handle, () => this.#tick());
+    this.#agendaSender = new AgendaSender(room, handle.cipher);
+    this.#replica = handle.openReplica({
       onNote: (event) => this.#participant?.note(event),
-      wipe: () => void this.#wipe(),
       application: () => screen.applications.client,
     });
     const stops = [
-      session.listen(({ type }) => type === 'roomConfig' && this.#tick()),
-      lessonChannelOf(session).listen((from, message) => this.#onMessage(from, message)),
+      room.listen(({ type }) => type === 'roomConfig' && this.#tick()),
+      room.channel(lessonsActivity).listen((from, message) => this.#onMessage(from, message)),
     ];
-    this.isOn = session.presenter !== null;
-    const loaded = Promise.all([seat.get(this.#key), this.#votes.load()]).then(([stored]) => {
-      const parsed = v.safeParse(storedWorkshopSchema, stored.ok ? stored.value : null);
-      this.#stored ??= parsed.success ? parsed.output : { by: session.id, workshop: noWorkshop };
-      this.#tick();
-    });
+    this.isOn = room.presenter !== null;
+    const loaded = Promise.all([this.#storedWorkshop.load(), this.#votes.load()]).then(
+      ([stored]) => {
+        this.#stored ??= stored ?? { by: room.id, workshop: noWorkshop };
+        this.#tick();
+      },
+    );
     this.#stop = () => {
       for (const stop of stops) stop();
       this.#votes.close();
@@ -164,7 +159,7 @@ export class RoomLessons implements LessonActions {
 
   /** Whether a new epoch could end a lesson. A question of an agenda and the summary have no cluster. */
   get mayNeedCluster(): boolean {
-    if (!this.workshop) return this.#handle.session.presenter !== null;
+    if (!this.workshop) return this.handle.room.presenter !== null;
     return this.workshop.run !== null && !this.workshop.run.item;
   }
 
@@ -193,10 +188,6 @@ export class RoomLessons implements LessonActions {
     this.#stop();
   }
 
-  get #key(): string {
-    return `synod-lessons/${this.#handle.code}/${this.#handle.session.id}`;
-  }
-
   #onMessage(from: MemberId, message: LessonMessage): void {
     if (message.type === 'lessonReport' && this.isPresenter) {
       const { report, version } = message;
@@ -204,7 +195,7 @@ export class RoomLessons implements LessonActions {
       if (opened) this.controller?.onReport(from, opened);
       if (version !== this.#version) this.#sendWorkshop(from);
     }
-    if (message.type === 'lesson' && from === this.#handle.session.presenter) {
+    if (message.type === 'lesson' && from === this.handle.room.presenter) {
       this.#progress = message.progress;
       if (message.workshop) {
         this.#follow(from, message.workshop);
@@ -214,7 +205,7 @@ export class RoomLessons implements LessonActions {
       this.#tick();
     }
     if (message.type === 'lessonAgenda' && from === this.controls.owner) {
-      const agenda = this.controller && this.#cipher.openAgenda(from, message.sealed);
+      const agenda = this.controller && this.handle.cipher.openAgenda(from, message.sealed);
       if (agenda) this.controller?.followAgenda(agenda);
     }
     if (message.type === 'lessonRemote') this.#screen.seatChoice.noteLecture();
@@ -229,21 +220,21 @@ export class RoomLessons implements LessonActions {
     if (!this.controller) return;
     this.controller.follow(workshop);
     const stored = { by, workshop: { ...workshop, agenda: this.controller.workshop.agenda } };
-    void this.#handle.session.options.seat.put(this.#key, stored as unknown as Json);
+    void this.#storedWorkshop.save(stored);
   }
 
   /** Only players seal their reports. */
   #opened(from: MemberId, sealed: string): LessonReport | null {
     const isPlayer = this.workshop?.run?.cast.some(({ id }) => id === from);
-    return isPlayer ? this.#cipher.openReport(from, sealed) : null;
+    return isPlayer ? this.handle.cipher.openReport(from, sealed) : null;
   }
 
   #sendWorkshop(to: MemberId): void {
-    const { options } = this.#handle.session;
-    const now = options.clock.now();
+    const { clock } = this.handle.room;
+    const now = clock.now();
     if (now - (this.#answeredAt.get(to) ?? -Infinity) < workshopPauseMs) return;
     this.#answeredAt.set(to, now);
-    lessonChannelOf(this.#handle.session).send(to, this.#message(this.workshop));
+    this.handle.room.channel(lessonsActivity).send(to, this.#message(this.workshop));
     this.#votes.remind(to);
     this.#agendaSender.remind(to);
   }
@@ -261,16 +252,15 @@ export class RoomLessons implements LessonActions {
   }
 
   #tick(): void {
-    const { session } = this.#handle;
-    const { clock } = session.options;
-    const { presenter } = session;
+    const { room, moderation, isGroup } = this.handle;
+    const { clock, presenter } = room;
     if (this.#timer !== null) clock.clear(this.#timer);
     this.isOn = presenter !== null;
-    this.isPresenter = presenter === session.id;
+    this.isPresenter = presenter === room.id;
     if (!this.#stored) return;
-    if (session.roomConfig && !session.facilitators.includes(this.#stored.by)) {
+    if (room.roomConfig && !room.facilitators.includes(this.#stored.by)) {
       // A withdrawn deputy may have written anything. None of it stays on a screen, or keeps running.
-      this.#stored = { by: session.founder, workshop: noWorkshop };
+      this.#stored = { by: room.founder, workshop: noWorkshop };
       this.controller?.follow(noWorkshop);
       this.controller?.followAgenda(null);
       this.#votes.counter.follow();
@@ -278,11 +268,11 @@ export class RoomLessons implements LessonActions {
       this.#forget();
     }
     const { players = [] } = this.#stored.workshop;
-    if (!isSame(players, session.moderation.mentioned)) session.moderation.mentioned = players;
-    const mayLead = session.isFacilitator && !this.#handle.group;
+    if (!isSame(players, moderation.mentioned)) moderation.mentioned = players;
+    const mayLead = room.isFacilitator && !isGroup;
     this.controller = mayLead
       ? (this.controller ??
-        new WorkshopController(this.#handle, this.#screen, this.#cipher, {
+        new WorkshopController(this.handle, this.#screen, {
           workshop: this.#stored.workshop,
           counter: this.#votes.counter,
         }))
@@ -294,7 +284,7 @@ export class RoomLessons implements LessonActions {
     const ms = Math.min(repeatMs, clock.now() - this.#tickedAt);
     this.#tickedAt = clock.now();
     if (this.controller && this.isPresenter) this.#tickPresenter(this.controller, ms);
-    const passedMs = session.freeze.frozen || this.workshop?.earlier ? 0 : ms;
+    const passedMs = room.isFrozen || this.workshop?.earlier ? 0 : ms;
     this.#takePart(presenter, passedMs);
     this.controls.tick(this.controller);
     const { answered, voters } = this.#progress;
@@ -303,7 +293,7 @@ export class RoomLessons implements LessonActions {
   }
 
   #idle(): void {
-    const { id, founder, facilitators, options } = this.#handle.session;
+    const { id, founder, facilitators, clock } = this.handle.room;
     this.#forget();
     // The room was started with an agenda. A clicker or a remote can begin it.
     const ready = id === founder && this.controller && !this.agenda ? pendingAgenda() : null;
@@ -314,7 +304,7 @@ export class RoomLessons implements LessonActions {
     this.agenda = this.controller?.workshop.agenda ?? null;
     this.controls.tick(this.controller);
     if (!this.controller || facilitators.length === 1) return;
-    this.#timer = options.clock.setTimeout(() => this.#tick(), idleTickMs);
+    this.#timer = clock.setTimeout(() => this.#tick(), idleTickMs);
     if (this.agenda && id === founder) this.#agendaSender.share(this.agenda);
   }
 
@@ -324,13 +314,13 @@ export class RoomLessons implements LessonActions {
     this.#participant = null;
     this.#version = 0;
     this.#screen.applications.follow(null);
-    this.#handle.session.setSecret(false);
+    this.handle.own.setSecret(false);
     // A new bot does not have the room config yet, and shares the hall of its tab.
-    if (this.#handle.session.isFacilitator) this.#handle.hall.show({ lesson: null, summary: null });
+    if (this.handle.room.isFacilitator) this.handle.hall.show({ lesson: null, summary: null });
   }
 
   #tickPresenter(controller: WorkshopController, ms: number): void {
-    const { options, id, members } = this.#handle.session;
+    const { clock, id, members } = this.handle.room;
     controller.tick(ms);
     const { workshop, progress } = controller;
     const { excluded } = controller.ballots;
@@ -343,35 +333,37 @@ export class RoomLessons implements LessonActions {
     if (isNew) {
       // It has the true roles, so that the lesson can go on after a reload.
       this.#stored = { by: id, workshop };
-      void options.seat.put(this.#key, this.#stored as unknown as Json);
-      const now = options.clock.wallClock();
+      void this.#storedWorkshop.save(this.#stored);
+      const now = clock.wallClock();
       this.#adopt(controller.publicWorkshop(), now === this.#version ? now + 1 : now);
       this.#scenePacer.forget();
     }
     this.#scenePacer.offer(this.#liveScene, members.present().length, this.#tickedAt);
     if (this.#isDue(this.#message(null)))
-      lessonChannelOf(this.#handle.session).broadcast(this.#message(isNew ? this.workshop : null));
+      this.handle.room
+        .channel(lessonsActivity)
+        .broadcast(this.#message(isNew ? this.workshop : null));
   }
 
   /** After a reload, the keys of the players arrive one by one. */
   #hasMoreCards(controller: WorkshopController): boolean {
     const { run, cards } = this.workshop ?? noWorkshop;
-    const areMissing = this.#handle.session.isSecret && cards.length < (run?.cast.length ?? 0);
+    const areMissing = this.handle.own.isSecret && cards.length < (run?.cast.length ?? 0);
     return areMissing && controller.publicWorkshop().cards.length > cards.length;
   }
 
   #takePart(presenter: MemberId, ms: number): void {
-    const { session } = this.#handle;
+    const { room } = this.handle;
     const lesson = lessonOf(this.workshop?.run);
     const run = this.workshop?.run;
     const isSecret = lesson && run ? areRolesSecret(lesson, run) : false;
-    session.setSecret(isSecret);
+    this.handle.own.setSecret(isSecret);
     const known = run && isSecret ? this.#withOwnCard(run) : run;
     const participant = lesson && known ? this.#participantIn(lesson, known) : null;
     this.#screen.applications.follow(run ?? null);
-    const isHeld = session.roomConfig?.split || this.workshop?.afterSplit;
+    const isHeld = room.roomConfig?.split || this.workshop?.afterSplit;
     if (known && !isHeld) participant?.follow(known, ms);
-    if (participant) this.#save(participant);
+    if (participant) this.#storedParticipant.save(participant.savedState);
     this.#report(presenter, participant?.report ?? noReport);
 
     const topScores = this.workshop?.isScored ? this.workshop.topScores : null;
@@ -387,56 +379,49 @@ export class RoomLessons implements LessonActions {
         ? viewWithNames(earlierPageView(shown, earlier, topScores), this.nameOf)
         : present;
     const role =
-      lesson && known && participant && session.presence.wantsSeat && !earlier
+      lesson && known && participant && this.handle.own.wantsSeat && !earlier
         ? ownRoleView(lesson, known, participant)
         : null;
     const own = view && role && personalViewOf(role, this.#votes.answerIn(view), this.nameOf);
     this.#show(presenter, view && { ...view, own });
-    if (session.isFacilitator) this.#showHall(view, topScores);
+    if (room.isFacilitator) this.#showHall(view, topScores);
   }
 
   /** `lesson` is made from the public run, so the hall learns no more than a member without a role. */
   #showHall(lesson: PublicLessonView | null, topScores: TopScores | null): void {
     const isOver = this.workshop?.run === null && !lesson;
     const verdicts = this.past.map(verdictSummaryOf);
-    this.#handle.hall.show({ lesson, summary: isOver ? { verdicts, topScores } : null });
+    this.handle.hall.show({ lesson, summary: isOver ? { verdicts, topScores } : null });
   }
 
   /** `null` for a player who cannot read its card yet. */
   #withOwnCard(run: LessonRun): LessonRun | null {
-    const { id } = this.#handle.session;
+    const { id } = this.handle.room;
     if (run.epoch === 0 || !run.cast.some((one) => one.id === id)) return run;
     const card = this.workshop?.cards.find(({ holder }) => holder === id);
-    const role = card && this.#stored && this.#cipher.openCard(this.#stored.by, card.role);
+    const role = card && this.#stored && this.handle.cipher.openCard(this.#stored.by, card.role);
     return role ? withOwnRole(run, id, role) : null;
   }
 
   #participantIn(lesson: Lesson, run: LessonRun): LessonParticipant {
     if (this.#participant) return this.#participant;
-    this.#participant = new LessonParticipant(this.#handle.session.id, this.#replica, lesson, run);
-    const savedState = v.safeParse(
-      v.pipe(v.string(), v.parseJson(), savedParticipantSchema),
-      this.#handle.session.options.platform.tabStorage.get(this.#key),
-    );
-    this.#participant.resume(savedState.success ? savedState.output : null);
+    this.#participant = new LessonParticipant(this.handle.room.id, this.#replica, lesson, run);
+    this.#participant.resume(this.#storedParticipant.load());
     return this.#participant;
   }
 
-  #save({ savedState }: LessonParticipant): void {
-    const { tabStorage } = this.#handle.session.options.platform;
-    const text = JSON.stringify(savedState);
-    if (text !== tabStorage.get(this.#key)) tabStorage.set(this.#key, text);
-  }
-
   #report(presenter: MemberId, report: LessonReport): void {
-    const { id, isSecret } = this.#handle.session;
+    const { id } = this.handle.room;
+    const { isSecret } = this.handle.own;
     const message = { type: 'lessonReport', version: this.#version, report } as const;
     if (presenter === id) return this.controller?.onReport(id, report);
     const { text, at } = this.#lastSent;
     const pauseMs = tickMs * Math.floor(text.length / reportCharactersPerTick);
     if (this.#tickedAt - at < pauseMs || !this.#isDue(message)) return;
-    const sent = isSecret && report.replica ? this.#cipher.sealReport(presenter, report) : report;
-    if (sent) lessonChannelOf(this.#handle.session).send(presenter, { ...message, report: sent });
+    const sent =
+      isSecret && report.replica ? this.handle.cipher.sealReport(presenter, report) : report;
+    if (sent)
+      this.handle.room.channel(lessonsActivity).send(presenter, { ...message, report: sent });
   }
 
   /** Names are looked up anew each time: the facilitator can change them. */
@@ -457,14 +442,5 @@ export class RoomLessons implements LessonActions {
     if (text === this.#lastSent.text && this.#tickedAt - this.#lastSent.at < repeatMs) return false;
     this.#lastSent = { text, at: this.#tickedAt };
     return true;
-  }
-
-  /** A wipe takes the key with it, and the rights of that key. So no presenter can order it for a facilitator (T1). */
-  async #wipe(): Promise<void> {
-    const { session, bots } = this.#handle;
-    if (session.options.seat.role !== 'bot' && session.isFacilitator) return;
-    if (session.controls.onWipe) return session.controls.perform({ type: 'restartWiped' });
-    await session.forensics.loseDisk();
-    await bots.remove(session.id);
   }
 }

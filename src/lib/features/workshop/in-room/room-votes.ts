@@ -3,13 +3,11 @@
  * the ballots: it counts them while it presents, and otherwise receives them from the presenter. All of it is sealed.
  * The votes of the hall go into the same ballots.
  */
-import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { Json } from '#protocols/shared/contract/replica.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import type { HallHostEvent } from '#runtime/hall/host.ts';
-import { lessonChannelOf } from '#features/workshop/activity.ts';
-import { ballotsSchema } from '#features/workshop/lessons/votes/ballots.ts';
+import { lessonsActivity } from '#features/workshop/activity.ts';
+import { ballotsSchema, type StoredBallots } from '#features/workshop/lessons/votes/ballots.ts';
 import type { LessonMessage } from '#features/workshop/lessons/messages.ts';
 import {
   ownAudienceVotesSchema,
@@ -17,14 +15,14 @@ import {
   type OwnAudienceVotes,
   type AudienceVote,
 } from '#runtime/hall/content.ts';
+import type { DiskValue, TabValue } from '#runtime/room/seats/member-storage.ts';
 import {
   ownAnswer,
   type OwnAnswer,
   type PublicLessonView,
 } from '#features/workshop/lessons/public-view.ts';
-import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
-import type { LessonCipher } from './lesson-cipher.ts';
 import { VoteCounter } from './vote-counter.ts';
+import type { WorkshopRoom } from './workshop-room.ts';
 
 /** In ms: between two copies of a vote, between two changes of it, and between two copies of the ballots. */
 const repeatMs = 1_500;
@@ -38,9 +36,9 @@ const noVotes: OwnAudienceVotes = { vote: null, score: null };
 export class RoomVotes {
   readonly counter: VoteCounter;
   readonly close: () => void;
-  readonly #handle: RoomHandle;
-  readonly #cipher: LessonCipher;
-  readonly #key: string;
+  readonly #handle: WorkshopRoom;
+  readonly #storedVote: TabValue<AudienceVote>;
+  readonly #storedBallots: DiskValue<StoredBallots>;
   readonly #onVote: (from: MemberId, vote: AudienceVote) => void;
   /** This person's last vote, and what a presenter has last confirmed. */
   #vote: AudienceVote | null;
@@ -52,24 +50,16 @@ export class RoomVotes {
   #sharedAt = 0;
 
   /** @param onVote called with each vote that reaches this tab while it presents */
-  constructor(
-    handle: RoomHandle,
-    cipher: LessonCipher,
-    onVote: (from: MemberId, vote: AudienceVote) => void,
-  ) {
-    const { session, code } = handle;
+  constructor(handle: WorkshopRoom, onVote: (from: MemberId, vote: AudienceVote) => void) {
+    const { storage } = handle.room;
     this.#handle = handle;
-    this.#cipher = cipher;
     this.#onVote = onVote;
-    this.#key = `synod-votes/${code}/${session.id}`;
-    const savedVote = v.safeParse(
-      v.pipe(v.string(), v.parseJson(), audienceVoteSchema),
-      session.options.platform.tabStorage.get(this.#key),
-    );
-    this.#vote = savedVote.success ? savedVote.output : null;
+    this.#storedVote = storage.inTab('votes', audienceVoteSchema);
+    this.#storedBallots = storage.onDisk('votes', ballotsSchema);
+    this.#vote = this.#storedVote.load();
     this.counter = new VoteCounter({
-      write: (ballots) => session.options.seat.put(this.#key, ballots as unknown as Json),
-      moderation: session.moderation,
+      write: (ballots) => this.#storedBallots.save(ballots),
+      moderation: handle.moderation,
       confirmed: (changed) => this.#confirm(changed),
     });
     this.close = handle.hall.listen((event) => this.#onHallEvent(event));
@@ -77,16 +67,15 @@ export class RoomVotes {
 
   /** Reads the ballots that this tab had before a reload. */
   async load(): Promise<void> {
-    const stored = await this.#handle.session.options.seat.get(this.#key);
-    const parsed = v.safeParse(ballotsSchema, stored.ok ? stored.value : null);
-    if (parsed.success) this.counter.follow(parsed.output);
+    const ballots = await this.#storedBallots.load();
+    if (ballots) this.counter.follow(ballots);
   }
 
   /** Gives or changes this person's answer. */
   answer({ phase, question }: PublicLessonView, answer: number): void {
     if (phase !== 'ask' || !question) return;
     this.#vote = { turn: question.turn, answer };
-    this.#handle.session.options.platform.tabStorage.set(this.#key, JSON.stringify(this.#vote));
+    this.#storedVote.save(this.#vote);
   }
 
   answerIn(view: PublicLessonView): OwnAnswer {
@@ -94,18 +83,18 @@ export class RoomVotes {
   }
 
   receive(from: MemberId, { type, sealed }: Extract<LessonMessage, { sealed: string }>): void {
-    const { presenter, id, isFacilitator } = this.#handle.session;
+    const { presenter, id, isFacilitator } = this.#handle.room;
     if (type === 'lessonVote' && presenter === id) {
-      const vote = this.#cipher.openVote(from, sealed, audienceVoteSchema);
+      const vote = this.#handle.cipher.openVote(from, sealed, audienceVoteSchema);
       if (vote) this.#onMemberVote(from, vote);
     }
     if (from !== presenter) return;
     if (type === 'lessonVoteAck') {
-      const votes = this.#cipher.openVote(from, sealed, ownAudienceVotesSchema);
+      const votes = this.#handle.cipher.openVote(from, sealed, ownAudienceVotesSchema);
       if (votes) this.#own = { by: from, votes };
     }
     if (type === 'lessonBallots' && isFacilitator) {
-      const ballots = this.#cipher.openBallots(from, sealed);
+      const ballots = this.#handle.cipher.openBallots(from, sealed);
       if (ballots) this.counter.follow(ballots);
     }
   }
@@ -118,8 +107,8 @@ export class RoomVotes {
 
   /** Sends what is due. */
   tick(presenter: MemberId, view: PublicLessonView | null): void {
-    const { id, options } = this.#handle.session;
-    const now = options.clock.now();
+    const { id, clock } = this.#handle.room;
+    const now = clock.now();
     if (view?.phase === 'ask' && this.#vote && this.#vote.turn === view.question?.turn)
       this.#send(presenter, this.#vote, now);
     if (presenter !== id) return this.#shared.clear();
@@ -131,16 +120,16 @@ export class RoomVotes {
   }
 
   #send(presenter: MemberId, vote: AudienceVote, now: number): void {
-    const { id } = this.#handle.session;
+    const { id } = this.#handle.room;
     if (presenter === id) return this.#onVote(id, vote);
     const isNew = vote !== this.#sent.vote;
     // An earlier, other answer may still be on its way. So each new one is sent, whatever was confirmed.
     if (!isNew && this.#own.by === presenter && isSame(this.#own.votes.vote, vote)) return;
     if (now - this.#sent.at < (isNew ? changeMs : repeatMs)) return;
     this.#sent = { vote, at: now };
-    const sealed = this.#cipher.sealVote(presenter, vote);
+    const sealed = this.#handle.cipher.sealVote(presenter, vote);
     if (sealed)
-      lessonChannelOf(this.#handle.session).send(presenter, { type: 'lessonVote', sealed });
+      this.#handle.room.channel(lessonsActivity).send(presenter, { type: 'lessonVote', sealed });
   }
 
   #onMemberVote(from: MemberId, vote: AudienceVote): void {
@@ -150,37 +139,37 @@ export class RoomVotes {
   }
 
   #onHallEvent(event: HallHostEvent): void {
-    const { session, hall } = this.#handle;
-    if (session.presenter !== session.id) return;
+    const { room, hall } = this.#handle;
+    if (room.presenter !== room.id) return;
     if (event.type === 'vote') this.#onVote(event.from, event.vote);
     if (event.type === 'welcomed') hall.sendVotes(event.from, this.counter.ownOf(event.from));
   }
 
   #confirm(changed: readonly MemberId[]): void {
-    const { session, hall } = this.#handle;
+    const { room, hall, seating } = this.#handle;
     for (const id of changed) {
       hall.sendVotes(id, this.counter.ownOf(id));
-      if (session.members.get(id) && !session.isInHall(id)) this.#unconfirmed.add(id);
+      if (room.members.get(id) && !seating.isInHall(id)) this.#unconfirmed.add(id);
     }
   }
 
   #sendVotes(member: MemberId): void {
-    const { id } = this.#handle.session;
+    const { id } = this.#handle.room;
     if (member === id) return;
-    const sealed = this.#cipher.sealVote(member, this.counter.ownOf(member));
+    const sealed = this.#handle.cipher.sealVote(member, this.counter.ownOf(member));
     if (sealed)
-      lessonChannelOf(this.#handle.session).send(member, { type: 'lessonVoteAck', sealed });
+      this.#handle.room.channel(lessonsActivity).send(member, { type: 'lessonVoteAck', sealed });
   }
 
   #share(now: number): void {
-    const { id, facilitators, members } = this.#handle.session;
+    const { id, facilitators, members } = this.#handle.room;
     const { ballots } = this.counter;
     for (const { id: member } of members.present()) {
       const isDue = member !== id && this.#shared.get(member) !== ballots.version;
       if (!isDue || !facilitators.includes(member)) continue;
-      const sealed = this.#cipher.sealBallots(member, ballots.stored);
+      const sealed = this.#handle.cipher.sealBallots(member, ballots.stored);
       if (!sealed) continue;
-      lessonChannelOf(this.#handle.session).send(member, { type: 'lessonBallots', sealed });
+      this.#handle.room.channel(lessonsActivity).send(member, { type: 'lessonBallots', sealed });
       this.#shared.set(member, ballots.version);
       this.#sharedAt = now;
     }

@@ -2,9 +2,8 @@
  * Chooses the players of each lesson in turn. In a room with a hall, it brings them from there, and sends the previous
  * ones back.
  */
-import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { Json } from '#protocols/shared/contract/replica.ts';
+import type { WorkshopRoom } from './workshop-room.ts';
 import type { RoleCandidate } from '#features/workshop/lessons/lesson-run.ts';
 import {
   seatQueueOf,
@@ -12,18 +11,18 @@ import {
   withSeatOffers,
   type SeatHistory,
 } from '#features/workshop/lessons/roles/seat-queue.ts';
-import { isReachableMember } from '#runtime/room/entry/guest-list.ts';
-import { promoteGuests } from '#runtime/room/entry/promote-guests.ts';
-import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
+import type { DiskValue } from '#runtime/room/seats/member-storage.ts';
 
 /** The turns are on this tab's disk, so they outlast a reload. Another facilitator counts its own. */
 export class SeatRotation {
-  readonly #handle: RoomHandle;
+  readonly #handle: WorkshopRoom;
+  readonly #storedHistory: DiskValue<SeatHistory>;
   /** `null` until it has been read from the disk. */
   #history: SeatHistory | null = null;
 
-  constructor(handle: RoomHandle) {
+  constructor(handle: WorkshopRoom) {
     this.#handle = handle;
+    this.#storedHistory = handle.room.storage.onDisk('turns', seatHistorySchema);
   }
 
   /**
@@ -38,10 +37,10 @@ export class SeatRotation {
     members: readonly RoleCandidate[],
     staying: readonly MemberId[],
   ): Promise<readonly RoleCandidate[]> {
-    const { hall, door, session } = this.#handle;
-    const history = this.#history ?? (await this.#load());
-    const here = members.flatMap(({ id }) => (session.isInHall(id) ? [] : id));
-    const guests = (session.door.hall ? hall.guests : [])
+    const { hall, seating, links, room } = this.#handle;
+    const history = this.#history ?? (await this.#storedHistory.load()) ?? [];
+    const here = members.flatMap(({ id }) => (seating.isInHall(id) ? [] : id));
+    const guests = (seating.outsideHall() ? hall.guests : [])
       .filter(({ id, isPresent, hasSpoken }) => isPresent && hasSpoken && !here.includes(id))
       .filter(({ isWatching, isFlooding }) => !isWatching && !isFlooding)
       .filter(({ hasMissedCall, handSince }) => !hasMissedCall || handSince !== null);
@@ -49,28 +48,18 @@ export class SeatRotation {
       members: here,
       guests,
       history,
-      random: session.options.platform.random,
+      random: room.platform.random,
     });
     const line = [...new Set([...here.filter((id) => staying.includes(id)), ...queue])];
-    const seated = await promoteGuests(this.#handle, { line, seats, members: here });
+    const seated = await seating.promote({ line, seats, members: here });
     const offered = seated.filter((id) => !staying.includes(id));
     this.#history = withSeatOffers(history, offered);
-    void session.options.seat.put(this.#key, this.#history as unknown as Json);
+    void this.#storedHistory.save(this.#history);
     // Members who only watch stay, as long as they are here.
-    const leaving = (session.door.hall?.members ?? [])
-      .filter((id) => !seated.includes(id) && !session.facilitators.includes(id))
-      .filter((id) => here.includes(id) || !isReachableMember(session, id));
-    if (leaving.length > 0) await door.sendToHall(leaving);
+    const leaving = (seating.outsideHall() ?? [])
+      .filter((id) => !seated.includes(id) && !room.facilitators.includes(id))
+      .filter((id) => here.includes(id) || !links.isReachable(id));
+    if (leaving.length > 0) await seating.sendToHall(leaving);
     return seated.map((id) => ({ id, isBot: false }));
-  }
-
-  async #load(): Promise<SeatHistory> {
-    const stored = await this.#handle.session.options.seat.get(this.#key);
-    const parsed = v.safeParse(seatHistorySchema, stored.ok ? stored.value : null);
-    return parsed.success ? parsed.output : [];
-  }
-
-  get #key(): string {
-    return `synod-turns/${this.#handle.code}/${this.#handle.session.id}`;
   }
 }

@@ -53,7 +53,6 @@ import {
   unfinishedLessonRecord,
 } from '#features/workshop/lessons/votes/vote-state.ts';
 import { recountedWorkshop } from '#features/workshop/lessons/votes/recount.ts';
-import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import {
   protocolOfItem,
   resolveLessonChoice,
@@ -62,10 +61,10 @@ import {
 import { startDefaultCluster, type LessonClusterControls } from './cluster-setup.ts';
 import { LessonAttendance } from './lesson-attendance.ts';
 import { LessonCasting } from './lesson-casting.ts';
-import type { LessonCipher } from './lesson-cipher.ts';
 import { PresentedCluster } from './presented-cluster.ts';
 import { publicWorkshopOf } from './public-workshop.ts';
 import type { VoteCounter } from './vote-counter.ts';
+import type { WorkshopRoom } from './workshop-room.ts';
 
 /** A step waits this long for somebody who is gone but not removed, and then begins again without them. */
 const goneMsMax = 20_000;
@@ -98,9 +97,8 @@ export class WorkshopController {
   workshop: Workshop;
   /** Why the last work failed, as a sentence; empty if it did not. */
   problem = '';
-  readonly #handle: RoomHandle;
+  readonly #handle: WorkshopRoom;
   readonly #screen: FacilitatorScreen;
-  readonly #cipher: LessonCipher;
   readonly #counter: VoteCounter;
   readonly #casting: LessonCasting;
   readonly #cluster: PresentedCluster;
@@ -114,17 +112,15 @@ export class WorkshopController {
 
   /** The workshop and its ballots are as this tab last knew them: before a reload, or from the presenter. */
   constructor(
-    handle: RoomHandle,
+    handle: WorkshopRoom,
     screen: FacilitatorScreen,
-    cipher: LessonCipher,
     { workshop, counter }: { readonly workshop: Workshop; readonly counter: VoteCounter },
   ) {
     this.#handle = handle;
     this.#screen = screen;
-    this.#cipher = cipher;
     this.#counter = counter;
     this.#casting = new LessonCasting(handle);
-    this.#cluster = new PresentedCluster(handle.session, screen);
+    this.#cluster = new PresentedCluster(handle, screen);
     this.#attendance = new LessonAttendance(handle);
     this.workshop = workshop;
     if (workshop.run?.phase === 'ask' || workshop.afterSplit) this.#attendance.expectReturns();
@@ -139,13 +135,13 @@ export class WorkshopController {
 
   /** Whether a lesson is about to begin, or to begin again. */
   get isBusy(): boolean {
-    const { presenter, id } = this.#handle.session;
+    const { presenter, id } = this.#handle.room;
     if (this.workshop.afterSplit && presenter === id && !this.isSplit) return true;
     return this.#working > Number(this.#isStartingCluster);
   }
 
   get isSplit(): boolean {
-    return Boolean(this.#handle.session.roomConfig?.split);
+    return Boolean(this.#handle.room.roomConfig?.split);
   }
 
   /** Resolves when the work that was queued so far is done. */
@@ -181,7 +177,7 @@ export class WorkshopController {
 
   /** The workshop as every member may know it. */
   publicWorkshop(): Workshop {
-    return publicWorkshopOf(recountedWorkshop(this.workshop, this.ballots), this.#cipher);
+    return publicWorkshopOf(recountedWorkshop(this.workshop, this.ballots), this.#handle.cipher);
   }
 
   /** Another facilitator is the presenter, and has sent this. */
@@ -208,15 +204,15 @@ export class WorkshopController {
         if (this.isSplit) this.workshop = { ...this.workshop, afterSplit: 'restart' };
         else await this.#restart(restartLessonStep);
       }
-      await this.#handle.facilitator.setPresenter(this.#handle.session.id);
+      await this.#handle.facilitator.setPresenter(this.#handle.room.id);
     });
   }
 
   /** A single lesson keeps the agenda, so that the lecturer can go back to it. */
   start(choice: LessonChoice, { holder, ...plan }: LessonStartOptions): Promise<void> {
-    const { session, facilitator } = this.#handle;
+    const { room, facilitator } = this.#handle;
     // Otherwise the presenter would answer the return with its own next item.
-    if (this.isSplit && session.presenter && session.presenter !== session.id) void this.takeOver();
+    if (this.isSplit && room.presenter && room.presenter !== room.id) void this.takeOver();
     return this.#enqueue(async () => {
       if (this.isSplit) await facilitator.callBack();
       // Before the roles are assigned, because a wall gets none.
@@ -225,19 +221,19 @@ export class WorkshopController {
       const { agenda } = 'agenda' in choice ? choice : this.workshop;
       this.workshop = { ...withoutAfterSplit(this.workshop), ...plan, agenda, past: this.records };
       this.#setRun(run);
-      if (session.presenter !== session.id) await facilitator.setPresenter(session.id);
+      if (room.presenter !== room.id) await facilitator.setPresenter(room.id);
     });
   }
 
   async #firstRun(choice: LessonChoice, holder: MemberId | null): Promise<LessonRun> {
-    const { session } = this.#handle;
+    const { room } = this.#handle;
     const { content, within } = await resolveLessonChoice(choice);
     if (!('steps' in content)) {
       const lesson = lessonFromItem(`${content.type}/${this.#now}`, content);
       return { ...initialLessonRun(lesson, [], this.#now), item: content, ...within };
     }
     const guestsFirst = this.#attendance.people.toSorted(
-      (a, b) => Number(a.id === session.id) - Number(b.id === session.id),
+      (a, b) => Number(a.id === room.id) - Number(b.id === room.id),
     );
     const cast = await this.#casting.cast(content, guestsFirst, {
       holder,
@@ -362,14 +358,14 @@ export class WorkshopController {
   }
 
   tick(ms: number): void {
-    const { session, facilitator } = this.#handle;
+    const { room, facilitator } = this.#handle;
     const runner = this.#runner;
     this.#count(ms);
     if (!runner) return this.#attendance.reset();
     this.#attendance.tick(ms, runner.run);
     if (this.isSplit) return this.#waitForGroups(runner);
     if (this.workshop.afterSplit) return this.#goOnAfterSplit();
-    const isWaiting = session.freeze.frozen || this.workshop.earlier !== undefined;
+    const isWaiting = room.isFrozen || this.workshop.earlier !== undefined;
     (this.#cluster.simulationOf(runner) ?? runner).tick(isWaiting ? 0 : ms);
     const { run, lesson } = runner;
     if (run !== this.workshop.run) this.#recordRun(lesson, run);
@@ -378,7 +374,7 @@ export class WorkshopController {
     const isBlocked = isRunning && this.progress.gone.length > 0;
     this.#goneMs = isBlocked ? this.#goneMs + ms : 0;
     const isLost = isBlocked
-      ? this.progress.gone.some((id) => session.moderation.isRemoved(id))
+      ? this.progress.gone.some((id) => this.#handle.moderation.isRemoved(id))
       : isRunning && this.#cluster.isLost(runner);
     if (isLost || this.#goneMs >= goneMsMax)
       void this.#enqueue(() => this.#restart(restartLessonStep));
@@ -431,7 +427,7 @@ export class WorkshopController {
 
   /** In ms since 1970. */
   get #now(): number {
-    return this.#handle.session.options.clock.wallClock();
+    return this.#handle.room.clock.wallClock();
   }
 
   #setRun(run: LessonRun | null): void {
@@ -465,16 +461,11 @@ export class WorkshopController {
   }
 
   #runnerInput(): LessonRunnerInput {
-    const { forensics } = this.#handle.session;
     const cast = this.workshop.run?.cast.map(({ id }) => id) ?? [];
     return {
       ...this.#attendance.runnerInputOf(cast),
       lacksLinks: !this.#casting.areLinked(this.workshop.run?.cast ?? []),
-      convicted: cast.filter((id) =>
-        forensics.archive?.convictions.some(({ accused }) => accused === id),
-      ),
-      wiped: cast.filter((id) => forensics.declarationOf(id).lostDisk),
-      isForked: Boolean(forensics.archive?.fork),
+      ...this.#handle.knownFaultsOf(cast),
       board: this.#screen.applications.board,
       now: this.#now,
       ...this.#cluster.simulatedInputOf(this.#runner),

@@ -74,7 +74,7 @@ export class EpochChanger {
 
   /** For how many ms this tab has seen an epoch wait; 0 if none does. */
   get waitedMs(): number {
-    return this.#waitsSince === null ? 0 : this.#session.options.clock.now() - this.#waitsSince;
+    return this.#waitsSince === null ? 0 : this.#session.clock.now() - this.#waitsSince;
   }
 
   /** Where the epoch ended; `null`: it goes on. */
@@ -128,21 +128,21 @@ export class EpochChanger {
     genesis: Genesis,
     toHall: readonly MemberId[],
   ): Promise<void> {
-    const { id, configStore, options } = this.#session;
-    const signed = await signGenesis(genesis, options.seat.signer);
+    const { id, configStore, seat } = this.#session;
+    const signed = await signGenesis(genesis, seat.signer);
     await configStore.updateWithDoor((now) =>
       hasGenesis(now.roomConfig, running) ? withEpochStarted(now, signed, id, toHall) : {},
     );
   }
 
   #onRoomConfig({ roomConfig, before }: RoomConfigUpdate): void {
-    const { facilitators, options } = this.#session;
+    const { facilitators, clock } = this.#session;
     this.#roomConfig = roomConfig;
-    this.#waitsSince = roomConfig.next ? (this.#waitsSince ?? options.clock.now()) : null;
+    this.#waitsSince = roomConfig.next ? (this.#waitsSince ?? clock.now()) : null;
     if (before || !roomConfig.next || facilitators.length === 1) return;
     // The room config may be from this tab's disk, and another facilitator may have started an epoch since.
     this.#isCatchingUp = true;
-    options.clock.setTimeout(() => {
+    clock.setTimeout(() => {
       this.#isCatchingUp = false;
       this.#advance();
     }, catchUpMs);
@@ -150,7 +150,7 @@ export class EpochChanger {
 
   /** Takes the step that the room config and the running cluster call for, if there is one. */
   #advance(): void {
-    const { run, isFacilitator, options } = this.#session;
+    const { run, isFacilitator, clock } = this.#session;
     const roomConfig = this.#roomConfig;
     if (!run || !roomConfig || !isFacilitator || this.#isCatchingUp) return;
     if (roomConfig === this.#handled || !hasGenesis(roomConfig, run.genesis)) return;
@@ -158,7 +158,7 @@ export class EpochChanger {
     if (end || hasNoCommonEndState(this.#session.ends.reports, run)) {
       this.#handled = roomConfig;
       if (roomConfig.next) void this.#startNext(run.genesis, roomConfig.next, end);
-      else options.clock.setTimeout(() => this.#restartSameEpoch(run), catchUpMs);
+      else clock.setTimeout(() => this.#restartSameEpoch(run), catchUpMs);
     } else if (roomConfig.next) {
       this.#session.orderSender.endEpoch();
     }
@@ -170,9 +170,9 @@ export class EpochChanger {
     { draft }: NextEpoch,
     end: EpochEndReport | null,
   ): Promise<void> {
-    const { id, configStore, options } = this.#session;
+    const { id, configStore, seat } = this.#session;
     const genesis = { ...draft, carried: end && carriedFrom(ended, end) };
-    const signed = await signGenesis(genesis, options.seat.signer);
+    const signed = await signGenesis(genesis, seat.signer);
     // Once the epoch has begun it may have writes, so a repeat of this change no longer yields to another plan.
     let hasBegun = false;
     await configStore.updateWithDoor((now) => {
@@ -209,7 +209,7 @@ function draftOf(
   roomConfig: RoomConfig,
   session: RoomSession,
 ): Genesis {
-  const { clock, randomBytes } = session.options.platform;
+  const { clock, randomBytes } = session.platform;
   const { founder } = session;
   const others = membersToGrant(session).filter(
     (id) => id !== founder && !seats.some((seat) => seat.id === id),
@@ -236,14 +236,14 @@ function draftOf(
 
 /** `null` if this tab does not know the member's key. */
 function rosterSeat(session: RoomSession, id: MemberId): RosterSeat | null {
-  const { run, roomConfig, options, members, relays, id: own } = session;
+  const { run, roomConfig, seat, members, relays, id: own } = session;
   const member = members.get(id);
   const shareKey = member?.shareKey ? { shareKey: member.shareKey } : {};
   const known = [...(roomConfig?.next?.draft.roster ?? []), ...(run?.genesis.roster ?? [])];
   const seated = known.find((seat) => seat.id === id);
-  const name = session.moderation.nameOf(id);
+  const name = session.nameOf(id);
   if (seated) return { ...seated, name, ...shareKey };
-  const publicKey = id === own ? options.seat.signer.publicKey : relays.keyOf(id);
+  const publicKey = id === own ? seat.signer.publicKey : relays.keyOf(id);
   if (!publicKey) return null;
   return { id, name, publicKey: bytesToHex(publicKey), ...shareKey };
 }

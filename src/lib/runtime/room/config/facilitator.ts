@@ -20,7 +20,6 @@ import {
   type ModerationChange,
   moderationEntriesMax,
 } from '../moderation/moderation-config.ts';
-import { hasProvedKeyOverLink } from '../entry/guest-list.ts';
 import { fullMeshMembersMax, roomTopologyOf } from '../relays/relay-manager.ts';
 import type { RoomSession } from '../session.ts';
 import { randomBelowOf } from '../random.ts';
@@ -145,14 +144,14 @@ export class Facilitator {
 
   freeze(frozen: boolean): Promise<void> {
     return this.#update(() => ({
-      frozen: frozen ? this.#session.options.clock.wallClock() : null,
+      frozen: frozen ? this.#session.clock.wallClock() : null,
       byHand: false,
     }));
   }
 
   /** A freeze through which people let single steps of their replicas pass. */
   playByHand(): Promise<void> {
-    return this.#update(() => ({ frozen: this.#session.options.clock.wallClock(), byHand: true }));
+    return this.#update(() => ({ frozen: this.#session.clock.wallClock(), byHand: true }));
   }
 
   /** Cuts all links between two sides, until the next partition, healing or epoch. `null` ends only this cut. */
@@ -174,7 +173,7 @@ export class Facilitator {
 
   /** Splits the room into groups. If it is split already, the people stay in theirs. */
   split({ protocol, instruction }: GroupPlan): Promise<void> {
-    const id = randomBelowOf(this.#session.options.platform)(2 ** 32);
+    const id = randomBelowOf(this.#session.platform)(2 ** 32);
     const line = instructionLineOf(instruction);
     return this.#update(({ split }) => ({
       split: { id, heals: 0, ...split, protocol, instruction: line },
@@ -218,7 +217,7 @@ export class Facilitator {
     const { roomConfig } = this.#session;
     if (this.#relays || !roomConfig || roomConfig.relayed) return;
     const { present } = roomTopologyOf(this.#session);
-    const linked = present.filter((id) => hasProvedKeyOverLink(this.#session, id));
+    const linked = present.filter((id) => this.#session.links.hasProvedKey(id));
     if (linked.length <= fullMeshMembersMax) return;
     this.#relays = true;
     void this.#update(() => ({ relayed: true }));
@@ -239,7 +238,7 @@ export class Facilitator {
       .all()
       .filter(({ id, present }) => present || !(session.isInHall(id) || moderation.isRemoved(id)));
     const areFew = (count: number) => count - roomConfig.bots.length <= fullMeshMembersMax / 2;
-    const now = session.options.clock.now();
+    const now = session.clock.now();
     this.#fewSince = areFew(members.present().length) ? (this.#fewSince ?? now) : null;
     const hasCrowdLeft = this.#fewSince !== null && now - this.#fewSince >= fewPresentMs;
     if (!hasCrowdLeft && !areFew(people.length)) return;

@@ -93,7 +93,7 @@ export class DoorController {
     this.#signaling = signaling;
     this.#list = new GuestList(session);
     this.#removals = new RemovalLog(session);
-    this.#policyBucket = createTokenBucket(policyRate, session.options.clock.now());
+    this.#policyBucket = createTokenBucket(policyRate, session.clock.now());
   }
 
   /** Before the session begins. Runs until the session's clock is closed. */
@@ -291,7 +291,7 @@ export class DoorController {
   }
 
   #schedulePoll(): void {
-    this.#session.options.clock.setTimeout(() => {
+    this.#session.clock.setTimeout(() => {
       this.#list.update();
       this.#admitNewcomers();
       this.#sendPolicy();
@@ -301,13 +301,10 @@ export class DoorController {
   }
 
   #sendPolicy(): void {
-    const { policy, isFacilitator, options } = this.#session;
+    const { policy, isFacilitator, clock } = this.#session;
     if (!policy || !isFacilitator || !this.#signaling.connected) return;
     const terms = termsOf(policy);
-    if (
-      terms === this.#lastSent.terms ||
-      !spendTokens(this.#policyBucket, policyRate, options.clock.now())
-    )
+    if (terms === this.#lastSent.terms || !spendTokens(this.#policyBucket, policyRate, clock.now()))
       return;
     this.#lastSent.terms = terms;
     this.#signaling.sendPolicy(policy);

@@ -20,19 +20,6 @@ const guestSchema = v.strictObject({
 });
 export type ListedGuest = v.InferOutput<typeof guestSchema>;
 
-/** Whether `id` has proved its key to this page, over a link or by relay. A bare socket at the server has not. */
-export const hasProvedKeyOverLink = (session: RoomSession, id: MemberId): boolean =>
-  id === session.id || session.relays.keyOf(id) !== null;
-
-/** Whether `id` is here as a member, and hears this tab. */
-export function isReachableMember(session: RoomSession, id: MemberId): boolean {
-  const { members, roomConfig, mesh } = session;
-  if (id === session.id) return true;
-  if (!members.get(id)?.present || !hasProvedKeyOverLink(session, id)) return false;
-  const isLinked = mesh.links().some(({ peer, state }) => peer === id && state === 'up');
-  return !session.isInHall(id) && (isLinked || (roomConfig?.relayed ?? false));
-}
-
 export class GuestList {
   readonly #session: RoomSession;
   #guests: readonly ListedGuest[] = [];
@@ -58,7 +45,7 @@ export class GuestList {
 
   /** Makes those of an earlier page known to the session, as absent. */
   async load(): Promise<void> {
-    const { seat, code } = this.#session.options;
+    const { seat, code } = this.#session;
     const kept = await seat.get(recordKey(code));
     const parsed = v.safeParse(v.array(guestSchema), kept.ok ? kept.value : undefined);
     this.#guests = parsed.success ? parsed.output : [];
@@ -101,8 +88,8 @@ export class GuestList {
       guests.set(id, {
         id,
         name: name || (before?.name ?? ''),
-        since: before?.since ?? session.options.clock.wallClock(),
-        hasLinked: (before?.hasLinked ?? false) || hasProvedKeyOverLink(session, id),
+        since: before?.since ?? session.clock.wallClock(),
+        hasLinked: (before?.hasLinked ?? false) || session.links.hasProvedKey(id),
       });
     }
     return [...guests.values()].filter(({ id }) => id !== session.id && !bots.has(id));
@@ -117,7 +104,7 @@ export class GuestList {
     const text = JSON.stringify(this.#guests);
     if (text === this.#stored) return;
     this.#stored = text;
-    const { seat, code } = this.#session.options;
+    const { seat, code } = this.#session;
     void seat.put(recordKey(code), [...this.#guests]);
   }
 }

@@ -8,6 +8,7 @@ import type { HallPut } from '#runtime/hall/messages.ts';
 import type { ProxyLog } from '../moderation/proxy-log.ts';
 import type { ListedGuest } from './guest-list.ts';
 import type { RoomSession } from '../session.ts';
+import type { ScreenSession } from '../joined-room.ts';
 
 /** The hall of this session. It runs until the session's clock is closed. */
 export function createHallHost(
@@ -16,7 +17,7 @@ export function createHallHost(
   connection: HallConnection,
   members: () => readonly ListedGuest[],
 ): HallHost {
-  const { platform, seat, clock, code } = session.options;
+  const { platform, seat, clock, code } = session;
   const { moderation } = session;
   const hall = new HallHost({
     connection,
@@ -64,14 +65,14 @@ export function createHallHost(
 }
 
 /** The host is the first of these who is here: the counter of a roll call, the presenter, the founder, the deputies. */
-const ranksOf = ({ roomConfig, presenter, facilitators }: RoomSession) => [
+const ranksOf = ({ roomConfig, presenter, facilitators }: ScreenSession) => [
   roomConfig?.rollCall?.counter ?? null,
   presenter,
   ...facilitators,
 ];
 
 /** The facilitator who hosts the hall, or would. */
-export const firstFacilitatorOf = (session: RoomSession): MemberId | null =>
+export const firstFacilitatorOf = (session: ScreenSession): MemberId | null =>
   ranksOf(session).find((one) => one !== null && session.facilitatorPresence.isHere(one)) ?? null;
 
 /** `null`: another tab is the host. */

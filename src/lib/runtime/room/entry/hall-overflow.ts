@@ -1,11 +1,11 @@
 /** Opens the hall when the room is full, and closes that hall when the crowd has left. A facilitator's hall stays. */
 import { signalingLimits } from '#signaling/rules/messages.ts';
 import { fullMeshMembersMax } from '../relays/relay-manager.ts';
+import type { JoinedRoom } from '../joined-room.ts';
 import { firstFacilitatorOf } from './hall-hosting.ts';
-import type { RoomHandle } from './room-entry.ts';
 import type { SignalingClient } from './signaling-client.ts';
 
-type Handle = Pick<RoomHandle, 'session' | 'hall' | 'door'>;
+type Handle = Pick<JoinedRoom, 'session' | 'hall' | 'door'>;
 
 /** A hall that was just closed has guests until the server has the policy. That takes less than this, in ms. */
 const overflowMs = 4_000;
@@ -18,7 +18,7 @@ const pollMs = 1_000;
 const sparePlaces = 8;
 
 export function openHallWhenFull({ session, hall, door }: Handle): void {
-  const { clock } = session.options;
+  const { clock } = session;
   const isOverflowing = (): boolean => hall.isHost && !session.door.hall;
   let isDue = false;
   const openSoon = (): void => {
@@ -38,7 +38,7 @@ export function closeHallWhenAllFit(
   signaling: Pick<SignalingClient, 'connected'>,
 ): void {
   const { session, door } = handle;
-  const { clock } = session.options;
+  const { clock } = session;
   let isPolling = false;
   // It counts polls, because a tab that has slept has seen nothing meanwhile.
   const poll = (fittedMs: number): void => {

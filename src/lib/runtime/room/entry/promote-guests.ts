@@ -4,13 +4,11 @@
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { fullMeshMembersMax } from '../relays/relay-manager.ts';
-import type { RoomSession } from '../session.ts';
 import { waitUntil } from '../wait-until.ts';
-import { isReachableMember } from './guest-list.ts';
-import type { RoomHandle } from './room-entry.ts';
+import type { JoinedRoom, ScreenSession } from '../joined-room.ts';
 import { chooseSubstitutes, type UncalledGuest } from './substitutes.ts';
 
-type Handle = Pick<RoomHandle, 'session' | 'door' | 'hall'>;
+type Handle = Pick<JoinedRoom, 'session' | 'door' | 'hall'>;
 
 /** Time for a phone on a busy Wi-Fi to load the code of members and to make a link, in ms. */
 export const callMsMax = 15_000;
@@ -35,7 +33,7 @@ export interface SeatCall {
 }
 
 /** Whether `id` has a seat in this epoch or the next. */
-function isSeated({ run, roomConfig }: RoomSession, id: MemberId): boolean {
+function isSeated({ run, roomConfig }: ScreenSession, id: MemberId): boolean {
   const planned = roomConfig?.next?.draft.roster ?? [];
   const isRunning = run?.membership.members.includes(id) ?? false;
   return isRunning || planned.some((one) => one.id === id);
@@ -48,7 +46,7 @@ function isSeated({ run, roomConfig }: RoomSession, id: MemberId): boolean {
  */
 export async function promoteGuests(handle: Handle, call: SeatCall): Promise<readonly MemberId[]> {
   const { session, door, hall } = handle;
-  const { clock } = session.options;
+  const { clock } = session;
   const { seats, members = [] } = call;
   const missed = new Set(hall.guests.flatMap(({ id, hasMissedCall }) => (hasMissedCall ? id : [])));
   const isLast = (id: MemberId): boolean => missed.has(id) && !members.includes(id);
@@ -57,7 +55,7 @@ export async function promoteGuests(handle: Handle, call: SeatCall): Promise<rea
   const called = first.filter((id) => !members.includes(id));
   if (called.length === 0) return first;
 
-  const isReady = (id: MemberId): boolean => members.includes(id) || isReachableMember(session, id);
+  const isReady = (id: MemberId): boolean => members.includes(id) || session.links.isReachable(id);
   const startedAt = clock.now();
   const waitForFirst = (untilMs: number): Promise<boolean> =>
     waitUntil(session, startedAt + untilMs - clock.now(), () => first.every(isReady));
@@ -82,7 +80,7 @@ export async function promoteGuests(handle: Handle, call: SeatCall): Promise<rea
 }
 
 /** Beyond a full mesh, members hear each other by relay, and a key without links could be the parent of a person. */
-const freeLinksOf = ({ facilitators, door }: RoomSession): number =>
+const freeLinksOf = ({ facilitators, door }: ScreenSession): number =>
   fullMeshMembersMax - new Set([...facilitators, ...(door.hall?.members ?? [])]).size;
 
 function uncalledGuestsOf({ hall, door }: Handle, ids: readonly MemberId[]): UncalledGuest[] {
@@ -99,7 +97,7 @@ function uncalledGuestsOf({ hall, door }: Handle, ids: readonly MemberId[]): Unc
  * returns the guests without a link to the hall.
  */
 export function watchCalls({ session, door, hall }: Handle, isHost: () => boolean): void {
-  const { clock } = session.options;
+  const { clock } = session;
   /** When each member without a link was called. */
   const calledAt = new Map<MemberId, number>();
   const expire = async (ids: readonly MemberId[]): Promise<void> => {
@@ -108,7 +106,7 @@ export function watchCalls({ session, door, hall }: Handle, isHost: () => boolea
     for (const id of ids) calledAt.delete(id);
   };
   session.listen((event) => {
-    for (const id of calledAt.keys()) if (isReachableMember(session, id)) calledAt.delete(id);
+    for (const id of calledAt.keys()) if (session.links.isReachable(id)) calledAt.delete(id);
     if (event.type !== 'roomConfig' || !session.isFacilitator) return;
     const now = clock.now();
     const members = event.policy.door.hall?.members ?? [];

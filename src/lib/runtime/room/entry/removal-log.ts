@@ -34,7 +34,7 @@ export class RemovalLog {
   }
 
   async load(): Promise<void> {
-    const kept = await this.#session.options.seat.get(this.#key);
+    const kept = await this.#session.seat.get(this.#key);
     const stored = v.safeParse(storedSchema, kept.ok ? kept.value : undefined);
     if (!stored.success) return;
     this.#all = new Set(stored.output.all);
@@ -47,7 +47,7 @@ export class RemovalLog {
    * @param inHall all guests of the hall: the table of names may lack the newest
    */
   update(inHall: readonly MemberId[]): void {
-    const { moderation, options, door } = this.#session;
+    const { moderation, seat, door } = this.#session;
     const known = new Set([...moderation.rules.removed, ...inHall]);
     const added = [...known].filter((id) => !this.#all.has(id) && moderation.isRemoved(id));
     const kept = [...this.#all].filter((id) => moderation.isRemoved(id));
@@ -58,10 +58,10 @@ export class RemovalLog {
     // One refusal at the door must not take the place of a whole wave.
     const isWave = door.allowListOnly && added.length > (last.length > 0 ? 1 : 0);
     this.#last = isWave ? added : last;
-    void options.seat.put(this.#key, { all, last: [...this.#last] });
+    void seat.put(this.#key, { all, last: [...this.#last] });
   }
 
   get #key(): string {
-    return `removed/${this.#session.options.code}`;
+    return `removed/${this.#session.code}`;
   }
 }

@@ -4,6 +4,8 @@
  * members loads only when it is needed.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { JoinedRoom } from '../joined-room.ts';
+import type { RoomSession } from '../session.ts';
 import {
   GroupFollower,
   type GroupChannel,
@@ -14,7 +16,7 @@ import { groupChannelInHall } from '#runtime/groups/hall-channel.ts';
 import type { HallContent, HallContentSchemas } from '#runtime/hall/content.ts';
 import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
 import { HallEntry, type RoomSideEvent } from './hall-entry.ts';
-import type { RoomEntry, RoomEntryOptions, RoomHandle } from './room-entry.ts';
+import type { RoomEntry, RoomEntryOptions } from './room-entry.ts';
 import { saveRoomRecord, loadRoomRecord } from './room-record.ts';
 import type { MemberPlatform, PagePlatform } from '#runtime/platform/platform.ts';
 
@@ -36,7 +38,7 @@ export interface RoomConnectionOptions<View extends HallContent> extends Omit<
   readonly loadMembers: () => Promise<{
     readonly RoomEntry: typeof RoomEntry;
     readonly GroupEntry: typeof GroupEntry;
-    readonly groupChannelOverLink: (handle: RoomHandle) => GroupChannel;
+    readonly groupChannelOverLink: (handle: JoinedRoom<RoomSession>) => GroupChannel;
     readonly platform: MemberPlatform;
     readonly activities: RoomEntryOptions['activities'];
   } | null>;

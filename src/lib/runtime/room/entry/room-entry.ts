@@ -10,7 +10,6 @@ import {
   type MessageToTab,
 } from '#signaling/rules/messages.ts';
 import { areNamesConfusable } from '#signaling/rules/names.ts';
-import type { HallHost } from '#runtime/hall/host.ts';
 import type { Mesh } from '#runtime/mesh/mesh.ts';
 import type { ChannelSource } from '#runtime/mesh/channel.ts';
 import { RoutingChannelSource } from '#runtime/mesh/routing-channel-source.ts';
@@ -38,6 +37,7 @@ import type { SessionOptions } from '../session-options.ts';
 import { SignalingClient, type SignalingState } from './signaling-client.ts';
 import { ProxyLog } from '../moderation/proxy-log.ts';
 import { RollCall } from '../roll-call/roll-call.ts';
+import type { JoinedRoom } from '../joined-room.ts';
 import { GroupCoordinator } from '#runtime/groups/coordinator.ts';
 import type { GroupMembership } from '#runtime/groups/group-entry.ts';
 import { roomConnectorFor, type RoomConnector } from './connector.ts';
@@ -86,7 +86,7 @@ type KnownRoom = Pick<RoomRecord, 'facilitator' | 'wantsSeat'>;
 
 export type MemberEntryEvent =
   /** The session runs. Sent once; the state of signaling may still change later. */
-  | { readonly type: 'inside'; readonly handle: RoomHandle }
+  | { readonly type: 'inside'; readonly handle: JoinedRoom<RoomSession> }
   /** The room of `founder` has this tab on its other side. Nothing more comes from this one. */
   | { readonly type: 'moved'; readonly to: 'hall' | 'members'; readonly founder: MemberId }
   | { readonly type: 'signaling'; readonly state: SignalingState }
@@ -96,25 +96,6 @@ export type MemberEntryEvent =
   | { readonly type: 'failed'; readonly why: string }
   /** The tab was frozen for this long, and runs again. */
   | { readonly type: 'slept'; readonly ms: number };
-
-/** A member's session in a room, with all that belongs to it. */
-export interface RoomHandle {
-  readonly code: string;
-  readonly session: RoomSession;
-  readonly facilitator: Facilitator;
-  readonly door: DoorController;
-  /** The guests without links. A bot's handle has the hall of its tab. */
-  readonly hall: HallHost;
-  readonly rollCall: RollCall;
-  /** Only a room at a server of ours can open its hall. */
-  readonly via: Rendezvous['via'];
-  /** The group that this room belongs to; `null` for any other room. */
-  readonly group: GroupMembership | null;
-  readonly coordinator: GroupCoordinator;
-  /** The bots of this tab. */
-  readonly bots: Bots;
-  leave(reason: CloseReason): void;
-}
 
 /** Keeps this tab in a room, until it leaves or closes. */
 export class RoomEntry {
@@ -131,7 +112,7 @@ export class RoomEntry {
   /** The first `joined` waits for the disk. Whoever arrives meanwhile must not be overwritten by its list. */
   readonly #arrivals = new SerialQueue();
   #mesh: Mesh | null = null;
-  #handle: RoomHandle | null = null;
+  #handle: JoinedRoom<RoomSession> | null = null;
   /** The members that signaling announces, this one included. */
   readonly #present = new Set<MemberId>();
   /** The founder of the room, while the server has this tab in the hall. */
@@ -146,7 +127,7 @@ export class RoomEntry {
   constructor(options: RoomEntryOptions, emit: (event: MemberEntryEvent) => void) {
     this.#options = options;
     this.#emit = emit;
-    const { platform, seat, rendezvous } = options;
+    const { platform, seat, rendezvous, activities } = options;
     const clock = (this.#clock = new WorkerClock(platform));
     this.#meter = new LagMeter({ worker: clock, page: platform.clock }, (ms) => {
       this.#slept = { sleeps: this.#slept.sleeps + 1, sleptMs: ms };
@@ -157,7 +138,7 @@ export class RoomEntry {
     const { open } = this.#connector;
     const isLinkAllowed = (other: MemberId): boolean => this.#isWanted(other);
     const lag = (): TabLagReport => this.#lag();
-    this.#bots = new Bots({ platform, seat, clock, lag, isLinkAllowed });
+    this.#bots = new Bots({ platform, seat, clock, activities, lag, isLinkAllowed });
     const policy = (): SignedPolicy | null => this.#handle?.session.policy ?? null;
     this.#signaling = new SignalingClient({
       open,
@@ -471,9 +452,9 @@ export class RoomEntry {
     const proxyLog = new ProxyLog(session, facilitator);
     const hall = createHallHost(session, proxyLog, this.#signaling, () => door.guests);
     const door: DoorController = new DoorController(session, facilitator, this.#signaling, hall);
-    const handle: RoomHandle = {
-      code,
+    const handle: JoinedRoom<RoomSession> = {
       session,
+      seat,
       facilitator,
       door,
       hall,

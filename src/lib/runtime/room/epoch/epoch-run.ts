@@ -46,7 +46,7 @@ const noState = 'Nobody has sent the store that this cluster starts with. This t
 const notLoaded = 'A part of Synod did not load. Check your network, and reload the page.';
 
 interface EpochParts {
-  readonly options: { readonly platform: MemberPlatform };
+  readonly platform: MemberPlatform;
   /** Says whether the tab keeps a replica ready though it is not on the roster. */
   readonly presence: Pick<PresenceTracker, 'wantsSeat'>;
   readonly recordings: Pick<RecordingExchange, 'incarnations'>;
@@ -86,7 +86,7 @@ export class EpochRun {
   constructor(
     genesis: Genesis,
     seat: Seat,
-    { presence, recordings, files, options: { platform } }: EpochParts,
+    { presence, recordings, files, platform }: EpochParts,
     emit: (event: EpochEvent) => void,
   ) {
     this.genesis = genesis;

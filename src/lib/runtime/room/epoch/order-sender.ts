@@ -12,7 +12,6 @@ import { hasLog } from '#protocols/shared/contract/protocol.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { admissionOf } from '#signaling/rules/signed-policy.ts';
 import type { SettledCommand } from '#runtime/tab/client/client-machine.ts';
-import { hasProvedKeyOverLink } from '../entry/guest-list.ts';
 import type { RoomSession } from '../session.ts';
 import type { EpochRun } from './epoch-run.ts';
 
@@ -43,7 +42,7 @@ export function membersToGrant(session: RoomSession): MemberId[] {
   const people = session.members
     .present()
     .map(({ id }) => id)
-    .filter((id) => hasProvedKeyOverLink(session, id) && !isKeptOut(session, id));
+    .filter((id) => session.links.hasProvedKey(id) && !isKeptOut(session, id));
   const bots = session.roomConfig?.bots.map(({ id }) => id) ?? [];
   return [...new Set([session.id, ...people, ...bots])];
 }
@@ -58,7 +57,7 @@ export class OrderSender {
 
   constructor(session: RoomSession) {
     this.#session = session;
-    this.#founderSeenAt = session.options.clock.now();
+    this.#founderSeenAt = session.clock.now();
     session.listen((event) => {
       if (event.type === 'epoch') void this.#begin(event.run);
       if (event.type === 'settled') this.#onSettled(event);
@@ -79,8 +78,8 @@ export class OrderSender {
 
   /** To be called every second or two. */
   tick(): void {
-    const { facilitatorPresence, founder, options } = this.#session;
-    if (facilitatorPresence.isHere(founder)) this.#founderSeenAt = options.clock.now();
+    const { facilitatorPresence, founder, clock } = this.#session;
+    if (facilitatorPresence.isHere(founder)) this.#founderSeenAt = clock.now();
     this.#sendStop();
     this.#sendGrants();
   }
@@ -106,7 +105,7 @@ export class OrderSender {
       isStopWanted: false,
     };
     this.#epoch = epoch;
-    const stored = await this.#session.options.seat.get(recordKey);
+    const stored = await this.#session.seat.get(recordKey);
     const record = v.safeParse(recordSchema, stored.ok ? stored.value : undefined);
     const isOfThisEpoch = record.success && record.output.cluster === run.setting.cluster;
     const { founder, members } = run.genesis;
@@ -130,11 +129,11 @@ export class OrderSender {
     const session = this.#session;
     const epoch = this.#epoch;
     if (!epoch?.granted || epoch.unanswered.size > 0) return;
-    const isFounderAway = session.options.clock.now() - this.#founderSeenAt >= founderAwayMs;
+    const isFounderAway = session.clock.now() - this.#founderSeenAt >= founderAwayMs;
     if (!this.#isFounder && !(this.#isVoter && (isFounderAway || epoch.isCrowded))) return;
     // A lesson or a freeze shows certain entries in the log, and another one could change what happens.
     if (session.presenter && !epoch.isCrowded) return;
-    if (session.freeze.frozen || session.roomConfig?.next) return;
+    if (session.isFrozen || session.roomConfig?.next) return;
     const { run, granted, refused, unanswered } = epoch;
     const removed = [...granted].filter((member) => isKeptOut(session, member));
     const latecomers = membersToGrant(session)
@@ -166,6 +165,6 @@ export class OrderSender {
     }
     if (unanswered.size > 0) return;
     const record = { cluster: run.setting.cluster, granted: [...granted] };
-    void this.#session.options.seat.put(recordKey, record);
+    void this.#session.seat.put(recordKey, record);
   }
 }

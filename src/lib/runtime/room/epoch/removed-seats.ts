@@ -1,7 +1,7 @@
 /** What a removal of many does to the cluster. The warning before the press and the order after it both ask here. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import type { RoomSession } from '../session.ts';
+import type { ScreenSession } from '../joined-room.ts';
 
 /**
  * The state of the epoch that follows without the removed seats; `null` if no epoch follows.
@@ -9,7 +9,7 @@ import type { RoomSession } from '../session.ts';
  * @param isChosen whether a removal that is not ordered yet would take this member too
  */
 export function stateAfterRemoval(
-  { run, roomConfig, moderation }: RoomSession,
+  { run, roomConfig, moderation }: ScreenSession,
   isChosen: (id: MemberId) => boolean = () => false,
 ): 'carried' | 'empty' | null {
   if (!run) return null;

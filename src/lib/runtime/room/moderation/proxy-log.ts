@@ -52,7 +52,7 @@ export class ProxyLog {
   /** Before the session begins. */
   async begin(): Promise<void> {
     const session = this.#session;
-    const kept = await session.options.seat.get(this.#key);
+    const kept = await session.seat.get(this.#key);
     const stored = v.safeParse(storedSchema, kept.ok ? kept.value : undefined);
     this.#writes = stored.success ? stored.output : [];
     session.listen((event) => {
@@ -68,13 +68,13 @@ export class ProxyLog {
     this.#writes.push([writer, ...texts.map(textFingerprintOf)]);
     if (this.#isFlushDue) return;
     this.#isFlushDue = true;
-    this.#session.options.clock.setTimeout(() => this.#flush(), flushMs);
+    this.#session.clock.setTimeout(() => this.#flush(), flushMs);
   }
 
   #flush(): void {
     this.#isFlushDue = false;
     this.#writes = trimWrites(this.#writes);
-    void this.#session.options.seat.put(this.#key, [...this.#writes]);
+    void this.#session.seat.put(this.#key, [...this.#writes]);
     this.#vouch();
   }
 
@@ -92,6 +92,6 @@ export class ProxyLog {
   }
 
   get #key(): string {
-    return `proxied/${this.#session.options.code}`;
+    return `proxied/${this.#session.code}`;
   }
 }

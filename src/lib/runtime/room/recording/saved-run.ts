@@ -1,7 +1,7 @@
 /** *Save this run*: collects recordings into one file (saved-run-format.ts). Only a facilitator gets those of other tabs. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { ScreenSession } from '../joined-room.ts';
 import { inputBudgets } from '#runtime/budget/limits.ts';
-import type { RoomSession } from '../session.ts';
 import { Anonymizer } from './anonymizer.ts';
 import { RecordingSanitizer, type SanitizedRecording } from './recording-sanitizer.ts';
 import type { SavedRunHeader } from './saved-run-format.ts';
@@ -34,7 +34,7 @@ export interface SavedRun {
 type Why = SavedRunHeader['missing'][number]['why'];
 
 export async function buildSavedRun(
-  session: RoomSession,
+  session: ScreenSession,
   options: SaveRunOptions,
 ): Promise<SavedRun> {
   const { onProgress, signal } = options;
@@ -71,8 +71,8 @@ export async function buildSavedRun(
   const head: SavedRunHeader = {
     type: 'run',
     version: storedFormats.savedRun.version,
-    room: anonymizer ? '' : session.options.code,
-    savedAt: session.options.clock.wallClock(),
+    room: anonymizer ? '' : session.code,
+    savedAt: session.clock.wallClock(),
     anonymous: options.anonymous,
     missing: missing.map(({ member, name, why }) =>
       anonymizer
@@ -87,7 +87,7 @@ export async function buildSavedRun(
 
 /** The saver's own answer comes first, then the others by size: a large one cannot use up the time of small ones. */
 async function answersTo(
-  { recordings, members, id: self, trustedFacilitators }: RoomSession,
+  { recordings, members, id: self, trustedFacilitators }: ScreenSession,
   { onProgress, signal }: SaveRunOptions,
 ): Promise<readonly (readonly [MemberId, ReceivedRecordings])[]> {
   const others = trustedFacilitators.includes(self)

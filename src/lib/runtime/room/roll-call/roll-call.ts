@@ -50,7 +50,7 @@ export class RollCall {
 
   /** Before the session begins. Runs until the session's clock is closed. */
   async begin(): Promise<void> {
-    const kept = await this.#session.options.seat.get(this.#key);
+    const kept = await this.#session.seat.get(this.#key);
     const stored = v.safeParse(storedTallySchema, kept.ok ? kept.value : undefined);
     if (stored.success) this.#tally = new RollCallTally(stored.output);
     this.#hall.listen((event) => this.#onHallEvent(event));
@@ -88,9 +88,9 @@ export class RollCall {
 
   /** Facilitators only. Does nothing while a roll call runs. */
   start(): Promise<void> {
-    const { configStore, options, id: own } = this.#session;
+    const { configStore, clock, id: own } = this.#session;
     const counter = firstFacilitatorOf(this.#session) ?? own;
-    const order = { id: options.clock.wallClock(), counter, isConfirmed: false };
+    const order = { id: clock.wallClock(), counter, isConfirmed: false };
     return configStore.update(({ rollCall }) => ({ rollCall: rollCall ?? order }));
   }
 
@@ -106,7 +106,7 @@ export class RollCall {
 
   /** Sends the eight digits that this tab's person has typed. {@link step} shows the verdict. */
   answer(code: string): void {
-    this.#answer.give(code, this.#session.options.clock.wallClock());
+    this.#answer.give(code, this.#session.clock.wallClock());
     this.#sendAnswer();
     this.#changed();
   }
@@ -125,12 +125,12 @@ export class RollCall {
 
   #follow(): void {
     const { order } = this;
-    const { id, options } = this.#session;
+    const { id, platform, clock } = this.#session;
     this.#answer.call = order?.id ?? null;
     this.#hall.showRollCall(order?.id ?? null);
     if (order?.counter === id && !this.#ownTally) {
-      const below = randomBelowOf(options.platform);
-      this.#tally = RollCallTally.draw(order.id, options.clock.wallClock(), below);
+      const below = randomBelowOf(platform);
+      this.#tally = RollCallTally.draw(order.id, clock.wallClock(), below);
       this.#store(this.#tally);
     }
     const tally = this.#ownTally;
@@ -142,7 +142,7 @@ export class RollCall {
   #tick(): void {
     this.#timer = null;
     if (!this.order) return;
-    this.#timer = this.#session.options.clock.setTimeout(() => this.#tick(), tickMs);
+    this.#timer = this.#session.clock.setTimeout(() => this.#tick(), tickMs);
     const tally = this.#ownTally;
     if (!tally) return this.#sendAnswer();
     if (tally.answered.size !== this.#storedAnswers) this.#store(tally);
@@ -160,7 +160,7 @@ export class RollCall {
   }
 
   #sendStatus(tally: RollCallTally): void {
-    const { id: own, members, roomConfig, facilitators, router, options } = this.#session;
+    const { id: own, members, roomConfig, facilitators, router, clock } = this.#session;
     const isBot = (id: MemberId): boolean => roomConfig?.bots.some((bot) => bot.id === id) ?? false;
     const isMissing = (id: MemberId): boolean =>
       !tally.answered.has(id) && !facilitators.includes(id) && !isBot(id);
@@ -171,7 +171,7 @@ export class RollCall {
       answered: tally.answered.size,
       missing: here.filter(({ id }) => isMissing(id)).length,
       emptiesStore: stateAfterRemoval(this.#session, isMissing) === 'empty',
-      secondsLeft: tally.secondsLeft(options.clock.wallClock()),
+      secondsLeft: tally.secondsLeft(clock.wallClock()),
     };
     this.#count = count;
     for (const { id } of people)
@@ -203,16 +203,15 @@ export class RollCall {
   ): void {
     const tally = this.#ownTally;
     if (tally?.call !== call || this.order?.isConfirmed) return;
-    const now = this.#session.options.clock.wallClock();
+    const now = this.#session.clock.wallClock();
     tally.judge(from, { attempt, isRight: isRight(tally.code) }, now);
   }
 
   /** `null` while the key of `peer` is unknown. */
   #proofOf(peer: MemberId, call: number, code: string): string | null {
-    const { relays, options } = this.#session;
+    const { relays, seat } = this.#session;
     const key = relays.keyOf(peer);
-    const secret =
-      this.#secrets.get(peer) ?? (key && sharedSecretOf(options.seat.identity.secretKey, key));
+    const secret = this.#secrets.get(peer) ?? (key && sharedSecretOf(seat.identity.secretKey, key));
     if (!secret) return null;
     this.#secrets.set(peer, secret);
     return sha256Hex(`synod/roll-call/1 ${bytesToHex(secret)} ${call} ${code}`);
@@ -233,11 +232,11 @@ export class RollCall {
   /** An answer that a reload loses comes again, because its sender then gets no receipt. */
   #store(tally: RollCallTally): void {
     this.#storedAnswers = tally.answered.size;
-    void this.#session.options.seat.put(this.#key, tally.stored);
+    void this.#session.seat.put(this.#key, tally.stored);
   }
 
   get #key(): string {
-    return `roll-call/${this.#session.options.code}`;
+    return `roll-call/${this.#session.code}`;
   }
 
   #changed(): void {

@@ -13,14 +13,14 @@ import type { ChannelSource } from '#runtime/mesh/channel.ts';
 import { MemberMultiplexer } from '#runtime/mesh/member-multiplexer.ts';
 import { botsMax, type RoomConfig } from '../config/room-config.ts';
 import type { RoomConfigUpdate } from '../config/config-store.ts';
-import { isReachableMember } from '../entry/guest-list.ts';
 import { isSeatHeld } from '../entry/seat-claim.ts';
-import type { RoomHandle } from '../entry/room-entry.ts';
 import { openConnectedMember, type ConnectedMember } from '../connected-member.ts';
 import type { TabLagReport } from '../messages.ts';
 import { createSeat, forgetSeat, hasBotSeat, openSeat, type Seat } from './seats.ts';
+import type { Activity } from '../activity.ts';
 import type { RoomSession } from '../session.ts';
 import type { SessionEvent } from '../session-events.ts';
+import type { JoinedRoom, ScreenSession } from '../joined-room.ts';
 import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
 import type { MemberPlatform } from '#runtime/platform/platform.ts';
 import { SerialQueue } from '#runtime/tab/serial-queue.ts';
@@ -39,6 +39,7 @@ export interface BotsOptions {
   /** The tab's person. */
   readonly seat: Seat;
   readonly clock: Clock;
+  readonly activities: readonly Activity[];
   readonly lag: () => TabLagReport;
   /** Whether links to a member are wanted. */
   readonly isLinkAllowed: (member: MemberId) => boolean;
@@ -46,7 +47,7 @@ export interface BotsOptions {
 
 interface Bot extends ConnectedMember {
   readonly seat: Seat;
-  readonly handle: RoomHandle;
+  readonly handle: JoinedRoom;
   /** It had a seat in the running epoch. */
   seated: boolean;
   /** The instance for which its replica waits for an input. */
@@ -58,7 +59,7 @@ interface Bot extends ConnectedMember {
 export class Bots {
   readonly #options: BotsOptions;
   readonly #lines: MemberMultiplexer;
-  #person: (ConnectedMember & { readonly handle: RoomHandle }) | null = null;
+  #person: (ConnectedMember & { readonly handle: JoinedRoom }) | null = null;
   #bots: readonly Bot[] = [];
   #changed: () => void = () => undefined;
   /** Bots are added and removed one after the other. */
@@ -89,12 +90,12 @@ export class Bots {
   }
 
   /** All members in this tab, its owner first. */
-  get sessions(): readonly RoomSession[] {
+  get sessions(): readonly ScreenSession[] {
     return [...(this.#person ? [this.#person] : []), ...this.#bots].map(({ session }) => session);
   }
 
   /** The handles of this tab's bots, whose screens can be shown here. */
-  get handles(): readonly RoomHandle[] {
+  get handles(): readonly JoinedRoom[] {
     return this.#bots.map(({ handle }) => handle);
   }
 
@@ -118,7 +119,7 @@ export class Bots {
   }
 
   /** The tab's person is in the room: connects to bots in other tabs, and brings back its own after a reload. */
-  async begin(person: ConnectedMember, handle: RoomHandle): Promise<void> {
+  async begin(person: ConnectedMember, handle: JoinedRoom): Promise<void> {
     this.#person = { ...person, handle };
     this.#lines.connect(person.mesh);
     person.mesh.onLink(({ peer, state }) => {
@@ -133,7 +134,7 @@ export class Bots {
   add(n: number): Promise<{ readonly added: readonly MemberId[]; readonly problem: string }> {
     return this.#working.run(async () => {
       const { platform } = this.#options;
-      const room = this.#person?.handle.code ?? '';
+      const room = this.#person?.session.code ?? '';
       const gone = n > botsMax - this.#configuredBots().length ? this.gone.map(({ id }) => id) : [];
       await this.#updateConfig((bots) => bots.filter(({ id }) => !gone.includes(id)));
       const count = Math.min(n, botsMax - this.#configuredBots().length);
@@ -176,7 +177,7 @@ export class Bots {
     if (this.#left) return;
     await this.#working.run(async () => {
       const missing = this.#configuredBots().filter(
-        ({ id }) => !this.isInTab(id) && !isReachableMember(session, id),
+        ({ id }) => !this.isInTab(id) && !session.links.isReachable(id),
       );
       const stateOf = (id: MemberId) =>
         this.#missing.get(id) ?? { since: clock.now(), hasDisk: null };
@@ -198,7 +199,7 @@ export class Bots {
       // Without Web Locks, the seats of a busy tab seem free.
       if (!platform.locks() && session.members.get(tab)?.present) return null;
     }
-    missing.hasDisk ??= await hasBotSeat(platform, id, session.options.code);
+    missing.hasDisk ??= await hasBotSeat(platform, id, session.code);
     if (!missing.hasDisk || (await isSeatHeld(platform, id))) return null;
     const opened = await openSeat(platform, id);
     if (!opened.ok) missing.hasDisk = null;
@@ -225,8 +226,9 @@ export class Bots {
   async #startBot(seat: Seat): Promise<void> {
     const person = this.#person;
     if (!person || this.#left) return seat.close();
-    const { platform, clock, lag } = this.#options;
-    const { code, founder, activities, group = null } = person.session.options;
+    const { platform, clock, activities, lag } = this.#options;
+    const { code, founder } = person.session;
+    const { group } = person.handle;
     const member = openConnectedMember({
       platform,
       source: this.#lines.botSource(seat.id),
@@ -246,7 +248,7 @@ export class Bots {
     const { session } = member;
     session.moderation.follow(person.session.moderation);
     const leave = (reason: CloseReason): void => session.leave(reason);
-    const handle: RoomHandle = { ...person.handle, session, leave };
+    const handle: JoinedRoom = { ...person.handle, session, seat, leave };
     const bot: Bot = { ...member, seat, handle, seated: false, wants: null, lastInput: '' };
     await session.begin();
     if (this.#left) {

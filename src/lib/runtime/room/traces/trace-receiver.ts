@@ -61,8 +61,8 @@ export class TraceReceiver {
 
   /** A cut, a reload or a new link has lost a delta. */
   #askForKeyframe(from: MemberId): void {
-    const { options, router } = this.#session;
-    const now = options.clock.now();
+    const { clock, router } = this.#session;
+    const now = clock.now();
     if (now - (this.#askedAt.get(from) ?? -Infinity) < askAgainMs) return;
     this.#askedAt.set(from, now);
     router.send(from, { type: 'keyframeWanted' });

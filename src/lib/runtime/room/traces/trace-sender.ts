@@ -104,15 +104,15 @@ export class TraceSender {
   }
 
   #expectNextBatch(): void {
-    const { options, reporter } = this.#session;
+    const { clock, reporter } = this.#session;
     this.cancelTimer();
-    this.#overdue = options.clock.setTimeout(() => {
+    this.#overdue = clock.setTimeout(() => {
       this.served.clear();
       reporter.report();
     }, overdueMs);
   }
 
   cancelTimer(): void {
-    if (this.#overdue !== null) this.#session.options.clock.clear(this.#overdue);
+    if (this.#overdue !== null) this.#session.clock.clear(this.#overdue);
   }
 }

@@ -70,7 +70,7 @@ export class RoomWriter {
     this.#session = session;
     this.#changed = changed;
     this.idle = new IdleTracker({
-      clock: session.options.clock,
+      clock: session.clock,
       broadcast: (message) => session.router.broadcast(message),
       isSecret: () => session.isSecret,
       changed: () => this.tick(),
@@ -113,7 +113,7 @@ export class RoomWriter {
   }
 
   get #now(): number {
-    return this.#session.options.clock.now();
+    return this.#session.clock.now();
   }
 
   #onEvent(event: SessionEvent): void {
@@ -136,14 +136,14 @@ export class RoomWriter {
   }
 
   #onRoomConfig({ roomConfig, before, policy }: RoomConfigUpdate): void {
-    const { id, options } = this.#session;
+    const { id, clock } = this.#session;
     this.#knowsRoom = true;
     if (policySignerOf(policy) === id) this.idle.note();
     // The side that has lost its quorum must get a command before its leader steps down.
     if (before && !isSame(before.partition, roomConfig.partition)) this.#restartTurns();
     // With relays, a newcomer greets only a few members. It can reach the others once it knows of the relay tree.
     if (!before && roomConfig.relayed)
-      options.clock.setTimeout(() => this.idle.announce('anything'), reportIntervalMs);
+      clock.setTimeout(() => this.idle.announce('anything'), reportIntervalMs);
   }
 
   #onEpoch(run: EpochRun): void {
@@ -190,7 +190,7 @@ export class RoomWriter {
   }
 
   #stopTurns(): void {
-    if (this.#turns) this.#session.options.clock.clear(this.#turns.timer);
+    if (this.#turns) this.#session.clock.clear(this.#turns.timer);
     this.#turns = null;
   }
 
@@ -202,7 +202,7 @@ export class RoomWriter {
       this.#takeTurn(epoch, current);
     };
     const waitMs = firstAt + turn * epoch.turnMs - this.#now;
-    this.#turns = { firstAt, timer: this.#session.options.clock.setTimeout(onTimer, waitMs) };
+    this.#turns = { firstAt, timer: this.#session.clock.setTimeout(onTimer, waitMs) };
   }
 
   #takeTurn(epoch: WriterEpoch, turn: number): void {
@@ -241,7 +241,7 @@ export class RoomWriter {
     epoch.wantedBefore = instance;
     if (instance === null || instance !== wantedBefore || this.idle.isRecent('input')) return;
     if (!epoch.limiter.trySpend(epoch.turnMs, this.#now)) return;
-    const value = this.#session.options.platform.random() < 0.5 ? 0 : 1;
+    const value = this.#session.platform.random() < 0.5 ? 0 : 1;
     run.machine?.operate({ type: 'propose', instance, value });
   }
 }

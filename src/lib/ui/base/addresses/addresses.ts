@@ -6,7 +6,6 @@ import {
   type PeerServerConfig,
   peerServerConfigSchema,
 } from '#runtime/room/entry/rendezvous.ts';
-import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import * as v from 'valibot';
 import { lanAddressSchema, type LanAddress } from '#signaling/rules/lan-address.ts';
 import { parseRoomCode } from '#signaling/rules/messages.ts';
@@ -21,11 +20,6 @@ export interface RoomLink {
   /** The founder's id: the tab enters no other founder's room, and the server never slows it. `null`: as if typed. */
   readonly founder: MemberId | null;
 }
-
-export const roomLinkOf = ({ code, session }: Pick<RoomHandle, 'code' | 'session'>): RoomLink => ({
-  code,
-  founder: session.options.founder,
-});
 
 /** Short, because it makes the QR code denser. */
 const founderParameter = 'f';

@@ -4,8 +4,8 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { summarySchema } from '#protocols/shared/contract/display/summary.ts';
 import type { RecordedStep } from '#runtime/replay/recorded-step.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
-import type { RoomSession } from '#runtime/room/session.ts';
 import { messageDescriptionSchema } from '#runtime/tab/message-description.ts';
+import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import type { SpaceTimePoint } from '#ui/cluster/model/events/space-time-chart.ts';
 import { UntrustedTextTagger } from '#ui/cluster/model/untrusted/text-tagger.ts';
 
@@ -15,7 +15,7 @@ export class RecordingAccessError extends Error {}
 export type RecordedStepFinder = (point: SpaceTimePoint) => Promise<RecordedStep | null>;
 
 /** @returns a function that resolves to `null` if nobody has a recording of the step */
-export function createStepFinder(session: RoomSession): RecordedStepFinder {
+export function createStepFinder(session: ScreenSession): RecordedStepFinder {
   const tagger = new UntrustedTextTagger(session.moderation);
   const find = finderOf(session);
   return async (point) => {
@@ -31,7 +31,7 @@ export function createStepFinder(session: RoomSession): RecordedStepFinder {
   };
 }
 
-function finderOf(session: RoomSession): RecordedStepFinder {
+function finderOf(session: ScreenSession): RecordedStepFinder {
   const known = new Map<MemberId, Bytes>();
   return async ({ seat, event, incarnation }) => {
     if (!event) return null;

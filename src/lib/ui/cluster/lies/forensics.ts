@@ -9,7 +9,7 @@ import { descriptionText } from '#runtime/tab/message-description.ts';
 import type { LieReportMessage, NumberedLie, OwnLieReport } from '#runtime/tab/worker-messages.ts';
 import type { ProvedFork } from '#runtime/room/accountability/evidence-archive.ts';
 import type { FaultDeclaration } from '#runtime/room/messages.ts';
-import type { RoomSession } from '#runtime/room/session.ts';
+import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import { list } from '#protocols/shared/contract/display/words.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 import type { ProposalReports } from '#ui/cluster/model/events/proposal-index.ts';
@@ -137,7 +137,7 @@ export interface ForensicsInput extends EvidenceContext {
 }
 
 /** Whether the epoch has a planted bug, students' files, or more declared faults than it tolerates. */
-export function isEpochUnsafe({ run, forensics }: RoomSession): boolean {
+export function isEpochUnsafe({ run, forensics }: ScreenSession): boolean {
   if (!run) return false;
   const { genesis, membership } = run;
   const { voters } = membership;

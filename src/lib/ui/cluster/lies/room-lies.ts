@@ -2,8 +2,8 @@
 import type { RoomProtocolName } from '#protocols/registry.ts';
 import { lieComparisonSchema } from '#runtime/lie/comparison.ts';
 import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
-import type { RoomSession } from '#runtime/room/session.ts';
 import { lieReportSchema, type NumberedLie } from '#runtime/tab/worker-messages.ts';
+import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import type { ProposalIndex } from '#ui/cluster/model/events/proposal-index.ts';
 import { UntrustedTextTagger } from '#ui/cluster/model/untrusted/text-tagger.ts';
 import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
@@ -21,7 +21,7 @@ import { loadLieDescriptions } from './lie-and-bug-menus.ts';
 import type { LieDescription } from './lie-text.ts';
 
 export class RoomLies {
-  readonly #session: RoomSession;
+  readonly #session: ScreenSession;
   readonly #run: EpochRun;
   readonly #proposals: ProposalIndex;
   readonly #onLoaded: () => void;
@@ -31,7 +31,12 @@ export class RoomLies {
   #menu: readonly LieDescription[] | null = null;
 
   /** @param onLoaded called when the words for this tab's lie have arrived */
-  constructor(session: RoomSession, run: EpochRun, proposals: ProposalIndex, onLoaded: () => void) {
+  constructor(
+    session: ScreenSession,
+    run: EpochRun,
+    proposals: ProposalIndex,
+    onLoaded: () => void,
+  ) {
     this.#session = session;
     this.#run = run;
     this.#proposals = proposals;
@@ -92,7 +97,7 @@ export class RoomLies {
       this.#onLoaded();
     };
     // The page has its own note for a chunk that does not load.
-    const { load } = this.#session.options.platform;
+    const { load } = this.#session.platform;
     load(() => loadLieDescriptions(protocol)).then(onLoad, () => undefined);
   }
 }

@@ -1,5 +1,5 @@
 /** The numbers of *Health of this tab*, in the inspector. */
-import type { RoomSession } from '#runtime/room/session.ts';
+import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import type { SeatTrackers } from '#ui/cluster/model/seat-tracker.ts';
 import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 
@@ -16,13 +16,13 @@ export interface TabHealth {
 }
 
 export function tabHealthOf(
-  session: RoomSession,
+  session: ScreenSession,
   trackers: SeatTrackers,
   storage: string,
 ): TabHealth {
-  const links = session.mesh.links();
+  const links = session.links.all();
   return {
-    refusedByPeer: [...session.guard.budgets.refused].map(([peer, count]) => ({
+    refusedByPeer: [...session.links.refused].map(([peer, count]) => ({
       peer: session.moderation.names.has(peer) ? memberNameTag(peer) : peer.slice(0, 8),
       count,
     })),

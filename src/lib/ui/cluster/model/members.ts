@@ -2,8 +2,7 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
 import type { DeviceReport } from '#runtime/room/entry/device-report.ts';
-import { hasProvedKeyOverLink } from '#runtime/room/entry/guest-list.ts';
-import type { RoomSession } from '#runtime/room/session.ts';
+import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import { memberNameTag } from './untrusted/text-tags.ts';
 
 export interface LobbyMember {
@@ -25,20 +24,14 @@ export interface LobbyMember {
 }
 
 /** `a bot in Leo’s tab`; empty for people. */
-export function describeBotHost({ roomConfig, id: own }: RoomSession, id: MemberId): string {
+export function describeBotHost({ roomConfig, id: own }: ScreenSession, id: MemberId): string {
   const tab = roomConfig?.bots.find((bot) => bot.id === id)?.tab;
   if (tab === undefined) return '';
   return tab === own ? 'a bot in your tab' : `a bot in ${memberNameTag(tab)}’s tab`;
 }
 
-/** By peer. */
-export function linksByPeer({ mesh, relays }: RoomSession): ReadonlyMap<MemberId, LinkStatus> {
-  const needed = mesh.links().filter((link) => relays.needs(link));
-  return new Map(needed.map((link) => [link.peer, link]));
-}
-
-export function lobbyMembersOf(session: RoomSession): readonly LobbyMember[] {
-  const links = linksByPeer(session);
+export function lobbyMembersOf(session: ScreenSession): readonly LobbyMember[] {
+  const links = session.links.needed();
   return session.members.present().map(({ id, wantsSeat, linkedWith, device }) => ({
     id,
     name: memberNameTag(id),
@@ -49,6 +42,6 @@ export function lobbyMembersOf(session: RoomSession): readonly LobbyMember[] {
     linkedWith,
     device,
     link: links.get(id) ?? null,
-    hasLinked: hasProvedKeyOverLink(session, id),
+    hasLinked: session.links.hasProvedKey(id),
   }));
 }

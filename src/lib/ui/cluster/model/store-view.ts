@@ -1,5 +1,5 @@
 /** The copy of the replicated state that a screen shows. */
-import type { RoomSession } from '#runtime/room/session.ts';
+import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import type { SeatUpdate } from './events/causal-order.ts';
 import { memberNameTag } from './untrusted/text-tags.ts';
 
@@ -14,7 +14,7 @@ export interface StoreView {
 
 /** `shown`: the latest copy; `null` before the first. */
 export function storeViewOf(
-  session: RoomSession,
+  session: ScreenSession,
   shown: Extract<SeatUpdate, { type: 'store' }> | null,
 ): StoreView {
   const { entries, total, from } = shown ?? { entries: [], total: 0, from: session.id };

@@ -1,11 +1,10 @@
 /** What a screen says about the facilitators, and about a room that waits for one of them. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { policyLimits } from '#signaling/rules/signed-policy.ts';
-import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import { stateAfterRemoval } from '#runtime/room/epoch/removed-seats.ts';
 import type { Invitation } from '#runtime/room/invitations.ts';
 import type { PairingState } from '#runtime/room/config/device-pairing.ts';
-import type { RoomSession } from '#runtime/room/session.ts';
+import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
 import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 
 /** All facilitators of a room are gone. */
@@ -95,8 +94,8 @@ export function facilitationOf({
   group,
   facilitator,
   bots,
-}: Pick<RoomHandle, 'session' | 'group' | 'facilitator' | 'bots'>): FacilitationView {
-  const { facilitatorPresence, invitations, freeze, run, options } = session;
+}: Pick<JoinedRoom, 'session' | 'group' | 'facilitator' | 'bots'>): FacilitationView {
+  const { facilitatorPresence, invitations, freeze, run, clock } = session;
   const end = run && facilitator.epochs.agreedEnd(run);
   // The coordinator replaces the first member of a group.
   const own = group?.isCoordinatorHere() ? null : absenceOf(session);
@@ -121,13 +120,13 @@ export function facilitationOf({
     absence: own,
     // While the room is split, nobody changes a cluster by hand.
     goneBots: own || group || session.roomConfig?.split ? null : goneBotsOf({ session, bots }),
-    isBetweenEpochs: end !== null && options.clock.now() - end.receivedAt >= shownAfterMs,
+    isBetweenEpochs: end !== null && clock.now() - end.receivedAt >= shownAfterMs,
     frozenUntil: freeze.until,
     isByHand: freeze.isByHand,
   };
 }
 
-function pairingOf(session: RoomSession): PairingView {
+function pairingOf(session: ScreenSession): PairingView {
   const { state } = session.pairing;
   if (state.step !== 'offering') return state;
   const { step, code, devices } = state;
@@ -139,7 +138,7 @@ function pairingOf(session: RoomSession): PairingView {
 }
 
 /** `null` in a lesson, which chooses its own seats. */
-function goneBotsOf({ session, bots }: Pick<RoomHandle, 'session' | 'bots'>): GoneBotsView | null {
+function goneBotsOf({ session, bots }: Pick<JoinedRoom, 'session' | 'bots'>): GoneBotsView | null {
   const { run, members, presenter } = session;
   const gone = bots.gone.filter(({ id }) => run?.membership.voters.includes(id));
   if (gone.length === 0 || presenter) return null;
@@ -153,7 +152,7 @@ function goneBotsOf({ session, bots }: Pick<RoomHandle, 'session' | 'bots'>): Go
   };
 }
 
-function absenceOf(session: RoomSession): FacilitatorAbsenceView | null {
+function absenceOf(session: ScreenSession): FacilitatorAbsenceView | null {
   const { facilitatorPresence, moderation, facilitators, roomConfig } = session;
   const { goneMs, isAbandoned } = facilitatorPresence;
   if (goneMs === null || goneMs < shownAfterMs) return null;
@@ -168,7 +167,7 @@ export function displayedFacilitatorOf({
   presenter,
   founder,
   facilitators,
-}: RoomSession): MemberId {
+}: ScreenSession): MemberId {
   const first = presenter ?? founder;
   return [first, ...facilitators].find((id) => facilitatorPresence.isHere(id)) ?? first;
 }

@@ -1,7 +1,7 @@
 /** What the screens of members know of the hall. Only facilitators know who is in it. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { signalingLimits } from '#signaling/rules/messages.ts';
-import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
+import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 
 export interface HallGuestView {
   readonly id: MemberId;
@@ -41,7 +41,7 @@ type Listed = Pick<HallStatus, 'count' | 'hands' | 'guests'>;
 /** By session: the last list, and what it was made from. A screen asks with every frame. */
 const lists = new WeakMap<object, { sources: readonly unknown[]; listed: Listed }>();
 
-function listOf({ session, hall }: RoomHandle): Listed {
+function listOf({ session, hall }: JoinedRoom): Listed {
   const { names, rules } = session.moderation;
   const sources = [hall.listed, names];
   const known = lists.get(session);
@@ -59,7 +59,7 @@ function listOf({ session, hall }: RoomHandle): Listed {
       .map(({ id }) => id),
     guests: inHall.map((guest) => ({
       id: guest.id,
-      name: session.moderation.nameOf(guest.id),
+      name: session.nameOf(guest.id),
       since: guest.since,
       isPresent: guest.isPresent,
       isWatching: guest.isWatching,
@@ -73,7 +73,7 @@ function listOf({ session, hall }: RoomHandle): Listed {
   return listed;
 }
 
-export function hallStatusOf(handle: RoomHandle): HallStatus {
+export function hallStatusOf(handle: JoinedRoom): HallStatus {
   const { door, presenter, roomConfig } = handle.session;
   const listed = listOf(handle);
   return {
@@ -85,7 +85,7 @@ export function hallStatusOf(handle: RoomHandle): HallStatus {
   };
 }
 
-function whyFixed({ session, via }: RoomHandle, { guests }: Listed): string | null {
+function whyFixed({ session, via }: JoinedRoom, { guests }: Listed): string | null {
   const places = signalingLimits.membersPerRoomMax;
   if (via === 'peers') {
     return `This room holds ${places} people. A hall needs a Synod server to pass on its messages, and this room uses a PeerServer.`;

@@ -8,9 +8,8 @@ import { type RoomProtocolName, defaultProtocol, protocolNamed } from '#protocol
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import type { GroupMembership } from '#runtime/groups/group-entry.ts';
 import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
-import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
-import type { RoomSession } from '#runtime/room/session.ts';
 import type { WritingBlocker, WritingState } from '#runtime/room/writing/room-writer.ts';
+import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
 import { isVotingSeat, type SeatView } from '#ui/cluster/model/seat-view.ts';
 import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 import { type FacilitationView, displayedFacilitatorOf } from './facilitation.ts';
@@ -100,11 +99,11 @@ export interface RoomHeaderContext {
 }
 
 export function roomHeaderOf(
-  session: RoomSession,
+  session: ScreenSession,
   seats: readonly SeatView[],
   { signaling, problem, mayOrder, group, facilitation, nextEpoch }: RoomHeaderContext,
 ): Omit<RoomHeader, 'inviteUrl' | 'tabUrl'> {
-  const { run, roomConfig, options } = session;
+  const { run, roomConfig, code } = session;
   const name = run?.setting.protocol ?? roomConfig?.protocol ?? defaultProtocol;
   const protocol = protocolNamed(name);
   const switches = run?.genesis.switches ?? roomConfig?.switches ?? [];
@@ -114,7 +113,7 @@ export function roomHeaderOf(
   // The first member of a group gives no orders, so no sentence names it as the facilitator.
   const facilitator = !group && session.moderation.names.has(leading) ? memberNameTag(leading) : '';
   return {
-    code: options.code,
+    code: code,
     phase: removed ? 'removed' : !roomConfig ? 'joining' : run ? 'running' : 'lobby',
     problem,
     epoch: run?.genesis.epoch ?? 0,
@@ -128,7 +127,7 @@ export function roomHeaderOf(
     facilitator: mayOrder,
     facilitatorName: facilitator,
     facilitation,
-    frozen: session.freeze.frozen,
+    frozen: session.isFrozen,
     locked: session.door.entry === 'locked',
     lies: roomConfig?.lies ?? true,
     writing: session.writer.state,
@@ -147,7 +146,7 @@ export function roomHeaderOf(
 export function nextEpochOf({
   session: { roomConfig, run },
   facilitator: { epochs },
-}: Pick<RoomHandle, 'session' | 'facilitator'>): NextEpochView | null {
+}: Pick<JoinedRoom, 'session' | 'facilitator'>): NextEpochView | null {
   if (!roomConfig?.next || !run) return null;
   return {
     epoch: roomConfig.next.draft.epoch,
@@ -159,12 +158,12 @@ export function nextEpochOf({
 const unseatedInGroup =
   'You get a seat in a moment. If the group has lost its quorum, you get one when it has a quorum again.';
 
-function unseatedBecause({ run, presence, options, id }: RoomSession): string {
+function unseatedBecause({ run, wantsSeat, cameBackWiped, id }: ScreenSession): string {
   if (!run || run.seated) return '';
-  if (options.cameBackWiped) {
+  if (cameBackWiped) {
     return wipedBecause(run);
   }
-  if (!presence.wantsSeat) return 'This screen takes no seat.';
+  if (!wantsSeat) return 'This screen takes no seat.';
   if (run.setting.voters.includes(id)) {
     return 'You were removed from the cluster. Your replica keeps its log; the leader can admit it again.';
   }

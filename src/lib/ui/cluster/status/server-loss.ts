@@ -3,17 +3,15 @@
  * knows only its own links, and the others may still reach the server. So nothing here speaks of the whole room.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
-import type { RoomSession } from '#runtime/room/session.ts';
+import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
-import { linksByPeer } from '#ui/cluster/model/members.ts';
 import type { SignalingView } from './signaling-view.ts';
 
 /** Adds those sentences to `signaling`, while the server does not answer. */
 export function withServerLoss(
   signaling: SignalingView,
-  { session, via }: Pick<RoomHandle, 'session' | 'via'>,
+  { session, via }: Pick<JoinedRoom, 'session' | 'via'>,
 ): SignalingView {
   if (via === 'peers') return withPeerServerLoss(signaling, session);
   if (signaling.state !== 'reconnecting') return signaling;
@@ -23,11 +21,11 @@ export function withServerLoss(
   return { ...signaling, text: `${signaling.text} ${describeLinks(session)} ${others}` };
 }
 
-function describeLinks(session: RoomSession): string {
+function describeLinks(session: ScreenSession): string {
   const names = membersWithoutDirectLink(session).map(memberNameTag);
   if (names.length > 0) return `Without it, this device has no link to ${formatShortList(names)}.`;
-  const hasOtherTab = session.mesh
-    .links()
+  const hasOtherTab = session.links
+    .all()
     .some(({ state, path }) => state === 'up' && path !== 'memory');
   return hasOtherTab
     ? 'Direct links work without it.'
@@ -37,7 +35,7 @@ function describeLinks(session: RoomSession): string {
 /** No link runs through a PeerServer, and the tabs of one browser do not need it at all. */
 function withPeerServerLoss(
   signaling: SignalingView,
-  { run, members }: RoomSession,
+  { run, members }: ScreenSession,
 ): SignalingView {
   const more =
     signaling.state === 'reconnecting' ? ' No new link to another device can be made now.' : '';
@@ -46,8 +44,8 @@ function withPeerServerLoss(
 }
 
 /** Among those whom the server had last. */
-function membersWithoutDirectLink(session: RoomSession): MemberId[] {
-  return [...linksByPeer(session).values()]
+function membersWithoutDirectLink(session: ScreenSession): MemberId[] {
+  return [...session.links.needed().values()]
     .filter(({ state, path }) => state !== 'up' || path === 'relayed')
     .map(({ peer }) => peer)
     .filter((peer) => session.members.get(peer)?.isAtServer);

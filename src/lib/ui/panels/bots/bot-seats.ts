@@ -6,7 +6,7 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Bots } from '#runtime/room/seats/bots.ts';
 import { botsMax } from '#runtime/room/config/room-config.ts';
 import type { Membership } from '#runtime/room/membership.ts';
-import type { RoomSession } from '#runtime/room/session.ts';
+import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import type { LobbyMember } from '#ui/cluster/model/members.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
@@ -36,7 +36,7 @@ export interface SeatTransfer {
 
 /** `own`: the bots of this tab, if its owner may control them. */
 export function botSeatsOf(
-  session: RoomSession,
+  session: ScreenSession,
   seats: readonly SeatView[],
   own: Bots | null,
 ): { readonly bots: BotsView; readonly seatTransfers: readonly SeatTransfer[] } {
@@ -47,7 +47,7 @@ export function botSeatsOf(
   };
 }
 
-function botsView({ roomConfig, members }: RoomSession): BotsView {
+function botsView({ roomConfig, members }: ScreenSession): BotsView {
   const configured = roomConfig?.bots ?? [];
   const taken = members.present().filter(({ wantsSeat }) => wantsSeat).length;
   return {
@@ -63,7 +63,7 @@ function botsView({ roomConfig, members }: RoomSession): BotsView {
 
 /** Offers latecomers who want a seat that of a bot, preferably not of the leader. */
 function seatTransfersOf(
-  { run, roomConfig, members }: RoomSession,
+  { run, roomConfig, members }: ScreenSession,
   seats: readonly SeatView[],
   here: ReadonlySet<MemberId>,
 ): readonly SeatTransfer[] {

@@ -5,7 +5,7 @@ import { protocolNamed, type AnyOutline } from '#protocols/registry.ts';
 import { seatTransferRequest, botToReplace } from '#ui/panels/bots/bot-seats.ts';
 import { describeBotHost } from '#ui/cluster/model/members.ts';
 import type { Membership } from '#runtime/room/membership.ts';
-import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
+import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 import type { SeatView, SeatMembership } from '#ui/cluster/model/seat-view.ts';
 import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 
@@ -39,7 +39,7 @@ interface LeadershipOptions {
 
 /** {@link leaderActionsOf} in a room. The leader of a group can only hand over, because the coordinator assigns its seats. */
 export function leaderActionsInRoom(
-  { session, group }: Pick<RoomHandle, 'session' | 'group'>,
+  { session, group }: Pick<JoinedRoom, 'session' | 'group'>,
   seats: readonly SeatView[],
 ): readonly LeaderActionRow[] | null {
   const { run, members } = session;

@@ -6,8 +6,8 @@ import { isTrueClock, trueClock } from '#protocols/shared/contract/device-clock.
 import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { ReplicaSettings, ReplicaAction } from '#runtime/controls/actions.ts';
-import type { RoomSession } from '#runtime/room/session.ts';
 import type { ReplicaMachineState } from '#runtime/tab/replica/replica-machine.ts';
+import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import type { LiarView } from '#ui/cluster/lies/forensics.ts';
 import type { SeatTracker } from '#ui/cluster/model/seat-tracker.ts';
 import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
@@ -259,7 +259,7 @@ function shortageLineOf(state: ReplicaPanelState): DockLine {
 
 // In a room
 
-function wipeDisabledBecause(session: RoomSession, { group }: RoomHeader): string | null {
+function wipeDisabledBecause(session: ScreenSession, { group }: RoomHeader): string | null {
   if (session.isFacilitator && group) return 'The key that started this group is on this disk too.';
   if (session.isFacilitator) return "The facilitator's key is on this disk too.";
   if (session.roomConfig?.bots.some(({ id }) => id === session.id)) {
@@ -276,7 +276,7 @@ interface RoomContext {
 
 /** This tab's replica, whose picture is `own`; `null` without a seat. */
 export function replicaPanelViewInRoom(
-  session: RoomSession,
+  session: ScreenSession,
   own: SeatTracker,
   { header, seats, liar }: RoomContext,
 ): ReplicaPanelView | null {

@@ -3,8 +3,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
 import { type RoomProtocolName, defaultProtocol, protocolNamed } from '#protocols/registry.ts';
 import type { MemberInfo } from '#runtime/room/member-directory.ts';
-import { hasProvedKeyOverLink } from '#runtime/room/entry/guest-list.ts';
-import type { RoomSession } from '#runtime/room/session.ts';
+import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import type { HallStatus } from '#ui/cluster/status/hall-status.ts';
 import { planSeats, type SeatPlan } from './seat-plan.ts';
 
@@ -25,13 +24,13 @@ export interface EpochChoice {
  * Who gets a seat in the first epoch. Nobody without a link does, or one silent socket could block the start. If there
  * are too many, people come before bots, then the earliest first.
  */
-export function firstEpochSeats(session: RoomSession): readonly MemberInfo[] {
+export function firstEpochSeats(session: ScreenSession): readonly MemberInfo[] {
   const { members, roomConfig } = session;
   const { votersMax } = protocolNamed(roomConfig?.protocol ?? defaultProtocol);
   const bots = new Set(roomConfig?.bots.map(({ id }) => id));
   const willing = members
     .present()
-    .filter(({ id, wantsSeat }) => wantsSeat && hasProvedKeyOverLink(session, id))
+    .filter(({ id, wantsSeat }) => wantsSeat && session.links.hasProvedKey(id))
     .filter(({ id }) => !session.isInHall(id));
   const first = [
     ...willing.filter(({ id }) => !bots.has(id)),
@@ -47,7 +46,7 @@ export function hallLineOf({ hands, guests }: HallStatus): readonly MemberId[] {
 }
 
 /** The seats of the first epoch, as the lobby shows them and *Start* fills them. */
-export function seatPlanOf(session: RoomSession, hall: HallStatus): SeatPlan {
+export function seatPlanOf(session: ScreenSession, hall: HallStatus): SeatPlan {
   const { protocol = defaultProtocol, switches = [], seats = null } = session.roomConfig ?? {};
   const seated = firstEpochSeats(session).map(({ id }) => id);
   const isBot = (id: MemberId) => session.roomConfig?.bots.some((bot) => bot.id === id);
@@ -62,7 +61,7 @@ export function seatPlanOf(session: RoomSession, hall: HallStatus): SeatPlan {
 }
 
 /** The first epoch, as chosen in the lobby. */
-export function firstEpochChoice(session: RoomSession): EpochChoice {
+export function firstEpochChoice(session: ScreenSession): EpochChoice {
   const { roomConfig } = session;
   return {
     protocol: roomConfig?.protocol ?? defaultProtocol,

@@ -1,11 +1,10 @@
 /** Starts the first cluster of a room, or changes the running one. Both add the bots that are missing. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { defaultRoomSwitches, protocolNamed, seatsEnough } from '#protocols/registry.ts';
-import { isReachableMember } from '#runtime/room/entry/guest-list.ts';
 import { promoteGuests } from '#runtime/room/entry/promote-guests.ts';
-import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import { stateAfterRemoval } from '#runtime/room/epoch/removed-seats.ts';
 import { waitUntil } from '#runtime/room/wait-until.ts';
+import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 import { hallStatusOf } from '#ui/cluster/status/hall-status.ts';
 import { seatOrder } from '#ui/panels/bots/bot-seats.ts';
 import {
@@ -30,13 +29,13 @@ export interface ClusterChange extends Partial<EpochChoice> {
 const botLinkMsMax = 120_000;
 
 export class ClusterStarter {
-  readonly #handle: RoomHandle;
+  readonly #handle: JoinedRoom;
   readonly #onProblem: (problem: string) => void;
   /** The start or change that is under way. A second press joins it, and so adds no more bots. */
   #work: Promise<void> | null = null;
 
   /** @param onProblem shows a sentence to the person; an empty one clears it. */
-  constructor(handle: RoomHandle, onProblem: (problem: string) => void) {
+  constructor(handle: JoinedRoom, onProblem: (problem: string) => void) {
     this.#handle = handle;
     this.#onProblem = onProblem;
   }
@@ -140,7 +139,7 @@ export class ClusterStarter {
     if (problem !== '') return this.#onProblem(problem);
     // The tab's person signs the roster, also if a bot's screen is shown.
     const person = bots.sessions[0] ?? session;
-    const isLinked = (id: MemberId): boolean => isReachableMember(person, id);
+    const isLinked = (id: MemberId): boolean => person.links.isReachable(id);
     await waitUntil(person, botLinkMsMax, () => added.every(isLinked) || isObsolete());
     if (!isObsolete()) return this.order(choose(added.filter(isLinked)));
     const seated = plannedVoters(session);

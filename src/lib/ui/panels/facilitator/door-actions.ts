@@ -1,8 +1,8 @@
 /** The facilitator's actions for the door: who may enter, the removal of many, and the roll call. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Door } from '#signaling/rules/signed-policy.ts';
-import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import { stateAfterRemoval } from '#runtime/room/epoch/removed-seats.ts';
+import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 import { findRemovedGuests, type RemovedGuest } from '#ui/panels/people/door-view.ts';
 
 export interface DoorActions {
@@ -23,7 +23,7 @@ export interface DoorActions {
   cancelRollCall(): Promise<void>;
 }
 
-export function doorActionsOf({ session, door, rollCall }: RoomHandle): DoorActions {
+export function doorActionsOf({ session, door, rollCall }: JoinedRoom): DoorActions {
   return {
     setEntry: (entry) => door.setEntry(entry),
     admit: (guests) => door.admit(guests),

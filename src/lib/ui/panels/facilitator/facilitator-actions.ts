@@ -6,7 +6,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
 import type { RoomProtocolName } from '#protocols/registry.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
-import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
+import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 import { seatTransferRequest, type SeatTransfer } from '#ui/panels/bots/bot-seats.ts';
 import { hallStatusOf } from '#ui/cluster/status/hall-status.ts';
 import { type DoorActions, doorActionsOf } from './door-actions.ts';
@@ -81,7 +81,7 @@ export interface FacilitatorActions
 
 /** @param onProblem shows a sentence to the person; an empty one clears it. */
 export function facilitatorActionsOf(
-  handle: RoomHandle,
+  handle: JoinedRoom,
   onProblem: (problem: string) => void,
 ): FacilitatorActions {
   const { facilitator, door, session } = handle;

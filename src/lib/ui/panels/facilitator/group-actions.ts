@@ -1,7 +1,7 @@
 /** The facilitator's actions on groups. */
 import type { RoomProtocolName } from '#protocols/registry.ts';
 import type { GroupPlan } from '#runtime/room/config/facilitator.ts';
-import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
+import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 
 export interface GroupActions {
   /** Splits the room into groups, at any time. */
@@ -18,7 +18,7 @@ export interface GroupActions {
   callBack(): Promise<void>;
 }
 
-export const groupActionsOf = ({ facilitator, coordinator }: RoomHandle): GroupActions => ({
+export const groupActionsOf = ({ facilitator, coordinator }: JoinedRoom): GroupActions => ({
   split: (plan) => facilitator.split(plan),
   instructGroups: (instruction) => facilitator.instructGroups(instruction),
   setGroupProtocol: (protocol) => facilitator.setGroupProtocol(protocol),

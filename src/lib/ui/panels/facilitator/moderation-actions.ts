@@ -1,7 +1,6 @@
 /** The facilitator's actions for names, values and the wall. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { nameRuleText, parseName } from '#signaling/rules/names.ts';
-import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import { randomNameFor } from '#runtime/room/moderation/random-names.ts';
 import { TakenNames } from '#runtime/room/moderation/name-table.ts';
 import {
@@ -12,6 +11,7 @@ import {
   unhideTexts,
 } from '#runtime/room/moderation/moderation-config.ts';
 import type { ReturningMember } from '#runtime/room/moderation/second-device.ts';
+import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 import { hideableTextsOf, type HideableText } from '#ui/cluster/model/untrusted/hideable-texts.ts';
 
 export interface ReturningMemberView extends ReturningMember {
@@ -42,7 +42,7 @@ export interface ModerationActions {
   blankWall(blank: boolean): Promise<void>;
 }
 
-export function moderationActionsOf({ facilitator, session, hall }: RoomHandle): ModerationActions {
+export function moderationActionsOf({ facilitator, session, hall }: JoinedRoom): ModerationActions {
   const { moderation, members } = session;
   return {
     drawName(member) {

@@ -1,9 +1,10 @@
 /** The facilitator's actions for the hall: its switch, and seats for its guests outside lessons. */
+import * as v from 'valibot';
+import { replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { promoteGuests } from '#runtime/room/entry/promote-guests.ts';
-import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
-import type { RoomSession } from '#runtime/room/session.ts';
+import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
 import { seatOrder } from '#ui/panels/bots/bot-seats.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
 
@@ -21,16 +22,16 @@ export interface SeatingActions {
 }
 
 /** The voters of the epoch that waits, or else of the running one. So a change of seats keeps those that still wait. */
-export const plannedVoters = ({ roomConfig, run }: RoomSession): readonly MemberId[] =>
+export const plannedVoters = ({ roomConfig, run }: ScreenSession): readonly MemberId[] =>
   roomConfig?.next?.draft.roster.map(({ id }) => id) ?? run?.membership.voters ?? [];
 
 /** The same for the protocol, the timeouts, the switches and the bug. */
-export const plannedRules = ({ roomConfig, run }: RoomSession) =>
+export const plannedRules = ({ roomConfig, run }: ScreenSession) =>
   roomConfig?.next?.draft ?? run?.genesis;
 
 /** Requests an epoch with these voters, and the same rules and state. Resolves to the error; empty if there is none. */
 export async function changeVoters(
-  { session, facilitator }: RoomHandle,
+  { session, facilitator }: JoinedRoom,
   voters: readonly MemberId[],
   toHall: readonly MemberId[] = [],
 ): Promise<string> {
@@ -43,7 +44,7 @@ export async function changeVoters(
   return outcome.ok ? '' : outcome.error;
 }
 
-export function seatingActionsOf(handle: RoomHandle): SeatingActions {
+export function seatingActionsOf(handle: JoinedRoom): SeatingActions {
   const { session, door } = handle;
   const voters = (): readonly MemberId[] => plannedVoters(session);
 
@@ -54,27 +55,29 @@ export function seatingActionsOf(handle: RoomHandle): SeatingActions {
     return [...new Set([...voters().filter((id) => !replaced.includes(id)), ...people])];
   }
 
-  /** Guests take up to 15 s to arrive. Meanwhile this key stores their ids, so that the request survives a reload. */
-  const awaitedKey = `synod-awaited/${session.options.code}/${session.id}`;
-  const { tabStorage } = session.options.platform;
+  /** Guests take up to 15 s to arrive. Meanwhile the tab stores their ids, so that the request survives a reload. */
+  const storedGuests = session.storage.inTab<readonly MemberId[]>(
+    'awaited',
+    v.array(replicaIdSchema),
+  );
 
   async function bringAndSeat(
     guests: readonly MemberId[],
     substitutes: readonly MemberId[] = [],
   ): Promise<string> {
-    tabStorage.set(awaitedKey, guests.join());
+    storedGuests.save(guests);
     const line = [...guests, ...substitutes];
     const arrived = await promoteGuests(handle, { line, seats: guests.length });
     const unseated = arrived.filter((id) => !voters().includes(id));
     const problem = unseated.length > 0 ? await changeVoters(handle, votersWith(unseated)) : '';
-    tabStorage.drop(awaitedKey);
+    storedGuests.save([]);
     const late = guests.length - arrived.length;
     return problem || (late > 0 ? `${pluralize(late, 'guest')} did not connect in time.` : '');
   }
 
   // For a guest who is still in the hall, the request has had no effect.
-  const awaited = tabStorage.get(awaitedKey)?.split(',') ?? [];
-  tabStorage.drop(awaitedKey);
+  const awaited = storedGuests.load() ?? [];
+  storedGuests.save([]);
   const brought = session.door.hall?.members.filter((id) => awaited.includes(id)) ?? [];
   if (brought.length > 0) void bringAndSeat(brought);
 

@@ -1,7 +1,7 @@
 /** What a facilitator sees of the door. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Door } from '#signaling/rules/signed-policy.ts';
-import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
+import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 import { applicantNumberOf } from '#ui/cluster/status/signaling-view.ts';
 import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 import { foldName, maskText } from './people-view.ts';
@@ -51,11 +51,11 @@ export function doorViewOf({
   session,
   door,
   group,
-}: Pick<RoomHandle, 'session' | 'door' | 'group'>): DoorView | null {
+}: Pick<JoinedRoom, 'session' | 'door' | 'group'>): DoorView | null {
   if (!session.isFacilitator) return null;
   const { guests } = door;
   const { moderation } = session;
-  const now = session.options.clock.wallClock();
+  const now = session.clock.wallClock();
   return {
     entry: session.door.entry,
     waiting: door.waiting.map(({ id, name, wiped }) => ({
@@ -79,7 +79,7 @@ const foundMax = 6;
 
 /** The removed people who have exactly this name or number. */
 export function findRemovedGuests(
-  { door }: Pick<RoomHandle, 'door'>,
+  { door }: Pick<JoinedRoom, 'door'>,
   query: string,
 ): readonly RemovedGuest[] {
   const wanted = foldName(query.trim());

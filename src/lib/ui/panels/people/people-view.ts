@@ -3,7 +3,7 @@
  * file says what it shows of each person; door-view.ts says who waits.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { RoomSession } from '#runtime/room/session.ts';
+import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import { describeBotHost, type LobbyMember } from '#ui/cluster/model/members.ts';
 import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 import { graphemesOf } from '#signaling/rules/names.ts';
@@ -61,19 +61,19 @@ export interface PeopleSheetView {
   readonly hall: HallStatus;
 }
 
-function floodOf(session: RoomSession, member: MemberId): MessageFloodView | null {
-  const { floodReports, guard, moderation } = session;
+function floodOf(session: ScreenSession, member: MemberId): MessageFloodView | null {
+  const { links, moderation } = session;
   const { removed } = moderation.rules;
-  const all = floodReports.reportersOf(member).filter((id) => !removed.has(id));
+  const all = links.floodReportersOf(member).filter((id) => !removed.has(id));
   if (all.length === 0) return null;
   return {
     isSeenHere: all.includes(session.id),
-    isMuted: guard.budgets.isMuted(member),
+    isMuted: links.isMuted(member),
     reporters: all.filter((id) => id !== session.id).map((id) => moderation.nameOf(id)),
   };
 }
 
-export function peopleViewOf(session: RoomSession): PeopleView {
+export function peopleViewOf(session: ScreenSession): PeopleView {
   const { moderation } = session;
   const { given, drawn, blank, hidden, removed } = moderation.rules;
   const members = session.members.all().filter(({ id, name, present }) => {

@@ -1,7 +1,7 @@
 /** What the screen of a member shows of a roll call. */
 import type { RollCallStep } from '#runtime/hall/roll-call.ts';
-import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { RollCallCount } from '#runtime/room/roll-call/messages.ts';
+import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 
 export interface RollCallView {
@@ -18,7 +18,7 @@ export interface RollCallView {
 }
 
 /** `null` unless one runs. */
-export function rollCallViewOf({ rollCall, session }: RoomHandle): RollCallView | null {
+export function rollCallViewOf({ rollCall, session }: JoinedRoom): RollCallView | null {
   const { order, step, code, count } = rollCall;
   if (!order) return null;
   return {

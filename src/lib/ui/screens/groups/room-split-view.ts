@@ -1,7 +1,7 @@
 /** What a facilitator's screen needs to split its room, and to lead the groups. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { GroupPlan } from '#runtime/room/config/facilitator.ts';
-import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
+import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 import type { SignalingView } from '#ui/cluster/status/signaling-view.ts';
 
 export interface RoomSplitView {
@@ -19,7 +19,7 @@ const needsServer =
   'The signaling server does not answer, so the members of a group could not find each other. Wait until it is back.';
 
 export function roomSplitViewOf(
-  { session, coordinator }: RoomHandle,
+  { session, coordinator }: JoinedRoom,
   signaling: SignalingView,
 ): RoomSplitView {
   return {

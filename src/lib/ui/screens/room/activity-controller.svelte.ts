@@ -6,7 +6,8 @@ import {
   type Activity,
   type ActivityConfigChange,
 } from '#runtime/room/activity.ts';
-import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
+import type { JoinedRoom } from '#runtime/room/joined-room.ts';
+import type { RoomHandle } from '#runtime/room/handle.ts';
 
 /** Every member loads this at once, so it must import the rest only in `load` and `loadScreen`. */
 export interface ActivityUi<Config, Instance extends ActivityInstance> {
@@ -59,13 +60,14 @@ export class ActivityController<
   hasFailed = $state(false);
   readonly ui: ActivityUi<Config, Instance>;
   /** The room that this member's screen shows. */
-  readonly handle: RoomHandle;
+  readonly room: RoomHandle;
+  readonly #facilitator: JoinedRoom['facilitator'];
   readonly #stopListening: () => void;
 
-  constructor(ui: ActivityUi<Config, Instance>, handle: RoomHandle) {
+  constructor(ui: ActivityUi<Config, Instance>, { session, facilitator }: JoinedRoom) {
     this.ui = ui;
-    this.handle = handle;
-    const { session } = handle;
+    this.room = session;
+    this.#facilitator = facilitator;
     const follow = (): void => this.#follow(activityConfigOf(session.roomConfig, ui.activity));
     this.#stopListening = session.listen(({ type }) => type === 'roomConfig' && follow());
     follow();
@@ -79,7 +81,7 @@ export class ActivityController<
 
   /** Starts, changes or ends the activity for everybody: see `Facilitator.setActivity`. Does nothing for a guest. */
   set(change: ActivityConfigChange<Config>): Promise<void> {
-    return this.handle.facilitator.setActivity(this.ui.activity, change);
+    return this.#facilitator.setActivity(this.ui.activity, change);
   }
 
   close(): void {
@@ -94,7 +96,7 @@ export class ActivityController<
     this.instance?.close();
     this.instance = null;
     if (config === null) return;
-    this.handle.session.options.platform
+    this.room.platform
       .load(() => ui.load())
       .then(
         (open) => {

@@ -8,8 +8,8 @@ import {
   type ClusterScene,
   type SceneSeat,
 } from '#runtime/hall/cluster-scene.ts';
-import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import type { TimerHandle } from '#runtime/platform/clock.ts';
+import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 import type { PeopleDirectory } from '#ui/cluster/model/people-context.ts';
 import { isSeatAlive, type SeatView } from '#ui/cluster/model/seat-view.ts';
 import type { LostWrite, LostWritesFinder } from '#ui/cluster/protocols/protocol-ui.ts';
@@ -28,10 +28,10 @@ type HostView = Pick<RoomView, 'header' | 'seats' | 'store'> & {
 
 /** Publishes `hostView()` to the hall once a second, while this tab is its host. Returns a function that stops this. */
 export function publishClusterToHall(
-  { hall, session }: RoomHandle,
+  { hall, session }: JoinedRoom,
   hostView: () => HostView,
 ): () => void {
-  const { clock } = session.options;
+  const { clock } = session;
   let timer: TimerHandle | null = null;
   let lostWrites: LostWritesFinder | null = null;
   const show = (): void => {

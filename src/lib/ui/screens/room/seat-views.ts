@@ -2,7 +2,7 @@
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { linkFaultAfter, type LinkFault } from '#runtime/controls/link-fault.ts';
 import { otherPartitionSide } from '#runtime/room/config/room-config.ts';
-import type { RoomSession } from '#runtime/room/session.ts';
+import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import {
   type SeatTracker,
   type SeatTrackers,
@@ -11,7 +11,7 @@ import {
 } from '#ui/cluster/model/seat-tracker.ts';
 import type { ReportedFork } from '#ui/cluster/model/fork-detector.ts';
 import { seatSlownessOf } from '#ui/cluster/model/slowness.ts';
-import { describeBotHost, linksByPeer } from '#ui/cluster/model/members.ts';
+import { describeBotHost } from '#ui/cluster/model/members.ts';
 import {
   type ReplicaCondition,
   type SeatView,
@@ -25,14 +25,14 @@ import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 const firstReportMsMax = 10_000;
 
 export function liveSeatViewsOf(
-  session: RoomSession,
+  session: ScreenSession,
   seatTrackers: SeatTrackers,
   now: number,
   fork: ReportedFork | null = null,
 ): readonly SeatView[] {
   const { run, freeze, forensics } = session;
   if (!run) return [];
-  const links = linksByPeer(session);
+  const links = session.links.needed();
   const { membership } = run;
   return membership.inRosterOrder.map((id, index): SeatView => {
     const tracker = seatTrackers.of(id);
@@ -79,7 +79,7 @@ export function liveSeatViewsOf(
  * away, and whose last declaration may be of an earlier partition.
  */
 function faultsOf(
-  { roomConfig, run }: RoomSession,
+  { roomConfig, run }: ScreenSession,
   id: ReplicaId,
   declared: readonly LinkFault[],
 ): readonly LinkFault[] {
@@ -94,12 +94,16 @@ function faultsOf(
 }
 
 /** The state of its machine. Every screen knows by itself whether the room is frozen, even if it is cut off. */
-function conditionOf(session: RoomSession, id: ReplicaId, tracker: SeatTracker): ReplicaCondition {
+function conditionOf(
+  session: ScreenSession,
+  id: ReplicaId,
+  tracker: SeatTracker,
+): ReplicaCondition {
   if (session.forensics.declarationOf(id).lostDisk) return 'wiped';
   const mine = id === session.id;
   const reported = (mine ? session.machine?.condition : tracker.condition) ?? 'unknown';
   if (reported !== 'running') return reported;
   // It runs, but its first steps have not arrived here yet.
   if (!tracker.isSummaryCurrent) return mine || tracker.summary ? 'starting' : 'unknown';
-  return session.freeze.frozen ? 'frozen' : 'running';
+  return session.isFrozen ? 'frozen' : 'running';
 }

@@ -10,10 +10,12 @@ import { profiles } from '#protocols/shared/contract/timing.ts';
 import { raft } from '#protocols/raft/protocol.ts';
 import { emptyLessonProgress } from '#features/workshop/lessons/runner/lesson-runner.ts';
 import { initialLessonRun } from '#features/workshop/lessons/runner/run-transitions.ts';
-import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
 import { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
 import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
+import { workshopRoomOf } from '#app/room/workshop-room.ts';
+import { MemberStorage } from '#runtime/room/seats/member-storage.ts';
 import { browserPagePlatform } from '#runtime/platform/browser.ts';
+import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 import { ManualClock } from '../../../../runtime/mesh/manual-clock.ts';
 import { r } from '../../../../protocols/fixtures/ids.ts';
 
@@ -48,15 +50,23 @@ async function isWiped(
     send: () => undefined,
     broadcast: () => undefined,
   });
-  const stored = Promise.resolve({ ok: true });
-  const seat = { role: who === 'bot' ? 'bot' : 'member', get: () => stored, put: () => stored };
+  const stored = Promise.resolve({ ok: true, value: null } as const);
+  const seat = {
+    id: self,
+    role: who === 'bot' ? 'bot' : 'member',
+    get: () => stored,
+    put: () => stored,
+  };
   const session = {
     id: self,
     presenter,
     facilitators: [presenter],
     roomConfig: { split },
     isFacilitator: who === 'deputy',
-    options: { platform: browserPagePlatform, seat, clock: new ManualClock() },
+    platform: browserPagePlatform,
+    clock: new ManualClock(),
+    storage: new MemberStorage({ platform: browserPagePlatform, seat, code: '' }),
+    nameOf: String,
     run: {
       genesis: { epoch: 1 },
       lostWrites: { unstored: null },
@@ -65,12 +75,11 @@ async function isWiped(
     machine: { condition: 'running' },
     mesh: { ownFaults: [], heal: () => undefined },
     forensics: { lying: [] },
-    freeze: {},
     moderation: { mentioned: [] },
     members: { present: () => [] },
-    router: { channel: () => channel },
+    channel: () => channel,
     facilitatorPresence: { isHere: () => true },
-    presence: { wantsSeat: false },
+    wantsSeat: false,
     setSecret: () => undefined,
     listen: (listener: (event: unknown) => void) => listeners.push(listener),
   };
@@ -79,7 +88,10 @@ async function isWiped(
   Object.assign(session, { controls });
   const screen = { session, applications: { follow: () => undefined } } as unknown as RoomScreen;
   const hall = { listen: () => undefined, show: () => undefined };
-  new RoomLessons({ session, hall } as unknown as RoomHandle, screen, String);
+  new RoomLessons(
+    workshopRoomOf({ session, seat, hall, group: null } as unknown as JoinedRoom),
+    screen,
+  );
   let wipes = 0;
   controls.onWipe = () => wipes++;
   await new Promise((resolve) => setTimeout(resolve));

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { RoomFilesState } from '#runtime/room/files/room-files.ts';
-  import type { RoomSession } from '#runtime/room/session.ts';
+  import type { RoomFiles, RoomFilesState } from '#runtime/room/files/room-files.ts';
+  import type { RoomHandle } from '#runtime/room/handle.ts';
   import type { LobbyView } from '#ui/screens/lobby/lobby-view.ts';
   import type { SeatView } from '#ui/cluster/model/seat-view.ts';
   import LobbyFiles from './LobbyFiles.svelte';
@@ -10,20 +10,20 @@
 
   /** All that a lobby or a running room shows of students' files. */
   interface Props {
-    readonly session: Pick<RoomSession, 'files' | 'machine'>;
+    readonly room: RoomHandle;
+    readonly files: RoomFiles;
     readonly view: Pick<LobbyView, 'header' | 'members'> & {
       readonly files: RoomFilesState;
       readonly seats: readonly SeatView[];
     };
   }
-  const { session, view }: Props = $props();
-  const { files } = $derived(session);
+  const { room, files, view }: Props = $props();
   const { header, members } = $derived(view);
   const isLobby = $derived(header.phase !== 'running');
   const me = $derived(members.find(({ mine }) => mine));
   const offeredBy = $derived(members.find(({ id }) => id === view.files.offer?.from));
   // The machine's state has changed whenever the view has.
-  const halt = $derived(view && session.machine?.condition === 'halted' ? session.machine : null);
+  const halt = $derived(view && room.machine?.condition === 'halted' ? room.machine : null);
 
   onMount(() => void files.readDraft());
 </script>

@@ -1,6 +1,5 @@
 <script lang="ts">
   import type { GroupState } from '#runtime/groups/follower.ts';
-  import type { RoomSession } from '#runtime/room/session.ts';
   import FreezeButton from '#ui/panels/facilitator/FreezeButton.svelte';
   import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
   import { pluralize } from '#ui/base/kit/text/amounts.ts';
@@ -26,7 +25,6 @@
   /** A lecturer's phone: above what to read, below the buttons for one thumb. The wall is the presenter. */
   interface Props {
     readonly screen: {
-      readonly session: RoomSession;
       readonly lessons: RoomLessons;
       readonly facilitatorActions: FacilitatorActions;
     };
@@ -41,8 +39,8 @@
     readonly maySleep: boolean;
   }
   const { screen, header, hall, members, split, groups, isWallBlank, maySleep }: Props = $props();
-  const { session, lessons, facilitatorActions } = $derived(screen);
-  const { controls, view, agenda, workshop } = $derived(lessons);
+  const { lessons, facilitatorActions } = $derived(screen);
+  const { controls, view, agenda, workshop, handle } = $derived(lessons);
   const { status } = $derived(controls);
   const problem = $derived(header.problem || (status?.problem ?? ''));
   const place = $derived(
@@ -60,12 +58,12 @@
   /** The list of hands has a limit, and the status counts them all. */
   const hands = $derived(status?.hands ?? 0);
   const handNames = $derived(
-    hall.hands.slice(0, namedHandsMax).map((id) => session.moderation.nameOf(id)),
+    hall.hands.slice(0, namedHandsMax).map((id) => handle.room.nameOf(id)),
   );
 
   function takePart() {
     controls.setRemote(false);
-    session.setWantsSeat(true);
+    handle.own.setWantsSeat(true);
   }
 </script>
 
@@ -143,7 +141,7 @@
         {#if agenda}<AgendaJumpList {lessons} {agenda} />{/if}
         <div class="row wrap">
           <LessonPicker {lessons} {members} quiet={agenda !== null} />
-          <ResultsButton {session} {lessons} />
+          <ResultsButton {lessons} />
         </div>
       </section>
       {#if maySleep}

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { withMentionsResolved } from '#features/workshop/lessons/lesson-run.ts';
-  import type { RoomSession } from '#runtime/room/session.ts';
+  import type { WorkshopRoom } from '#features/workshop/in-room/workshop-room.ts';
   import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { SaveRunTask } from '#ui/screens/saved-run/save-run-task.svelte.ts';
@@ -9,7 +9,7 @@
 
   /** The files of a workshop, for a facilitator. It may be open on the wall, so it shows no votes. */
   interface Props {
-    readonly session: RoomSession;
+    readonly handle: WorkshopRoom;
     /** Read anew at each press. */
     readonly results: WorkshopResults;
     /** The same as `results.records`, whenever they change. */
@@ -18,16 +18,16 @@
     readonly onByName: (isByName: boolean) => void;
     readonly onClose: () => void;
   }
-  const { session, results, records, isByName, onByName, onClose }: Props = $props();
+  const { handle, results, records, isByName, onByName, onClose }: Props = $props();
   const questions = $derived(numberedQuestions(records));
   const announced = $derived(questions.filter((one) => one.isByName).length);
   const counted = (count: number): string => (count === 1 ? '1 question' : `${count} questions`);
   const saving = new SaveRunTask('Saved.');
 
   function saveFile() {
-    const named = withMentionsResolved(results.records, voterNameLookup(session, results.ballots));
+    const named = withMentionsResolved(results.records, voterNameLookup(handle, results.ballots));
     if (saving.isBusy) saving.cancel();
-    else void saving.run((progress) => saveWorkshop(session, named, progress));
+    else void saving.run((progress) => saveWorkshop(handle, named, progress));
   }
 </script>
 
@@ -44,7 +44,7 @@
     <button
       type="button"
       disabled={questions.length === 0}
-      onclick={() => saveResultsCsv(session, results, 'question')}
+      onclick={() => saveResultsCsv(handle, results, 'question')}
     >
       <Text value="Save by question (CSV)" />
     </button>
@@ -68,7 +68,7 @@
     <button
       type="button"
       disabled={announced === 0}
-      onclick={() => saveResultsCsv(session, results, 'person')}
+      onclick={() => saveResultsCsv(handle, results, 'person')}
     >
       <Text value="Save by person (CSV)" />
     </button>

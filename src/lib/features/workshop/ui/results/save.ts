@@ -3,9 +3,9 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Ballots } from '#features/workshop/lessons/votes/ballots.ts';
 import type { LessonRecord } from '#features/workshop/lessons/messages.ts';
 import { withMentionsResolved } from '#features/workshop/lessons/lesson-run.ts';
+import type { WorkshopRoom } from '#features/workshop/in-room/workshop-room.ts';
 import type { SavedRunHeader } from '#runtime/room/recording/saved-run-format.ts';
-import { buildSavedRun, type SaveRunOptions } from '#runtime/room/recording/saved-run.ts';
-import type { RoomSession } from '#runtime/room/session.ts';
+import type { SaveRunOptions } from '#runtime/room/recording/saved-run.ts';
 import { downloadFile } from '#ui/base/kit/download.ts';
 import { csvByPerson, csvByQuestion } from './csv.ts';
 import { renderScenes } from './render-scenes.ts';
@@ -19,40 +19,35 @@ export interface WorkshopResults {
 
 /** The ballots still have the names of those who left before this tab's last reload. */
 export function voterNameLookup(
-  { moderation }: RoomSession,
+  { room, moderation }: WorkshopRoom,
   ballots: Ballots,
 ): (id: MemberId) => string {
   const { names } = ballots;
-  return (id) => moderation.names.get(id) ?? (names.get(id) || moderation.nameOf(id));
+  return (id) => moderation.names.get(id) ?? (names.get(id) || room.nameOf(id));
 }
 
 export function saveResultsCsv(
-  session: RoomSession,
+  handle: WorkshopRoom,
   { records, ballots }: WorkshopResults,
   by: 'question' | 'person',
 ): void {
-  const nameOf = voterNameLookup(session, ballots);
+  const nameOf = voterNameLookup(handle, ballots);
   const named = withMentionsResolved(records, nameOf);
   const table = by === 'question' ? csvByQuestion(named) : csvByPerson(named, ballots, nameOf);
   const file = new Blob([table], { type: 'text/csv;charset=utf-8' });
-  downloadFile(file, `synod-${session.options.code}-by-${by}.csv`);
+  downloadFile(file, `synod-${handle.room.code}-by-${by}.csv`);
 }
 
 /** Saves `records`, which have names, with the recordings. Resolves to the recordings that are missing. */
 export async function saveWorkshop(
-  session: RoomSession,
+  { room, saveRun }: WorkshopRoom,
   records: readonly LessonRecord[],
   progress: Pick<SaveRunOptions, 'onProgress' | 'signal'>,
 ): Promise<SavedRunHeader['missing']> {
-  const run = session.roomConfig?.recorded
-    ? await buildSavedRun(session, { ...progress, anonymous: false })
-    : null;
+  const run = room.roomConfig?.recorded ? await saveRun({ ...progress, anonymous: false }) : null;
   const scenes = records.flatMap(({ results }) => results.flatMap(({ scene }) => scene ?? []));
   const site = location.origin + location.pathname;
   const page = workshopPageHtml(records, site, run?.file ?? null, renderScenes(scenes));
-  downloadFile(
-    new Blob([page], { type: 'text/html' }),
-    `synod-${session.options.code}-workshop.html`,
-  );
+  downloadFile(new Blob([page], { type: 'text/html' }), `synod-${room.code}-workshop.html`);
   return run?.missing ?? [];
 }

@@ -2,9 +2,9 @@
 import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { CommandHistoryEntry } from '#ui/cluster/model/events/command-history.ts';
-import type { RoomSession } from '#runtime/room/session.ts';
 import { messageDescriptionSchema, descriptionText } from '#runtime/tab/message-description.ts';
 import type { ManualStep, WaitingMessage } from '#runtime/tab/replica/waiting-input.ts';
+import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import { UntrustedTextTagger } from '#ui/cluster/model/untrusted/text-tagger.ts';
 import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 import {
@@ -22,7 +22,7 @@ import {
  * @param commands those of this tab's client
  */
 export function pendingStepsInRoom(
-  session: RoomSession,
+  session: ScreenSession,
   commands: readonly CommandHistoryEntry[],
 ): PendingStepsView<ManualStep> | null {
   const { run, freeze, machine } = session;
@@ -66,9 +66,10 @@ function describeWaitingMessage(
 }
 
 /** Takes a step, and broadcasts that, so that the freeze does not lapse. */
-export function takeManualStep({ run, freeze, router }: RoomSession, step: ManualStep): void {
+export function takeManualStep(session: ScreenSession, step: ManualStep): void {
+  const { run, freeze } = session;
   if (!freeze.isByHand) return;
   run?.step(step);
   freeze.prolong();
-  router.broadcast({ type: 'stepped' });
+  session.broadcast({ type: 'stepped' });
 }

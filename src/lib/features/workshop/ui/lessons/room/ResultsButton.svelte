@@ -1,9 +1,8 @@
 <script lang="ts">
-  import type { RoomSession } from '#runtime/room/session.ts';
   import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
 
   /** A facilitator's way to the results, during the lessons and after them. */
-  const { session, lessons }: { session: RoomSession; lessons: RoomLessons } = $props();
+  const { lessons }: { lessons: RoomLessons } = $props();
   const { controller, workshop, controls } = $derived(lessons);
   // `controller` is not reactive, but the view changes whenever its records do.
   const records = $derived((void [workshop, lessons.view], controller?.records ?? []));
@@ -17,7 +16,7 @@
   {#if isOpen}
     {#await import('#features/workshop/ui/results/ResultsSheet.svelte') then { default: ResultsSheet }}
       <ResultsSheet
-        {session}
+        handle={lessons.handle}
         {records}
         results={controller}
         isByName={workshop?.isByName ?? false}

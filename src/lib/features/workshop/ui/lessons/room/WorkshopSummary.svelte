@@ -3,7 +3,6 @@
   import type { Workshop } from '#features/workshop/lessons/messages.ts';
   import { verdictSummaryOf } from '#features/workshop/lessons/public-view.ts';
   import { SaveRunTask } from '#ui/screens/saved-run/save-run-task.svelte.ts';
-  import type { RoomSession } from '#runtime/room/session.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
   import SlideLayout from '#ui/cluster/stage/SlideLayout.svelte';
@@ -11,23 +10,21 @@
 
   /** The end of a workshop: all verdicts, and the file to take home. A wall has that under *Results*. */
   interface Props extends Record<'notes' | 'foot', Snippet> {
-    readonly screen: { readonly session: RoomSession; readonly lessons: RoomLessons };
+    readonly screen: { readonly lessons: RoomLessons };
     readonly workshop: Workshop;
     readonly isWall: boolean;
   }
   const { screen, workshop, isWall, notes, foot }: Props = $props();
-  const { past } = $derived(screen.lessons);
+  const { past, handle } = $derived(screen.lessons);
   const saving = new SaveRunTask('Saved.');
-  const recordings = $derived(
-    screen.session.isFacilitator ? 'the recording' : 'your own recording',
-  );
+  const recordings = $derived(handle.room.isFacilitator ? 'the recording' : 'your own recording');
 
   function press() {
     if (saving.isBusy) saving.cancel();
     else
       void saving.run(async (progress) => {
         const { saveWorkshop } = await import('#features/workshop/ui/results/save.ts');
-        return saveWorkshop(screen.session, screen.lessons.pastWithScenes, progress);
+        return saveWorkshop(handle, screen.lessons.pastWithScenes, progress);
       });
   }
 </script>

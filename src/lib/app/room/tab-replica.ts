@@ -2,26 +2,26 @@
 import { hasReplicaSettings } from '#runtime/controls/actions.ts';
 import type { SummarizedStep } from '#runtime/host/trace.ts';
 import type { TraceBatch } from '#runtime/host/trace-wire.ts';
+import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 import type {
   LessonReplicaState,
   LessonReplica,
   AnswerCallback,
   ProtocolEvent,
 } from '#features/workshop/lessons/participant/lesson-replica.ts';
-import type { RoomSession } from '#runtime/room/session.ts';
+import type { LessonReplicaHooks } from '#features/workshop/in-room/workshop-room.ts';
 
-interface Hooks {
-  readonly onNote: (event: ProtocolEvent) => void;
-  /** Takes the place of `restartWiped`, because a lesson may not wipe every disk. */
-  readonly wipe: () => void;
-  readonly application: NonNullable<LessonReplica['application']>;
+/** A wipe takes the key with it, and the rights of that key. So no presenter can order it for a facilitator (T1). */
+async function wipeDisk({ session, seat, bots }: JoinedRoom): Promise<void> {
+  if (seat.role !== 'bot' && session.isFacilitator) return;
+  if (session.controls.onWipe) return session.controls.perform({ type: 'restartWiped' });
+  await session.forensics.loseDisk();
+  await bots.remove(session.id);
 }
 
 /** It listens as long as the session lives. */
-export function tabLessonReplica(
-  session: RoomSession,
-  { onNote, wipe, application }: Hooks,
-): LessonReplica {
+export function tabLessonReplica(joined: JoinedRoom, hooks: LessonReplicaHooks): LessonReplica {
+  const { session } = joined;
   /** By the id of a command. */
   const waiting = new Map<number, AnswerCallback>();
   let lastSent: number | null = null;
@@ -53,13 +53,13 @@ export function tabLessonReplica(
         onStep?.(event);
         break;
       case 'noted':
-        for (const note of event.notes) onNote(note as ProtocolEvent);
+        for (const note of event.notes) hooks.onNote(note as ProtocolEvent);
     }
   });
 
   return {
-    application,
-    random: () => new DataView(session.options.platform.randomBytes(4).buffer).getUint32(0),
+    application: hooks.application,
+    random: () => new DataView(session.platform.randomBytes(4).buffer).getUint32(0),
     state() {
       const { run, machine, controls, forensics } = session;
       if (!run || !machine || !batch) return null;
@@ -80,7 +80,7 @@ export function tabLessonReplica(
       };
     },
     perform(action) {
-      if (action.type === 'restartWiped') wipe();
+      if (action.type === 'restartWiped') void wipeDisk(joined);
       else session.controls.perform(action);
     },
     watchSteps(listener) {

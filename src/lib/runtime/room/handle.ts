@@ -1,0 +1,54 @@
+/** All that a feature gets of a room. Screens get more (joined-room.ts), and only the runtime sees the whole session. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { Clock } from '#runtime/platform/clock.ts';
+import type { MemberPlatform } from '#runtime/platform/platform.ts';
+import type { ReplicaMachineState } from '#runtime/tab/replica/replica-machine.ts';
+import type { Activity, TaggedMessage } from './activity.ts';
+import type { RoomConfig } from './config/room-config.ts';
+import type { EpochRun } from './epoch/epoch-run.ts';
+import type { MemberDirectory } from './member-directory.ts';
+import type { MemberReplicaControls } from './member-replica-controls.ts';
+import type { ActivityChannel } from './router.ts';
+import type { MemberStorage } from './seats/member-storage.ts';
+import type { SessionEvent } from './session-events.ts';
+
+/** The running epoch: its configuration, and this member's client. */
+export type EpochHandle = Pick<EpochRun, 'genesis' | 'setting' | 'membership' | 'submit' | 'watch'>;
+
+/** One member's access to one room. The member is a person or a bot. */
+export interface RoomHandle {
+  /** This member. */
+  readonly id: MemberId;
+  readonly code: string;
+  /** Its timers are on time also while the page is hidden. */
+  readonly clock: Clock;
+  readonly platform: Pick<MemberPlatform, 'random' | 'randomBytes' | 'load'>;
+  readonly storage: MemberStorage;
+
+  /** The member who opened the room. It never changes, and all authority comes from its key. */
+  readonly founder: MemberId;
+  /** The members who may give orders: the founder, then the deputies. */
+  readonly facilitators: readonly MemberId[];
+  readonly isFacilitator: boolean;
+  /** The facilitator who presents lessons; `null` if there are none, or if that deputy was withdrawn. */
+  readonly presenter: MemberId | null;
+  readonly members: Pick<MemberDirectory, 'get' | 'present' | 'all'>;
+  /** The name that screens may show for `member`, after moderation. */
+  nameOf(member: MemberId): string;
+
+  /** `null` until the first one has arrived. */
+  readonly roomConfig: RoomConfig | null;
+  /** Whether a facilitator has stopped the clocks of all replicas. */
+  readonly isFrozen: boolean;
+  /** `null` before the first epoch. */
+  readonly run: EpochHandle | null;
+  /** Whether this member's replica runs, is paused or has crashed; `null` without a replica. */
+  readonly machine: ReplicaMachineState | null;
+  /** The commands and faults that this member can apply to its own replica. */
+  readonly controls: Pick<MemberReplicaControls, 'perform' | 'device'>;
+
+  /** Calls `listener` with every event. Returns a function that stops this. */
+  listen(listener: (event: SessionEvent) => void): () => void;
+  /** Sends and receives the messages of `activity`. Throws if it is not on this room's list. */
+  channel<M extends TaggedMessage>(activity: Activity<unknown, M>): ActivityChannel<M>;
+}

@@ -1,0 +1,65 @@
+/** A room as its screens and the app use it. They reach neither the mesh nor the router, the guard or the relays. */
+import type { GroupCoordinator } from '#runtime/groups/coordinator.ts';
+import type { GroupMembership } from '#runtime/groups/group-entry.ts';
+import type { HallHost } from '#runtime/hall/host.ts';
+import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
+import type { Facilitator } from './config/facilitator.ts';
+import type { DoorController } from './entry/door-controller.ts';
+import type { Rendezvous } from './entry/rendezvous.ts';
+import type { RoomHandle } from './handle.ts';
+import type { RollCall } from './roll-call/roll-call.ts';
+import type { Bots } from './seats/bots.ts';
+import type { Seat } from './seats/seats.ts';
+import type { RoomSession } from './session.ts';
+
+/** The state of a session that screens draw, and the methods behind their buttons. */
+export type ScreenSession = Pick<
+  RoomSession,
+  | keyof RoomHandle
+  // People.
+  | 'door'
+  | 'isInHall'
+  | 'trustedFacilitators'
+  | 'facilitatorPresence'
+  | 'invitations'
+  | 'pairing'
+  | 'moderation'
+  | 'links'
+  // This member.
+  | 'wantsSeat'
+  | 'setWantsSeat'
+  | 'cameBackWiped'
+  | 'isSecret'
+  | 'setSecret'
+  | 'broadcast'
+  // The cluster.
+  | 'signedConfig'
+  | 'freeze'
+  | 'writer'
+  | 'files'
+  | 'forensics'
+  | 'recordings'
+  | 'linearizability'
+> & {
+  readonly reporter: Pick<RoomSession['reporter'], 'forget'>;
+  readonly traceReceiver: Pick<RoomSession['traceReceiver'], 'want'>;
+};
+
+/** A member's session in a room, with all that belongs to it. */
+export interface JoinedRoom<Session = ScreenSession> {
+  readonly session: Session;
+  readonly seat: Seat;
+  readonly facilitator: Facilitator;
+  readonly door: DoorController;
+  /** The guests without links. A bot shares the hall of its tab. */
+  readonly hall: HallHost;
+  readonly rollCall: RollCall;
+  /** Only a room at a server of ours can open its hall. */
+  readonly via: Rendezvous['via'];
+  /** The group that this room belongs to; `null` for any other room. */
+  readonly group: GroupMembership | null;
+  readonly coordinator: GroupCoordinator;
+  /** The bots of this tab. */
+  readonly bots: Bots;
+  leave(reason: CloseReason): void;
+}

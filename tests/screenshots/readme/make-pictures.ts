@@ -1,4 +1,4 @@
-/** `npm run lab -- readme-pictures`: makes the pictures of the README, and the preview of a shared link, from the real product. */
+/** `npm run lab -- readme-pictures`: makes the pictures of the documents, and the preview of a shared link, from the real product. */
 import { writeFileSync } from 'node:fs';
 import { printLine, showProgress } from '#cli/command-support.ts';
 import { parseChoiceOption } from '#cli/options.ts';
@@ -7,20 +7,22 @@ import { readmeScenes } from './scenes.ts';
 
 const folder = 'static/pictures';
 
-/** @param files the pictures to make; none means all */
-export async function makeReadmePictures(files: readonly string[]): Promise<void> {
-  for (const file of files) parseChoiceOption('readme-pictures', file, Object.keys(readmeScenes));
+/** @param names the scenes to play; none means all */
+export async function makeReadmePictures(names: readonly string[]): Promise<void> {
+  for (const name of names) parseChoiceOption('readme-pictures', name, Object.keys(readmeScenes));
   const chosen = Object.entries(readmeScenes).filter(
-    ([file]) => files.length === 0 || files.includes(file),
+    ([name]) => names.length === 0 || names.includes(name),
   );
   await withBrowser(undefined, async (newContext) => {
-    for (const [done, [file, scene]] of chosen.entries()) {
-      showProgress(`${file}: picture ${done + 1} of ${chosen.length}`);
+    for (const [done, [name, scene]] of chosen.entries()) {
+      showProgress(`${name}: scene ${done + 1} of ${chosen.length}`);
       const context = await newContext({ viewport: { width: 1366, height: 768 } });
-      const bytes = await scene(context);
+      const pictures = await scene(context);
       await context.close();
-      writeFileSync(`${folder}/${file}`, bytes);
-      printLine(`${folder}/${file}: ${Math.round(bytes.length / 1_000)} kB`);
+      for (const [file, bytes] of Object.entries(pictures)) {
+        writeFileSync(`${folder}/${file}`, bytes);
+        printLine(`${folder}/${file}: ${Math.round(bytes.length / 1_000)} kB`);
+      }
     }
   });
 }

@@ -2,17 +2,20 @@ import { defineSubcommand } from '#cli/program.ts';
 
 export const readmePicturesCommand = () =>
   defineSubcommand('readme-pictures', {
-    summary: 'Makes the pictures of the README from the real product',
+    summary: 'Makes the pictures of the README and of "Your first workshop"',
     details:
-      'It builds and starts Synod, plays a scene for each picture in real tabs, and writes the picture to static/pictures. The animation is filmed in real time, so it needs a quiet machine.',
-    example: 'npm run lab -- readme-pictures liar.png',
+      'It builds and starts Synod, plays each scene in real tabs, and writes its pictures to static/pictures. The animation is filmed in real time, so it needs a quiet machine.',
+    example: 'npm run lab -- readme-pictures liar first-workshop',
     exitStatus: {
       0: 'the pictures are written',
-      1: "a screen does not show what its picture's caption says",
+      1: 'a screen does not show what its document says',
     },
   })
-    .argument('[files...]', 'only these files of static/pictures')
-    .action(async (files) => {
+    .argument(
+      '[scenes...]',
+      'only these scenes; a file in static/pictures begins with the name of its scene',
+    )
+    .action(async (scenes) => {
       const { makeReadmePictures } = await import('./make-pictures.ts');
-      await makeReadmePictures(files);
+      await makeReadmePictures(scenes);
     });

@@ -1,5 +1,5 @@
 /** The README's animation: one press opens four real tabs, the room writes, its primary lies, and the others convict it. */
-import type { BrowserContext, Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import {
   demoButtons,
   nameOfTab,
@@ -9,6 +9,7 @@ import {
 } from '../../e2e/helpers/demo.ts';
 import { buttonNamed, press } from '../../e2e/helpers/room.ts';
 import { encodeGif, film, type GifFrame } from './record-gif.ts';
+import type { ReadmeScene } from './scene.ts';
 
 /** A quarter of a laptop's screen, less the bar with the title. */
 const windowSize = { width: 683, height: 384 };
@@ -48,7 +49,7 @@ async function compose(canvas: Page, shots: readonly TabShot[]): Promise<Buffer>
   return canvas.screenshot();
 }
 
-export async function tabsScene(context: BrowserContext): Promise<Uint8Array> {
+export const tabsScene: ReadmeScene = async (context) => {
   const first = await context.newPage();
   await first.setViewportSize({ ...filmSize, height: filmSize.height - barHeight });
   await first.goto('/');
@@ -77,5 +78,5 @@ export async function tabsScene(context: BrowserContext): Promise<Uint8Array> {
   const frames: GifFrame<Buffer>[] = [];
   for (const { picture, ms } of [opening, ...shots])
     frames.push({ picture: await compose(canvas, picture), ms });
-  return encodeGif(frames);
-}
+  return { 'tabs.gif': encodeGif(frames) };
+};

@@ -71,8 +71,8 @@ const isIn = (list: readonly string[], { name }: BrowserFeature): boolean =>
 const namesOf = (features: readonly BrowserFeature[]): string[] =>
   [...new Set(features.map(({ name }) => name))].sort();
 
-test('the README names the oldest browsers', () => {
-  expect(readFileSync('README.md', 'utf8')).toContain(browserNames);
+test('the guide names the oldest browsers', () => {
+  expect(readFileSync('src/docs/browsers.md', 'utf8')).toContain(browserNames);
 });
 
 test('a browser that knows only ES5 can parse the check', () => {

@@ -11,29 +11,29 @@ import { reasons } from './reasons.ts';
 import { instances } from './setting.ts';
 
 const value = valueField(instances);
-const place = { instance: number, phase: number };
+const position = { instance: number, phase: number };
 const where = 'in phase {phase} of instance {instance}';
 
 const kinds = {
   ...instanceEvents(instances, 'phase'),
   proposed: event(
     'plain',
-    { ...place, value: optional(value, 'nothing') },
+    { ...position, value: optional(value, 'nothing') },
     `{who} proposes {value} ${where}`,
     { rule: 'BO2' },
   ),
-  adopted: event('plain', { ...place, value }, `{who} adopts {value} ${where}`, {
+  adopted: event('plain', { ...position, value }, `{who} adopts {value} ${where}`, {
     rule: 'BO3',
   }),
-  tossAwaited: event('election', place, `{who} has a coin to flip ${where}`, {
+  tossAwaited: event('election', position, `{who} has a coin to flip ${where}`, {
     rule: 'BO4',
   }),
-  flipped: event('election', { ...place, value }, `{who} flips a coin ${where}: {value}`, {
+  flipped: event('election', { ...position, value }, `{who} flips a coin ${where}: {value}`, {
     rule: 'BO4',
   }),
   recovered: event(
     'plain',
-    place,
+    position,
     '{who} resumes phase {phase} of instance {instance}, and repeats its votes',
     { rule: 'BO7' },
   ),

@@ -11,12 +11,12 @@ import {
 import { statementSchema, type BenOrStatement } from './messages.ts';
 import { instances } from './setting.ts';
 
-function placeOf(body: BenOrStatement): string {
+function positionOf(body: BenOrStatement): string {
   if (body.kind === 'DECIDED') return `instance ${body.instance}`;
   return `phase ${body.phase} of instance ${body.instance}`;
 }
-const topicOf = (body: BenOrStatement): string => `${body.kind} ${placeOf(body)}`;
-const wordOf = ({ value }: BenOrStatement): string =>
+const topicOf = (body: BenOrStatement): string => `${body.kind} ${positionOf(body)}`;
+const valueName = ({ value }: BenOrStatement): string =>
   value === null ? 'nothing' : instances.values[value];
 
 /** BOI5: a vote is durable before it is sent, and is repeated unchanged. */
@@ -27,11 +27,11 @@ const doubleVote: EvidenceKind<BenOrStatement> = {
     const [a, b] = twoByOneSigner(parts) ?? [];
     if (!a || !b) return null;
     if (a.value === b.value || topicOf(a) !== topicOf(b)) return null;
-    return `signed ${a.kind} for ${[a, b].map(wordOf).sort().join(' and for ')} in ${placeOf(a)}`;
+    return `signed ${a.kind} for ${[a, b].map(valueName).sort().join(' and for ')} in ${positionOf(a)}`;
   },
 };
 
 export const accountability: Accountability<BenOrStatement> = {
   ...withoutCertificates({ statement: statementSchema, kinds: [doubleVote], topicOf }),
-  wordsFor: (body) => `${wordOf(body)} in ${placeOf(body)}`,
+  wordsFor: (body) => `${valueName(body)} in ${positionOf(body)}`,
 };

@@ -7,11 +7,11 @@ import { signedSchema, type Signed } from '#protocols/shared/kit/signatures/sign
 /** With more replicas, the flips agree so rarely that an instance takes hours. Eleven tolerate two liars. */
 export const votersMax = 11;
 
-const place = { instance: integerSchema, phase: integerSchema };
-const report = v.strictObject({ kind: v.literal('REPORT'), ...place, value: bitSchema });
+const position = { instance: integerSchema, phase: integerSchema };
+const report = v.strictObject({ kind: v.literal('REPORT'), ...position, value: bitSchema });
 const proposal = v.strictObject({
   kind: v.literal('PROPOSAL'),
-  ...place,
+  ...position,
   value: v.nullable(bitSchema),
 });
 const decided = v.strictObject({
@@ -28,7 +28,7 @@ export const statementSchema = signedSchema(v.variant('kind', [report, proposal,
 /** BO10: the votes of others that led to this message. They count for nothing; they can only convict their signers. */
 const saw = v.pipe(v.array(statementSchema), v.maxLength(votersMax));
 
-export interface Said {
+export interface SignedMessage {
   readonly type: BenOrStatement['kind'];
   readonly statement: Signed<BenOrStatement>;
   readonly saw: readonly Signed<BenOrStatement>[];
@@ -41,11 +41,11 @@ export interface Status {
   readonly phase: number;
 }
 
-export type BenOrMessage = Said | Status;
+export type BenOrMessage = SignedMessage | Status;
 
 export const messageSchema: v.GenericSchema<unknown, BenOrMessage> = v.variant('type', [
   v.strictObject({ type: v.literal('REPORT'), statement: signedSchema(report), saw }),
   v.strictObject({ type: v.literal('PROPOSAL'), statement: signedSchema(proposal), saw }),
   v.strictObject({ type: v.literal('DECIDED'), statement: signedSchema(decided), saw }),
-  v.strictObject({ type: v.literal('STATUS'), ...place }),
+  v.strictObject({ type: v.literal('STATUS'), ...position }),
 ]);

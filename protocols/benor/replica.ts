@@ -20,11 +20,11 @@ import { mayAnswer } from '#protocols/shared/kit/answers.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import type { BenOrNote } from './events.ts';
 import type { BenOrMessage, Status, Vote } from './messages.ts';
-import { honest, type Rules } from './rules.ts';
+import { honestRules, type Rules } from './rules.ts';
 import { instances, modelOf, timers } from './setting.ts';
 import {
   phaseOf,
-  placeOf,
+  positionOf,
   type BenOr,
   type BenOrState,
   type OwnVotes,
@@ -38,7 +38,7 @@ import {
   onDecided,
   onFlipped,
   onVote,
-  othersOf,
+  otherVoters,
   send,
   statisticsKey,
   toss,
@@ -47,11 +47,11 @@ import {
 export type BenOrReplica = Replica<BenOrMessage, BenOrState, BenOrNote>;
 
 /** BO8: the phases whose votes one STATUS brings back (K11). */
-const phasesRepeated = 4;
+const phasesResent = 4;
 /** BO8: how often a replica gets the same answer in one period. An honest one asks again after a restart or a sleep. */
 const answersMax = 2;
 
-export function createReplica(context: ReplicaContext, rules: Rules = honest): BenOrReplica {
+export function createReplica(context: ReplicaContext, rules: Rules = honestRules): BenOrReplica {
   const n = context.voters.length;
   const model = modelOf(context.switches);
   const state: BenOrState = {
@@ -59,9 +59,9 @@ export function createReplica(context: ReplicaContext, rules: Rules = honest): B
     model,
     thresholds: rules.thresholdsOf(n, rules.faultsOf(n, model), model),
     step: 'input',
-    own: [],
+    ownVotes: [],
     lastPhase: null,
-    heard: new Map(),
+    tallies: new Map(),
     hasFlipped: false,
     statistics: { phases: 0, results: [] },
     answered: new Map(),
@@ -89,7 +89,7 @@ function handle(benOr: BenOr, event: Event<BenOrMessage>): void {
       if (event.answer.type === 'flipped') onFlipped(benOr, event.answer.value as Bit);
       return;
     case 'timeout':
-      if (event.timer === timers.status) askForMissing(benOr);
+      if (event.timer === timers.status) sendStatus(benOr);
       if (event.timer === timers.toss) toss(benOr);
       if (event.timer === timers.answers) benOr.state.answered.clear();
       return;
@@ -105,7 +105,7 @@ function handle(benOr: BenOr, event: Event<BenOrMessage>): void {
 function onWake(benOr: BenOr): void {
   benOr.state.answered.clear();
   if (benOr.state.step === 'toss') setTossTimer(benOr);
-  askForMissing(benOr);
+  sendStatus(benOr);
 }
 
 /**
@@ -114,21 +114,21 @@ function onWake(benOr: BenOr): void {
 function onStart(benOr: BenOr, durable: DurableState): void {
   const { state, effects } = benOr;
   const { series } = state;
-  const kept = recoverSeries(series, durable);
-  while (kept.has(`${phaseOf(state) + 1}`)) {
-    state.own.push(kept.get(`${phaseOf(state) + 1}`) as OwnVotes);
+  const stored = recoverSeries(series, durable);
+  while (stored.has(`${phaseOf(state) + 1}`)) {
+    state.ownVotes.push(stored.get(`${phaseOf(state) + 1}`) as OwnVotes);
   }
-  state.lastPhase = (kept.get(lastPhaseKey) as number | undefined) ?? null;
+  state.lastPhase = (stored.get(lastPhaseKey) as number | undefined) ?? null;
   state.statistics = (durable.get(statisticsKey) as Statistics | undefined) ?? state.statistics;
   const { instance, decision } = series.open;
   if (decision !== null) hearDecision(series, series.self, { instance, value: decision });
   const phase = phaseOf(state);
   if (phase > 0) {
-    state.step = state.own.at(-1)?.length === 1 ? 'REPORT' : 'PROPOSAL';
+    state.step = state.ownVotes.at(-1)?.length === 1 ? 'REPORT' : 'PROPOSAL';
     effects.push({ type: 'note', note: { note: 'recovered', instance, phase } });
-    repeatVotes(benOr, series.voters, phase);
+    resendVotes(benOr, series.voters, phase);
   }
-  if (durable.size > 0) askForMissing(benOr);
+  if (durable.size > 0) sendStatus(benOr);
   else setStatusTimer(benOr);
 }
 
@@ -136,8 +136,8 @@ function onStart(benOr: BenOr, durable: DurableState): void {
 function onOperate(benOr: BenOr, operation: OperatorRequest): void {
   if (operation.type === 'toss') return toss(benOr);
   if (operation.type !== 'propose') return;
-  const isTaken = takeInput(benOr.state.series, operation, benOr.effects);
-  if (isTaken) beginPhase(benOr, operation.value);
+  const isAccepted = takeInput(benOr.state.series, operation, benOr.effects);
+  if (isAccepted) beginPhase(benOr, operation.value);
 }
 
 /** Hands a voter's message to its handler: the votes of steps 2 and 3, or our DECIDED and STATUS. */
@@ -153,10 +153,10 @@ function onReceive(benOr: BenOr, from: ReplicaId, message: BenOrMessage): void {
 }
 
 /** Tells the others its instance and phase, so that they repeat what it may have lost (BO8). */
-function askForMissing(benOr: BenOr): void {
+function sendStatus(benOr: BenOr): void {
   const { state, effects } = benOr;
-  const message = { type: 'STATUS', ...placeOf(state) } as const;
-  effects.push({ type: 'send', to: othersOf(benOr), message });
+  const message = { type: 'STATUS', ...positionOf(state) } as const;
+  effects.push({ type: 'send', to: otherVoters(benOr), message });
   setStatusTimer(benOr);
 }
 
@@ -168,26 +168,26 @@ function onStatus(benOr: BenOr, from: ReplicaId, status: Status): void {
   const { instance, phase } = status;
   const { series } = benOr.state;
   for (const decision of decisionsFrom(series, instance)) {
-    if (!mayRepeat(benOr, from, `decision ${decision.instance}`)) continue;
+    if (!mayResend(benOr, from, `decision ${decision.instance}`)) continue;
     send(benOr, [from], { kind: 'DECIDED', ...decision });
   }
   if (instance !== series.open.instance || phase === 0) return;
-  const last = Math.min(phaseOf(benOr.state), phase + phasesRepeated - 1);
+  const last = Math.min(phaseOf(benOr.state), phase + phasesResent - 1);
   for (let one = phase; one <= last; one++) {
-    if (mayRepeat(benOr, from, `votes ${instance} ${one}`)) repeatVotes(benOr, [from], one);
+    if (mayResend(benOr, from, `votes ${instance} ${one}`)) resendVotes(benOr, [from], one);
   }
 }
 
 /** Whether `to` may get this answer once more in this period (K11). */
-function mayRepeat({ state, context, effects }: BenOr, to: ReplicaId, what: string): boolean {
+function mayResend({ state, context, effects }: BenOr, to: ReplicaId, id: string): boolean {
   const answering = { self: state.series.self, setting: state.series, answered: state.answered };
-  return mayAnswer({ state: answering, context, effects }, to, what, answersMax);
+  return mayAnswer({ state: answering, context, effects }, to, id, answersMax);
 }
 
-function repeatVotes(benOr: BenOr, to: readonly ReplicaId[], phase: number): void {
-  const { own, series } = benOr.state;
+function resendVotes(benOr: BenOr, to: readonly ReplicaId[], phase: number): void {
+  const { ownVotes, series } = benOr.state;
   const { instance } = series.open;
-  const [report, proposal] = own[phase - 1] as OwnVotes;
+  const [report, proposal] = ownVotes[phase - 1] as OwnVotes;
   send(benOr, to, { kind: 'REPORT', instance, phase, value: report });
   if (proposal === undefined) return;
   send(benOr, to, { kind: 'PROPOSAL', instance, phase, value: proposal });

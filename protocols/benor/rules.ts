@@ -10,10 +10,10 @@ import type { Bit } from '#protocols/shared/contract/instances.ts';
 import { crashesTolerated } from '#protocols/shared/contract/quorum.ts';
 
 /** The paper's protocol A tolerates crashes, and its protocol B lies. */
-export type Model = 'crash' | 'byzantine';
+export type FaultModel = 'crash' | 'byzantine';
 
 /** n ≥ 2f + 1 for crashes, n ≥ 5f + 1 for lies. */
-export function faultsOf(n: number, model: Model): number {
+export function faultsOf(n: number, model: FaultModel): number {
   return model === 'crash' ? crashesTolerated(n) : Math.floor((n - 1) / 5);
 }
 
@@ -36,7 +36,7 @@ export interface Thresholds {
 }
 
 /** The thresholds of the paper's protocol A or B, for `n` replicas of which `f` may be faulty. */
-export function thresholdsOf(n: number, f: number, model: Model): Thresholds {
+export function thresholdsOf(n: number, f: number, model: FaultModel): Thresholds {
   if (model === 'crash') {
     return {
       wait: n - f,
@@ -106,20 +106,20 @@ export const nextValueWithoutCoin: typeof nextValue = (reports) => reports.at(-1
 export const phasesAhead = 64;
 
 /** BO5: the phase for which a message of `phase` counts at a replica in phase `own`; `null`: it is dropped. */
-export const countsFor = (phase: number, own: number): number | null =>
-  phase >= own && phase <= own + phasesAhead ? phase : null;
+export const phaseToCount = (phase: number, ownPhase: number): number | null =>
+  phase >= ownPhase && phase <= ownPhase + phasesAhead ? phase : null;
 
 /** BO7: whether a vote is written to the disk before it is sent. */
 export const isDurable = (_kind: 'REPORT' | 'PROPOSAL'): boolean => true;
 
 /** The rules that a replica calls. Planted bugs and variants replace some of them. */
-export const honest = {
+export const honestRules = {
   faultsOf,
   thresholdsOf,
   proposalOf,
   outcomeOf,
   nextValue,
-  countsFor,
+  phaseToCount,
   isDurable,
 };
-export type Rules = typeof honest;
+export type Rules = typeof honestRules;

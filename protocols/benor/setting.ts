@@ -2,7 +2,7 @@
 import type { Instances } from '#protocols/shared/contract/instances.ts';
 import type { Switch } from '#protocols/shared/contract/switches.ts';
 import { answersTimer } from '#protocols/shared/kit/answers.ts';
-import type { Model } from './rules.ts';
+import type { FaultModel } from './rules.ts';
 
 export const instances: Instances = { values: ['tea', 'soup'], inputs: 'all' };
 
@@ -26,7 +26,7 @@ export const switches: readonly Switch[] = [
   },
 ];
 
-export const modelOf = (on: readonly string[] = []): Model =>
+export const modelOf = (on: readonly string[] = []): FaultModel =>
   on.includes(byzantineSwitch) ? 'byzantine' : 'crash';
 
 export const timers = { status: 'status', toss: 'toss', answers: answersTimer } as const;

@@ -8,7 +8,7 @@ import type { Answered } from '#protocols/shared/kit/answers.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import type { BenOrNote } from './events.ts';
 import type { BenOrMessage, Vote } from './messages.ts';
-import type { Model, Rules, Thresholds } from './rules.ts';
+import type { FaultModel, Rules, Thresholds } from './rules.ts';
 
 /** What a replica waits for: its person's input, n − f votes of a kind, its person's flip, or the host's. */
 export const steps = ['input', 'REPORT', 'PROPOSAL', 'toss', 'flip'] as const;
@@ -32,16 +32,16 @@ export type Statistics = {
 
 export interface BenOrState {
   readonly series: Series;
-  readonly model: Model;
+  readonly model: FaultModel;
   readonly thresholds: Thresholds;
   /** What it waits for. It is `input` exactly while `own` is empty. */
   step: (typeof steps)[number];
   /** On the disk: its votes in the open instance, by phase from 1. The last one is the phase that it is in. */
-  own: OwnVotes[];
+  ownVotes: OwnVotes[];
   /** On the disk: the phase after which it sends no more votes (BO6); `null` until proposals decide. */
   lastPhase: number | null;
   /** By instance and phase: the open instance and the next, up to `phasesAhead` phases of each. */
-  readonly heard: Map<number, Map<number, Tallies>>;
+  readonly tallies: Map<number, Map<number, Tallies>>;
   /** Whether its present value came from its coin. */
   hasFlipped: boolean;
   /** On the disk. */
@@ -59,19 +59,19 @@ export interface BenOr {
 }
 
 /** 0 until the replica has an input. */
-export const phaseOf = ({ own }: Readonly<BenOrState>): number => own.length;
+export const phaseOf = ({ ownVotes }: Readonly<BenOrState>): number => ownVotes.length;
 
-export const placeOf = (state: Readonly<BenOrState>) => ({
+export const positionOf = (state: Readonly<BenOrState>) => ({
   instance: state.series.open.instance,
   phase: phaseOf(state),
 });
 
 /** The votes of this kind that count in the present phase: the replica's own, and the first others up to n − f. */
-export function counted(state: Readonly<BenOrState>, kind: Vote['kind']): Signed<Vote>[] {
-  const { series, heard, thresholds } = state;
+export function countedVotes(state: Readonly<BenOrState>, kind: Vote['kind']): Signed<Vote>[] {
+  const { series, tallies, thresholds } = state;
   // Without an input, a replica collects the votes of phase 1.
   const phase = Math.max(1, phaseOf(state));
-  const tally = heard.get(series.open.instance)?.get(phase)?.[kind];
+  const tally = tallies.get(series.open.instance)?.get(phase)?.[kind];
   if (!tally) return [];
   const own = tally.get(series.self);
   const others = [...tally.values()].filter((vote) => vote !== own).slice(0, thresholds.wait - 1);

@@ -10,7 +10,7 @@ import type {
 } from '#protocols/shared/contract/display/summary.ts';
 import { announcersOf, summarizeSeries } from '#protocols/shared/instances/series.ts';
 import type { BenOrMessage } from './messages.ts';
-import { counted, phaseOf, resultsMax, steps, type BenOrState } from './state.ts';
+import { countedVotes, phaseOf, resultsMax, steps, type BenOrState } from './state.ts';
 
 const resultSchema = v.strictTuple([integerSchema, v.nullable(bitSchema), integerSchema]);
 
@@ -25,12 +25,12 @@ export type BenOrDetail = Frozen<v.InferOutput<typeof detailSchema>>;
 export const detailOf = ({ detail }: ReplicaSummary) => detail as BenOrDetail | undefined;
 
 export function summarize(state: Readonly<BenOrState>): ReplicaSummary {
-  const { series, step, hasFlipped, thresholds, statistics, own } = state;
+  const { series, step, hasFlipped, thresholds, statistics, ownVotes } = state;
   const { instance, decision } = series.open;
   const tallies = (['REPORT', 'PROPOSAL'] as const).map((name) => ({
     name,
     needed: thresholds.wait,
-    votes: counted(state, name).map(({ signer, body }) => ({ from: signer, value: body.value })),
+    votes: countedVotes(state, name).map(({ signer, body }) => ({ from: signer, value: body.value })),
   }));
   const answered =
     decision === null
@@ -38,7 +38,7 @@ export function summarize(state: Readonly<BenOrState>): ReplicaSummary {
       : announcersOf(series, { instance, value: decision });
   const isMissing = (id: typeof series.self) => id !== series.self && !answered?.includes(id);
   const waitsFor = answered ? series.voters.filter(isMissing) : [];
-  const value = own.at(-1)?.[0] ?? null;
+  const value = ownVotes.at(-1)?.[0] ?? null;
   const progress = { phase: phaseOf(state), value, tallies, waitsFor };
   return {
     ...summarizeSeries(series, step === 'toss' ? { ...progress, wantsToss: true } : progress),

@@ -10,13 +10,13 @@ import {
   type InstanceDecision,
 } from '#protocols/shared/instances/series.ts';
 import { toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
-import type { BenOrStatement, Said, Vote } from './messages.ts';
+import type { BenOrStatement, SignedMessage, Vote } from './messages.ts';
 import { lastPhaseAfter } from './rules.ts';
 import { timers, tossSwitch } from './setting.ts';
 import {
-  counted,
+  countedVotes,
   phaseOf,
-  placeOf,
+  positionOf,
   resultsMax,
   type BenOr,
   type BenOrState,
@@ -30,17 +30,17 @@ export const lastPhaseKey = 'last';
 /**
  * Signs and sends a statement.
  *
- * @param judged the votes that led to it. Against liars they travel with it, as possible evidence (BO10)
+ * @param justification the votes that led to it. Against liars they travel with it, as possible evidence (BO10)
  */
 export function send(
   benOr: BenOr,
   to: readonly ReplicaId[],
   body: BenOrStatement,
-  judged: Said['saw'] = [],
+  justification: SignedMessage['saw'] = [],
 ): void {
   const { state, effects } = benOr;
   const { self } = state.series;
-  const saw = state.model === 'crash' ? [] : judged.filter(({ signer }) => signer !== self);
+  const saw = state.model === 'crash' ? [] : justification.filter(({ signer }) => signer !== self);
   effects.push({
     type: 'send',
     to,
@@ -48,7 +48,7 @@ export function send(
   });
 }
 
-export function othersOf(benOr: BenOr): ReplicaId[] {
+export function otherVoters(benOr: BenOr): ReplicaId[] {
   const { self, voters } = benOr.state.series;
   return voters.filter((id) => id !== self);
 }
@@ -63,12 +63,12 @@ export function setStatusTimer(benOr: BenOr): void {
 }
 
 /** BO7: the vote is durable before it leaves. The replica counts it when it comes back (K4). */
-function castVote(benOr: BenOr, body: Vote, own: OwnVotes, judged: Said['saw']): void {
+function castVote(benOr: BenOr, body: Vote, ownVotes: OwnVotes, justification: SignedMessage['saw']): void {
   const { state, rules, effects } = benOr;
-  state.own[body.phase - 1] = own;
+  state.ownVotes[body.phase - 1] = ownVotes;
   state.step = body.kind;
-  if (rules.isDurable(body.kind)) persistWhileOpen(`${body.phase}`, own, effects);
-  send(benOr, state.series.voters, body, judged);
+  if (rules.isDurable(body.kind)) persistWhileOpen(`${body.phase}`, ownVotes, effects);
+  send(benOr, state.series.voters, body, justification);
   // A replica that has decided waits for announcements, which its own votes do not bring closer.
   if (state.series.open.decision === null) setStatusTimer(benOr);
 }
@@ -78,10 +78,10 @@ export function beginPhase(benOr: BenOr, value: Bit): void {
   const { state } = benOr;
   const { instance } = state.series.open;
   const phase = phaseOf(state) + 1;
-  const judged = phase > 1 ? counted(state, 'PROPOSAL') : [];
-  state.heard.get(instance)?.delete(phase - 1);
+  const justification = phase > 1 ? countedVotes(state, 'PROPOSAL') : [];
+  state.tallies.get(instance)?.delete(phase - 1);
   state.hasFlipped = false;
-  castVote(benOr, { kind: 'REPORT', instance, phase, value }, [value], judged);
+  castVote(benOr, { kind: 'REPORT', instance, phase, value }, [value], justification);
 }
 
 /**
@@ -94,14 +94,14 @@ export function onVote(benOr: BenOr, statement: Signed<Vote>): void {
   const ahead = instance - state.series.open.instance;
   if (ahead < 0 || ahead > 1) return;
   const ownPhase = ahead === 0 ? Math.max(1, phaseOf(state)) : 1;
-  const phase = rules.countsFor(statement.body.phase, ownPhase);
+  const phase = rules.phaseToCount(statement.body.phase, ownPhase);
   if (phase === null) return;
   const tally = talliesAt(state, instance, phase)[kind];
   if (tally.has(statement.signer)) return;
 
   tally.set(statement.signer, statement);
   if (kind !== state.step) return;
-  const votes = counted(state, kind);
+  const votes = countedVotes(state, kind);
   if (votes.length < state.thresholds.wait) return;
   if (kind === 'REPORT') onReports(benOr, votes);
   else onProposals(benOr, votes);
@@ -109,8 +109,8 @@ export function onVote(benOr: BenOr, statement: Signed<Vote>): void {
 
 /** Returns the votes of a phase, and creates empty tallies if there are none yet. */
 function talliesAt(state: BenOrState, instance: number, phase: number): Tallies {
-  const phases = state.heard.get(instance) ?? new Map<number, Tallies>();
-  state.heard.set(instance, phases);
+  const phases = state.tallies.get(instance) ?? new Map<number, Tallies>();
+  state.tallies.set(instance, phases);
   const tallies = phases.get(phase) ?? { REPORT: new Map(), PROPOSAL: new Map() };
   phases.set(phase, tallies);
   return tallies;
@@ -121,9 +121,9 @@ const valuesOf = (votes: readonly Signed<Vote>[]) => votes.map(({ body }) => bod
 /** After n − f reports, proposes the value that enough of them have, or nothing (step 2; BO2). */
 function onReports(benOr: BenOr, reports: readonly Signed<Vote>[]): void {
   const { state, rules, effects } = benOr;
-  const { instance, phase } = placeOf(state);
+  const { instance, phase } = positionOf(state);
   const value = rules.proposalOf(valuesOf(reports), state.thresholds);
-  const [report] = state.own[phase - 1] as OwnVotes;
+  const [report] = state.ownVotes[phase - 1] as OwnVotes;
   effects.push({ type: 'note', note: { note: 'proposed', instance, phase, value } });
   castVote(benOr, { kind: 'PROPOSAL', instance, phase, value }, [report, value], reports);
 }
@@ -142,14 +142,14 @@ function onProposals(benOr: BenOr, proposals: readonly Signed<Vote>[]): void {
   const { instance, decision } = state.series.open;
   if (outcome.type === 'adopt') {
     if (decision === null) {
-      effects.push({ type: 'note', note: { note: 'adopted', ...placeOf(state), value } });
+      effects.push({ type: 'note', note: { note: 'adopted', ...positionOf(state), value } });
     }
     return beginPhase(benOr, value);
   }
 
   if (decision === null) {
     decideAndAnnounce(benOr, value, proposals);
-    if (haltIfKnown(benOr, { instance, value })) return;
+    if (haltIfAnnounced(benOr, { instance, value })) return;
   }
   state.lastPhase = lastPhaseAfter(phaseOf(state));
   persistWhileOpen(lastPhaseKey, state.lastPhase, effects);
@@ -161,12 +161,12 @@ function onProposals(benOr: BenOr, proposals: readonly Signed<Vote>[]): void {
  */
 function chooseByCoin(benOr: BenOr): void {
   const { state, rules, context, effects } = benOr;
-  const reports = valuesOf(counted(state, 'REPORT')) as Bit[];
+  const reports = valuesOf(countedVotes(state, 'REPORT')) as Bit[];
   const value = rules.nextValue(reports);
   if (value !== 'flip') return beginPhase(benOr, value);
   if (!context.switches?.includes(tossSwitch)) return askForFlip(benOr);
   state.step = 'toss';
-  effects.push({ type: 'note', note: { note: 'tossAwaited', ...placeOf(state) } });
+  effects.push({ type: 'note', note: { note: 'tossAwaited', ...positionOf(state) } });
   setTossTimer(benOr);
   setStatusTimer(benOr);
 }
@@ -193,7 +193,7 @@ function askForFlip({ state, effects }: BenOr): void {
 export function onFlipped(benOr: BenOr, value: Bit): void {
   const { state, effects } = benOr;
   if (state.step !== 'flip') return;
-  effects.push({ type: 'note', note: { note: 'flipped', ...placeOf(state), value } });
+  effects.push({ type: 'note', note: { note: 'flipped', ...positionOf(state), value } });
   beginPhase(benOr, value);
   state.hasFlipped = true;
 }
@@ -201,13 +201,13 @@ export function onFlipped(benOr: BenOr, value: Bit): void {
 // ── The end of an instance ──────────────────────────────────────────────────────────────────────────────────────────
 
 /** Decides `value`, and sends DECIDED to the others (BO6). */
-function decideAndAnnounce(benOr: BenOr, value: Bit, judged: Said['saw']): void {
+function decideAndAnnounce(benOr: BenOr, value: Bit, justification: SignedMessage['saw']): void {
   const { state, effects } = benOr;
   const { series } = state;
   const { instance } = series.open;
   decide(series, value, phaseOf(state), effects);
   hearDecision(series, series.self, { instance, value });
-  send(benOr, othersOf(benOr), { kind: 'DECIDED', instance, value }, judged);
+  send(benOr, otherVoters(benOr), { kind: 'DECIDED', instance, value }, justification);
 }
 
 /**
@@ -224,13 +224,13 @@ export function onDecided(benOr: BenOr, from: ReplicaId, decision: InstanceDecis
   if (instance > series.open.instance) {
     if (count < thresholds.skip) return;
     effects.push({ type: 'note', note: { note: 'skipped', instance } });
-    leaveFor(benOr, instance);
+    moveToInstance(benOr, instance);
   }
   if (series.open.decision === null) {
     if (count < thresholds.believe) return;
     decideAndAnnounce(benOr, value, []);
   }
-  if (haltIfKnown(benOr, decision)) return;
+  if (haltIfAnnounced(benOr, decision)) return;
   if (state.step !== 'input') return;
   // It takes no input any more, but those who have not decided may need its votes.
   beginPhase(benOr, value);
@@ -238,22 +238,22 @@ export function onDecided(benOr: BenOr, from: ReplicaId, decision: InstanceDecis
 }
 
 /** Leaves the instance once enough replicas have announced its decision (BO6). Returns whether it has left. */
-function haltIfKnown(benOr: BenOr, decision: InstanceDecision): boolean {
+function haltIfAnnounced(benOr: BenOr, decision: InstanceDecision): boolean {
   const { series, thresholds } = benOr.state;
   const isKnown = announcersOf(series, decision).length >= thresholds.halt;
-  if (isKnown) leaveFor(benOr, decision.instance + 1);
+  if (isKnown) moveToInstance(benOr, decision.instance + 1);
   return isKnown;
 }
 
 /** Opens instance `next`, and waits for an input. */
-function leaveFor(benOr: BenOr, next: number): void {
+function moveToInstance(benOr: BenOr, next: number): void {
   const { state, effects } = benOr;
   recordStatistics(benOr);
   moveTo(state.series, next, effects);
-  for (const instance of state.heard.keys()) {
-    if (instance < next) state.heard.delete(instance);
+  for (const instance of state.tallies.keys()) {
+    if (instance < next) state.tallies.delete(instance);
   }
-  state.own = [];
+  state.ownVotes = [];
   state.lastPhase = null;
   state.step = 'input';
   state.hasFlipped = false;

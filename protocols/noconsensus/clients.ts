@@ -7,17 +7,17 @@ import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { merge } from './merging.ts';
 import type { MessageOf, Version } from './messages.ts';
 import { ancestorsAfter, compareStamps, hasRoomForClient } from './rules.ts';
-import { idOf, send, type Operation, type StoreStep } from './state.ts';
+import { requestIdOf, send, type Operation, type StoreStep } from './state.ts';
 
 /** Begins a request, or a retry of it. Every command but `put` reads its key first (Dynamo §4.5; NC4, NC6). */
 export function onRequest(step: StoreStep, request: StampedRequest): void {
   const { state } = step;
   const { client, seq, command } = request;
-  const known = state.operations.get(idOf(request));
-  if (known) return askOthers(step, known);
+  const pending = state.operations.get(requestIdOf(request));
+  if (pending) return resendToSilent(step, pending);
   const highest = state.versions.byKey.get(command.key);
   if (command.op === 'put' || state.quorum === 1) return execute(step, request, highest);
-  wait(step, { request, waitsFor: 'Found', heard: new Set([state.self]), highest });
+  addPending(step, { request, waitsFor: 'Found', responders: new Set([state.self]), highest });
   send(step, state.others, { type: 'Read', client, seq, key: command.key });
 }
 
@@ -31,13 +31,13 @@ export function onRead(step: StoreStep, from: ReplicaId, read: MessageOf<'Read'>
 /** Executes the command on the highest version among R answers, and writes nothing back (Dynamo §4.5; NC4, NC5). */
 export function onFound(step: StoreStep, from: ReplicaId, found: MessageOf<'Found'>): void {
   const { state, rules } = step;
-  const operation = state.operations.get(idOf(found));
+  const operation = state.operations.get(requestIdOf(found));
   if (operation?.waitsFor !== 'Found') return;
   const { version } = found;
   if (version && version.key !== operation.request.command.key) return;
   if (version && rules.replaces(version, operation.highest)) operation.highest = version;
-  if (operation.heard.add(from).size < state.quorum) return;
-  state.operations.delete(idOf(found));
+  if (operation.responders.add(from).size < state.quorum) return;
+  state.operations.delete(requestIdOf(found));
   execute(step, operation.request, operation.highest);
 }
 
@@ -50,10 +50,10 @@ export function onWrite(step: StoreStep, from: ReplicaId, { version }: MessageOf
 /** Answers the client after W confirmations, its own included (Dynamo §4.5; NC4). */
 export function onWritten(step: StoreStep, from: ReplicaId, written: MessageOf<'Written'>): void {
   const { state } = step;
-  const operation = state.operations.get(idOf(written));
+  const operation = state.operations.get(requestIdOf(written));
   if (operation?.waitsFor !== 'Written') return;
-  if (operation.heard.add(from).size < state.quorum) return;
-  state.operations.delete(idOf(written));
+  if (operation.responders.add(from).size < state.quorum) return;
+  state.operations.delete(requestIdOf(written));
   answer(step, operation.request, operation.result);
 }
 
@@ -78,23 +78,23 @@ function execute(step: StoreStep, request: StampedRequest, found: Version | unde
 /** The version travels while the own disk writes. The own confirmation comes back as a message (K4). */
 function write(step: StoreStep, request: StampedRequest, version: Version, result: Result): void {
   const message = { type: 'Write', version } as const;
-  wait(step, { request, waitsFor: 'Written', heard: new Set(), version, result });
+  addPending(step, { request, waitsFor: 'Written', responders: new Set(), version, result });
   send(step, step.state.others, message);
   onWrite(step, step.state.self, message);
 }
 
 /** A retry shows that messages may be lost. */
-function askOthers(step: StoreStep, operation: Operation): void {
+function resendToSilent(step: StoreStep, operation: Operation): void {
   const { client, seq, command } = operation.request;
-  const silent = step.state.others.filter((id) => !operation.heard.has(id));
+  const silent = step.state.others.filter((id) => !operation.responders.has(id));
   if (operation.waitsFor === 'Found') {
     send(step, silent, { type: 'Read', client, seq, key: command.key });
   } else send(step, silent, { type: 'Write', version: operation.version });
 }
 
 /** If too many operations wait, the oldest ends, and its client tries again (K11). */
-function wait({ state: { operations }, effects }: StoreStep, operation: Operation): void {
-  operations.set(idOf(operation.request), operation);
+function addPending({ state: { operations }, effects }: StoreStep, operation: Operation): void {
+  operations.set(requestIdOf(operation.request), operation);
   for (const [, oldest] of evictOldest(operations, limits.queriesWaitingMax)) {
     const { client, seq } = oldest.request;
     const reply = { type: 'refused', seq, reason: 'overloaded', leader: null } as const;

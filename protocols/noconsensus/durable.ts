@@ -7,27 +7,27 @@ import type { StoreStep } from './state.ts';
 import { setVersion } from './versions.ts';
 
 /** The name of a record must be ASCII. */
-export const recordOf = (key: string): string => `version/${sha256Hex(key)}`;
+export const recordKeyOf = (key: string): string => `version/${sha256Hex(key)}`;
 
 export const versionWrite = (version: Version): Write => ({
   type: 'put',
-  key: recordOf(version.key),
+  key: recordKeyOf(version.key),
   value: version,
 });
 
 /** The stamp of the values that the epoch began with. It is below all others. */
-const inherited = {
+const initialStamp = {
   time: 0,
   client: clientId('0'.repeat(memberIdLength) as MemberId, '00000000'),
   seq: 0,
 } as const;
 
-export const isInherited = ({ client }: Version): boolean => client === inherited.client;
+export const isInitial = ({ client }: Version): boolean => client === initialStamp.client;
 
 /** Loads the values that the epoch began with, and over them the disk. */
 export function recover({ state, service }: StoreStep, durable: DurableState): void {
   for (const [key, value] of service.store.entries()) {
-    setVersion(state.versions, { key, value, ...inherited, ancestors: [] });
+    setVersion(state.versions, { key, value, ...initialStamp, ancestors: [] });
   }
   for (const version of durable.values() as Iterable<Version>) {
     setVersion(state.versions, version);

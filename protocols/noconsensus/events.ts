@@ -22,7 +22,7 @@ const lead: Field<number> = {
 const write = commandsField();
 
 /** NC9. The loser's stamp has `time`, and the winner's `time` plus `lead`. */
-const twoWrites = {
+const conflictFields = {
   losingWrite: write,
   loser: replica,
   time: number,
@@ -30,27 +30,27 @@ const twoWrites = {
   winner: replica,
   lead,
 };
-const ofLoser = ['loser', 'time', 'losingWrite'] as const;
-const ofWrite = ['writer', 'time', 'seq'] as const;
+const loserKey = ['loser', 'time', 'losingWrite'] as const;
+const writeKey = ['writer', 'time', 'seq'] as const;
 
 const events = {
   stored: event(
     'commit',
     { write, writer: { ...replica, schema: writerSchema }, time: number, seq: number },
     '{who} stored “{write}”',
-    { once: ofWrite, decision: ofWrite, rule: 'NC3' },
+    { once: writeKey, decision: writeKey, rule: 'NC3' },
   ),
   overwritten: event(
     'plain',
-    twoWrites,
+    conflictFields,
     '{who} replaced “{losingWrite}” of {loser} by “{winningWrite}” of {winner}, whose stamp {lead}',
-    { once: ofLoser, decision: ofLoser, rule: 'NC9' },
+    { once: loserKey, decision: loserKey, rule: 'NC9' },
   ),
   lost: event(
     'warning',
-    twoWrites,
+    conflictFields,
     '{who} dropped “{losingWrite}” of {loser}: it lost to “{winningWrite}” of {winner}, whose stamp {lead}',
-    { once: ofLoser, rule: 'NC9' },
+    { once: loserKey, rule: 'NC9' },
   ),
   repaired: event(
     'plain',

@@ -5,14 +5,14 @@ import {
   type CommandsSummary,
   summarizeBatch,
 } from '#protocols/shared/contract/display/summary.ts';
-import { isInherited, versionWrite } from './durable.ts';
+import { isInitial, versionWrite } from './durable.ts';
 import type { Version } from './messages.ts';
-import { bytesOf, compareStamps, isUnseen, mergedBytesMax } from './rules.ts';
-import type { Loss, StoreStep } from './state.ts';
+import { bytesOf, compareStamps, isConcurrent, mergedBytesMax } from './rules.ts';
+import type { LostWrite, StoreStep } from './state.ts';
 import { setVersion } from './versions.ts';
 
 /** The losses that screens get. */
-export const lossesMax = 4;
+export const lostWritesMax = 4;
 
 /** The command that has the same effect. */
 export const commandOf = ({ key, value }: Version): StoreCommand =>
@@ -28,19 +28,19 @@ const summarizeWrite = (version: Version): CommandsSummary =>
  */
 export function merge(step: StoreStep, version: Version): boolean {
   const { state, rules, service, effects } = step;
-  const held = state.versions.byKey.get(version.key);
-  if (!rules.replaces(version, held)) {
-    if (held && isUnseen(version, held)) report(step, { loser: version, winner: held });
+  const stored = state.versions.byKey.get(version.key);
+  if (!rules.replaces(version, stored)) {
+    if (stored && isConcurrent(version, stored)) reportOverwrite(step, { loser: version, winner: stored });
     return true;
   }
-  const growth = bytesOf(version) - bytesOf(held);
+  const growth = bytesOf(version) - bytesOf(stored);
   // The keys that an epoch begins with may already count more than the limit.
-  const room = Math.max(0, mergedBytesMax(state.voters.length) - state.versions.bytes);
-  if (growth > room) return false;
+  const freeBytes = Math.max(0, mergedBytesMax(state.voters.length) - state.versions.bytes);
+  if (growth > freeBytes) return false;
 
   setVersion(state.versions, version);
   service.store.overwrite(version);
-  state.taken++;
+  state.mergedCount++;
   const { time, seq } = version;
   const writer = ownerOf(version.client);
   effects.push(
@@ -48,17 +48,17 @@ export function merge(step: StoreStep, version: Version): boolean {
     { type: 'take', command: commandOf(version), writer },
     { type: 'note', note: { note: 'stored', write: summarizeWrite(version), writer, time, seq } },
   );
-  if (held) report(step, { loser: held, winner: version });
+  if (stored) reportOverwrite(step, { loser: stored, winner: version });
   return true;
 }
 
 /** NC9: tells the screens that a value was overwritten, and keeps it for them if nobody had seen it. */
-function report({ state, effects }: StoreStep, { loser, winner }: Loss): void {
+function reportOverwrite({ state, effects }: StoreStep, { loser, winner }: LostWrite): void {
   const isSameRequest = compareStamps(loser, winner) === 0;
-  if (isSameRequest || loser.value === winner.value || isInherited(loser)) return;
-  if (state.losses.some((known) => compareStamps(known.loser, loser) === 0)) return;
-  const isLost = isUnseen(loser, winner);
-  if (isLost) state.losses = [{ loser, winner }, ...state.losses].slice(0, lossesMax);
+  if (isSameRequest || loser.value === winner.value || isInitial(loser)) return;
+  if (state.lostWrites.some((known) => compareStamps(known.loser, loser) === 0)) return;
+  const isLost = isConcurrent(loser, winner);
+  if (isLost) state.lostWrites = [{ loser, winner }, ...state.lostWrites].slice(0, lostWritesMax);
   effects.push({
     type: 'note',
     note: {

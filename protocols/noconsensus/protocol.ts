@@ -6,12 +6,12 @@ import { crashTerms, type SizeView, type Terms } from '#protocols/shared/contrac
 import { storeEvents, type StoreNote } from './events.ts';
 import { messageSchema, type StoreMessage } from './messages.ts';
 import { createReplica } from './replica.ts';
-import { majorities, quorumOf } from './rules.ts';
+import { majoritiesSwitch, quorumOf } from './rules.ts';
 import { heartbeatTimer, type StoreState } from './state.ts';
 import { counts, detailSchema, summarize, summarizeMessage } from './summary.ts';
 
-function size(n: number, on?: readonly string[]): SizeView {
-  const quorum = quorumOf(n, on);
+function size(n: number, switches?: readonly string[]): SizeView {
+  const quorum = quorumOf(n, switches);
   const who = quorum === 1 ? 'Any one replica answers' : `Any ${quorum} replicas answer`;
   return {
     figures: [
@@ -39,7 +39,7 @@ const terms: Terms = {
   onDisk: 'its values and their stamps',
   pace: ({ heartbeatTicks }) => `Each replica compares with another every ${heartbeatTicks} ms.`,
   size,
-  spare: (alive, n, on) => Math.max(0, alive - quorumOf(n, on)),
+  spare: (alive, n, switches) => Math.max(0, alive - quorumOf(n, switches)),
   dots: [
     { shape: 'request', heavy: false, means: 'Digests: do our copies differ?' },
     { shape: 'request', heavy: true, means: 'Brings a write or a repair, or asks for a value' },
@@ -70,7 +70,7 @@ export const noConsensus: Protocol<StoreMessage, StoreState, StoreNote> = {
   votersMin: 1,
   votersMax: limits.votersMax,
   quorum: quorumOf,
-  switches: [majorities],
+  switches: [majoritiesSwitch],
   repliesNeeded: () => 1,
   reads: () => [],
   operations: [],

@@ -11,7 +11,7 @@ import { versionsIn } from './versions.ts';
 const frameBytesMax = 1_536;
 
 /** The first of `versions` that fit into one message. */
-function firstPart(versions: readonly Version[]): readonly Version[] {
+function firstBatch(versions: readonly Version[]): readonly Version[] {
   const bytesOf = ({ key, value }: Version) => frameBytesMax + bytesOfText([key, key, value ?? '']);
   return cutIntoBatches(versions, bytesOf, limits.entriesPerAppendMax)[0] ?? [];
 }
@@ -25,30 +25,30 @@ export function onHeartbeat(step: StoreStep): void {
   const { state } = step;
   const { self, voters, others } = state;
   setHeartbeat(step);
-  state.repaired.clear();
+  state.sentRepairs.clear();
   // Each replica begins with the seat after its own, so that they do not all ask the same one.
   const next = others[(voters.indexOf(self) + state.heartbeats++) % others.length];
   if (!next) return;
-  state.asked.add(next);
+  state.awaitedRepairs.add(next);
   send(step, [next], { type: 'Digests', digests: [...state.versions.digests] });
 }
 
 /** Sends a part of the next bucket that differs, at most once in a heartbeat to each replica (Dynamo §4.7; NC7, K11). */
-export function onDigests(step: StoreStep, from: ReplicaId, their: MessageOf<'Digests'>): void {
-  const { versions, cursors, repaired } = step.state;
-  if (repaired.has(from)) return;
+export function onDigests(step: StoreStep, from: ReplicaId, message: MessageOf<'Digests'>): void {
+  const { versions, cursors, sentRepairs } = step.state;
+  if (sentRepairs.has(from)) return;
   // The search goes on where the last one ended, so a bucket that always differs holds up no other.
   const cursor = cursors.get(from) ?? { bucket: 0, after: '' };
-  const inTurn = their.digests.map((_, i) => (cursor.bucket + i) % bucketCount);
-  const bucket = inTurn.find((one) => their.digests[one] !== versions.digests[one]);
+  const bucketOrder = message.digests.map((_, i) => (cursor.bucket + i) % bucketCount);
+  const bucket = bucketOrder.find((one) => message.digests[one] !== versions.digests[one]);
   if (bucket === undefined) return;
   const after = bucket === cursor.bucket ? cursor.after : '';
   const rest = versionsIn(versions, bucket, after);
-  const part = firstPart(rest);
+  const part = firstBatch(rest);
   const upTo = part.length < rest.length ? (part.at(-1)?.key ?? null) : null;
   const next = { bucket: (bucket + 1) % bucketCount, after: '' };
   cursors.set(from, upTo === null ? next : { bucket, after: upTo });
-  repaired.add(from);
+  sentRepairs.add(from);
   send(step, [from], { type: 'Repair', bucket, after, upTo, versions: part });
 }
 
@@ -57,12 +57,12 @@ export function onRepair(step: StoreStep, from: ReplicaId, repair: MessageOf<'Re
   const { state, rules } = step;
   const { bucket, after, upTo, versions } = repair;
   // Only an answer to its digests draws a reply (K11).
-  if (state.asked.delete(from)) {
-    const theirs = new Map(versions.map((version) => [version.key, version]));
-    const lacking = versionsIn(state.versions, bucket, after).filter(
-      (own) => (upTo === null || own.key <= upTo) && rules.replaces(own, theirs.get(own.key)),
+  if (state.awaitedRepairs.delete(from)) {
+    const peerVersions = new Map(versions.map((version) => [version.key, version]));
+    const missing = versionsIn(state.versions, bucket, after).filter(
+      (own) => (upTo === null || own.key <= upTo) && rules.replaces(own, peerVersions.get(own.key)),
     );
-    if (lacking[0]) send(step, [from], { type: 'RepairReply', versions: firstPart(lacking) });
+    if (missing[0]) send(step, [from], { type: 'RepairReply', versions: firstBatch(missing) });
   }
   onRepairReply(step, from, repair);
 }
@@ -73,8 +73,8 @@ export function onRepairReply(
   from: ReplicaId,
   { versions }: Pick<MessageOf<'RepairReply'>, 'versions'>,
 ): void {
-  const before = step.state.taken;
+  const before = step.state.mergedCount;
   for (const version of versions) merge(step, version);
-  const count = step.state.taken - before;
+  const count = step.state.mergedCount - before;
   if (count > 0) step.effects.push({ type: 'note', note: { note: 'repaired', from, count } });
 }

@@ -7,7 +7,7 @@ import { memberBytesMax } from '#protocols/shared/contract/service/state-machine
 import type { Switch } from '#protocols/shared/contract/switches.ts';
 import { ancestorsMax, type Stamp, type Version } from './messages.ts';
 
-export const majorities: Switch = {
+export const majoritiesSwitch: Switch = {
   name: 'majorities',
   title: 'Majorities',
   gives: 'Writes and reads wait for a majority, so a read meets every answered write.',
@@ -15,8 +15,8 @@ export const majorities: Switch = {
 };
 
 /** NC5: W and R, the replicas that a write and a read wait for. */
-export const quorumOf = (n: number, on: readonly string[] = []): number =>
-  on.includes(majorities.name) ? majority(n) : 1;
+export const quorumOf = (n: number, switches: readonly string[] = []): number =>
+  switches.includes(majoritiesSwitch.name) ? majority(n) : 1;
 
 const compareTexts = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
@@ -28,11 +28,11 @@ export const compareStamps = (a: Stamp, b: Stamp): number =>
  * NC3: whether `version` replaces `held`. One stamp can have two values, if two replicas executed an `append` and its
  * retry on different values. Then the greater value wins, as in Cassandra.
  */
-export function replaces(version: Version, held: Version | undefined): boolean {
-  if (!held) return true;
-  const order = compareStamps(version, held);
+export function replaces(version: Version, stored: Version | undefined): boolean {
+  if (!stored) return true;
+  const order = compareStamps(version, stored);
   if (order !== 0) return order > 0;
-  return version.value !== null && (held.value === null || version.value > held.value);
+  return version.value !== null && (stored.value === null || version.value > stored.value);
 }
 
 /** What a version counts besides its texts. So tombstones fill a store too. */
@@ -52,11 +52,11 @@ interface UsedBytes {
  * of the merged stores stays within the limit of one. Without a log there are no grants, so each writer has the share of
  * a member (T10). A delete always frees room.
  */
-export function hasRoomForClient(used: UsedBytes, version: Version, held?: Version): boolean {
-  if (version.value === null && held) return true;
-  if (used.all + bytesOf(version) - bytesOf(held) > limits.stateBytesMax) return false;
-  const isOwn = held && ownerOf(held.client) === ownerOf(version.client);
-  const growth = bytesOf(version) - (isOwn ? bytesOf(held) : 0);
+export function hasRoomForClient(used: UsedBytes, version: Version, stored?: Version): boolean {
+  if (version.value === null && stored) return true;
+  if (used.all + bytesOf(version) - bytesOf(stored) > limits.stateBytesMax) return false;
+  const isOwn = stored && ownerOf(stored.client) === ownerOf(version.client);
+  const growth = bytesOf(version) - (isOwn ? bytesOf(stored) : 0);
   return growth <= 0 || used.ofWriter + growth <= memberBytesMax(used.all - used.ofWriter);
 }
 
@@ -74,7 +74,7 @@ export const isAncestor = (stamp: Stamp, { ancestors }: Version): boolean =>
   ancestors.some((ancestor) => compareStamps(ancestor, stamp) === 0);
 
 /** NC9: whether `winner` was written without knowledge of `loser`. Beyond its last ancestors, nobody can tell. */
-export function isUnseen(loser: Version, winner: Version): boolean {
+export function isConcurrent(loser: Version, winner: Version): boolean {
   if (isAncestor(loser, winner)) return false;
   const { ancestors } = winner;
   return ancestors.length < ancestorsMax || ancestors.some((one) => compareStamps(loser, one) > 0);

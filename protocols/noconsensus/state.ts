@@ -6,7 +6,7 @@ import type { Effect } from '#protocols/shared/contract/replica.ts';
 import type { StoreNote } from './events.ts';
 import type { StoreMessage, Version } from './messages.ts';
 import { quorumOf, type Rules } from './rules.ts';
-import { noVersions, type Versions } from './versions.ts';
+import { emptyVersions, type Versions } from './versions.ts';
 
 export const heartbeatTimer = 'heartbeat';
 
@@ -14,7 +14,7 @@ export const heartbeatTimer = 'heartbeat';
 export type Operation = {
   readonly request: StampedRequest;
   /** The replicas that have answered. */
-  readonly heard: Set<ReplicaId>;
+  readonly responders: Set<ReplicaId>;
 } & (
   | { readonly waitsFor: 'Found'; highest: Version | undefined }
   | { readonly waitsFor: 'Written'; readonly version: Version; readonly result: Result }
@@ -28,7 +28,7 @@ export interface RepairCursor {
 }
 
 /** A write that was overwritten unseen (NC9). */
-export interface Loss {
+export interface LostWrite {
   readonly loser: Version;
   readonly winner: Version;
 }
@@ -41,21 +41,21 @@ export interface StoreState {
   readonly quorum: number;
   /** The only part that is on the disk. */
   readonly versions: Versions;
-  /** By {@link idOf}, the oldest first. */
+  /** By {@link requestIdOf}, the oldest first. */
   readonly operations: Map<string, Operation>;
   /** Heartbeats since the start. They say whose turn it is. */
   heartbeats: number;
   readonly cursors: Map<ReplicaId, RepairCursor>;
   /** The replicas whose `Repair` to its last digests has not come, and those that got one since the last heartbeat. */
-  readonly asked: Set<ReplicaId>;
-  readonly repaired: Set<ReplicaId>;
+  readonly awaitedRepairs: Set<ReplicaId>;
+  readonly sentRepairs: Set<ReplicaId>;
   /** Versions taken since the start. */
-  taken: number;
+  mergedCount: number;
   /** The last ones that it has noticed since the start, the newest first. */
-  losses: readonly Loss[];
+  lostWrites: readonly LostWrite[];
 }
 
-export const idOf = ({ client, seq }: Pick<Version, 'client' | 'seq'>): string =>
+export const requestIdOf = ({ client, seq }: Pick<Version, 'client' | 'seq'>): string =>
   `${client} ${seq}`;
 
 export function initialState({ self, voters, switches }: ReplicaContext): StoreState {
@@ -64,14 +64,14 @@ export function initialState({ self, voters, switches }: ReplicaContext): StoreS
     voters,
     others: voters.filter((id) => id !== self),
     quorum: quorumOf(voters.length, switches),
-    versions: noVersions(),
+    versions: emptyVersions(),
     operations: new Map(),
     heartbeats: 0,
     cursors: new Map(),
-    asked: new Set(),
-    repaired: new Set(),
-    taken: 0,
-    losses: [],
+    awaitedRepairs: new Set(),
+    sentRepairs: new Set(),
+    mergedCount: 0,
+    lostWrites: [],
   };
 }
 

@@ -14,14 +14,14 @@ import type {
   ReplicaSummary,
 } from '#protocols/shared/contract/display/summary.ts';
 import { entryCharactersMax } from '#protocols/shared/contract/display/words.ts';
-import { isInherited } from './durable.ts';
-import { commandOf, lossesMax } from './merging.ts';
+import { isInitial } from './durable.ts';
+import { commandOf, lostWritesMax } from './merging.ts';
 import type { StoreMessage, Version } from './messages.ts';
 import { isAncestor } from './rules.ts';
 import type { StoreState } from './state.ts';
 import { newestMax } from './versions.ts';
 
-const shownSchema = v.strictObject({
+const versionSummarySchema = v.strictObject({
   /** A `put`, or a `delete` for a tombstone. Long texts are cut off. */
   command: v.pipe(
     commandSchema,
@@ -32,22 +32,22 @@ const shownSchema = v.strictObject({
   time: integerSchema,
   seq: integerSchema,
 });
-export type ShownVersion = Frozen<v.InferOutput<typeof shownSchema>>;
+export type ShownVersion = Frozen<v.InferOutput<typeof versionSummarySchema>>;
 
 export const detailSchema = v.strictObject({
   /** The versions with the highest stamps, the highest first. */
-  newest: v.pipe(v.array(shownSchema), v.maxLength(newestMax)),
+  newest: v.pipe(v.array(versionSummarySchema), v.maxLength(newestMax)),
   /** The last writes that were overwritten unseen, the newest first. */
   losses: v.pipe(
     v.array(
       v.strictObject({
-        loser: shownSchema,
-        winner: shownSchema,
+        loser: versionSummarySchema,
+        winner: versionSummarySchema,
         /** The loser was written with knowledge of the winner. So the stamps contradict the true order (NC2). */
         isWinnerOlder: v.boolean(),
       }),
     ),
-    v.maxLength(lossesMax),
+    v.maxLength(lostWritesMax),
   ),
   /** Equal on replicas with equal versions. */
   digest: integerSchema,
@@ -59,23 +59,23 @@ export type StoreDetail = Frozen<v.InferOutput<typeof detailSchema>>;
 export const detailOf = (summary: ReplicaSummary | null): StoreDetail | undefined =>
   summary?.detail as StoreDetail | undefined;
 
-const shown = (version: Version): ShownVersion => ({
+const summarizeVersion = (version: Version): ShownVersion => ({
   command: shortenCommand(commandOf(version)),
-  writer: isInherited(version) ? null : ownerOf(version.client),
+  writer: isInitial(version) ? null : ownerOf(version.client),
   time: version.time,
   seq: version.seq,
 });
 
-export function summarize({ voters, versions, losses, taken }: StoreState): ReplicaSummary {
+export function summarize({ voters, versions, lostWrites, mergedCount }: StoreState): ReplicaSummary {
   const detail: StoreDetail = {
-    newest: versions.newest.map(shown),
-    losses: losses.map(({ loser, winner }) => ({
-      loser: shown(loser),
-      winner: shown(winner),
+    newest: versions.newest.map(summarizeVersion),
+    losses: lostWrites.map(({ loser, winner }) => ({
+      loser: summarizeVersion(loser),
+      winner: summarizeVersion(winner),
       isWinnerOlder: loser.time < winner.time && isAncestor(winner, loser),
     })),
     digest: versions.digests.reduce((sum, digest) => sum + digest),
-    taken,
+    taken: mergedCount,
   };
   return {
     role: 'follower',

@@ -9,7 +9,7 @@ export const newestMax = 8;
 
 /** A digest is a sum of hashes, so a write changes it without reading its bucket. That is safe only without liars. */
 const digestDigits = 12;
-const digestsBelow = 16 ** digestDigits;
+const digestModulus = 16 ** digestDigits;
 
 export interface Versions {
   readonly byKey: Map<string, Version>;
@@ -24,7 +24,7 @@ export interface Versions {
   newest: readonly Version[];
 }
 
-export const noVersions = (): Versions => ({
+export const emptyVersions = (): Versions => ({
   byKey: new Map(),
   keys: Array.from({ length: bucketCount }, () => new Set()),
   digests: Array.from({ length: bucketCount }, () => 0),
@@ -44,23 +44,23 @@ function hashOf({ key, value, time, client, seq }: Version): number {
 /** Puts `version` in the place of the one that its key had. */
 export function setVersion(versions: Versions, version: Version): void {
   const { key } = version;
-  const held = versions.byKey.get(key);
+  const stored = versions.byKey.get(key);
   const bucket = bucketOf(key);
-  const change = hashOf(version) + (held ? digestsBelow - hashOf(held) : 0);
+  const change = hashOf(version) + (stored ? digestModulus - hashOf(stored) : 0);
   versions.byKey.set(key, version);
   versions.keys[bucket]?.add(key);
-  versions.digests[bucket] = ((versions.digests[bucket] ?? 0) + change) % digestsBelow;
-  if (held) count(versions, held, -bytesOf(held));
-  count(versions, version, bytesOf(version));
-  versions.newest = [version, ...versions.newest.filter((other) => other !== held)]
+  versions.digests[bucket] = ((versions.digests[bucket] ?? 0) + change) % digestModulus;
+  if (stored) addBytes(versions, stored, -bytesOf(stored));
+  addBytes(versions, version, bytesOf(version));
+  versions.newest = [version, ...versions.newest.filter((other) => other !== stored)]
     .sort((a, b) => compareStamps(b, a))
     .slice(0, newestMax);
 }
 
-function count(versions: Versions, { client }: Version, bytes: number): void {
+function addBytes(versions: Versions, { client }: Version, bytes: number): void {
   const writer = ownerOf(client);
-  const ofWriter = (versions.bytesByWriter.get(writer) ?? 0) + bytes;
-  if (ofWriter > 0) versions.bytesByWriter.set(writer, ofWriter);
+  const writerBytes = (versions.bytesByWriter.get(writer) ?? 0) + bytes;
+  if (writerBytes > 0) versions.bytesByWriter.set(writer, writerBytes);
   else versions.bytesByWriter.delete(writer);
   versions.bytes += bytes;
 }

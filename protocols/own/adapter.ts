@@ -8,7 +8,7 @@ import type { RequestOutcome } from '#protocols/shared/contract/service/sessions
 import type { FileAction, FileCall, FileStatus, FileStep, OpenFile, RunningFile } from './calls.ts';
 import type { OwnMessage } from './messages.ts';
 import type { OwnNote } from './protocol.ts';
-import { lengthIn } from './records.ts';
+import { logLengthIn } from './records.ts';
 import { commandOf, type OwnState, requestIn } from './state.ts';
 
 type OwnEffect = Effect<OwnMessage, OwnNote>;
@@ -76,7 +76,7 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
         break;
       }
       case 'request':
-        for (const request of event.requests) if (!isQuery(request)) this.#serve(request);
+        for (const request of event.requests) if (!isQuery(request)) this.#serveRequest(request);
         break;
       case 'unverified':
       case 'operate':
@@ -122,21 +122,21 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
       this.state.votes = [...votes, from];
   }
 
-  #serve(request: ClientRequest): void {
+  #serveRequest(request: ClientRequest): void {
     const { role, leader, self } = this.state;
-    const known = this.#context.service.outcomeOf(request);
-    if (known) return this.#answer(request, known);
+    const outcome = this.#context.service.outcomeOf(request);
+    if (outcome) return this.#answer(request, outcome);
     if (role === 'leader') return this.#propose(request);
     // A file that has stepped down may still name itself.
-    const other = leader === self ? null : leader;
+    const redirect = leader === self ? null : leader;
     this.#effects.push({
       type: 'reply',
       to: request.client,
       reply: {
         type: 'refused',
         seq: request.seq,
-        reason: other ? 'not-leader' : 'no-leader',
-        leader: other,
+        reason: redirect ? 'not-leader' : 'no-leader',
+        leader: redirect,
       },
     });
   }
@@ -149,9 +149,9 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
     const key = keyOf(request);
     if (this.#appended.has(key)) return;
     this.#appended.add(key);
-    const length = lengthIn(this.state.records);
+    const length = logLengthIn(this.state.records);
     this.#call({ type: 'request', command: commandOf(request) });
-    if (lengthIn(this.state.records) <= length) this.#appended.delete(key);
+    if (logLengthIn(this.state.records) <= length) this.#appended.delete(key);
   }
 
   #answer({ client, seq }: ClientRequest, { index, result }: RequestOutcome): void {
@@ -173,7 +173,7 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
       throw new FileError(step.failure.text, step.failure.line);
     }
     this.#persist(step.writes);
-    this.#become(step.status);
+    this.#applyStatus(step.status);
     for (const action of step.actions) this.#perform(action);
   }
 
@@ -184,7 +184,7 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
     this.#effects.push({ type: 'persist', writes });
   }
 
-  #become({ role, term, leader }: FileStatus): void {
+  #applyStatus({ role, term, leader }: FileStatus): void {
     const { state } = this;
     const isNew = role !== state.role || term !== state.term;
     if (isNew) state.votes = role === 'candidate' ? [state.self] : [];

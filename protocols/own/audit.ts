@@ -10,17 +10,17 @@ import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
 import type { DurableState, Effect, Event, Write } from '#protocols/shared/contract/replica.ts';
 import type { OwnMessage } from './messages.ts';
-import { lengthIn, termIn } from './records.ts';
+import { logLengthIn, termIn } from './records.ts';
 import type { Breach } from './room-outline.ts';
 import type { OwnState } from './state.ts';
 
-type Of<T> = Extract<OwnMessage, { type: T }>;
+type MessageOf<T> = Extract<OwnMessage, { type: T }>;
 
 /** No file can read or write this record. */
-const memoryKey = '#audit';
+const recordKey = '#audit';
 
 /** What the audit keeps on the disk, because a file that forgets its vote shows that only after a crash. */
-const memorySchema = v.strictObject({
+const recordSchema = v.strictObject({
   /** The latest term in which the replica has stood, voted, led or accepted entries. */
   term: integerSchema,
   /** The place that it has voted for in that term. A candidate has voted for itself. */
@@ -30,29 +30,29 @@ const memorySchema = v.strictObject({
   /** The messages so far allow it to commit up to this index. */
   committable: integerSchema,
 });
-type Memory = v.InferOutput<typeof memorySchema>;
+type AuditRecord = v.InferOutput<typeof recordSchema>;
 
 /** The message of the present step. */
-interface Received {
+interface ReceivedMessage {
   readonly from: number;
   readonly message: OwnMessage;
   /** For an `Append`: whether the log had the entry before its entries. */
-  readonly fits: boolean;
+  readonly logMatches: boolean;
   /** Before the step. */
   readonly commitIndex: number;
 }
 
 export class Audit {
   readonly #state: Readonly<OwnState>;
-  #memory: Memory = { term: 0, vote: null, supporters: [], committable: 0 };
+  #record: AuditRecord = { term: 0, vote: null, supporters: [], committable: 0 };
   /** The memory as the disk has it. */
-  #written = this.#memory;
+  #storedRecord = this.#record;
   /** By place: the highest index that it has confirmed in the term of the memory. */
-  readonly #confirmed = new Map<number, number>();
+  readonly #matchIndex = new Map<number, number>();
   /** The latest term of an `Append`, and how far the log is known to equal that leader's. */
-  #followed = { term: 0, index: 0 };
+  #leaderMatch = { term: 0, index: 0 };
   #leaderCommit = 0;
-  #received: Received | null = null;
+  #received: ReceivedMessage | null = null;
 
   constructor(state: Readonly<OwnState>) {
     this.#state = state;
@@ -66,22 +66,22 @@ export class Audit {
     const { message } = event;
     const from = this.#state.voters.indexOf(event.from);
     if (from < 0) return;
-    const fits = message.type === 'Append' && this.#fits(message);
-    this.#received = { from, message, fits, commitIndex: this.#state.committed.length };
-    if (message.type === 'Append') this.#onAppend(message, fits);
-    if (message.term !== this.#memory.term) return;
+    const logMatches = message.type === 'Append' && this.#logMatches(message);
+    this.#received = { from, message, logMatches, commitIndex: this.#state.committed.length };
+    if (message.type === 'Append') this.#onAppend(message, logMatches);
+    if (message.term !== this.#record.term) return;
     if (message.type === 'Vote' && message.granted) {
-      this.#remember({ supporters: [...new Set([...this.#memory.supporters, from])] });
+      this.#update({ supporters: [...new Set([...this.#record.supporters, from])] });
     }
     if (message.type === 'Appended' && message.success) {
-      this.#confirmed.set(from, Math.max(message.matchIndex, this.#confirmed.get(from) ?? 0));
+      this.#matchIndex.set(from, Math.max(message.matchIndex, this.#matchIndex.get(from) ?? 0));
     }
   }
 
   /** Call it with the effects of that event. Returns the first rule that they break. */
   after(effects: readonly Effect<OwnMessage, unknown>[]): Breach | null {
     const { role, term, voters } = this.#state;
-    this.#countConfirmations();
+    this.#countAcks();
     const commits = effects.map((effect) =>
       effect.type === 'apply' ? this.#checkCommit(effect.index) : null,
     );
@@ -100,22 +100,22 @@ export class Audit {
    * file: what the file does not store, it cannot act on after a crash.
    */
   writesBefore(effects: readonly Effect<OwnMessage, unknown>[]): readonly Write[] {
-    const memory = this.#memory;
-    const isPromise = memory.term !== this.#written.term || memory.vote !== this.#written.vote;
+    const record = this.#record;
+    const isPromise = record.term !== this.#storedRecord.term || record.vote !== this.#storedRecord.vote;
     const isDue = isPromise || effects.some(({ type }) => type === 'persist');
-    if (!isDue || memory === this.#written) return [];
-    this.#written = memory;
-    return [{ type: 'put', key: memoryKey, value: memory }];
+    if (!isDue || record === this.#storedRecord) return [];
+    this.#storedRecord = record;
+    return [{ type: 'put', key: recordKey, value: record }];
   }
 
   #load(durable: DurableState): void {
-    const stored = v.safeParse(memorySchema, durable.get(memoryKey));
-    if (stored.success) this.#memory = stored.output;
-    this.#written = this.#memory;
+    const stored = v.safeParse(recordSchema, durable.get(recordKey));
+    if (stored.success) this.#record = stored.output;
+    this.#storedRecord = this.#record;
   }
 
-  #remember(change: Partial<Memory>): void {
-    this.#memory = { ...this.#memory, ...change };
+  #update(change: Partial<AuditRecord>): void {
+    this.#record = { ...this.#record, ...change };
   }
 
   // What may be committed
@@ -124,46 +124,46 @@ export class Audit {
     return termIn(this.#state.records, index);
   }
 
-  #fits({ prevLogIndex, prevLogTerm }: Of<'Append'>): boolean {
+  #logMatches({ prevLogIndex, prevLogTerm }: MessageOf<'Append'>): boolean {
     return prevLogIndex === 0 || this.#termAt(prevLogIndex) === prevLogTerm;
   }
 
   #allowCommitOf(index: number): void {
-    if (index > this.#memory.committable) this.#remember({ committable: index });
+    if (index > this.#record.committable) this.#update({ committable: index });
   }
 
   /** Raft §5.3: a follower commits what the leader has committed, as far as their logs are known to be equal. */
-  #onAppend({ term, prevLogIndex, entries, leaderCommit }: Of<'Append'>, fits: boolean): void {
-    if (term > this.#followed.term) this.#followed = { term, index: 0 };
-    const checked = fits ? prevLogIndex + entries.length : 0;
-    const last = lengthIn(this.#state.records);
+  #onAppend({ term, prevLogIndex, entries, leaderCommit }: MessageOf<'Append'>, logMatches: boolean): void {
+    if (term > this.#leaderMatch.term) this.#leaderMatch = { term, index: 0 };
+    const matchedIndex = logMatches ? prevLogIndex + entries.length : 0;
+    const last = logLengthIn(this.#state.records);
     // Only this leader makes entries of its term, so such an entry also shows that the logs are equal.
-    const ofLeader = this.#termAt(last) === term ? last : 0;
-    this.#followed.index = Math.max(this.#followed.index, checked, ofLeader);
+    const leaderIndex = this.#termAt(last) === term ? last : 0;
+    this.#leaderMatch.index = Math.max(this.#leaderMatch.index, matchedIndex, leaderIndex);
     this.#leaderCommit = Math.max(this.#leaderCommit, leaderCommit);
-    this.#allowCommitOf(Math.min(this.#leaderCommit, this.#followed.index));
+    this.#allowCommitOf(Math.min(this.#leaderCommit, this.#leaderMatch.index));
   }
 
   /** The highest index that so many replicas have, this one included. */
-  #indexOn(replicas: number): number {
-    const indices = [...this.#confirmed.values()].sort((a, b) => b - a);
-    return Math.min(indices[replicas - 2] ?? 0, lengthIn(this.#state.records));
+  #indexHeldBy(replicas: number): number {
+    const indices = [...this.#matchIndex.values()].sort((a, b) => b - a);
+    return Math.min(indices[replicas - 2] ?? 0, logLengthIn(this.#state.records));
   }
 
   /** Raft §5.4.2: a leader commits an entry of its own term that a majority has. An entry that all have is safe too. */
-  #countConfirmations(): void {
+  #countAcks(): void {
     const { length } = this.#state.voters;
-    const { term, committable } = this.#memory;
-    let index = this.#indexOn(majority(length));
+    const { term, committable } = this.#record;
+    let index = this.#indexHeldBy(majority(length));
     while (index > committable && this.#termAt(index) !== term) index--;
-    this.#allowCommitOf(Math.max(index, this.#indexOn(length)));
+    this.#allowCommitOf(Math.max(index, this.#indexHeldBy(length)));
   }
 
   #checkCommit(index: number): Breach | null {
     const { role, term, voters } = this.#state;
-    if (index <= this.#memory.committable) return null;
+    if (index <= this.#record.committable) return null;
     if (role !== 'leader') return breach('unconfirmed', { term, index });
-    const isOnMajority = index <= this.#indexOn(majority(voters.length));
+    const isOnMajority = index <= this.#indexHeldBy(majority(voters.length));
     return breach(isOnMajority ? 'earlier term' : 'no majority', { term, index });
   }
 
@@ -175,10 +175,10 @@ export class Audit {
     if (message.type === 'Appended' && !message.success) return null;
     const { term } = message;
     // Raft §5.1: a replica's term never goes back.
-    if (term < this.#memory.term) return breach('old term', { term });
-    if (term > this.#memory.term) {
-      this.#remember({ term, vote: null, supporters: [] });
-      this.#confirmed.clear();
+    if (term < this.#record.term) return breach('old term', { term });
+    if (term > this.#record.term) {
+      this.#update({ term, vote: null, supporters: [] });
+      this.#matchIndex.clear();
     }
     switch (message.type) {
       case 'RequestVote':
@@ -188,42 +188,42 @@ export class Audit {
       case 'Append':
         return this.#checkLeading(term);
       case 'Appended':
-        return this.#checkConfirmation(to, message);
+        return this.#checkAck(to, message);
     }
   }
 
   /** Raft §5.2 and §5.4.1: one vote in a term, and none for a candidate whose log is less up to date. */
   #checkVote(candidate: number): Breach | null {
-    const { term, vote } = this.#memory;
+    const { term, vote } = this.#record;
     if (vote === candidate) return null;
     if (vote !== null) return breach('two votes', { term, candidates: [vote, candidate] });
-    this.#remember({ vote: candidate });
+    this.#update({ vote: candidate });
     const request = this.#received?.from === candidate ? this.#received.message : null;
     if (request?.type !== 'RequestVote') return null;
-    const last = lengthIn(this.#state.records);
-    const lead = (this.#termAt(last) ?? 0) - request.lastLogTerm || last - request.lastLogIndex;
-    return lead > 0 ? breach('outdated candidate', { term, candidates: [candidate] }) : null;
+    const last = logLengthIn(this.#state.records);
+    const comparison = (this.#termAt(last) ?? 0) - request.lastLogTerm || last - request.lastLogIndex;
+    return comparison > 0 ? breach('outdated candidate', { term, candidates: [candidate] }) : null;
   }
 
   /** Raft §5.2: a leader has the votes of a majority, its own included. */
   #checkLeading(term: number): Breach | null {
-    const memory = this.#memory;
-    if (term < memory.term) return breach('old term', { term });
-    const votes = 1 + (term === memory.term ? memory.supporters.length : 0);
+    const record = this.#record;
+    if (term < record.term) return breach('old term', { term });
+    const votes = 1 + (term === record.term ? record.supporters.length : 0);
     return votes < majority(this.#state.voters.length) ? breach('no votes', { term }) : null;
   }
 
   /** Raft §5.3: a follower confirms entries only if they follow its log, and once they are on its disk. */
-  #checkConfirmation(to: number, { term, matchIndex: index }: Of<'Appended'>): Breach | null {
+  #checkAck(to: number, { term, matchIndex: index }: MessageOf<'Appended'>): Breach | null {
     if (this.#received?.from !== to) return null;
-    const { message: append, fits, commitIndex } = this.#received;
+    const { message: append, logMatches, commitIndex } = this.#received;
     // A file may confirm its committed entries without a look at the message.
     if (append.type !== 'Append' || index <= commitIndex) return null;
     const { prevLogIndex, entries } = append;
-    if (!fits && index >= prevLogIndex && prevLogIndex > commitIndex) {
+    if (!logMatches && index >= prevLogIndex && prevLogIndex > commitIndex) {
       return breach('mismatch', { term, index: prevLogIndex });
     }
-    const entry = fits ? entries[index - prevLogIndex - 1] : undefined;
+    const entry = logMatches ? entries[index - prevLogIndex - 1] : undefined;
     return entry && this.#termAt(index) !== entry.term
       ? breach('not stored', { term, index })
       : null;

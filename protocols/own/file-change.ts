@@ -8,7 +8,7 @@ import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { DurableState, Effect, Write } from '#protocols/shared/contract/replica.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import type { OwnMessage } from './messages.ts';
-import { fieldsDeletion, lengthIn, termIn, withoutFields } from './records.ts';
+import { fieldsDeletion, logLengthIn, termIn, withoutFields } from './records.ts';
 
 /** No file can read or write this record. */
 const recordKey = '#file';
@@ -37,7 +37,7 @@ export class FileChange {
     const stored = v.safeParse(recordSchema, durable.get(recordKey));
     this.#record = stored.success ? stored.output : null;
     if (!this.#record || this.#record.digest === this.#digest) return durable;
-    const term = Math.max(this.#record.term, termIn(durable, lengthIn(durable)) ?? 0);
+    const term = Math.max(this.#record.term, termIn(durable, logLengthIn(durable)) ?? 0);
     if (term > 0) this.firstTerm = term + 1;
     return withoutFields(durable);
   }

@@ -22,11 +22,11 @@ import type {
 import type { OwnEntry, OwnMessage } from './messages.ts';
 import { fieldsIn, fieldWrite, logIn, logWrites } from './records.ts';
 import {
-  issueInWords,
+  describeIssue,
   reportSchema,
   type RuntimeReport,
   statusSchema,
-  tampered,
+  tamperedText,
 } from './reports.ts';
 import { raftRuntime } from './runtime.ts';
 
@@ -60,13 +60,13 @@ const sizeOf = (entries: readonly OwnEntry[]): number =>
 
 /** The first entries that fit into one Append, and at least one. */
 function firstBatchOf(entries: OwnEntry[]): OwnEntry[] {
-  let left = fileLimits.appendCharactersMax;
-  const end = entries.findIndex((entry) => (left -= sizeOfEntry(entry)) < 0);
+  let charactersLeft = fileLimits.appendCharactersMax;
+  const end = entries.findIndex((entry) => (charactersLeft -= sizeOfEntry(entry)) < 0);
   return end < 0 ? entries : entries.slice(0, Math.max(1, end));
 }
 
 /** What the host knows of one life between two calls. */
-interface KnownState {
+interface FileState {
   readonly fields: Map<string, Json | undefined>;
   readonly log: OwnEntry[];
   logCharacters: number;
@@ -78,7 +78,7 @@ interface KnownState {
   diskLine: number | null | undefined;
 }
 
-function stateAtStart({ records }: FileSetting): KnownState {
+function stateAtStart({ records }: FileSetting): FileState {
   const log = logIn(records);
   return {
     fields: fieldsIn(records),
@@ -92,7 +92,7 @@ function stateAtStart({ records }: FileSetting): KnownState {
   };
 }
 
-const copyOf = (known: KnownState): KnownState => ({
+const copyOf = (known: FileState): FileState => ({
   ...known,
   fields: new Map(known.fields),
   log: [...known.log],
@@ -111,8 +111,8 @@ export function compileRaft(sandbox: Sandbox, source: string): CompiledRaft {
 class SandboxedFile implements RunningFile {
   readonly #compiled: CompiledFile;
   readonly #setting: FileSetting;
-  readonly #life: FileLife;
-  readonly #known: KnownState;
+  readonly #instance: FileLife;
+  readonly #state: FileState;
 
   // What the current call has done.
   #actions: FileAction[] = [];
@@ -125,11 +125,11 @@ class SandboxedFile implements RunningFile {
   #characters = 0;
   #prints = 0;
 
-  constructor(compiled: CompiledFile, setting: FileSetting, life: FileLife, known: KnownState) {
+  constructor(compiled: CompiledFile, setting: FileSetting, instance: FileLife, known: FileState) {
     this.#compiled = compiled;
     this.#setting = setting;
-    this.#life = life;
-    this.#known = known;
+    this.#instance = instance;
+    this.#state = known;
   }
 
   call(call: FileCall): FileStep {
@@ -140,84 +140,84 @@ class SandboxedFile implements RunningFile {
     this.#lines = null;
     this.#probes = [];
     this.#sends = this.#sentCharacters = this.#prints = 0;
-    if (call.type === 'timer') this.#known.timers.delete(call.name);
+    if (call.type === 'timer') this.#state.timers.delete(call.name);
     try {
       const input = call.type === 'start' ? { ...call, me, others, timing } : call;
       const text = JSON.stringify(input);
       this.#characters = text.length;
-      this.#life.call(text, this.#hear);
-      this.#lines = this.#life.lines();
-      this.#probes = this.#life.probes();
-      this.#readStatus(this.#life.call('', this.#hear));
+      this.#instance.call(text, this.#receiveReport);
+      this.#lines = this.#instance.lines();
+      this.#probes = this.#instance.probes();
+      this.#readStatus(this.#instance.call('', this.#receiveReport));
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
       return this.#failedStep(error);
     }
     return {
-      status: this.#known.status,
+      status: this.#state.status,
       actions: this.#actions,
       logChanges: this.#logChanges,
       writes: this.#writes,
       lines: isTraced ? this.#lines : [],
-      probes: [...this.#probes, ...this.#life.probes()],
+      probes: [...this.#probes, ...this.#instance.probes()],
       characters: this.#characters,
       failure: null,
     };
   }
 
   save(): (() => RunningFile) | null {
-    const openLife = this.#life.save();
-    if (!openLife) return null;
-    const known = copyOf(this.#known);
-    return () => new SandboxedFile(this.#compiled, this.#setting, openLife(), copyOf(known));
+    const openCopy = this.#instance.save();
+    if (!openCopy) return null;
+    const known = copyOf(this.#state);
+    return () => new SandboxedFile(this.#compiled, this.#setting, openCopy(), copyOf(known));
   }
 
   close(): void {
-    this.#life.close();
+    this.#instance.close();
   }
 
   #failedStep({ failure: { text, line } }: FileError): FileStep {
     this.close();
     return {
-      status: this.#known.status,
+      status: this.#state.status,
       actions: this.#actions.filter(({ type }) => type === 'print'),
       logChanges: [],
       writes: [],
-      lines: this.#setting.isTraced ? (this.#lines ?? this.#life.lines()) : [],
-      probes: [...this.#probes, ...this.#life.probes()],
+      lines: this.#setting.isTraced ? (this.#lines ?? this.#instance.lines()) : [],
+      probes: [...this.#probes, ...this.#instance.probes()],
       characters: this.#characters,
       // While no line of the file runs, the runtime reads the disk, or misses a function.
-      failure: { text, line: line ?? this.#known.diskLine ?? 1 },
+      failure: { text, line: line ?? this.#state.diskLine ?? 1 },
     };
   }
 
-  #refuse(text: string, line = this.#life.line()): never {
+  #refuse(text: string, line = this.#instance.line()): never {
     throw new FileError(text, line);
   }
 
   /** Blames the last line of this call that writes to the field. */
   #refuseField(name: string, text: string): never {
-    const writing = this.#compiled.linesWriting(name);
-    this.#refuse(text, writing.findLast((line) => this.#lines?.includes(line)) ?? null);
+    const writingLines = this.#compiled.linesWriting(name);
+    this.#refuse(text, writingLines.findLast((line) => this.#lines?.includes(line)) ?? null);
   }
 
-  #parsed<T>(schema: v.GenericSchema<unknown, T>, text: string): T {
+  #parse<T>(schema: v.GenericSchema<unknown, T>, text: string): T {
     let value: unknown;
     try {
       value = JSON.parse(text);
     } catch {
-      this.#refuse(tampered);
+      this.#refuse(tamperedText);
     }
     const result = v.safeParse(schema, value, { abortEarly: true });
     if (result.success) return result.output;
-    const words = issueInWords(value, result.issues[0]);
+    const problem = describeIssue(value, result.issues[0]);
     const isAboutLog = (value as Partial<RuntimeReport> | null)?.type === 'log';
-    return isAboutLog ? this.#refuseField('log', words) : this.#refuse(words);
+    return isAboutLog ? this.#refuseField('log', problem) : this.#refuse(problem);
   }
 
   #readStatus(text: string): void {
     if (text === '') return;
-    const status = this.#parsed(statusSchema, text);
+    const status = this.#parse(statusSchema, text);
     const { me, others } = this.#setting;
     const { leader } = status;
     if (leader !== null && leader !== me && !others.includes(leader)) {
@@ -225,30 +225,30 @@ class SandboxedFile implements RunningFile {
         `In status(), leader is ${leader}, but no replica has this number. Use null for none.`,
       );
     }
-    this.#known.status = status;
+    this.#state.status = status;
   }
 
-  readonly #hear = (text: string): string | undefined => {
+  readonly #receiveReport = (text: string): string | undefined => {
     this.#characters += text.length;
-    const report = this.#parsed(reportSchema, text);
+    const report = this.#parse(reportSchema, text);
     if (report.type === 'disk') {
       const content = this.#openDisk(report);
       this.#characters += content.length;
       return content;
     }
-    this.#follow(report, text.length);
+    this.#applyReport(report, text.length);
     return undefined;
   };
 
-  #follow(report: Exclude<RuntimeReport, { type: 'disk' }>, characters: number): void {
+  #applyReport(report: Exclude<RuntimeReport, { type: 'disk' }>, characters: number): void {
     switch (report.type) {
       case 'send':
         return this.#send(report, characters);
       case 'setTimer':
         return this.#setTimer(report);
       case 'cancelTimer':
-        if (this.#known.timers.delete(report.name))
-          this.#actions.push({ ...report, line: this.#life.line() });
+        if (this.#state.timers.delete(report.name))
+          this.#actions.push({ ...report, line: this.#instance.line() });
         return;
       case 'commit':
         return this.#commit(report);
@@ -282,14 +282,14 @@ class SandboxedFile implements RunningFile {
     if (characters > limits.messageBytesMax)
       this.#refuse('This message is too large. Send fewer entries at once.');
     const message = listed.type === 'Append' ? this.#completeAppend(listed, stored) : listed;
-    this.#actions.push({ type: 'send', to, message, line: this.#life.line() });
+    this.#actions.push({ type: 'send', to, message, line: this.#instance.line() });
   }
 
   /** A file never looks into a command, so it cannot know how many fit into a message. Figure 2 allows any shorter batch. */
   #completeAppend(append: Append, stored: number): Append {
     const { prevLogIndex, entries: listed } = append;
-    if (stored + listed.length > limits.entriesPerAppendMax) this.#refuse(tampered);
-    const known = this.#known.log.slice(prevLogIndex, prevLogIndex + stored);
+    if (stored + listed.length > limits.entriesPerAppendMax) this.#refuse(tamperedText);
+    const known = this.#state.log.slice(prevLogIndex, prevLogIndex + stored);
     const entries = firstBatchOf(known.concat(listed));
     this.#sentCharacters += sizeOf(entries);
     if (this.#sentCharacters > fileLimits.sentCharactersMax)
@@ -299,16 +299,16 @@ class SandboxedFile implements RunningFile {
 
   #setTimer({ name, min, max }: Report<'setTimer'>): void {
     if (max < min) this.#refuse(`In setTimer(), max is ${max}, which is less than min, ${min}.`);
-    if (this.#known.timers.add(name).size > fileLimits.timersMax) {
+    if (this.#state.timers.add(name).size > fileLimits.timersMax) {
       this.#refuse(`More than ${fileLimits.timersMax} timers run at once.`);
     }
-    this.#actions.push({ type: 'setTimer', name, min, max, line: this.#life.line() });
+    this.#actions.push({ type: 'setTimer', name, min, max, line: this.#instance.line() });
   }
 
   #commit({ index, command }: Report<'commit'>): void {
-    const next = this.#known.committed.length + 1;
+    const next = this.#state.committed.length + 1;
     if (index >= 1 && index < next) {
-      if (this.#known.committed[index - 1] === command) return;
+      if (this.#state.committed[index - 1] === command) return;
       this.#refuse(`This commits index ${index} again, with another command.`);
     }
     if (index !== next) {
@@ -316,52 +316,52 @@ class SandboxedFile implements RunningFile {
         `This commits index ${index}, but ${next} is next. Commit in order, from 1 after every start.`,
       );
     }
-    this.#known.committedCharacters += sizeOfEntry({ command });
-    if (this.#known.committedCharacters > fileLimits.logCharactersMax) {
+    this.#state.committedCharacters += sizeOfEntry({ command });
+    if (this.#state.committedCharacters > fileLimits.logCharactersMax) {
       this.#refuse('The file has committed more than a log can hold.');
     }
-    this.#known.committed.push(command);
-    this.#actions.push({ type: 'commit', index, command, line: this.#life.line() });
+    this.#state.committed.push(command);
+    this.#actions.push({ type: 'commit', index, command, line: this.#instance.line() });
   }
 
   #print({ text }: Report<'print'>): void {
     const { printsPerCallMax, printCharactersMax } = fileLimits;
     if (++this.#prints > printsPerCallMax + 1) return;
-    const whole =
+    const fullText =
       this.#prints > printsPerCallMax ? '(further lines of this call are left out)' : text;
-    const shown =
-      whole.length > printCharactersMax ? `${whole.slice(0, printCharactersMax - 1)}…` : whole;
-    this.#actions.push({ type: 'print', text: shown, line: this.#life.line() });
+    const shortText =
+      fullText.length > printCharactersMax ? `${fullText.slice(0, printCharactersMax - 1)}…` : fullText;
+    this.#actions.push({ type: 'print', text: shortText, line: this.#instance.line() });
   }
 
   #openDisk({ isObject }: Report<'disk'>): string {
-    if (this.#known.diskLine !== undefined)
+    if (this.#state.diskLine !== undefined)
       this.#refuse('Call disk() only once. One object holds all that survives a crash.');
     if (!isObject) this.#refuse('Give disk() an object, such as { term: 0, log: [] }.');
-    this.#known.diskLine = this.#life.line();
-    const fields = [...this.#known.fields].map(([name, value]) => [
+    this.#state.diskLine = this.#instance.line();
+    const fields = [...this.#state.fields].map(([name, value]) => [
       name,
       value === undefined ? [] : [value],
     ]);
-    return JSON.stringify({ fields, log: this.#known.log });
+    return JSON.stringify({ fields, log: this.#state.log });
   }
 
   #storeField({ name, value }: Report<'field'>, characters: number): void {
     if (characters > fileLimits.fieldCharactersMax) {
       this.#refuseField(name, `On the disk, ${name} is too large. Only the list log may grow.`);
     }
-    if (this.#known.fields.set(name, value).size > fileLimits.fieldsMax) {
+    if (this.#state.fields.set(name, value).size > fileLimits.fieldsMax) {
       this.#refuseField(name, `The disk has more than ${fileLimits.fieldsMax} fields.`);
     }
     this.#writes.push(fieldWrite(name, value));
   }
 
   #storeLog({ kept, added }: Report<'log'>): void {
-    if (kept > this.#known.log.length) this.#refuse(tampered);
-    const removed = this.#known.log.splice(kept);
-    for (const entry of added) this.#known.log.push(entry);
-    this.#known.logCharacters += sizeOf(added) - sizeOf(removed);
-    if (this.#known.logCharacters > fileLimits.logCharactersMax)
+    if (kept > this.#state.log.length) this.#refuse(tamperedText);
+    const removed = this.#state.log.splice(kept);
+    for (const entry of added) this.#state.log.push(entry);
+    this.#state.logCharacters += sizeOf(added) - sizeOf(removed);
+    if (this.#state.logCharacters > fileLimits.logCharactersMax)
       this.#refuseField('log', 'The log has filled the disk.');
     for (const write of logWrites(kept, added)) this.#writes.push(write);
     this.#logChanges.push({ kept, added });

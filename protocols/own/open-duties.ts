@@ -11,14 +11,14 @@ export interface FileTimer {
   readonly min: Ticks;
   readonly max: Ticks;
   /** The number of the call that set it. */
-  readonly setIn: number;
+  readonly setInCall: number;
 }
 
 interface OpenDuty {
   readonly duty: Duty;
   /** The number of the call that opened it. */
-  readonly since: number;
-  occasions: number;
+  readonly openedIn: number;
+  misses: number;
   /** By timer: how long it has run since then, at least. */
   readonly waited: Map<string, Ticks>;
 }
@@ -63,11 +63,11 @@ export class OpenDuties {
   /** The first overdue one in the order of `duties`. */
   get overdue(): Duty | null {
     const nextTimer = Math.min(...[...this.#timers.values()].map(({ min }) => min));
-    const late = [...this.#open.values()].filter(({ duty, occasions, waited }) => {
-      const [occasionsMin, patience] = this.#limits[duty];
-      return occasions >= occasionsMin && Math.max(0, ...waited.values()) + nextTimer >= patience;
+    const overdue = [...this.#open.values()].filter(({ duty, misses, waited }) => {
+      const [missesMin, graceTicks] = this.#limits[duty];
+      return misses >= missesMin && Math.max(0, ...waited.values()) + nextTimer >= graceTicks;
     });
-    return duties.find((duty) => late.some((one) => one.duty === duty)) ?? null;
+    return duties.find((duty) => overdue.some((one) => one.duty === duty)) ?? null;
   }
 
   /** Call it first for each call of the file. Returns the timer that has caused the call, if one has. */
@@ -77,7 +77,7 @@ export class OpenDuties {
     for (const action of actions) {
       if (action.type === 'cancelTimer') this.#timers.delete(action.name);
       if (action.type === 'setTimer') {
-        this.#timers.set(action.name, { min: action.min, max: action.max, setIn: this.call });
+        this.#timers.set(action.name, { min: action.min, max: action.max, setInCall: this.call });
       }
     }
     return ended;
@@ -86,8 +86,8 @@ export class OpenDuties {
   /** The file has an occasion for `duty`. It counts as missed until {@link close}. `peer` is 0 if it concerns none. */
   open(duty: Duty, peer = 0): void {
     const key = `${duty} ${peer}`;
-    const open = this.#open.get(key) ?? { duty, since: this.call, occasions: 0, waited: new Map() };
-    open.occasions++;
+    const open = this.#open.get(key) ?? { duty, openedIn: this.call, misses: 0, waited: new Map() };
+    open.misses++;
     this.#open.set(key, open);
   }
 
@@ -104,8 +104,8 @@ export class OpenDuties {
     const timer = this.#timers.get(name);
     if (!timer) return null;
     this.#timers.delete(name);
-    for (const { since, waited } of this.#open.values()) {
-      if (since <= timer.setIn) waited.set(name, (waited.get(name) ?? 0) + timer.min);
+    for (const { openedIn, waited } of this.#open.values()) {
+      if (openedIn <= timer.setInCall) waited.set(name, (waited.get(name) ?? 0) + timer.min);
     }
     return timer;
   }

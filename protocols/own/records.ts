@@ -7,19 +7,19 @@ import type { OwnEntry } from './messages.ts';
 
 const fieldPrefix = 'field.';
 
-export const lengthIn = (records: DurableState): number =>
+export const logLengthIn = (records: DurableState): number =>
   (records.get('log.length') as number | undefined) ?? 0;
 
 /** @param index from 1 */
 export const entryIn = (records: DurableState, index: number): OwnEntry | undefined =>
-  index <= lengthIn(records) ? (records.get(`log.${index}`) as OwnEntry | undefined) : undefined;
+  index <= logLengthIn(records) ? (records.get(`log.${index}`) as OwnEntry | undefined) : undefined;
 
 /** 0 for index 0, and `undefined` after the last entry. */
 export const termIn = (records: DurableState, index: number): number | undefined =>
   index === 0 ? 0 : entryIn(records, index)?.term;
 
 export const logIn = (records: DurableState): OwnEntry[] =>
-  Array.from({ length: lengthIn(records) }, (_, i) => records.get(`log.${i + 1}`) as OwnEntry);
+  Array.from({ length: logLengthIn(records) }, (_, i) => records.get(`log.${i + 1}`) as OwnEntry);
 
 export const fieldIn = (records: DurableState, name: string): Json | undefined =>
   (records.get(fieldPrefix + name) as readonly Json[] | undefined)?.[0];

@@ -45,7 +45,7 @@ export const statusSchema = v.object({
   leader: v.nullable(integerSchema),
 });
 
-export const tampered = 'The file has changed built-in objects, so that its calls cannot be read.';
+export const tamperedText = 'The file has changed built-in objects, so that its calls cannot be read.';
 
 const wholeNumber = 'a whole number from 0';
 const time = 'a time above 0 ms, and of at most an hour';
@@ -67,7 +67,7 @@ const expectations: Readonly<Record<string, string>> = {
 };
 
 /** JSON has turned `NaN` into `null`, and `undefined` too if it stood in a list. */
-function valueInWords(value: unknown, isItem: boolean): string {
+function describeValue(value: unknown, isItem: boolean): string {
   if (value === undefined) return 'missing or undefined';
   if (value === null) return isItem ? 'undefined or null' : 'NaN or null';
   if (Array.isArray(value)) return `a list of ${value.length}`;
@@ -75,24 +75,24 @@ function valueInWords(value: unknown, isItem: boolean): string {
 }
 
 /** Where a report's value is, in the file's own terms. */
-function placeOf(report: unknown, keys: readonly unknown[]): string {
+function describePath(report: unknown, keys: readonly unknown[]): string {
   const { type, message, kept, stored } = Object(report) as Record<string, unknown>;
   const item = keys.find((key) => typeof key === 'number');
   if (type === 'log') return `entry ${Number(kept) + (item ?? 0) + 1} of the log`;
   if (type === 'field') return 'a field of the disk';
   if (type !== 'send') return `${typeof type === 'string' ? type : 'status'}()`;
   if (keys.length === 1 || keys[1] === 'type') return keys.length === 1 ? 'send()' : 'this message';
-  const whole = `this ${String((message as { type: string }).type)}`;
-  return item === undefined ? whole : `entries[${Number(stored) + item}] of ${whole}`;
+  const messageName = `this ${String((message as { type: string }).type)}`;
+  return item === undefined ? messageName : `entries[${Number(stored) + item}] of ${messageName}`;
 }
 
 /** Says what is wrong with a report or a status. */
-export function issueInWords(report: unknown, issue: v.BaseIssue<unknown>): string {
+export function describeIssue(report: unknown, issue: v.BaseIssue<unknown>): string {
   const keys = issue.path?.map(({ key }) => key) ?? [];
   const last = keys.at(-1);
-  if (last === undefined || (keys.length === 1 && last === 'type')) return tampered;
-  const place = placeOf(report, keys);
-  const found = valueInWords(issue.path?.at(-1)?.value, typeof last === 'number');
+  if (last === undefined || (keys.length === 1 && last === 'type')) return tamperedText;
+  const place = describePath(report, keys);
+  const found = describeValue(issue.path?.at(-1)?.value, typeof last === 'number');
   if (typeof last === 'number') return `Expected ${entry}, as ${place}, but it is ${found}.`;
   const field = String(last).slice(0, 40);
   if (issue.expected === 'never') {

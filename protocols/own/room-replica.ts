@@ -9,12 +9,12 @@ import { FileError, type FileFailure, type Sandbox } from '#protocols/shared/con
 import { OwnReplica } from './adapter.ts';
 import { Audit } from './audit.ts';
 import type { FileCall, FileStep } from './calls.ts';
-import { DutyWatch } from './duties.ts';
+import { LivenessMonitor } from './duties.ts';
 import { compileRaft } from './file.ts';
 import { FileChange } from './file-change.ts';
 import type { OwnMessage } from './messages.ts';
 import type { OwnNote } from './protocol.ts';
-import { lengthIn } from './records.ts';
+import { logLengthIn } from './records.ts';
 import type { AuditedState } from './room-outline.ts';
 
 type Effects = readonly Effect<OwnMessage, OwnNote>[];
@@ -37,18 +37,18 @@ function isImpossibleAppend(event: Event<OwnMessage>): boolean {
 }
 
 /** No follower has more of a leader's log than the leader. Most right files would read beyond their log, and end. */
-function isImpossibleConfirmation(event: Event<OwnMessage>, state: AuditedState): boolean {
+function isImpossibleAck(event: Event<OwnMessage>, state: AuditedState): boolean {
   if (event.type !== 'receive' || event.message.type !== 'Appended') return false;
   const { term, success, matchIndex } = event.message;
   const isLeader = state.role === 'leader' && state.term === term;
-  return isLeader && success && matchIndex > lengthIn(state.records);
+  return isLeader && success && matchIndex > logLengthIn(state.records);
 }
 
 export class RoomReplica implements Replica<OwnMessage, AuditedState, OwnNote> {
   readonly state: AuditedState;
   readonly #replica: OwnReplica;
   readonly #audit: Audit;
-  readonly #duties: DutyWatch;
+  readonly #duties: LivenessMonitor;
   readonly #change: FileChange;
   readonly #watcher: FileWatcher;
   /** The file's calls in the present step; none if it has failed. */
@@ -71,13 +71,13 @@ export class RoomReplica implements Replica<OwnMessage, AuditedState, OwnNote> {
     });
     this.state = Object.assign(this.#replica.state, { breach: null, missedDuty: null });
     this.#audit = new Audit(this.state);
-    this.#duties = new DutyWatch(this.state, context.timing);
+    this.#duties = new LivenessMonitor(this.state, context.timing);
     this.#change = new FileChange(source);
     this.#watcher = watcher;
   }
 
   step(event: Event<OwnMessage>): Effects {
-    if (isImpossibleAppend(event) || isImpossibleConfirmation(event, this.state)) return [];
+    if (isImpossibleAppend(event) || isImpossibleAck(event, this.state)) return [];
     this.#calls = [];
     this.#audit.before(event);
     const effects = this.#effectsOf(event);
@@ -106,7 +106,7 @@ export class RoomReplica implements Replica<OwnMessage, AuditedState, OwnNote> {
       const { firstTerm } = this.#change;
       if (event.type !== 'answer' || firstTerm === null) return effects;
       // The file has just started. What it has sent so far is of a term that is over.
-      return [...effects.filter(({ type }) => type !== 'send'), ...this.#tellTerm(firstTerm)];
+      return [...effects.filter(({ type }) => type !== 'send'), ...this.#injectTerm(firstTerm)];
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
       this.#calls = [];
@@ -116,7 +116,7 @@ export class RoomReplica implements Replica<OwnMessage, AuditedState, OwnNote> {
   }
 
   /** Every Raft takes the term of a message (§5.1), whatever it calls its fields. A refused vote says nothing else. */
-  #tellTerm(term: number): Effects {
+  #injectTerm(term: number): Effects {
     const { voters, self } = this.state;
     const from = voters.find((id) => id !== self) as ReplicaId;
     const message = { type: 'Vote', term, granted: false } as const;

@@ -8,15 +8,15 @@ import {
   writerOf,
 } from '#protocols/shared/contract/display/summary.ts';
 import type { OwnEntry, OwnMessage } from './messages.ts';
-import { entryIn, fieldIn, lengthIn } from './records.ts';
+import { entryIn, fieldIn, logLengthIn } from './records.ts';
 import { type OwnState, requestIn } from './state.ts';
 
 /** The simulator asks for summaries all the time, and a command is slow to read. An entry never changes its index. */
 const summaries = new WeakMap<OwnEntry, EntrySummary>();
 
 function summarizeEntry(entry: OwnEntry, index: number): EntrySummary {
-  const known = summaries.get(entry);
-  if (known) return known;
+  const cached = summaries.get(entry);
+  if (cached) return cached;
   const request = requestIn(entry.command);
   const requests = request ? [request] : [];
   const summary: EntrySummary = {
@@ -32,7 +32,7 @@ function summarizeEntry(entry: OwnEntry, index: number): EntrySummary {
 
 export function summarize(state: Readonly<OwnState>): ReplicaSummary {
   const { voters, role, term, leader, votedFor, votes, committed, records } = state;
-  const lastIndex = lengthIn(records);
+  const lastIndex = logLengthIn(records);
   const log: EntrySummary[] = [];
   for (let index = Math.max(1, lastIndex - logTailMax + 1); index <= lastIndex; index++) {
     log.push(summarizeEntry(entryIn(records, index) as OwnEntry, index));
@@ -60,6 +60,6 @@ export function summarizeMessage(message: OwnMessage): MessageSummary {
   if (message.type === 'RequestVote') return { name, term, shape: 'request', heavy: false };
   if (message.type === 'Append')
     return { name, term, shape: 'request', heavy: message.entries.length > 0 };
-  const isYes = message.type === 'Vote' ? message.granted : message.success;
-  return { name, term, shape: isYes ? 'granted' : 'refused', heavy: false };
+  const isGranted = message.type === 'Vote' ? message.granted : message.success;
+  return { name, term, shape: isGranted ? 'granted' : 'refused', heavy: false };
 }

@@ -10,7 +10,7 @@ import { onHigherBallot } from './back-off.ts';
 import { exchangeDecisions, mayReport } from './catching-up.ts';
 import { persist, promiseWrite, voteWrite } from './durable.ts';
 import { acceptedFor, noop, voteFor, type Message, type Vote } from './messages.ts';
-import { note, ownerOf, promisedIn, recordDeed, send, type Paxos } from './state.ts';
+import { note, ownerOf, promisedIn, recordAction, send, type Paxos } from './state.ts';
 
 /** §2.2, phase 1b: promises to accept no lower ballot, and reports its last vote, if it has one (SP1). */
 export function onPrepare(paxos: Paxos, from: ReplicaId, prepare: Message<'Prepare'>): void {
@@ -27,7 +27,7 @@ export function onPrepare(paxos: Paxos, from: ReplicaId, prepare: Message<'Prepa
     onHigherBallot(paxos, slot, ballot);
   }
   const last = state.accepted.get(slot);
-  const votes = last ? [rules.reported(last, promised)] : [];
+  const votes = last ? [rules.voteToReport(last, promised)] : [];
   if (!mayReport(paxos, from, votes)) return;
   const { decidedUpTo } = state;
   send(paxos, [from], { type: 'Promise', ballot, slot, decidedUpTo, count: votes.length, votes });
@@ -64,7 +64,7 @@ export function promise(paxos: Paxos, slot: number, ballot: number): void {
   const key = rules.promiseKey(state.setting, slot);
   state.promises.set(key, ballot);
   persist(paxos, [promiseWrite(key, ballot)]);
-  recordDeed(paxos, 'promise', voteFor(slot, ballot, noop));
+  recordAction(paxos, 'promise', voteFor(slot, ballot, noop));
 }
 
 /** Each of `votes` replaces the last vote in its slot. All go to the disk in one write. */
@@ -72,7 +72,7 @@ export function accept(paxos: Paxos, votes: readonly Vote[]): void {
   if (votes.length === 0) return;
   for (const vote of votes) {
     paxos.state.accepted.set(vote.slot, vote);
-    recordDeed(paxos, 'accept', vote);
+    recordAction(paxos, 'accept', vote);
   }
   persist(paxos, votes.map(voteWrite));
 }

@@ -7,7 +7,7 @@ export function onRefused(paxos: Paxos, proposer: Proposer, refusal: Message<'Re
   const { state } = paxos;
   if (refusal.ballot !== proposer.ballot || refusal.slot !== proposer.slot) return;
   if (refusal.promised <= proposer.ballot) return;
-  state.seen = Math.max(state.seen, refusal.promised);
+  state.highestSeen = Math.max(state.highestSeen, refusal.promised);
   onHigherBallot(paxos, refusal.slot, refusal.promised);
 }
 
@@ -16,18 +16,18 @@ export function onRefused(paxos: Paxos, proposer: Proposer, refusal: Message<'Re
  * gives up and waits a random time. If it is waiting already, the wait begins again, but only once for each
  * proposer: one that hears nobody runs ballots without end (SP7).
  */
-export function onHigherBallot(paxos: Paxos, slot: number, by: number): void {
+export function onHigherBallot(paxos: Paxos, slot: number, higher: number): void {
   const { state, rules, context } = paxos;
   const { proposer } = state;
   if (slot !== state.decidedUpTo + 1) return;
-  const isOutbid = proposer !== null && by > proposer.ballot;
-  const isBackingOff = proposer === null && state.running.has(timers.retry);
-  const rival = ownerOf(state, by);
-  if (isOutbid) giveUpBallot(paxos, proposer, by);
+  const isOutbid = proposer !== null && higher > proposer.ballot;
+  const isBackingOff = proposer === null && state.activeTimers.has(timers.retry);
+  const rival = ownerOf(state, higher);
+  if (isOutbid) giveUpBallot(paxos, proposer, higher);
   else if (isBackingOff && !state.yieldedTo.includes(rival)) state.yieldedTo.push(rival);
   else return;
 
-  const [ticksMin, ticksMax] = rules.backOff(state.failures, context.timing.electionTicksMin);
+  const [ticksMin, ticksMax] = rules.backOff(state.lostBallots, context.timing.electionTicksMin);
   armTimer(paxos, timers.retry, ticksMin, ticksMax);
 }
 
@@ -37,19 +37,19 @@ export function onRetryTimeout(paxos: Paxos): void {
   if (proposer) giveUpBallot(paxos, proposer, null);
 }
 
-/** @param by the higher ballot; `null` if too few have answered */
-function giveUpBallot(paxos: Paxos, proposer: Proposer, by: number | null): void {
-  paxos.state.failures++;
+/** @param higher the higher ballot; `null` if too few have answered */
+function giveUpBallot(paxos: Paxos, proposer: Proposer, higher: number | null): void {
+  paxos.state.lostBallots++;
   paxos.state.yieldedTo = [];
   paxos.state.proposer = null;
-  note(paxos, { note: 'ballotLost', slot: proposer.slot, ballot: proposer.ballot, by });
+  note(paxos, { note: 'ballotLost', slot: proposer.slot, ballot: proposer.ballot, by: higher });
 }
 
 /** Each phase has this long. The time grows with each lost ballot, so that slow links suffice in the end (SP7). */
-export function awaitAnswers(paxos: Paxos): void {
+export function armPhaseTimeout(paxos: Paxos): void {
   const { state, rules, context } = paxos;
   const { electionTicksMin } = context.timing;
-  const [backOffTicks] = rules.backOff(state.failures + 1, electionTicksMin);
+  const [backOffTicks] = rules.backOff(state.lostBallots + 1, electionTicksMin);
   const ticks = Math.max(electionTicksMin, backOffTicks);
   armTimer(paxos, timers.retry, ticks, 2 * ticks);
 }

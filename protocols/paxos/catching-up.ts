@@ -23,7 +23,7 @@ import {
   armRandomTimeout,
   asLeader,
   note,
-  othersOf,
+  otherVoters,
   send,
   timers,
   type Paxos,
@@ -39,9 +39,9 @@ export function exchangeDecisions(paxos: Paxos, from: ReplicaId, slot: number): 
 }
 
 /** SP12: answers a question about a decided slot. The decision is usually on its way, so it says only how far it is. */
-export function sendDecidedUpTo(paxos: Paxos, asker: ReplicaId): void {
+export function sendDecidedUpTo(paxos: Paxos, requester: ReplicaId): void {
   const { self, decidedUpTo } = paxos.state;
-  if (asker !== self) send(paxos, [asker], { type: 'Decided', votes: [], decidedUpTo });
+  if (requester !== self) send(paxos, [requester], { type: 'Decided', votes: [], decidedUpTo });
 }
 
 /** The fetch timer and two polls: at the Wi-Fi pace, a full message takes about that long at 30 kB/s. */
@@ -50,7 +50,7 @@ const timeoutsBeforePoll = 3;
 /** SP8: asks the next of the other replicas for decisions, and sets the timer for the poll after that. */
 export function pollNextReplica(paxos: Paxos): void {
   const { state } = paxos;
-  const others = othersOf(state);
+  const others = otherVoters(state);
   const next = others[state.polls % others.length];
   state.polls++;
   armRandomTimeout(paxos, timers.poll);
@@ -59,7 +59,7 @@ export function pollNextReplica(paxos: Paxos): void {
   const { fetchWindow } = state;
   const isLoading = fetchWindow.timeoutsMin !== null && fetchWindow.timeouts < timeoutsBeforePoll;
   if (!isLoading && next) fetchFrom(paxos, next);
-  else if (!state.running.has(timers.fetch)) fetchWindow.timeouts++;
+  else if (!state.activeTimers.has(timers.fetch)) fetchWindow.timeouts++;
 }
 
 // ── Fetching them ───────────────────────────────────────────────────────────────────────────────────────────────────
@@ -67,7 +67,7 @@ export function pollNextReplica(paxos: Paxos): void {
 /** `from` knows all slots up to `upTo`. Only one Fetch is on its way at a time. */
 export function fetchUpTo(paxos: Paxos, from: ReplicaId, upTo: number): void {
   const { state, context } = paxos;
-  if (upTo <= state.decidedUpTo || state.running.has(timers.fetch)) return;
+  if (upTo <= state.decidedUpTo || state.activeTimers.has(timers.fetch)) return;
   armTimer(paxos, timers.fetch, 2 * (context.timing.heartbeatTicks + context.timing.flightTicks));
   fetchFrom(paxos, from);
 }
@@ -87,8 +87,8 @@ export function onFetch(paxos: Paxos, from: ReplicaId, message: Message<'Fetch'>
   if (slot > decidedUpTo) return;
   if (decided.has(slot)) return sendVotes(paxos, from, message);
   if (!snapshot) return;
-  const wanted = { after: slot - 1, snapshot: of, offset, size };
-  const served = servePiece(paxos, from, wanted, { position: snapshot.slot, snapshot });
+  const request = { after: slot - 1, snapshot: of, offset, size };
+  const served = servePiece(paxos, from, request, { position: snapshot.slot, snapshot });
   if (!served) return;
   const index = served.snapshot.lastIncludedIndex;
   send(paxos, [from], { type: 'Snapshot', of: served.position, index, ...served.piece });
@@ -98,14 +98,14 @@ function sendVotes(paxos: Paxos, to: ReplicaId, { slot, size }: Message<'Fetch'>
   const { decided, decidedUpTo } = paxos.state;
   const votes: Vote[] = [];
   let bytes = 0;
-  let room = size;
+  let sizeLeft = size;
   for (let at = slot; at <= decidedUpTo && votes.length < limits.slotsUndecidedMax; at++) {
     const vote = decided.get(at);
     if (!vote) break;
     const voteBytes = valueBytes(vote.value);
-    room -= sizeOf(vote);
+    sizeLeft -= sizeOf(vote);
     // The first vote is sent whatever its size.
-    if (votes.length > 0 && (room < 0 || bytes + voteBytes > listBytesMax)) break;
+    if (votes.length > 0 && (sizeLeft < 0 || bytes + voteBytes > listBytesMax)) break;
     bytes += voteBytes;
     votes.push(vote);
   }
@@ -137,16 +137,16 @@ export function onDecided(paxos: Paxos, from: ReplicaId, message: Message<'Decid
  * Collects the pieces of a snapshot, and loads it once it is whole. Snapshots of one slot are equal on all replicas,
  * so the pieces may come from several. Our addition.
  */
-export function onSnapshot(paxos: Paxos, from: ReplicaId, piece: Message<'Snapshot'>): void {
+export function onSnapshot(paxos: Paxos, from: ReplicaId, chunk: Message<'Snapshot'>): void {
   const { state } = paxos;
-  const { of, index, offset } = piece;
+  const { of, index, offset } = chunk;
   if (of <= state.decidedUpTo) return;
   if (offset === 0 && state.incoming?.of !== of) state.incoming = { of, data: '', done: false };
   const { incoming } = state;
   if (incoming?.of !== of) return;
-  const isNext = collect(incoming, piece);
+  const isNext = collect(incoming, chunk);
   if (!isNext) return;
-  resizeWindow(state.fetchWindow, sizeOf(piece));
+  resizeWindow(state.fetchWindow, sizeOf(chunk));
   if (incoming.done) {
     state.incoming = null;
     if (!restoreSnapshot(paxos, of, index, incoming.data)) return;
@@ -196,12 +196,12 @@ export function compact(paxos: Paxos): void {
 const smallVotesBytes = 4_096;
 
 /** SP12, K11: whether `asker` gets these votes once more in this period. An honest one needs them once in a ballot. */
-export function mayReport(paxos: Paxos, asker: ReplicaId, votes: readonly Vote[]): boolean {
+export function mayReport(paxos: Paxos, requester: ReplicaId, votes: readonly Vote[]): boolean {
   const { state, context } = paxos;
   const bytes = votes.reduce((sum, { value }) => sum + valueBytes(value), 0);
   if (bytes <= smallVotesBytes) return true;
-  if (!state.running.has(timers.answers)) armTimer(paxos, timers.answers, periodOf(context.timing));
+  if (!state.activeTimers.has(timers.answers)) armTimer(paxos, timers.answers, periodOf(context.timing));
   return votes.every(({ slot }) =>
-    mayGive(state.answered, asker, `vote ${slot}`, limits.votesReportedMax),
+    mayGive(state.answered, requester, `vote ${slot}`, limits.votesReportedMax),
   );
 }

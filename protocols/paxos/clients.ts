@@ -20,7 +20,7 @@ import {
   cancelTimer,
   contactOf,
   isFastSlot,
-  othersOf,
+  otherVoters,
   send,
   timers,
   type Paxos,
@@ -38,8 +38,8 @@ export function acceptRequests(paxos: Paxos, contact: ReplicaId, requests: Reque
   if (requests.length === 0) return;
   if (state.stopped !== null) return refuseRequests(paxos, contact, requests, 'stopped-voting');
   // A leader soon proposes all that waits. Elsewhere the retries of clients would pile up.
-  const fresh = asLeader(state) ? requests : notYetWaiting(state, contact, requests);
-  const refused = enqueue(paxos, contact, fresh);
+  const unseen = asLeader(state) ? requests : notYetQueued(state, contact, requests);
+  const refused = enqueue(paxos, contact, unseen);
   refuseRequests(paxos, contact, refused, 'overloaded');
   if (contact === state.self) rememberUnanswered(state, requests, refused);
 }
@@ -57,8 +57,8 @@ function rememberUnanswered(
 }
 
 /** Whether this replica has requests that it must bring into a slot. */
-export function hasWaiting(state: PaxosState): boolean {
-  return state.queues.size > 0 || state.wanted.has(state.self);
+export function hasPending(state: PaxosState): boolean {
+  return state.queues.size > 0 || state.pendingValues.has(state.self);
 }
 
 function queueKey(contact: ReplicaId, share: Share): string {
@@ -94,35 +94,35 @@ export function enqueue(
 }
 
 /** Those of `requests` that are neither in a queue of `contact` nor in the value for which this replica competes. */
-export function notYetWaiting(state: PaxosState, contact: ReplicaId, requests: Requests): Requests {
+export function notYetQueued(state: PaxosState, contact: ReplicaId, requests: Requests): Requests {
   const waiting = queuesOf(state, contact).flatMap(([, queue]) => queue.requests);
-  const wanted = state.wanted.get(state.self);
-  if (wanted && contactOf(state, wanted) === contact) waiting.push(...wanted.requests);
+  const pending = state.pendingValues.get(state.self);
+  if (pending && contactOf(state, pending) === contact) waiting.push(...pending.requests);
   const keys = new Set(waiting.map(requestKey));
   return requests.filter((request) => !keys.has(requestKey(request)));
 }
 
 /** SP11: `request` has executed through another replica. A second slot for it would only delay the others. */
-export function withdraw({ state, context }: Paxos, request: ClientRequest): void {
+export function removeQueued({ state, context }: Paxos, request: ClientRequest): void {
   const key = queueKey(state.self, context.service.shareOf(request.client));
   const requests = state.queues.get(key)?.requests ?? [];
-  const place = requests.findIndex(
+  const index = requests.findIndex(
     (one) => one.seq === request.seq && one.client === request.client,
   );
-  if (place < 0) return;
-  requests.splice(place, 1);
+  if (index < 0) return;
+  requests.splice(index, 1);
   if (requests.length === 0) state.queues.delete(key);
 }
 
 /** Removes the next value from all that waits at this replica. Something must wait. */
 export function dequeue(state: PaxosState): Value {
-  const own = state.wanted.get(state.self);
-  state.wanted.delete(state.self);
-  return own ?? cutValue(state);
+  const own = state.pendingValues.get(state.self);
+  state.pendingValues.delete(state.self);
+  return own ?? takeBatch(state);
 }
 
 /** SP11: the first queue fills a value, with other queues of its contact. Each of them then goes to the end. */
-function cutValue(state: PaxosState): Value {
+function takeBatch(state: PaxosState): Value {
   const [first] = state.queues.values();
   if (!first) throw new Error('no request waits');
   const requests: ClientRequest[] = [];
@@ -146,31 +146,31 @@ function cutValue(state: PaxosState): Value {
 // ── Values compete for slots (SP10) ─────────────────────────────────────────────────────────────────────────────────
 
 /** Fixes the value for which this replica competes next, unless it has one. Something must wait. */
-export function wantNextValue(state: PaxosState): void {
-  if (!state.wanted.has(state.self)) state.wanted.set(state.self, cutValue(state));
+export function batchNextValue(state: PaxosState): void {
+  if (!state.pendingValues.has(state.self)) state.pendingValues.set(state.self, takeBatch(state));
 }
 
 /** SP10: a replica proposes the value that it has known longest, whoever wants it. */
-export function firstWanted({ wanted }: PaxosState): Value | undefined {
-  return wanted.values().next().value;
+export function oldestPending({ pendingValues }: PaxosState): Value | undefined {
+  return pendingValues.values().next().value;
 }
 
 /** `value` has a slot, so nobody wants it any more. */
-export function removeWanted(paxos: Paxos, value: Value): void {
+export function removePending(paxos: Paxos, value: Value): void {
   const { state } = paxos;
-  for (const [by, wanted] of state.wanted) {
-    if (!isSame(wanted, value)) continue;
-    state.wanted.delete(by);
-    if (by === state.self) cancelTimer(paxos, timers.help);
+  for (const [owner, pending] of state.pendingValues) {
+    if (!isSame(pending, value)) continue;
+    state.pendingValues.delete(owner);
+    if (owner === state.self) cancelTimer(paxos, timers.help);
   }
 }
 
 /** SP10: its own `value` has lost `slot`. It asks again only when the first question may be lost. */
 export function askForHelp(paxos: Paxos, slot: number, value: Value): void {
   const { state, context } = paxos;
-  if (state.running.has(timers.help)) return;
+  if (state.activeTimers.has(timers.help)) return;
   armTimer(paxos, timers.help, context.timing.electionTicksMin);
-  send(paxos, othersOf(state), { type: 'Help', slot, value });
+  send(paxos, otherVoters(state), { type: 'Help', slot, value });
 }
 
 /**
@@ -181,18 +181,18 @@ export function askForHelp(paxos: Paxos, slot: number, value: Value): void {
  */
 export function onHelp(paxos: Paxos, from: ReplicaId, help: Message<'Help'>): void {
   const { state } = paxos;
-  const { wanted, self } = state;
+  const { pendingValues, self } = state;
   const { slot, value } = help;
-  const isOrderedByLeader = state.setting.isLed && !isFastSlot(state, slot);
+  const isOrderedByLeader = state.setting.hasLeader && !isFastSlot(state, slot);
   if (isOrderedByLeader) return;
-  if (hasWonAfter(state, slot, value)) return;
-  const isAskedAgain = isSame(wanted.get(from), value);
-  if (isAskedAgain && !wanted.has(self)) wanted.set(self, value);
-  wanted.set(from, value);
+  if (isDecidedAfter(state, slot, value)) return;
+  const isAskedAgain = isSame(pendingValues.get(from), value);
+  if (isAskedAgain && !pendingValues.has(self)) pendingValues.set(self, value);
+  pendingValues.set(from, value);
 }
 
 /** It looks only at recent slots. If it misses one, the value wins twice, and executes once (SP9). */
-function hasWonAfter({ decided, decidedUpTo }: PaxosState, slot: number, value: Value): boolean {
+function isDecidedAfter({ decided, decidedUpTo }: PaxosState, slot: number, value: Value): boolean {
   const oldest = Math.max(slot, decidedUpTo - limits.slotsBehindSnapshot);
   for (let later = decidedUpTo; later > oldest; later--) {
     if (isSame(decided.get(later)?.value, value)) return true;

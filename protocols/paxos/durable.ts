@@ -39,7 +39,7 @@ export const voteWrite = (vote: Vote): Write => ({
 export function persist({ state, effects }: Paxos, writes: Write[]): void {
   if (state.storedUpTo < state.decidedUpTo) {
     state.storedUpTo = state.decidedUpTo;
-    while (state.unstored.length > 0) writes.push(voteWrite(state.unstored.pop() as Vote));
+    while (state.unsavedDecisions.length > 0) writes.push(voteWrite(state.unsavedDecisions.pop() as Vote));
     writes.push({ type: 'put', key: 'decided', value: state.decidedUpTo });
   }
   effects.push({ type: 'persist', writes });
@@ -47,13 +47,13 @@ export function persist({ state, effects }: Paxos, writes: Write[]): void {
 
 /** The snapshot of `decidedUpTo` replaces the previous one, and the records of its slots. */
 export function persistSnapshot(paxos: Paxos): void {
-  const { snapshot, decidedUpTo, lastApplied, unstored } = paxos.state;
-  const pieces = slicesOf(snapshot?.data ?? '', recordCharactersMax);
-  unstored.length = 0;
+  const { snapshot, decidedUpTo, lastApplied, unsavedDecisions } = paxos.state;
+  const chunks = slicesOf(snapshot?.data ?? '', recordCharactersMax);
+  unsavedDecisions.length = 0;
   persist(paxos, [
     { type: 'deleteRange', from: 'snapshot/', to: 'snapshot/~' },
     { type: 'put', key: 'snapshot', value: [decidedUpTo, lastApplied] },
-    ...pieces.map((value, i): Write => ({ type: 'put', key: keyOf('snapshot', i), value })),
+    ...chunks.map((value, i): Write => ({ type: 'put', key: keyOf('snapshot', i), value })),
     { type: 'deleteRange', from: keyOf('slot', 1), to: keyOf('slot', decidedUpTo + 1) },
     { type: 'deleteRange', from: keyOf('promise', 1), to: keyOf('promise', decidedUpTo + 1) },
   ]);
@@ -75,13 +75,13 @@ export interface StoredState {
 export function readDisk(durable: DurableState): StoredState {
   const promises = readNumbered(durable, 'promise', integerSchema);
   const votes = readNumbered(durable, 'slot', voteSchema);
-  const pieces = readNumbered(durable, 'snapshot', v.string());
+  const chunks = readNumbered(durable, 'snapshot', v.string());
   return {
     ok: true,
     promises: new Map(promises),
     votes: new Map(votes),
     header: readAt(durable, v.strictTuple([countSchema, countSchema]), 'snapshot'),
-    snapshotText: pieces.map(([, piece]) => piece).join(''),
+    snapshotText: chunks.map(([, chunk]) => chunk).join(''),
     decidedUpTo: readAt(durable, integerSchema, 'decided') ?? 0,
   };
 }

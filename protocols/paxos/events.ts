@@ -17,38 +17,38 @@ import { reasons } from './reasons.ts';
 const ballot = { slot: number, ballot: number };
 const commands = commandsField('a no-op');
 /** Without a leader, every decision has a ballot with these events. */
-const routine = { decision: ['slot'] } as const;
+const perDecision = { decision: ['slot'] } as const;
 
-const shared = logEvents('leader');
+const logLayerEvents = logEvents('leader');
 
 const kinds = {
-  ...shared,
+  ...logLayerEvents,
   // Paxos never cuts a log short.
-  truncated: { ...shared.truncated, sentence: null },
+  truncated: { ...logLayerEvents.truncated, sentence: null },
   prepared: event(
     'election',
     { ...ballot, wanted: commands },
     '{who} wants {wanted} in slot {slot}, and asks for promises for ballot {ballot}',
-    { ...routine, rule: 'SP1' },
+    { ...perDecision, rule: 'SP1' },
   ),
   proposed: event(
     'plain',
     { ...ballot, value: commands },
     '{who} has a majority of promises, and proposes {value} in ballot {ballot}',
-    { ...routine, rule: 'SP4' },
+    { ...perDecision, rule: 'SP4' },
   ),
   inherited: event(
     'warning',
     { ...ballot, wanted: commands, value: commands, acceptedIn: number },
     '{who} wanted {wanted}, but must propose {value}: an acceptor accepted it in ballot {acceptedIn}',
-    { ...routine, rule: 'SP4' },
+    { ...perDecision, rule: 'SP4' },
   ),
   accepted: event(
     'plain',
     ballot,
     '{who} accepts the proposal of ballot {ballot} for slot {slot}',
     {
-      ...routine,
+      ...perDecision,
       rule: 'SP2',
     },
   ),
@@ -56,7 +56,7 @@ const kinds = {
     'commit',
     { ...ballot, value: commands },
     '{who} learns that a majority accepted ballot {ballot}: {value} is chosen for slot {slot}',
-    { ...routine, rule: 'SP6' },
+    { ...perDecision, rule: 'SP6' },
   ),
   ballotRefused: event(
     'election',
@@ -71,13 +71,13 @@ const kinds = {
       by: optional({ ...number, say: (by) => `ballot ${by} is higher` }, 'too few answered'),
     },
     '{who} gives up ballot {ballot} in slot {slot}: {by}',
-    { ...routine, rule: 'SP7' },
+    { ...perDecision, rule: 'SP7' },
   ),
   slotLost: event(
     'plain',
     { slot: number, wanted: commands, value: commands },
     '{who} learns that slot {slot} has {value}, and tries {wanted} in a later slot',
-    { ...routine, rule: 'SP9' },
+    { ...perDecision, rule: 'SP9' },
   ),
   preVoteStarted: event(
     'election',
@@ -134,11 +134,11 @@ const kinds = {
     { rule: 'FP8' },
   ),
   compacted: {
-    ...shared.compacted,
+    ...logLayerEvents.compacted,
     sentence: '{who} takes a snapshot up to slot {lastIncludedIndex}',
   },
   snapshotRestored: {
-    ...shared.snapshotRestored,
+    ...logLayerEvents.snapshotRestored,
     sentence: '{who} loads a snapshot up to slot {lastIncludedIndex} from {from}',
   },
   recovered: event(

@@ -16,7 +16,7 @@ import {
   type PaxosState,
 } from './state.ts';
 import { summarizeValue } from './summary.ts';
-import { askForHelp, removeWanted, withdraw } from './clients.ts';
+import { askForHelp, removePending, removeQueued } from './clients.ts';
 import { writerOf } from '#protocols/shared/contract/display/summary.ts';
 
 /** §2.3: these votes are chosen. Executes every slot that now follows without a gap. */
@@ -30,10 +30,10 @@ export function learn(paxos: Paxos, chosen: readonly Vote[]): void {
   for (;;) {
     const vote = rules.nextToExecute(decided, state.decidedUpTo);
     if (!vote) return;
-    if (!isSame(accepted.get(vote.slot)?.value, vote.value)) state.unstored.push(vote);
+    if (!isSame(accepted.get(vote.slot)?.value, vote.value)) state.unsavedDecisions.push(vote);
     const leader = asLeader(state);
     if (leader) closeProposal(paxos, leader, vote);
-    endCompetition(paxos, vote);
+    resolveContention(paxos, vote);
     const isContact = contactOf(state, vote.value) === state.self;
     if (isContact) {
       state.forwardedBytes = Math.max(0, state.forwardedBytes - requestsBytes(vote.value.requests));
@@ -43,15 +43,15 @@ export function learn(paxos: Paxos, chosen: readonly Vote[]): void {
 }
 
 /** `slot` has `value`. If this replica has competed for it with another value, that one needs a later slot (SP9). */
-function endCompetition(paxos: Paxos, { slot, value }: Vote): void {
+function resolveContention(paxos: Paxos, { slot, value }: Vote): void {
   const { state } = paxos;
-  const hasCompeted = state.setting.isLed
-    ? state.offered?.slot === slot
-    : state.running.has(timers.retry);
-  if (isSame(state.offered?.value, value)) state.offered = null;
-  removeWanted(paxos, value);
-  const wanted = state.wanted.get(state.self);
-  if (wanted && hasCompeted) {
+  const hasContended = state.setting.hasLeader
+    ? state.fastProposal?.slot === slot
+    : state.activeTimers.has(timers.retry);
+  if (isSame(state.fastProposal?.value, value)) state.fastProposal = null;
+  removePending(paxos, value);
+  const wanted = state.pendingValues.get(state.self);
+  if (wanted && hasContended) {
     note(paxos, {
       note: 'slotLost',
       slot,
@@ -68,18 +68,18 @@ function endCompetition(paxos: Paxos, { slot, value }: Vote): void {
 export function forgetVotes(state: PaxosState, slot: number): void {
   state.accepted.delete(slot);
   state.tallies.delete(slot);
-  if (!state.setting.isLed) state.promises.delete(slot);
+  if (!state.setting.hasLeader) state.promises.delete(slot);
 }
 
 /** All slots up to `upTo` are decided, so its proposals for them have ended. */
 export function endProposals(paxos: Paxos, upTo: number): void {
   const { state } = paxos;
-  if (state.offered && state.offered.slot <= upTo) state.offered = null;
-  if (!state.offered) cancelTimer(paxos, timers.retry);
-  if (state.setting.isLed) return;
+  if (state.fastProposal && state.fastProposal.slot <= upTo) state.fastProposal = null;
+  if (!state.fastProposal) cancelTimer(paxos, timers.retry);
+  if (state.setting.hasLeader) return;
   state.proposer = null;
-  state.seen = 0;
-  state.failures = 0;
+  state.highestSeen = 0;
+  state.lostBallots = 0;
   state.idleSince = state.polls;
 }
 
@@ -99,7 +99,7 @@ export function executeSlot(paxos: Paxos, { slot, value }: Vote, mode: 'answer' 
     const isAwaited = state.unanswered.size > 0 && state.unanswered.delete(requestKey(request));
     if (mode === 'silent') {
       if (!isAwaited) continue;
-      withdraw(paxos, request);
+      removeQueued(paxos, request);
     }
     const reply = {
       type: 'done',

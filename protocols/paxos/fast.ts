@@ -35,20 +35,20 @@ export function freeSlot(paxos: Paxos): number {
 }
 
 /** SP10: offers the oldest wanted value in the free `slot`, unless that value is on its way into a lower one. */
-export function offerNext(paxos: Paxos, slot: number): void {
+export function proposeNextFast(paxos: Paxos, slot: number): void {
   const { state, rules } = paxos;
   const below: Vote[] = [];
   for (let lower = state.decidedUpTo + 1; lower < slot; lower++) {
     const vote = state.decided.get(lower) ?? state.accepted.get(lower);
     if (vote) below.push(vote);
   }
-  const value = [...state.wanted.values()].find((wanted) => rules.votesFor(wanted, below) === 0);
-  if (value) offerVote(paxos, voteFor(slot, promisedIn(paxos, slot), value));
+  const value = [...state.pendingValues.values()].find((wanted) => rules.votesFor(wanted, below) === 0);
+  if (value) proposeFast(paxos, voteFor(slot, promisedIn(paxos, slot), value));
 }
 
 /** §3.1: asks all acceptors to cast `vote`. The timer repeats this until the slot or the value is decided. */
-export function offerVote(paxos: Paxos, vote: Vote): void {
-  paxos.state.offered = vote;
+export function proposeFast(paxos: Paxos, vote: Vote): void {
+  paxos.state.fastProposal = vote;
   send(paxos, paxos.state.voters, { type: 'Propose', vote });
   armRandomTimeout(paxos, timers.retry);
 }
@@ -85,7 +85,7 @@ export function onVote(paxos: Paxos, from: ReplicaId, vote: Vote): void {
   if (!isFastVote(paxos, vote) || state.decided.has(slot)) return;
 
   const coordinator = asLeader(state);
-  if (coordinator) coordinator.last = Math.max(coordinator.last, slot);
+  if (coordinator) coordinator.lastSlot = Math.max(coordinator.lastSlot, slot);
   const tally = tallyOf(state, slot);
   const votes = addVote(tally, from, vote);
   const n = state.voters.length;
@@ -132,14 +132,14 @@ function recoverFromCollision(paxos: Paxos, votes: readonly Vote[]): void {
   }
   // FP5, coordinated recovery: the next step is classic, so the coordinator proposes, once.
   const coordinator = asLeader(state);
-  if (!coordinator || coordinator.open.has(next.slot)) return;
+  if (!coordinator || coordinator.proposals.has(next.slot)) return;
   propose(paxos, coordinator, next.slot, [next.value]);
 }
 
 /** FP7: the `votes` of a classic quorum in one step stand for its promises in the very next step. */
 function voteOfNextStep({ state, rules }: Paxos, votes: readonly Vote[]): Vote {
   const n = state.voters.length;
-  const picked = rules.pick(votes, votes.length, n, rules.fastQuorum(n)) as Vote;
+  const picked = rules.pickVote(votes, votes.length, n, rules.fastQuorum(n)) as Vote;
   return { ...picked, step: picked.step + 1 };
 }
 
@@ -161,8 +161,8 @@ export function repairSlot(paxos: Paxos, coordinator: MultiProposer, slot: numbe
 
 /** FP8: the fast step of `slot` has failed. Returns `often` if that of another slot did shortly before. */
 function recordFailure(paxos: Paxos, coordinator: MultiProposer, slot: number): 'often' | 'rare' {
-  const before = coordinator.collidedAt;
-  coordinator.collidedAt = slot;
+  const before = coordinator.lastCollisionSlot;
+  coordinator.lastCollisionSlot = slot;
   return before !== slot && paxos.rules.collidesOften(slot, before) ? 'often' : 'rare';
 }
 

@@ -13,20 +13,20 @@ import {
 import { timers, type Paxos } from './state.ts';
 
 /** `replica.ts` handles these messages, in the same way for all forms. */
-type Shared = { readonly type: 'Decided' | 'Fetch' | 'Snapshot' | 'Help' };
+type CommonMessage = { readonly type: 'Decided' | 'Fetch' | 'Snapshot' | 'Help' };
 
-export interface Form {
+export interface PaxosVariant {
   /** The timer that a replica sets when it starts. */
   readonly firstTimer: string;
   /** Passes a message of another voter, or of the replica itself, to its handler. */
-  receive(paxos: Paxos, from: ReplicaId, message: Exclude<PaxosMessage, Shared>): void;
+  receive(paxos: Paxos, from: ReplicaId, message: Exclude<PaxosMessage, CommonMessage>): void;
   /** Passes a timer that has expired to its handler, if it has one. */
   timeout(paxos: Paxos, timer: string): void;
   /** Continues with what the step has made possible. */
   afterStep(paxos: Paxos): void;
 }
 
-export const singleDecree: Form = {
+export const singleDecree: PaxosVariant = {
   firstTimer: timers.poll,
 
   receive(paxos, from, message) {

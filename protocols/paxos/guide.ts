@@ -1,7 +1,7 @@
 /** The prose of the pages of the three forms of Paxos. */
 import type { Guide, Paper } from '#protocols/shared/contract/display/guide.ts';
 
-const madeSimple: Paper = {
+const paxosMadeSimple: Paper = {
   title: 'Paxos Made Simple',
   authors: 'Lamport',
   year: 2001,
@@ -25,7 +25,7 @@ const messages = {
 
 export const paxosGuide: Guide = {
   idea: 'Any replica may propose a value, under a numbered ballot. First it asks a majority to promise that they accept no lower ballot, and to report what they have accepted. Then it asks them to accept the reported value with the highest ballot, or its own if none was reported. A value is chosen once a majority has accepted it in one ballot. Any two majorities share a replica, so every later ballot proposes that value again. Lamport called this the Synod protocol. Here each slot of the log is one such decision.',
-  paper: madeSimple,
+  paper: paxosMadeSimple,
   firstPaper: partTimeParliament,
   messages,
   rules: { folder: 'paxos', ids: /^SP\d+$/, first: ['SP1', 'SP2', 'SP4', 'SP6'] },
@@ -47,7 +47,7 @@ export const paxosGuide: Guide = {
 
 export const multiPaxosGuide: Guide = {
   idea: 'The first phase of Paxos does not depend on the value. So one replica runs it once, for all slots of the log, and becomes the leader. After that, a command needs only the second phase: one round trip to a majority. A new leader learns from the promises what may be chosen already, proposes it again, and fills the gaps with no-ops. If two replicas believe that they lead, they can delay each other, but they never choose different values for a slot.',
-  paper: madeSimple,
+  paper: paxosMadeSimple,
   firstPaper: partTimeParliament,
   messages,
   rules: { folder: 'paxos', ids: /^(SP[1-6]|MP\d+)$/, first: ['SP4', 'MP1', 'MP4', 'MP7'] },

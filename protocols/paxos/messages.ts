@@ -128,14 +128,14 @@ export function isAnswerFor(answer: Message<'Accepted'>, slot: number): boolean 
 // The binary form of the messages that every decision of a leader needs. All others travel as JSON.
 
 const valueCodec = recordBlock<Value>({ taker: integerBlock, requests: listBlock(requestCodec) });
-const numbers = { ballot: integerBlock, slot: integerBlock, round: integerBlock };
+const headerBlocks = { ballot: integerBlock, slot: integerBlock, round: integerBlock };
 
 export const codec = variant<PaxosMessage, 'type'>('type', [
   [
     'Accept',
     recordBlock<Message<'Accept'>>({
       type: constant('Accept'),
-      ...numbers,
+      ...headerBlocks,
       values: listBlock(valueCodec),
       decidedUpTo: integerBlock,
       anyFrom: integerBlock,
@@ -145,7 +145,7 @@ export const codec = variant<PaxosMessage, 'type'>('type', [
     'Accepted',
     recordBlock({
       type: constant('Accepted'),
-      ...numbers,
+      ...headerBlocks,
       count: integerBlock,
       last: integerBlock,
     }),

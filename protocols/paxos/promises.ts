@@ -5,16 +5,16 @@
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { fetchUpTo } from './catching-up.ts';
 import type { Message, Vote } from './messages.ts';
-import type { OwnBallot, Paxos, Report } from './state.ts';
+import type { OwnBallot, Paxos, PromiseReport } from './state.ts';
 
 /** Adds a piece of the promise of `from`, and fetches the decisions that the promise leaves out. */
 export function addPromise(
   paxos: Paxos,
   proposer: OwnBallot,
   from: ReplicaId,
-  piece: Message<'Promise'>,
+  chunk: Message<'Promise'>,
 ): void {
-  const { decidedUpTo, count } = piece;
+  const { decidedUpTo, count } = chunk;
   // The answer to a repeated Prepare lacks the slots that were decided meanwhile, so its pieces do not mix.
   let report = proposer.reports.get(from);
   if (report && report.decidedUpTo > decidedUpTo) return;
@@ -22,24 +22,24 @@ export function addPromise(
     report = { decidedUpTo, count, votes: new Map() };
     proposer.reports.set(from, report);
   }
-  for (const vote of piece.votes) {
+  for (const vote of chunk.votes) {
     if (paxos.rules.isInWindow(decidedUpTo, vote.slot)) report.votes.set(vote.slot, vote);
   }
   fetchUpTo(paxos, from, decidedUpTo);
 }
 
 /** The promises that are whole (MP2), and leave out no decision that the proposer lacks (MP3). */
-export function promisesThatCount({ state, rules }: Paxos, proposer: OwnBallot): Report[] {
+export function validPromises({ state, rules }: Paxos, proposer: OwnBallot): PromiseReport[] {
   return [...proposer.reports.values()].filter((report) => {
-    const isWhole = report.votes.size >= report.count;
-    return isWhole && rules.isInformed(state.decidedUpTo, report.decidedUpTo);
+    const isComplete = report.votes.size >= report.count;
+    return isComplete && rules.isCaughtUp(state.decidedUpTo, report.decidedUpTo);
   });
 }
 
 /** SP4: the reported vote whose value must be proposed in `slot`; `null` if any value may be. */
-export function pickReported(paxos: Paxos, promises: readonly Report[], slot: number): Vote | null {
+export function pickReported(paxos: Paxos, promises: readonly PromiseReport[], slot: number): Vote | null {
   const { state, rules } = paxos;
   const n = state.voters.length;
   const votes = promises.flatMap((report) => report.votes.get(slot) ?? []);
-  return rules.pick(votes, promises.length, n, rules.fastQuorum(n));
+  return rules.pickVote(votes, promises.length, n, rules.fastQuorum(n));
 }

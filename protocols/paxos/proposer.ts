@@ -9,17 +9,17 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { promise } from './acceptor.ts';
-import { awaitAnswers } from './back-off.ts';
+import { armPhaseTimeout } from './back-off.ts';
 import { pollNextReplica } from './catching-up.ts';
-import { firstWanted, hasWaiting, wantNextValue } from './clients.ts';
+import { oldestPending, hasPending, batchNextValue } from './clients.ts';
 import { learn } from './execution.ts';
 import { acceptFor, isAnswerFor, noop, voteFor, type Message } from './messages.ts';
-import { addPromise, pickReported, promisesThatCount } from './promises.ts';
+import { addPromise, pickReported, validPromises } from './promises.ts';
 import {
   note,
-  othersOf,
+  otherVoters,
   promisedIn,
-  recordDeed,
+  recordAction,
   send,
   timers,
   type OwnBallot,
@@ -33,9 +33,9 @@ import { summarizeValue } from './summary.ts';
 /** After every step: begins a ballot if a value waits, unless a ballot or a back-off is running. */
 export function prepareIfWaiting(paxos: Paxos): void {
   const { state } = paxos;
-  if (!hasWaiting(state)) return;
-  wantNextValue(state);
-  if (!state.running.has(timers.retry)) prepare(paxos);
+  if (!hasPending(state)) return;
+  batchNextValue(state);
+  if (!state.activeTimers.has(timers.retry)) prepare(paxos);
 }
 
 /** §2.2, phase 1a: chooses a new ballot, and asks all acceptors for their promises. */
@@ -50,17 +50,17 @@ function prepare(paxos: Paxos): void {
   // §2.5: its own promise is on the disk first, so it never uses this ballot again, not even after a crash.
   if (ballot > promisedIn(paxos, slot)) promise(paxos, slot, ballot);
   send(paxos, state.voters, { type: 'Prepare', ballot, slot });
-  const wanted = firstWanted(state) ?? noop;
+  const wanted = oldestPending(state) ?? noop;
   state.idleSince = state.polls;
-  recordDeed(paxos, 'want', voteFor(slot, ballot, wanted));
+  recordAction(paxos, 'want', voteFor(slot, ballot, wanted));
   note(paxos, { note: 'prepared', slot, ballot, wanted: summarizeValue(wanted) });
-  awaitAnswers(paxos);
+  armPhaseTimeout(paxos);
 }
 
 /** §2.5: its least ballot above all that it knows for `slot`; `null` if the numbers are used up (K7). */
 export function nextOwnBallot(paxos: Paxos, slot: number): number | null {
   const { state, rules } = paxos;
-  const above = rules.ballotToOutbid(promisedIn(paxos, slot), state.seen);
+  const above = rules.ballotToOutbid(promisedIn(paxos, slot), state.highestSeen);
   const ballot = rules.nextBallot(above, state.voters.indexOf(state.self), state.voters.length);
   return ballot <= limits.integerMax ? ballot : null;
 }
@@ -73,7 +73,7 @@ export function onPromise(
   answer: Message<'Promise'>,
 ): void {
   if (proposer.phase !== 'preparing' || answer.slot !== proposer.slot) return;
-  if (!paxos.rules.promiseCounts(proposer.ballot, answer.ballot)) return;
+  if (!paxos.rules.mayCountPromise(proposer.ballot, answer.ballot)) return;
   addPromise(paxos, proposer, from, answer);
 }
 
@@ -85,11 +85,11 @@ export function proposeIfPromised(paxos: Paxos, proposer: Proposer): void {
   const { state, rules } = paxos;
   const { slot, ballot } = proposer;
   if (proposer.phase !== 'preparing') return;
-  const promises = promisesThatCount(paxos, proposer);
+  const promises = validPromises(paxos, proposer);
   if (promises.length < rules.classicQuorum(state.voters.length)) return;
 
   const highest = pickReported(paxos, promises, slot);
-  const wanted = firstWanted(state) ?? noop;
+  const wanted = oldestPending(state) ?? noop;
   const value = highest ? highest.value : wanted;
   if (highest && !isSame(value, wanted)) {
     note(paxos, {
@@ -108,7 +108,7 @@ export function proposeIfPromised(paxos: Paxos, proposer: Proposer): void {
   proposer.reports.clear();
   proposer.proposal = { vote, acceptors: [] };
   send(paxos, state.voters, acceptFor(vote, state.decidedUpTo));
-  awaitAnswers(paxos);
+  armPhaseTimeout(paxos);
 }
 
 /** §2.3: the value is chosen once a majority has accepted it (SP6). The proposer learns that first, and tells all. */
@@ -121,14 +121,14 @@ export function onAccepted(
   const { state, rules } = paxos;
   const { slot, proposal } = proposer;
   if (!proposal || !isAnswerFor(answer, slot)) return;
-  if (!rules.acceptanceCounts(proposer.ballot, answer.ballot)) return;
+  if (!rules.mayCountAccepted(proposer.ballot, answer.ballot)) return;
   if (proposal.acceptors.includes(from)) return;
 
   proposal.acceptors.push(from);
   if (proposal.acceptors.length < rules.classicQuorum(state.voters.length)) return;
   const { vote } = proposal;
   note(paxos, { note: 'chosen', slot, ballot: answer.ballot, value: summarizeValue(vote.value) });
-  send(paxos, othersOf(state), { type: 'Decided', votes: [vote], decidedUpTo: slot });
+  send(paxos, otherVoters(state), { type: 'Decided', votes: [vote], decidedUpTo: slot });
   learn(paxos, [vote]);
 }
 
@@ -146,5 +146,5 @@ export function onPollTimeout(paxos: Paxos): void {
   pollNextReplica(paxos);
   if (!state.accepted.has(state.decidedUpTo + 1)) state.idleSince = state.polls;
   const isDue = state.polls - state.idleSince >= pollsBeforeBallot;
-  if (isDue && !state.running.has(timers.retry)) prepare(paxos);
+  if (isDue && !state.activeTimers.has(timers.retry)) prepare(paxos);
 }

@@ -31,7 +31,7 @@ import {
 
 export type PaxosProtocol = Protocol<PaxosMessage, PaxosState, PaxosNote>;
 
-const says: Readonly<Record<string, string>> = {
+const messageCaptions: Readonly<Record<string, string>> = {
   Prepare: 'asks for your promise',
   Promise: 'promises, and reports its votes',
   Accept: 'asks you to accept a value',
@@ -50,14 +50,14 @@ const says: Readonly<Record<string, string>> = {
   Vote: 'tells you its vote',
 };
 
-const letter = (message: string, letters: string, means: string): LetterMeaning => ({
+const legendEntry = (message: string, letters: string, means: string): LetterMeaning => ({
   message,
   letters,
   name: message,
   means,
 });
 
-const ledTerms: Terms = {
+const multiTerms: Terms = {
   ...crashTerms,
   era: 'ballot',
   eras: 'ballots',
@@ -81,10 +81,10 @@ const ledTerms: Terms = {
     `${count === 1 ? '1 command is' : `${count} commands are`} decided and executed, up to ${upTo}`,
   onDisk: 'its promises and its votes',
   letters: [
-    letter('Prepare', '1a', 'a proposer asks for promises for its ballot'),
-    letter('Promise', '1b', 'an acceptor promises, and reports what it has accepted'),
-    letter('Accept', '2a', 'the proposer asks to accept a value'),
-    letter('Accepted', '2b', 'an acceptor has accepted it'),
+    legendEntry('Prepare', '1a', 'a proposer asks for promises for its ballot'),
+    legendEntry('Promise', '1b', 'an acceptor promises, and reports what it has accepted'),
+    legendEntry('Accept', '2a', 'the proposer asks to accept a value'),
+    legendEntry('Accepted', '2b', 'an acceptor has accepted it'),
   ],
   dots: [
     { shape: 'request', heavy: false, means: 'Heartbeat, or a question for decisions' },
@@ -93,7 +93,7 @@ const ledTerms: Terms = {
     { shape: 'refused', heavy: true, means: 'Answer: it has promised a higher ballot' },
   ],
   legend: { ...crashTerms.legend, leader: 'Leader, with its ballot' },
-  says: ({ name }) => says[name],
+  says: ({ name }) => messageCaptions[name],
   timers: {
     [timers.election]: { does: 'Begin a ballot', after: [timers.lease, timers.leaderHeard] },
     [timers.lease]: { does: 'End the lease' },
@@ -112,7 +112,7 @@ const ledTerms: Terms = {
 };
 
 const singleTerms: Terms = {
-  ...ledTerms,
+  ...multiTerms,
   roles: { ...crashTerms.roles, follower: 'acceptor', candidate: 'proposer' },
   withoutLeader: () => 'The others go on.',
   pace: ({ electionTicksMin: ticks }) =>
@@ -126,12 +126,12 @@ const singleTerms: Terms = {
 };
 
 const fastTerms: Terms = {
-  ...ledTerms,
+  ...multiTerms,
   roles: { ...crashTerms.roles, leader: 'coordinator', follower: 'acceptor' },
   letters: [
-    ...ledTerms.letters,
-    letter('Propose', 'P', 'a replica sends its command straight to all acceptors'),
-    letter('Vote', 'V', 'an acceptor votes for the first value that it got'),
+    ...multiTerms.letters,
+    legendEntry('Propose', 'P', 'a replica sends its command straight to all acceptors'),
+    legendEntry('Vote', 'V', 'an acceptor votes for the first value that it got'),
   ],
   size(n) {
     const { figures, text } = crashTerms.size(n);
@@ -151,13 +151,13 @@ const uncoordinated = 'uncoordinated';
 
 /** The setting of the form with this name, under the switches of `context`. */
 export function settingOf(name: string, context: ReplicaContext): Setting {
-  if (name === 'paxos') return { isLed: false, fastSteps: 0 };
-  if (name !== 'fastpaxos') return { isLed: true, fastSteps: 0 };
-  return { isLed: true, fastSteps: context.switches?.includes(uncoordinated) ? 2 : 1 };
+  if (name === 'paxos') return { hasLeader: false, fastSteps: 0 };
+  if (name !== 'fastpaxos') return { hasLeader: true, fastSteps: 0 };
+  return { hasLeader: true, fastSteps: context.switches?.includes(uncoordinated) ? 2 : 1 };
 }
 
 function protocolOf(
-  its: Pick<PaxosProtocol, 'name' | 'title' | 'terms' | 'guide'> & Partial<PaxosProtocol>,
+  overrides: Pick<PaxosProtocol, 'name' | 'title' | 'terms' | 'guide'> & Partial<PaxosProtocol>,
   { title, why }: { readonly title: string; readonly why: string },
 ): PaxosProtocol {
   const protocol: PaxosProtocol = {
@@ -181,9 +181,9 @@ function protocolOf(
     summarizeMessage,
     repliesNeeded: () => 1,
     reads: () => [],
-    create: (context) => createReplica(context, settingOf(its.name, context)),
+    create: (context) => createReplica(context, settingOf(overrides.name, context)),
     harness: async () => (await import('./faults/index.ts')).paxosHarness(protocol),
-    ...its,
+    ...overrides,
   };
   return protocol;
 }
@@ -208,7 +208,7 @@ export const multiPaxos = protocolOf(
   {
     name: 'multipaxos',
     title: 'Multi-Paxos',
-    terms: ledTerms,
+    terms: multiTerms,
     counts: multiCounts,
     guide: async () => (await import('./guide.ts')).multiPaxosGuide,
     clientMessage: v.union([clientRequestSchema, clientQuerySchema(logReads)]),

@@ -2,29 +2,29 @@
 import type { Why } from '#protocols/shared/contract/display/events.ts';
 import { sharedReasons } from '#protocols/shared/contract/display/reasons.ts';
 
-const carry = 'whose-value-wins';
-const duel = 'two-stubborn-proposers';
+const valueLesson = 'whose-value-wins';
+const duelLesson = 'two-stubborn-proposers';
 
 export const reasons: Readonly<Record<string, Why>> = {
   ...sharedReasons,
   inherited: {
-    lesson: carry,
+    lesson: valueLesson,
     text: 'That value may be chosen already, and nobody can tell. So a proposer takes the value of the highest ballot that it is told of.',
   },
   ballotRefused: {
-    lesson: carry,
+    lesson: valueLesson,
     text: 'The owner of the higher ballot relies on what this acceptor reported. A later vote in a lower ballot could choose a value that it knows nothing of.',
   },
   ballotLost: {
-    lesson: duel,
+    lesson: duelLesson,
     text: 'The proposer waits a random time before its next ballot. If all asked again at once, each could spoil the ballot of another for ever.',
   },
   slotLost: {
-    lesson: carry,
+    lesson: valueLesson,
     text: 'A slot has only one value. The other command is not lost: it gets a later slot. Its replica asks the others to propose it too, or a faster one could win every slot.',
   },
   steppedDown: {
-    lesson: duel,
+    lesson: duelLesson,
     text: 'Another replica may lead by now. If this one fought back at once, each could depose the other for ever.',
   },
   collided: {

@@ -13,9 +13,9 @@ import { endQuotaPeriod, transfersTimer } from '#protocols/shared/log/transfers.
 import { compact, onDecided, onFetch, onSnapshot } from './catching-up.ts';
 import { acceptRequests, onHelp } from './clients.ts';
 import type { PaxosNote } from './events.ts';
-import { singleDecree, type Form } from './form.ts';
+import { singleDecree, type PaxosVariant } from './form.ts';
 import type { PaxosMessage } from './messages.ts';
-import { withLeader } from './multi/form.ts';
+import { leaderBased } from './multi/form.ts';
 import { stepDown } from './multi/leader-change.ts';
 import { leaderHooks } from './multi/leader.ts';
 import { recover } from './restart.ts';
@@ -31,7 +31,7 @@ import {
   type PaxosState,
 } from './state.ts';
 
-const following = { name: 'follower' };
+const followerRole = { name: 'follower' };
 
 /** Replace `rules` only to see what happens without one of them. */
 export function createReplica(
@@ -40,7 +40,7 @@ export function createReplica(
   rules: honestRules.Rules = honestRules,
 ): Replica<PaxosMessage, PaxosState, PaxosNote> {
   const state = initialState(context, setting);
-  const form = setting.isLed ? withLeader : singleDecree;
+  const variant = setting.hasLeader ? leaderBased : singleDecree;
   // Copied, because in a bundle every read from a module's namespace calls a getter.
   const paxos: Paxos = { state, context, rules: { ...rules }, leaderHooks, effects: [] };
   return {
@@ -48,9 +48,9 @@ export function createReplica(
     step(event) {
       paxos.effects = [];
       // A stopped replica only refuses clients.
-      if (state.stopped === null || event.type === 'request') handle(paxos, form, event);
+      if (state.stopped === null || event.type === 'request') handle(paxos, variant, event);
       if (state.stopped !== null) return paxos.effects;
-      form.afterStep(paxos);
+      variant.afterStep(paxos);
       if (rules.isSnapshotDue(state)) compact(paxos);
       updateLogState(state);
       updateClients(paxos);
@@ -61,22 +61,22 @@ export function createReplica(
 
 /** The log layer serves reads, and needs these three fields for that. */
 function updateLogState(state: PaxosState): void {
-  state.role = asLeader(state) ?? following;
+  state.role = asLeader(state) ?? followerRole;
   state.currentTerm = state.promises.get(honestRules.allSlots) ?? 0;
   state.commitIndex = state.lastApplied;
 }
 
-function handle(paxos: Paxos, form: Form, event: Event<PaxosMessage>): void {
+function handle(paxos: Paxos, variant: PaxosVariant, event: Event<PaxosMessage>): void {
   switch (event.type) {
     case 'start':
       paxos.state.incarnation = event.incarnation;
-      return onStart(paxos, form, event.durable);
+      return onStart(paxos, variant, event.durable);
     case 'receive':
-      return onReceive(paxos, form, event.from, event.message);
+      return onReceive(paxos, variant, event.from, event.message);
     case 'timeout':
-      return onTimeout(paxos, form, event.timer);
+      return onTimeout(paxos, variant, event.timer);
     case 'wake':
-      return onWake(paxos, form, event.elapsedTicks);
+      return onWake(paxos, variant, event.elapsedTicks);
     case 'request':
       return onRequest(paxos, event.requests);
     case 'operate':
@@ -85,7 +85,7 @@ function handle(paxos: Paxos, form: Form, event: Event<PaxosMessage>): void {
 }
 
 /** §2.5: promises and votes come back from the disk. A ballot does not, so a former leader needs a new one (MP11). */
-function onStart(paxos: Paxos, form: Form, durable: DurableState): void {
+function onStart(paxos: Paxos, variant: PaxosVariant, durable: DurableState): void {
   const { state, context } = paxos;
   state.stopped = recover(paxos, durable);
   if (state.stopped !== null) {
@@ -96,11 +96,11 @@ function onStart(paxos: Paxos, form: Form, durable: DurableState): void {
   if (state.promises.has(honestRules.allSlots)) {
     armTimer(paxos, timers.leaderHeard, context.timing.electionTicksMin);
   }
-  armRandomTimeout(paxos, form.firstTimer);
+  armRandomTimeout(paxos, variant.firstTimer);
 }
 
 /** Passes a voter's message to its handler. Learning (§2.3) and help are the same in all forms. */
-function onReceive(paxos: Paxos, form: Form, from: ReplicaId, message: PaxosMessage): void {
+function onReceive(paxos: Paxos, variant: PaxosVariant, from: ReplicaId, message: PaxosMessage): void {
   if (!paxos.state.voters.includes(from)) return;
   switch (message.type) {
     case 'Decided':
@@ -112,35 +112,35 @@ function onReceive(paxos: Paxos, form: Form, from: ReplicaId, message: PaxosMess
     case 'Help':
       return onHelp(paxos, from, message);
     default:
-      return form.receive(paxos, from, message);
+      return variant.receive(paxos, from, message);
   }
 }
 
 /** Passes a timer that has expired to its handler. Only progress depends on timers, never safety (§2.4). */
-function onTimeout(paxos: Paxos, form: Form, timer: string): void {
+function onTimeout(paxos: Paxos, variant: PaxosVariant, timer: string): void {
   const { state } = paxos;
   if (timer === transfersTimer) return endQuotaPeriod(paxos);
-  const wasRunning = state.running.delete(timer);
+  const wasRunning = state.activeTimers.delete(timer);
   if (!wasRunning) return;
   if (timer === timers.answers) state.answered.clear();
   else if (timer === timers.fetch) state.fetchWindow.timeouts++;
-  else form.timeout(paxos, timer);
+  else variant.timeout(paxos, timer);
 }
 
 /** Sets all timers again after a sleep. A leader that may have been replaced steps down. Our addition (K13). */
-function onWake(paxos: Paxos, form: Form, elapsedTicks: Ticks): void {
+function onWake(paxos: Paxos, variant: PaxosVariant, elapsedTicks: Ticks): void {
   const { state } = paxos;
   const { electionTicksMin } = paxos.context.timing;
   if (asLeader(state) && elapsedTicks >= electionTicksMin) stepDown(paxos, 'slept');
   endQuotaPeriod(paxos);
-  const running = new Set(state.running);
-  state.running.clear();
+  const activeTimers = new Set(state.activeTimers);
+  state.activeTimers.clear();
   state.answered.clear();
   for (const timer of [timers.retry, timers.poll, timers.election, timers.checkQuorum]) {
-    if (running.has(timer)) armRandomTimeout(paxos, timer);
+    if (activeTimers.has(timer)) armRandomTimeout(paxos, timer);
   }
-  if (running.has(timers.leaderHeard)) armTimer(paxos, timers.leaderHeard, electionTicksMin);
-  form.timeout(paxos, timers.heartbeat);
+  if (activeTimers.has(timers.leaderHeard)) armTimer(paxos, timers.leaderHeard, electionTicksMin);
+  variant.timeout(paxos, timers.heartbeat);
 }
 
 /** §3: the commands of clients wait for a slot. Their queries go to the log layer (MP13). */

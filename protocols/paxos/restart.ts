@@ -6,7 +6,7 @@ import { readDisk, type StoredState } from './durable.ts';
 import { executeSlot } from './execution.ts';
 import { noop, voteFor } from './messages.ts';
 import { allSlots } from './rules.ts';
-import { promisedIn, recordDeed, note, type Paxos } from './state.ts';
+import { promisedIn, recordAction, note, type Paxos } from './state.ts';
 
 /** Reads the disk back, and executes what was decided. Returns what is damaged, or `null`. */
 export function recover(paxos: Paxos, durable: DurableState): string | null {
@@ -50,9 +50,9 @@ function recoverAcceptor(paxos: Paxos, disk: StoredState): string | null {
     if (slot < next) continue;
     if (vote.slot !== slot) return damage(`slot ${slot}`);
     state.accepted.set(slot, vote);
-    recordDeed(paxos, 'accept', vote);
+    recordAction(paxos, 'accept', vote);
   }
   const promised = promisedIn(paxos, next);
-  if (promised > 0) recordDeed(paxos, 'promise', voteFor(next, promised, noop));
+  if (promised > 0) recordAction(paxos, 'promise', voteFor(next, promised, noop));
   return null;
 }

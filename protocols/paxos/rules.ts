@@ -13,7 +13,7 @@ export * from '#protocols/shared/log/rules.ts';
 /** What tells the three forms apart. */
 export interface Setting {
   /** Whether one ballot serves all slots. Otherwise each slot has its own ballots, and nobody leads. */
-  readonly isLed: boolean;
+  readonly hasLeader: boolean;
   /** FP1: in each slot, a ballot has this many fast steps, counted from 0, and then one classic step. */
   readonly fastSteps: number;
 }
@@ -21,14 +21,14 @@ export interface Setting {
 // ── One decree ("Paxos Made Simple", §2) ─────────────────────────────────────────────────────────────────────────────
 
 /** The least ballot above `above` that belongs to the voter at `place`. Its owner is the ballot modulo n; 0 is none. */
-export function nextBallot(above: number, place: number, n: number): number {
-  const ballot = above - (above % n) + place;
+export function nextBallot(above: number, index: number, n: number): number {
+  const ballot = above - (above % n) + index;
   return ballot > above ? ballot : ballot + n;
 }
 
 /** A proposer promises its own ballot before it asks, so its disk prevents a second use of that ballot. */
-export function ballotToOutbid(promised: number, seen: number): number {
-  return Math.max(promised, seen);
+export function ballotToOutbid(promised: number, highestSeen: number): number {
+  return Math.max(promised, highestSeen);
 }
 
 /** Orders the votes of one slot: positive if `a` is later than `b`. */
@@ -44,7 +44,7 @@ export function mayPromise(promised: number, ballot: number): boolean {
 }
 
 /** SP1: a promise reports a vote as it was cast, with the ballot of that time. */
-export function reported(vote: Vote, _promised: number): Vote {
+export function voteToReport(vote: Vote, _promised: number): Vote {
   return vote;
 }
 
@@ -61,7 +61,7 @@ export function classicQuorum(n: number): number {
 }
 
 /** SP3: a promise for another ballot says nothing about what its acceptor has accepted since. */
-export function promiseCounts(ballot: number, promisedFor: number): boolean {
+export function mayCountPromise(ballot: number, promisedFor: number): boolean {
   return promisedFor === ballot;
 }
 
@@ -69,13 +69,13 @@ export function promiseCounts(ballot: number, promisedFor: number): boolean {
  * SP4, §2.2, phase 2a: the vote whose value must be proposed, given the last `votes` of `asked` acceptors in one slot.
  * It is the one of the highest ballot; `null` if there is none, and any value may be proposed.
  */
-export function pick(votes: readonly Vote[], asked: number, n: number, fast: number): Vote | null {
+export function pickVote(votes: readonly Vote[], responders: number, n: number, fastSize: number): Vote | null {
   const highest = highestVotes(votes);
   const [first] = highest;
   if (!first) return null;
   if (votesFor(first.value, highest) === highest.length) return first;
   // A ballot of "Paxos Made Simple" has one value, so only Fast Paxos gets here, or a lie.
-  return pickAmongValues(highest, asked, n, fast);
+  return pickAmongValues(highest, responders, n, fastSize);
 }
 
 /** Those of `votes` that no other is later than. */
@@ -89,15 +89,15 @@ export function votesFor(value: Value, votes: readonly Vote[]): number {
 }
 
 /** SP6, MP6: votes of different ballots do not add up. */
-export function acceptanceCounts(ballot: number, acceptedIn: number): boolean {
+export function mayCountAccepted(ballot: number, acceptedIn: number): boolean {
   return acceptedIn === ballot;
 }
 
 /** SP7, §2.4: the wait after `failures` lost ballots in one slot. It is random, and doubles until it is eight times `ticks`. */
 export function backOff(failures: number, ticks: Ticks): readonly [Ticks, Ticks] {
   const doublings = Math.min(3, Math.max(0, failures - 1));
-  const least = ticks * 2 ** doublings;
-  return [least, 2 * least];
+  const ticksMin = ticks * 2 ** doublings;
+  return [ticksMin, 2 * ticksMin];
 }
 
 // ── Many slots, and a leader ("Paxos Made Simple", §3) ───────────────────────────────────────────────────────────────
@@ -106,12 +106,12 @@ export function backOff(failures: number, ticks: Ticks): readonly [Ticks, Ticks]
 export const allSlots = 0;
 
 /** MP1: the key of the promise that holds for `slot`. With a leader, one promise holds for all slots, also future ones. */
-export function promiseKey({ isLed }: Setting, slot: number): number {
-  return isLed ? allSlots : slot;
+export function promiseKey({ hasLeader }: Setting, slot: number): number {
+  return hasLeader ? allSlots : slot;
 }
 
 /** MP3: an acceptor reports no votes for decided slots. Its promise counts once the proposer knows these slots too. */
-export function isInformed(decidedUpTo: number, promisersDecidedUpTo: number): boolean {
+export function isCaughtUp(decidedUpTo: number, promisersDecidedUpTo: number): boolean {
   return decidedUpTo >= promisersDecidedUpTo;
 }
 
@@ -121,7 +121,7 @@ export function firstToRecover(decidedUpTo: number, _highest: number): number {
 }
 
 /** MP4: new commands go above all reported slots. */
-export function firstFree(decidedUpTo: number, highest: number): number {
+export function firstFreeSlot(decidedUpTo: number, highest: number): number {
   return Math.max(decidedUpTo, highest) + 1;
 }
 
@@ -166,19 +166,19 @@ export function mayVote(last: Vote | undefined, vote: Vote): boolean {
  */
 function pickAmongValues(
   votes: readonly Vote[],
-  asked: number,
+  responders: number,
   n: number,
-  fast: number,
+  fastSize: number,
 ): Vote | null {
-  const notAsked = n - asked;
-  const mayBeChosen = votes.find(({ value }) => votesFor(value, votes) + notAsked >= fast);
+  const unknownVotes = n - responders;
+  const mayBeChosen = votes.find(({ value }) => votesFor(value, votes) + unknownVotes >= fastSize);
   const [lowest] = votes.toSorted((a, b) => a.value.taker - b.value.taker);
   return mayBeChosen ?? lowest ?? null;
 }
 
 /** FP5: no value of this step can get `fast` votes any more. */
-export function isCollision(votes: readonly Vote[], n: number, fast: number): boolean {
-  return votes.every(({ value }) => votesFor(value, votes) + n - votes.length < fast);
+export function isCollision(votes: readonly Vote[], n: number, fastSize: number): boolean {
+  return votes.every(({ value }) => votesFor(value, votes) + n - votes.length < fastSize);
 }
 
 /** FP8: two failed fast steps within ten slots cost more than the fast path saves. */

@@ -21,7 +21,7 @@ import type { PaxosMessage, Value, Vote } from './messages.ts';
 import type { Rules, Setting } from './rules.ts';
 
 /** The promise of one acceptor, as far as it has arrived. */
-export interface Report {
+export interface PromiseReport {
   /** The acceptor knows all slots up to here, and reports no votes for them. */
   readonly decidedUpTo: number;
   /** How many votes the whole promise has. */
@@ -51,7 +51,7 @@ export interface OwnBallot {
   /** The slot of its Prepare: the first one that it did not know to be decided. */
   readonly slot: number;
   /** The promises, by acceptor. Empty outside phase 1. */
-  readonly reports: Map<ReplicaId, Report>;
+  readonly reports: Map<ReplicaId, PromiseReport>;
 }
 
 /** A ballot of single-decree Paxos. It ends when its slot is decided, so `slot === decidedUpTo + 1`. */
@@ -64,27 +64,27 @@ export interface Proposer extends OwnBallot {
 /** A ballot for `slot` and all later slots. In phase 2, its replica is the leader. */
 export interface MultiProposer extends OwnBallot, Leading {
   /** Who answered its PreVote; later, who answered since it last checked its quorum. */
-  readonly heard: Set<ReplicaId>;
+  readonly responders: Set<ReplicaId>;
   /** Its proposals in slots that it has not executed; at most `limits.slotsUndecidedMax`. */
-  readonly open: NumberTable<LeaderProposal>;
+  readonly proposals: NumberTable<LeaderProposal>;
   /** The highest slot that is in use, as far as it knows. New commands go above it. */
-  last: number;
+  lastSlot: number;
   /** `last` when it began to lead. It serves reads once these slots are decided (MP13). */
   recoveredUpTo: number;
   /** `last` when it last looked for slots that take too long. */
   overdueUpTo: number;
   /** How often its heartbeat timer has expired. */
-  beats: number;
+  heartbeats: number;
   /** The newest round of heartbeats that each replica has answered; at most `round`. */
-  readonly rounds: Map<ReplicaId, number>;
+  readonly ackedRounds: Map<ReplicaId, number>;
   /** The `decidedUpTo` that it last told all others. */
-  toldUpTo: number;
+  announcedUpTo: number;
   /** MP14: the round with which its lease timer began; 0 before the first lease. */
   leaseRound: number;
   /** FP8: how many new slots it orders itself before the fast path opens. */
   readonly classicSlots: number;
   /** FP8: the slot whose fast step failed last. */
-  collidedAt: number | null;
+  lastCollisionSlot: number | null;
 }
 
 /** The fast votes of one slot in the promised ballot. */
@@ -106,7 +106,7 @@ export interface Snapshot extends LogSnapshot {
 }
 
 /** Something that this replica did, for the picture. No rule reads it. */
-export interface Deed {
+export interface BallotAction {
   readonly did: 'promise' | 'accept' | 'want';
   /** Of a promise, only slot and ballot count. */
   readonly vote: Vote;
@@ -131,9 +131,9 @@ export interface PaxosState extends LogState {
   /** Its ballot in single-decree Paxos; `null` between ballots, and in the other forms. */
   proposer: Proposer | null;
   /** The highest ballot that others have told it of; in single-decree Paxos, in the next slot. */
-  seen: number;
+  highestSeen: number;
   /** Its ballots that were lost in the next slot. They lengthen its back-off (SP7). */
-  failures: number;
+  lostBallots: number;
   /** The proposers for which its present back-off has begun again (SP7). */
   yieldedTo: ReplicaId[];
 
@@ -146,7 +146,7 @@ export interface PaxosState extends LogState {
   /** `decidedUpTo` on the disk, which follows with the next write; `storedUpTo <= decidedUpTo`. */
   storedUpTo: number;
   /** The decisions above `storedUpTo` whose values the disk lacks. */
-  readonly unstored: Vote[];
+  readonly unsavedDecisions: Vote[];
   /** `snapshot.slot <= decidedUpTo`. */
   snapshot: Snapshot | null;
   /** The part that it has of another replica's snapshot of slot `of`. */
@@ -164,7 +164,7 @@ export interface PaxosState extends LogState {
   /** Requests that are in no value yet, by contact and member, in the order of their turns (SP11). */
   readonly queues: Map<string, Queue>;
   /** The value for which this replica competes, and one of each replica that has asked for help; oldest first (SP10). */
-  readonly wanted: Map<ReplicaId, Value>;
+  readonly pendingValues: Map<ReplicaId, Value>;
   /** The requests of its own clients that have not executed, oldest first; at most `limits.requestsWaitingMax`. */
   readonly unanswered: Map<string, ClientRequest>;
 
@@ -173,7 +173,7 @@ export interface PaxosState extends LogState {
   /** Its ballot; `null` at a follower. */
   multiProposer: MultiProposer | null;
   /** The ballot whose leader got the unanswered requests; 0 while it knows no leader (MP16). */
-  handedIn: number;
+  forwardedBallot: number;
   /** An upper bound for the bytes of forwarded requests that may still be on their way. */
   forwardedBytes: number;
 
@@ -182,18 +182,18 @@ export interface PaxosState extends LogState {
   /** FP1: the first fast slot of the promised ballot; `null`: none is known. */
   anyFrom: number | null;
   /** The fast vote that it has asked all acceptors for, until its slot or its value is decided. */
-  offered: Vote | null;
+  fastProposal: Vote | null;
   /** By slot, above `decidedUpTo`. */
   readonly tallies: Map<number, Tally>;
 
   // Timers, quotas and the picture.
 
   /** The timers that are set and have not expired. */
-  readonly running: Set<string>;
+  readonly activeTimers: Set<string>;
   /** The large answers that each replica has got in this period (K11). */
   readonly answered: Answered;
   /** Oldest first; at most twice `deedsMax`. */
-  readonly deeds: Deed[];
+  readonly actions: BallotAction[];
 }
 
 export type PaxosEffect = Effect<PaxosMessage, PaxosNote>;
@@ -216,28 +216,28 @@ export function initialState(context: ReplicaContext, setting: Setting): PaxosSt
     decided: new NumberTable(),
     decidedUpTo: 0,
     storedUpTo: 0,
-    unstored: [],
+    unsavedDecisions: [],
     receivers: new Map(),
     incoming: null,
     fetchWindow: initialWindow(),
     proposer: null,
     multiProposer: null,
-    seen: 0,
+    highestSeen: 0,
     queues: new Map(),
-    wanted: new Map(),
+    pendingValues: new Map(),
     unanswered: new Map(),
-    handedIn: 0,
+    forwardedBallot: 0,
     forwardedBytes: 0,
     answered: new Map(),
-    running: new Set(),
-    failures: 0,
+    activeTimers: new Set(),
+    lostBallots: 0,
     yieldedTo: [],
     polls: 0,
     idleSince: 0,
     anyFrom: null,
-    offered: null,
+    fastProposal: null,
     tallies: new Map(),
-    deeds: [],
+    actions: [],
     ...initialLogState(context),
     snapshot: null,
   };
@@ -266,7 +266,7 @@ export const timers = {
 
 /** Sets `timer`, or sets it again. The host draws the delay. */
 export function armTimer(paxos: Paxos, timer: string, ticksMin: Ticks, ticksMax = ticksMin): void {
-  paxos.state.running.add(timer);
+  paxos.state.activeTimers.add(timer);
   armHostTimer(paxos, timer, ticksMin, ticksMax);
 }
 
@@ -277,7 +277,7 @@ export function armRandomTimeout(paxos: Paxos, timer: string): void {
 }
 
 export function cancelTimer({ state, effects }: Paxos, timer: string): void {
-  if (state.running.delete(timer)) effects.push({ type: 'cancelTimer', timer });
+  if (state.activeTimers.delete(timer)) effects.push({ type: 'cancelTimer', timer });
 }
 
 export function send({ effects }: Paxos, to: readonly ReplicaId[], message: PaxosMessage): void {
@@ -289,14 +289,14 @@ export function note({ effects }: Paxos, event: PaxosNote): void {
 }
 
 /** Enough for the ballots of a duel that fit on a screen. */
-export const deedsMax = 24;
+export const actionsMax = 24;
 
-export function recordDeed({ state }: Paxos, did: Deed['did'], vote: Vote): void {
-  state.deeds.push({ did, vote });
-  if (state.deeds.length > 2 * deedsMax) state.deeds.splice(0, deedsMax);
+export function recordAction({ state }: Paxos, did: BallotAction['did'], vote: Vote): void {
+  state.actions.push({ did, vote });
+  if (state.actions.length > 2 * actionsMax) state.actions.splice(0, actionsMax);
 }
 
-export function othersOf({ voters, self }: PaxosState): ReplicaId[] {
+export function otherVoters({ voters, self }: PaxosState): ReplicaId[] {
   return voters.filter((id) => id !== self);
 }
 

@@ -17,7 +17,7 @@ import {
 } from '#protocols/shared/contract/display/summary.ts';
 import type { PaxosMessage, Value } from './messages.ts';
 import * as rules from './rules.ts';
-import { deedsMax, ownerOf, type Deed, type PaxosState } from './state.ts';
+import { actionsMax, ownerOf, type BallotAction, type PaxosState } from './state.ts';
 
 /** For notes. */
 export const summarizeValue = ({ requests }: Value): CommandsSummary => summarizeBatch(requests);
@@ -39,7 +39,7 @@ export const detailSchema = v.strictObject({
         batch: batchSummarySchema,
       }),
     ),
-    v.maxLength(deedsMax),
+    v.maxLength(actionsMax),
   ),
   /** With a leader: its promise for all slots. */
   promised: integerSchema,
@@ -53,7 +53,7 @@ export type BallotSummary = Frozen<v.InferOutput<typeof detailSchema>>;
 export const detailOf = ({ detail }: ReplicaSummary) => detail as BallotSummary | undefined;
 
 /** A deed never changes, and stands in many summaries. */
-const summarized = new WeakMap<Deed, BallotSummary['deeds'][number]>();
+const summaryCache = new WeakMap<BallotAction, BallotSummary['deeds'][number]>();
 
 /** Short, and in practice different for different values: their contact, their first request and their length. */
 function shortKeyOf(value: Value): string {
@@ -62,16 +62,16 @@ function shortKeyOf(value: Value): string {
   return `${value.taker} ${client.slice(0, 4)}${client.slice(-8)} ${seq} ${value.requests.length}`;
 }
 
-function summarizeDeed(deed: Deed): BallotSummary['deeds'][number] {
-  const known = summarized.get(deed);
-  if (known) return known;
-  const { slot, ballot, step, value } = deed.vote;
-  const summary = { did: deed.did, slot, ballot, step, key: '', batch: {} };
-  if (deed.did !== 'promise') {
+function summarizeAction(action: BallotAction): BallotSummary['deeds'][number] {
+  const cached = summaryCache.get(action);
+  if (cached) return cached;
+  const { slot, ballot, step, value } = action.vote;
+  const summary = { did: action.did, slot, ballot, step, key: '', batch: {} };
+  if (action.did !== 'promise') {
     summary.key = shortKeyOf(value);
     summary.batch = summarizeBatch(value.requests);
   }
-  summarized.set(deed, summary);
+  summaryCache.set(action, summary);
   return summary;
 }
 
@@ -81,13 +81,13 @@ function summarizeBallots(
 ): BallotSummary {
   const { self, setting, voters, decided, decidedUpTo } = state;
   return {
-    steps: setting.isLed ? setting.fastSteps + 1 : 0,
+    steps: setting.hasLeader ? setting.fastSteps + 1 : 0,
     quorum: rules.classicQuorum(voters.length),
     fastQuorum: rules.fastQuorum(voters.length),
-    deeds: state.deeds.slice(-deedsMax).map(summarizeDeed),
+    deeds: state.actions.slice(-actionsMax).map(summarizeAction),
     promised: state.promises.get(rules.allSlots) ?? 0,
     known: log.map(({ index }) => index).filter((slot) => slot > decidedUpTo && decided.has(slot)),
-    backsOff: state.failures > 0 && !state.proposer && state.wanted.has(self),
+    backsOff: state.lostBallots > 0 && !state.proposer && state.pendingValues.has(self),
   };
 }
 
@@ -115,15 +115,15 @@ function supportersOf({ proposer, multiProposer }: Readonly<PaxosState>): Replic
   if (proposer) return [...(proposer.proposal?.acceptors ?? proposer.reports.keys())];
   if (!multiProposer) return [];
   if (multiProposer.phase === 'preparing') return [...multiProposer.reports.keys()];
-  return [...(multiProposer.open.get(multiProposer.slot)?.acceptors ?? multiProposer.heard)];
+  return [...(multiProposer.proposals.get(multiProposer.slot)?.acceptors ?? multiProposer.responders)];
 }
 
 export function summarize(state: Readonly<PaxosState>): ReplicaSummary {
   const { voters, leaderId: leader, decidedUpTo, stopped } = state;
   const term = state.promises.get(rules.promiseKey(state.setting, decidedUpTo + 1)) ?? 0;
   // If a leader has not proposed an older vote again, its own values will replace it.
-  const open = state.accepted.values().filter(({ ballot }) => !leader || ballot === term);
-  const lastIndex = Math.max(decidedUpTo, ...open.map(({ slot }) => slot));
+  const undecided = state.accepted.values().filter(({ ballot }) => !leader || ballot === term);
+  const lastIndex = Math.max(decidedUpTo, ...undecided.map(({ slot }) => slot));
   const log = summarizeSlots(state, lastIndex);
   const role = roleOf(state);
   return {
@@ -143,12 +143,12 @@ export function summarize(state: Readonly<PaxosState>): ReplicaSummary {
   };
 }
 
-const answers = new Set(['Promise', 'Accepted', 'Vote', 'PreVoteResponse', 'ReadIndexResponse']);
-const light = new Set(['Heartbeat', 'HeartbeatResponse', 'Fetch', 'Commit']);
+const responseTypes = new Set(['Promise', 'Accepted', 'Vote', 'PreVoteResponse', 'ReadIndexResponse']);
+const lightweightTypes = new Set(['Heartbeat', 'HeartbeatResponse', 'Fetch', 'Commit']);
 
 export function summarizeMessage(message: PaxosMessage): MessageSummary {
   const name = nameOf(message);
-  return { name, term: ballotOf(message), shape: shapeOf(message), heavy: !light.has(name) };
+  return { name, term: ballotOf(message), shape: shapeOf(message), heavy: !lightweightTypes.has(name) };
 }
 
 function nameOf(message: PaxosMessage): string {
@@ -166,7 +166,7 @@ function ballotOf(message: PaxosMessage): number | null {
 
 function shapeOf({ type }: PaxosMessage): MessageSummary['shape'] {
   if (type === 'Refused') return 'refused';
-  return answers.has(type) ? 'granted' : 'request';
+  return responseTypes.has(type) ? 'granted' : 'request';
 }
 
 interface Formula {
@@ -185,7 +185,7 @@ function countsOf(
   titles: Readonly<Record<string, string>>,
   formulas: readonly Formula[],
 ): Counts<PaxosMessage> {
-  const apart: Readonly<Record<string, string>> = {
+  const overheadKinds: Readonly<Record<string, string>> = {
     Heartbeat: 'heartbeat',
     HeartbeatResponse: 'heartbeat',
     Refused: 'ballot',
@@ -209,7 +209,7 @@ function countsOf(
       sort(_, message) {
         const { name } = summarizeMessage(message);
         if (name === 'Decided' && cause !== 'Accepted') return 'fetch';
-        return name in titles ? name : (apart[name] ?? 'client');
+        return name in titles ? name : (overheadKinds[name] ?? 'client');
       },
     };
   };
@@ -234,7 +234,7 @@ function countsOf(
 }
 
 const phaseTwo = { Accept: 'accepts', Accepted: 'their answers' };
-const stream = { Accept: 1, Accepted: 1 };
+const pipelinedCounts = { Accept: 1, Accepted: 1 };
 
 export const singleCounts = countsOf(
   { Prepare: 'prepares', Promise: 'promises', ...phaseTwo, Decided: 'news of the decision' },
@@ -242,14 +242,14 @@ export const singleCounts = countsOf(
     {
       title: 'without a rival',
       text: '5(n − 1)',
-      perOther: () => ({ Prepare: 1, Promise: 1, ...stream, Decided: 1 }),
+      perOther: () => ({ Prepare: 1, Promise: 1, ...pipelinedCounts, Decided: 1 }),
     },
   ],
 );
 
 export const multiCounts = countsOf({ ...phaseTwo, Commit: 'news of the decision' }, [
-  { title: 'by itself', text: '3(n − 1)', perOther: () => ({ ...stream, Commit: 1 }) },
-  { title: 'in a stream', text: '2(n − 1)', perOther: () => stream },
+  { title: 'by itself', text: '3(n − 1)', perOther: () => ({ ...pipelinedCounts, Commit: 1 }) },
+  { title: 'in a stream', text: '2(n − 1)', perOther: () => pipelinedCounts },
 ]);
 
 export const fastCounts = countsOf({ Propose: 'proposals', Vote: 'votes, from all to all' }, [

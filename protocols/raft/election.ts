@@ -8,8 +8,8 @@ import { becomeLeader } from './replication.ts';
 import {
   armElection,
   type Candidate,
-  followTerm,
-  othersOf,
+  adoptTerm,
+  otherVoters,
   persistHardState,
   type Raft,
   refuseStale,
@@ -24,7 +24,7 @@ type Campaign = 'preVote' | 'vote' | 'transfer';
 export function onElectionTimeout(raft: Raft): void {
   const { state, rules } = raft;
   if (state.role.name === 'leader' || state.role.name === 'stopped') return;
-  if (rules.mayStand(state)) return campaign(raft, 'preVote');
+  if (rules.mayCampaign(state)) return campaign(raft, 'preVote');
   // A learner or a removed replica: it may still become a voter. Until then it knows no leader.
   state.leaderId = null;
   armElection(raft);
@@ -32,11 +32,11 @@ export function onElectionTimeout(raft: Raft): void {
 
 /** Dissertation §3.10: the leader of this term hands over to this replica, which needs no pre-vote. */
 export function onTimeoutNow(raft: Raft, from: ReplicaId, { term }: TimeoutNow): void {
-  followTerm(raft, term);
+  adoptTerm(raft, term);
   const { state, rules, effects } = raft;
   const isFromLeader = term === state.currentTerm && from === state.leaderId;
   if (!isFromLeader) return;
-  if (!rules.mayStand(state)) return;
+  if (!rules.mayCampaign(state)) return;
   effects.push({ type: 'note', note: { note: 'toldToStand', from, term } });
   campaign(raft, 'transfer');
 }
@@ -51,7 +51,7 @@ function campaign(raft: Raft, kind: Campaign): void {
   const preVote = kind === 'preVote';
   const candidate: Candidate = {
     name: preVote ? 'preCandidate' : 'candidate',
-    granted: new Set(isVoter(state.self, rules.electorateOf(state)) ? [state.self] : []),
+    granted: new Set(isVoter(state.self, rules.electionConfig(state)) ? [state.self] : []),
     refused: new Set(),
   };
   const term = state.currentTerm + 1;
@@ -66,7 +66,7 @@ function campaign(raft: Raft, kind: Campaign): void {
   effects.push({ type: 'note', note: { note, term } });
   armElection(raft);
 
-  const others = othersOf(state);
+  const others = otherVoters(state);
   if (others.length > 0) {
     const last = lastPositionOf(state.log);
     const message: RequestVote = {
@@ -93,7 +93,7 @@ export function onRequestVote(raft: Raft, from: ReplicaId, request: RequestVote)
     return;
   }
   // R1: a pre-vote never changes the term.
-  if (!preVote) followTerm(raft, request.term);
+  if (!preVote) adoptTerm(raft, request.term);
   const isGranted = rules.mayGrantVote(from, request, state);
   if (isGranted && !preVote && state.votedFor !== from) {
     state.votedFor = from;
@@ -155,10 +155,10 @@ export function onRequestVoteResponse(
   response: RequestVoteResponse,
 ): void {
   // R1: a granted pre-vote carries the term asked for, which has not begun yet.
-  if (!response.preVote || !response.voteGranted) followTerm(raft, response.term);
+  if (!response.preVote || !response.voteGranted) adoptTerm(raft, response.term);
   const { state, rules, effects } = raft;
   if (!rules.mayCountVote(response, state)) return;
-  if (!isVoter(from, rules.electorateOf(state))) {
+  if (!isVoter(from, rules.electionConfig(state))) {
     effects.push({ type: 'note', note: { note: 'strangerIgnored', from } });
     return;
   }
@@ -171,7 +171,7 @@ export function onRequestVoteResponse(
 /** R8: won, lost, or still open. After a lost election the timer keeps running (R6). */
 function countVotes(raft: Raft, { name, granted, refused }: Candidate): void {
   const { state, rules, effects } = raft;
-  const configuration = rules.electorateOf(state);
+  const configuration = rules.electionConfig(state);
   if (rules.hasWon(granted, configuration)) {
     if (name === 'candidate') becomeLeader(raft, [...granted]);
     else campaign(raft, 'vote');

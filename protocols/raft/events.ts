@@ -31,14 +31,14 @@ const position: Field<LogPosition> = {
 const election = 'election {term}';
 const staleTerm = '{from} leads a term that is over';
 const secondLeader = 'this term has another leader, which Raft rules out';
-const impossible = 'their terms are out of order, which Raft rules out';
+const invalidTerms = 'their terms are out of order, which Raft rules out';
 
-const shared = logEvents('leader');
+const logLayerEvents = logEvents('leader');
 
 const events = {
-  ...shared,
-  truncated: { ...shared.truncated, rule: 'R13' },
-  snapshotRestored: { ...shared.snapshotRestored, rule: 'R35' },
+  ...logLayerEvents,
+  truncated: { ...logLayerEvents.truncated, rule: 'R13' },
+  snapshotRestored: { ...logLayerEvents.snapshotRestored, rule: 'R35' },
   preVoteStarted: event(
     'election',
     { term: number },
@@ -154,7 +154,7 @@ const events = {
     {
       from: replica,
       term: number,
-      reason: oneOfField({ 'second-leader': secondLeader, impossible }),
+      reason: oneOfField({ 'second-leader': secondLeader, impossible: invalidTerms }),
     },
     '{who} refuses entries of {from}: {reason}',
   ),
@@ -293,12 +293,12 @@ export type OperationRefusal = ReasonOf<RaftNote, 'operationRefused'>;
 
 // Which Raft notes report the progress of a request to the leader.
 
-type Turns = Readonly<
+type StatusByNote = Readonly<
   Partial<Record<OperatorRequest['type'], Partial<Record<RaftNote['note'], RequestTurn>>>>
 >;
 
 /** The leader notes this. */
-const byLeader: Turns = {
+const statusByLeaderNote: StatusByNote = {
   changeMembership: {
     becameLeader: 'goes on',
     learnersAdded: 'goes on',
@@ -310,7 +310,7 @@ const byLeader: Turns = {
 };
 
 /** Noted by the replica that was asked. The same notes of other replicas are about earlier requests. */
-const byAsked: Turns = {
+const statusByTargetNote: StatusByNote = {
   changeMembership: {
     // The usual reason is another change in progress: the person still wants to know when it ends.
     operationRefused: 'goes on',
@@ -330,10 +330,10 @@ export function turnOf(
   from: ReplicaId,
   { of, operation }: LeaderRequest,
 ): RequestTurn | null {
-  const told = byLeader[operation.type]?.[note.note];
+  const status = statusByLeaderNote[operation.type]?.[note.note];
   // The entry that makes newcomers learners is committed before the change itself.
-  const isBeginning =
+  const onlyAddsLearners =
     note.note === 'membershipChanged' && note.promoted.length + note.removed.length === 0;
-  if (told) return isBeginning ? 'goes on' : told;
-  return (from === of && byAsked[operation.type]?.[note.note]) || null;
+  if (status) return onlyAddsLearners ? 'goes on' : status;
+  return (from === of && statusByTargetNote[operation.type]?.[note.note]) || null;
 }

@@ -10,12 +10,12 @@ import {
   placedAt,
 } from '#protocols/shared/log/log.ts';
 import type { OperationRefusal, TransferFailure } from './events.ts';
-import { appendAsLeader, endLease, sendCommitNews, sendFarewell } from './replication.ts';
+import { appendAsLeader, endLease, broadcastCommit, notifyRemoved } from './replication.ts';
 import {
   armTransfer,
   becomeFollower,
   type CatchUp,
-  type Change,
+  type MembershipChange,
   configurationOf,
   cancelTimer,
   initialProgress,
@@ -36,45 +36,45 @@ const catchUpRoundsMax = 10;
 const silentTimeoutsMax = 4;
 
 /** Begins the change that a person asked for. Returns the reason if it cannot, otherwise `null`. */
-function changeMembership(raft: Raft, wanted: Membership): OperationRefusal | null {
+function changeMembership(raft: Raft, target: Membership): OperationRefusal | null {
   const { state, rules } = raft;
   const leader = state.role;
   if (leader.name !== 'leader') return 'not-leader';
   if (leader.change) return 'change-under-way';
-  const now = configurationOf(state);
+  const current = configurationOf(state);
   if (rules.isChangeUnderWay(state)) return 'change-under-way';
   if (!rules.hasCommittedInTerm(state)) return 'nothing-committed';
-  const problem = problemOf(wanted, now);
+  const problem = validateChange(target, current);
   if (problem) return problem;
 
-  const newcomers = wanted.voters.filter((id) => !now.voters.includes(id));
-  const added = newcomers.filter((id) => !now.learners.includes(id));
-  const { voters, learners } = wanted;
+  const newcomers = target.voters.filter((id) => !current.voters.includes(id));
+  const added = newcomers.filter((id) => !current.learners.includes(id));
+  const { voters, learners } = target;
   const next = { voters, learners, added };
   const lastIndex = lastIndexOf(state.log);
   if (newcomers.some((id) => leader.progress.get(id)?.matchIndex !== lastIndex)) {
     // R32: a voter with an empty log would count towards the majority before it can help to commit.
-    appendConfiguration(raft, leader, { ...now, learners: [...now.learners, ...added], next });
+    appendConfiguration(raft, leader, { ...current, learners: [...current.learners, ...added], next });
   } else {
-    leader.change = changeTo(next, now, raft, leader);
+    leader.change = newChange(next, current, raft, leader);
   }
   return null;
 }
 
 /** Begins the first round of each newcomer. */
-function changeTo(next: NextMembers, now: Configuration, { state }: Raft, leader: Leader): Change {
-  const upTo = lastIndexOf(state.log);
-  const round = (): CatchUp => ({ round: 1, upTo, since: leader.round, done: false });
-  const newcomers = next.voters.filter((id) => !now.voters.includes(id));
+function newChange(next: NextMembers, current: Configuration, { state }: Raft, leader: Leader): MembershipChange {
+  const targetIndex = lastIndexOf(state.log);
+  const round = (): CatchUp => ({ round: 1, targetIndex, startRound: leader.round, done: false });
+  const newcomers = next.voters.filter((id) => !current.voters.includes(id));
   return { ...next, newcomers: new Map(newcomers.map((id) => [id, round()])) };
 }
 
-function problemOf({ voters, learners }: Membership, now: Configuration): OperationRefusal | null {
-  const named = [...voters, ...learners];
+function validateChange({ voters, learners }: Membership, current: Configuration): OperationRefusal | null {
+  const members = [...voters, ...learners];
   if (voters.length === 0) return 'no-voters';
-  if (new Set(named).size < named.length) return 'named-twice';
-  if (named.length + now.learners.length > limits.votersMax) return 'too-many';
-  const isSame = isSameSet(voters, now.voters) && isSameSet(learners, now.learners);
+  if (new Set(members).size < members.length) return 'named-twice';
+  if (members.length + current.learners.length > limits.votersMax) return 'too-many';
+  const isSame = isSameSet(voters, current.voters) && isSameSet(learners, current.learners);
   return isSame ? 'unchanged' : null;
 }
 
@@ -89,7 +89,7 @@ export function updateMembership(raft: Raft, leader: Leader): void {
   const { next } = configuration;
   // An earlier leader may have begun it.
   if (next && !leader.change) {
-    leader.change = changeTo(next, configuration, raft, leader);
+    leader.change = newChange(next, configuration, raft, leader);
     const learners = [...leader.change.newcomers.keys()];
     raft.effects.push({ type: 'note', note: { note: 'learnersAdded', learners } });
   }
@@ -101,7 +101,7 @@ export function updateMembership(raft: Raft, leader: Leader): void {
     appendConfiguration(raft, leader, { ...configuration, votersOld: [] });
   } else if (!isVoter(state.self, configuration)) {
     // R33: the followers must learn of the commit before their leader steps down.
-    sendCommitNews(raft, leader);
+    broadcastCommit(raft, leader);
     becomeFollower(raft, state.currentTerm, 'removed');
   } else if (leader.change && [...leader.change.newcomers.values()].every(({ done }) => done)) {
     completeChange(raft, leader, leader.change, configuration);
@@ -109,10 +109,10 @@ export function updateMembership(raft: Raft, leader: Leader): void {
 }
 
 /** All newcomers have caught up: makes the change, in one entry or through the joint configuration (R31). */
-function completeChange(raft: Raft, leader: Leader, change: Change, now: Configuration): void {
+function completeChange(raft: Raft, leader: Leader, change: MembershipChange, current: Configuration): void {
   const { voters, learners } = change;
   leader.change = null;
-  const votersOld = raft.rules.mustBeJoint(now.voters, voters) ? now.voters : [];
+  const votersOld = raft.rules.mustBeJoint(current.voters, voters) ? current.voters : [];
   appendConfiguration(raft, leader, { voters, votersOld, learners });
 }
 
@@ -128,19 +128,19 @@ function appendConfiguration(raft: Raft, leader: Leader, configuration: Configur
 }
 
 /** R32: ends and begins catch-up rounds. Abandons the change if a newcomer does not answer or never catches up. */
-function catchUp(raft: Raft, leader: Leader, change: Change): void {
+function catchUp(raft: Raft, leader: Leader, change: MembershipChange): void {
   const { state, rules, context, effects } = raft;
   const { heartbeatTicks, electionTicksMin, electionTicksMax } = context.timing;
   const lastIndex = lastIndexOf(state.log);
   for (const [newcomer, round] of change.newcomers) {
     const progress = leader.progress.get(newcomer);
     if (!progress) return abandonChange(raft, leader, change, { newcomer, reason: 'no-answer' });
-    const silentTicks = (leader.round - progress.heardRound) * heartbeatTicks;
+    const silentTicks = (leader.round - progress.lastActiveRound) * heartbeatTicks;
     if (silentTicks > silentTimeoutsMax * electionTicksMax) {
       return abandonChange(raft, leader, change, { newcomer, reason: 'no-answer' });
     }
-    if (round.done || progress.matchIndex < round.upTo) continue;
-    const roundTicks = (leader.round - round.since) * heartbeatTicks;
+    if (round.done || progress.matchIndex < round.targetIndex) continue;
+    const roundTicks = (leader.round - round.startRound) * heartbeatTicks;
     if (rules.isCaughtUp(roundTicks, electionTicksMin)) {
       round.done = true;
       const note = { note: 'learnerCaughtUp', learner: newcomer, rounds: round.round } as const;
@@ -149,8 +149,8 @@ function catchUp(raft: Raft, leader: Leader, change: Change): void {
       return abandonChange(raft, leader, change, { newcomer, reason: 'too-slow' });
     } else {
       round.round++;
-      round.upTo = lastIndex;
-      round.since = leader.round;
+      round.targetIndex = lastIndex;
+      round.startRound = leader.round;
     }
   }
 }
@@ -159,13 +159,13 @@ function catchUp(raft: Raft, leader: Leader, change: Change): void {
 function abandonChange(
   raft: Raft,
   leader: Leader,
-  change: Change,
-  why: { readonly newcomer: ReplicaId; readonly reason: 'no-answer' | 'too-slow' },
+  change: MembershipChange,
+  cause: { readonly newcomer: ReplicaId; readonly reason: 'no-answer' | 'too-slow' },
 ): void {
-  raft.effects.push({ type: 'note', note: { note: 'changeAbandoned', ...why } });
+  raft.effects.push({ type: 'note', note: { note: 'changeAbandoned', ...cause } });
   const { voters, learners } = configurationOf(raft.state);
-  const left = learners.filter((id) => !change.added.includes(id));
-  leader.change = { voters, learners: left, newcomers: new Map(), added: [] };
+  const remaining = learners.filter((id) => !change.added.includes(id));
+  leader.change = { voters, learners: remaining, newcomers: new Map(), added: [] };
 }
 
 /**
@@ -180,14 +180,14 @@ function onConfigurationCommitted(
 ): void {
   const { state } = raft;
   const { configurations } = state.log;
-  if (leader.settledIndex >= index) return;
-  leader.settledIndex = index;
+  if (leader.committedConfigIndex >= index) return;
+  leader.committedConfigIndex = index;
   const members = membersOf(configuration);
-  const gone = [...leader.progress.keys()].filter(
+  const exMembers = [...leader.progress.keys()].filter(
     (id) => id !== state.self && !members.includes(id),
   );
-  sendFarewell(raft, leader, gone);
-  for (const id of gone) leader.progress.delete(id);
+  notifyRemoved(raft, leader, exMembers);
+  for (const id of exMembers) leader.progress.delete(id);
   if (isJoint(configuration)) return;
   const before = placedAt(configurations, index - 1).configuration;
   const votersBefore = isJoint(before) ? before.votersOld : before.voters;
@@ -214,7 +214,7 @@ function startTransfer(raft: Raft, to: ReplicaId): OperationRefusal | null {
   if (!isVoter(to, configurationOf(state))) return 'not-a-voter';
   if (leader.transfer) return 'already-transferring';
   endLease(raft);
-  leader.transfer = { to, told: false };
+  leader.transfer = { to, sentTimeoutNow: false };
   armTransfer(raft);
   const { currentTerm: term } = state;
   effects.push({ type: 'note', note: { note: 'transferStarted', to, term } });
@@ -225,11 +225,11 @@ function startTransfer(raft: Raft, to: ReplicaId): OperationRefusal | null {
 export function updateTransfer(raft: Raft, leader: Leader): void {
   const { state, effects } = raft;
   if (!leader.transfer) return;
-  const { to, told } = leader.transfer;
+  const { to, sentTimeoutNow } = leader.transfer;
   if (!isVoter(to, configurationOf(state))) return abortTransfer(raft, 'not-a-voter');
-  if (told || leader.progress.get(to)?.matchIndex !== lastIndexOf(state.log)) return;
-  leader.transfer.told = true;
-  leader.toldSuccessor = true;
+  if (sentTimeoutNow || leader.progress.get(to)?.matchIndex !== lastIndexOf(state.log)) return;
+  leader.transfer.sentTimeoutNow = true;
+  leader.hasSentTimeoutNow = true;
   effects.push({
     type: 'send',
     to: [to],

@@ -252,7 +252,7 @@ export const messageSchema: v.GenericSchema<unknown, RaftMessage> = v.variant('t
 // To add a field or a kind of entry, add it here at the end of its table, as in the schema. Both ends of a link run the
 // protocol version that the genesis names, so older forms need not be read.
 
-type HotMessage = AppendEntries | AppendEntriesResponse;
+type BinaryMessage = AppendEntries | AppendEntriesResponse;
 
 const position = recordBlock<LogPosition>({ index: integerBlock, term: integerBlock });
 
@@ -292,7 +292,7 @@ const appendEntriesResponse = variant<AppendEntriesResponse, 'success'>('success
   ],
 ]);
 
-export const codec: Codec<RaftMessage> = variant<HotMessage, 'type'>('type', [
+export const codec: Codec<RaftMessage> = variant<BinaryMessage, 'type'>('type', [
   ['AppendEntries', appendEntries],
   ['AppendEntriesResponse', appendEntriesResponse],
 ]) as Codec<RaftMessage>;

@@ -13,7 +13,7 @@ const noMajority: Why = {
   text: 'A leader needs the votes of more than half of all replicas. With fewer, two groups could each elect their own leader in the same term.',
 };
 
-const ruledOut: Why = {
+const protocolViolation: Why = {
   lesson: 'one-liar',
   text: 'No correct Raft replica sends such a message. Its sender lies or has a bug, and Raft tolerates neither.',
 };
@@ -57,13 +57,13 @@ export const reasons: Reasons<RaftNote> = {
     lesson: 'one-list',
     text: 'A follower adds entries only where its log equals the log of the leader. The leader now goes back to the last equal entry, and sends everything after it.',
   },
-  appendRuledOut: ruledOut,
-  acknowledgementIgnored: ruledOut,
+  appendRuledOut: protocolViolation,
+  acknowledgementIgnored: protocolViolation,
   entriesLost: {
-    lesson: ruledOut.lesson,
+    lesson: protocolViolation.lesson,
     text: 'Raft assumes that a replica keeps what it has acknowledged, even in a crash. This one did not. The leader repairs its log, but until then a committed entry may be on too few disks.',
   },
-  snapshotRefused: ruledOut,
+  snapshotRefused: protocolViolation,
   'snapshotRefused stale-term': oldTerm,
   strangerIgnored: {
     lesson: 'who-counts',

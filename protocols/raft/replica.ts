@@ -26,17 +26,17 @@ import {
   onAppendEntries,
   onAppendEntriesResponse,
   onCheckQuorumTimeout,
-  onCommitNewsTimeout,
+  onCommitNoticeTimeout,
   onHeartbeatTimeout,
   onInstallSnapshotResponse,
 } from './replication.ts';
-import { newBase, onInstallSnapshot } from './snapshots.ts';
+import { compactionIndex, onInstallSnapshot } from './snapshots.ts';
 import {
   armCheckQuorum,
   armElection,
   armLeaderHeard,
   becomeFollower,
-  followTerm,
+  adoptTerm,
   initialState,
   type Raft,
   type RaftEffect,
@@ -71,7 +71,7 @@ export function createReplica(
       if (state.role.name === 'leader') updateTransfer(raft, state.role);
       updateClients(raft);
       if (state.role.name !== 'stopped' && raft.rules.isSnapshotDue(state)) {
-        compact(raft, newBase(raft));
+        compact(raft, compactionIndex(raft));
       }
       noteConfiguration(raft, before);
       return effects;
@@ -126,7 +126,7 @@ function onTimeout(raft: Raft, timer: string): void {
     case timers.heartbeat:
       return onHeartbeatTimeout(raft);
     case timers.commitNews:
-      return onCommitNewsTimeout(raft);
+      return onCommitNoticeTimeout(raft);
     case timers.checkQuorum:
       return onCheckQuorumTimeout(raft);
     case timers.transfer:
@@ -184,7 +184,7 @@ function onReceive(raft: Raft, from: ReplicaId, message: RaftMessage): void {
     case 'TimeoutNow':
       return onTimeoutNow(raft, from, message);
     case 'StaleTerm':
-      return followTerm(raft, message.term);
+      return adoptTerm(raft, message.term);
     default:
       return onForClients(raft, from, message);
   }
@@ -197,7 +197,7 @@ function onReceive(raft: Raft, from: ReplicaId, message: RaftMessage): void {
 function onWake(raft: Raft, elapsedTicks: Ticks): void {
   const { state, rules, context } = raft;
   if (state.role.name === 'stopped') return;
-  const isShort = rules.mayLeadOn(elapsedTicks, context.timing.electionTicksMin);
+  const isShort = rules.mayLeadAfterSleep(elapsedTicks, context.timing.electionTicksMin);
   if (state.role.name !== 'leader') {
     armElection(raft);
     if (state.heardLeader && isShort) return armLeaderHeard(raft);

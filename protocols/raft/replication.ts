@@ -18,19 +18,19 @@ import { mayGiveEntries } from '#protocols/shared/log/quota.ts';
 import { initialLeading, type LeaderHooks } from '#protocols/shared/log/state.ts';
 import type { RaftNote } from './events.ts';
 import type { AppendEntries, AppendEntriesResponse, InstallSnapshotResponse } from './messages.ts';
-import { needSnapshot, onRefusalDuringTransfer, recordPiece, sendPieces } from './snapshots.ts';
+import { switchToSnapshot, onRefusalDuringTransfer, recordChunkAck, sendChunks } from './snapshots.ts';
 import {
   armCheckQuorum,
-  armCommitNews,
+  armCommitNotice,
   armHeartbeat,
   armLease,
   becomeFollower,
   configurationOf,
   cancelTimer,
-  follow,
+  followLeader,
   followersOf,
-  followTerm,
-  hasRoom,
+  adoptTerm,
+  maySendAppend,
   initialProgress,
   type Leader,
   type Progress,
@@ -52,22 +52,22 @@ export function becomeLeader(raft: Raft, votes: readonly ReplicaId[]): void {
   const term = state.currentTerm;
   const lastIndex = lastIndexOf(state.log);
   const progress = new Map<ReplicaId, Progress>();
-  const settledIndex = placedAt(state.log.configurations, state.commitIndex).index;
+  const committedConfigIndex = placedAt(state.log.configurations, state.commitIndex).index;
   // A removed replica needs the entry that removes it (R33). So this includes the members of the last configuration
   // known to be committed, and of all later ones.
   for (const { index, configuration } of state.log.configurations) {
-    if (index < settledIndex) continue;
+    if (index < committedConfigIndex) continue;
     for (const id of membersOf(configuration)) progress.set(id, initialProgress(lastIndex));
   }
   progress.set(state.self, initialProgress(lastIndex));
   const leader: Leader = {
     progress,
     change: null,
-    settledIndex,
+    committedConfigIndex,
     recentActive: new Set(),
     leaseRound: null,
     transfer: null,
-    toldSuccessor: false,
+    hasSentTimeoutNow: false,
     ...initialLeading(),
   };
   state.role = leader;
@@ -76,7 +76,7 @@ export function becomeLeader(raft: Raft, votes: readonly ReplicaId[]): void {
   cancelTimer(raft, 'election');
   armHeartbeat(raft);
   armCheckQuorum(raft);
-  appendAsLeader(raft, leader, rules.firstEntries(term));
+  appendAsLeader(raft, leader, rules.leaderNoop(term));
 }
 
 /**
@@ -105,9 +105,9 @@ export function onHeartbeatTimeout(raft: Raft): void {
   const leader = raft.state.role;
   if (leader.name !== 'leader') return;
   const { timing } = raft.context;
-  const refill = (limits.repeatedBytesAnsweredMax * timing.heartbeatTicks) / periodOf(timing);
-  for (const { given } of leader.progress.values()) {
-    given.repeatedBytes = Math.max(0, given.repeatedBytes - Math.ceil(refill));
+  const refillBytes = (limits.repeatedBytesAnsweredMax * timing.heartbeatTicks) / periodOf(timing);
+  for (const { quota } of leader.progress.values()) {
+    quota.repeatedBytes = Math.max(0, quota.repeatedBytes - Math.ceil(refillBytes));
   }
   beginRound(raft, leader);
   armHeartbeat(raft);
@@ -127,7 +127,7 @@ export function onCheckQuorumTimeout(raft: Raft): void {
   const { state, rules } = raft;
   const leader = state.role;
   if (leader.name !== 'leader') return;
-  if (!rules.hearsQuorum(leader.recentActive.add(state.self), configurationOf(state))) {
+  if (!rules.isQuorumActive(leader.recentActive.add(state.self), configurationOf(state))) {
     return becomeFollower(raft, state.currentTerm, 'quorum-lost');
   }
   leader.recentActive.clear();
@@ -140,13 +140,13 @@ export function onAppendEntriesResponse(
   from: ReplicaId,
   response: AppendEntriesResponse,
 ): void {
-  followTerm(raft, response.term);
+  adoptTerm(raft, response.term);
   const { state, rules, effects } = raft;
   const leader = state.role;
   if (leader.name !== 'leader') return;
   const progress = leader.progress.get(from);
   if (!progress) return;
-  if (response.term === state.currentTerm) progress.heardRound = leader.round;
+  if (response.term === state.currentTerm) progress.lastActiveRound = leader.round;
   if (!rules.mayCountAcknowledgement(response, state)) {
     if (response.term < state.currentTerm || !response.success) return;
     const { matchIndex } = response;
@@ -154,22 +154,22 @@ export function onAppendEntriesResponse(
     return;
   }
   leader.recentActive.add(from);
-  progress.round = rules.roundAfter(progress.round, response, leader.round);
+  progress.round = rules.ackedRoundAfter(progress.round, response, leader.round);
   if (!response.success) return onRefusal(raft, leader, from, response);
   const { transfer } = progress;
   const { matchIndex } = response;
-  const isGone = rules.isCompacted(state.log, matchIndex + 1);
-  if (transfer && (!isGone || matchIndex >= transfer.snapshot.lastIncludedIndex)) {
+  const isCompacted = rules.isCompacted(state.log, matchIndex + 1);
+  if (transfer && (!isCompacted || matchIndex >= transfer.snapshot.lastIncludedIndex)) {
     startProbe(progress, rules.matchIndexAfter(progress.matchIndex, matchIndex) + 1);
   }
   recordMatch(progress, rules.matchIndexAfter(progress.matchIndex, matchIndex), leader.round);
   recordNext(progress, rules.nextIndexAfter(progress.nextIndex, matchIndex));
   const committed = advanceCommitIndex(raft, leader);
-  const answered = from === state.self ? [] : [from];
-  sendEntries(raft, leader, answered);
+  const responder = from === state.self ? [] : [from];
+  sendEntries(raft, leader, responder);
   if (state.commitIndex < lastIndexOf(state.log)) return;
-  const told = committed ? followersOf(leader, state.self) : answered;
-  if (told.some((id) => lacksNews(raft, leader, id))) armCommitNews(raft);
+  const toNotify = committed ? followersOf(leader, state.self) : responder;
+  if (toNotify.some((id) => needsCommitNotice(raft, leader, id))) armCommitNotice(raft);
 }
 
 /**
@@ -203,7 +203,7 @@ export function onInstallSnapshotResponse(
   from: ReplicaId,
   response: InstallSnapshotResponse,
 ): void {
-  followTerm(raft, response.term);
+  adoptTerm(raft, response.term);
   const { state, rules } = raft;
   const leader = state.role;
   if (leader.name !== 'leader' || response.term !== state.currentTerm) return;
@@ -212,13 +212,13 @@ export function onInstallSnapshotResponse(
   const { installed, lastIncludedIndex } = response;
   if (lastIncludedIndex > lastIndexOf(state.log)) return;
   leader.recentActive.add(from);
-  progress.heardRound = leader.round;
+  progress.lastActiveRound = leader.round;
   if (installed) {
     const matchIndex = rules.matchIndexAfter(progress.matchIndex, lastIncludedIndex);
     recordMatch(progress, matchIndex, leader.round);
     progress.nextIndex = rules.nextIndexAfter(progress.nextIndex, lastIncludedIndex);
   }
-  recordPiece(raft, from, progress, response);
+  recordChunkAck(raft, from, progress, response);
   sendEntries(raft, leader, [from]);
 }
 
@@ -226,16 +226,16 @@ export function onInstallSnapshotResponse(
  * Tells the followers of a commit in a message of its own, since no append was sent in time to carry it. Our addition
  * to §5.3 (R20).
  */
-export function onCommitNewsTimeout(raft: Raft): void {
+export function onCommitNoticeTimeout(raft: Raft): void {
   const leader = raft.state.role;
-  if (leader.name === 'leader') sendCommitNews(raft, leader);
+  if (leader.name === 'leader') broadcastCommit(raft, leader);
 }
 
 /** R17, R31: commits by the configuration in force. Returns whether anything was committed. */
 function advanceCommitIndex(raft: Raft, leader: Leader): boolean {
   const { state, rules } = raft;
   const { progress } = leader;
-  const index = rules.quorumReached(
+  const index = rules.quorumIndex(
     (id) => progress.get(id)?.matchIndex ?? 0,
     configurationOf(state),
   );
@@ -255,19 +255,19 @@ function sendEntries(raft: Raft, leader: Leader, targets: readonly ReplicaId[]):
   for (const target of targets) {
     const progress = leader.progress.get(target);
     if (!progress) continue;
-    if (rules.isCompacted(state.log, progress.nextIndex) && hasRoom(progress)) {
-      needSnapshot(raft, target, progress);
-      sendPieces(raft, target, progress);
+    if (rules.isCompacted(state.log, progress.nextIndex) && maySendAppend(progress)) {
+      switchToSnapshot(raft, target, progress);
+      sendChunks(raft, target, progress);
     }
     let { nextIndex } = progress;
-    while (nextIndex <= lastIndex && hasRoom(progress)) {
+    while (nextIndex <= lastIndex && maySendAppend(progress)) {
       const entries =
-        postedAt(outbox, nextIndex)?.message.entries ?? entriesFrom(state.log, nextIndex);
+        queuedAppendAt(outbox, nextIndex)?.message.entries ?? entriesFrom(state.log, nextIndex);
       const after = nextIndex - 1;
       const last = after + entries.length;
-      if (!mayGiveEntries(progress.given, { after, last, bytes: () => bytesOfEntries(entries) }))
+      if (!mayGiveEntries(progress.quota, { after, last, bytes: () => bytesOfEntries(entries) }))
         break;
-      postAppend(raft, outbox, target, { nextIndex, entries, leaderCommit: state.commitIndex });
+      queueAppend(raft, outbox, target, { nextIndex, entries, leaderCommit: state.commitIndex });
       nextIndex = last + 1;
       recordSent(progress, last);
       progress.commitSent = state.commitIndex;
@@ -279,36 +279,36 @@ function sendEntries(raft: Raft, leader: Leader, targets: readonly ReplicaId[]):
  * R20: if nothing is uncommitted, no append carries the news of the commit, so it gets its own message. Otherwise it
  * goes with the next append. So a single command costs 4(n-1) messages, and one of a stream 2(n-1).
  */
-export function sendCommitNews(raft: Raft, leader: Leader): void {
+export function broadcastCommit(raft: Raft, leader: Leader): void {
   const { commitIndex, log } = raft.state;
   const nextIndex = lastIndexOf(log) + 1;
   const outbox: Outbox = [];
   for (const target of followersOf(leader, raft.state.self)) {
-    if (!lacksNews(raft, leader, target)) continue;
+    if (!needsCommitNotice(raft, leader, target)) continue;
     const progress = leader.progress.get(target);
     if (progress) progress.commitSent = commitIndex;
-    postAppend(raft, outbox, target, { nextIndex, entries: [], leaderCommit: commitIndex });
+    queueAppend(raft, outbox, target, { nextIndex, entries: [], leaderCommit: commitIndex });
   }
 }
 
 /** R33: the last message to `targets`, which are no longer members: their removal is committed. */
-export function sendFarewell(raft: Raft, leader: Leader, targets: readonly ReplicaId[]): void {
+export function notifyRemoved(raft: Raft, leader: Leader, targets: readonly ReplicaId[]): void {
   const { commitIndex: leaderCommit, log } = raft.state;
   const outbox: Outbox = [];
   for (const target of targets) {
     const nextIndex = leader.progress.get(target)?.nextIndex ?? 0;
     if (nextIndex <= log.baseIndex) continue;
-    postAppend(raft, outbox, target, { nextIndex, entries: [], leaderCommit });
+    queueAppend(raft, outbox, target, { nextIndex, entries: [], leaderCommit });
   }
 }
 
 /** Whether every entry is committed and was sent to `target`, but `target` was not told of the commit. */
-function lacksNews({ state }: Raft, { progress }: Leader, target: ReplicaId): boolean {
-  const theirs = progress.get(target);
+function needsCommitNotice({ state }: Raft, { progress }: Leader, target: ReplicaId): boolean {
+  const follower = progress.get(target);
   const lastIndex = lastIndexOf(state.log);
-  if (!theirs || state.commitIndex < lastIndex) return false;
-  if (theirs.mode !== 'replicate' || theirs.nextIndex <= lastIndex) return false;
-  return theirs.commitSent < state.commitIndex;
+  if (!follower || state.commitIndex < lastIndex) return false;
+  if (follower.mode !== 'replicate' || follower.nextIndex <= lastIndex) return false;
+  return follower.commitSent < state.commitIndex;
 }
 
 /** If a follower needs compacted entries, the heartbeat asks about the snapshot. Only its answer starts the pieces. */
@@ -317,15 +317,15 @@ function sendHeartbeats(raft: Raft, leader: Leader): void {
   const outboxes = new Map<number, Outbox>();
   for (const target of followersOf(leader, state.self)) {
     const progress = leader.progress.get(target);
-    if (!progress || !rules.isOwedHeartbeat(progress)) continue;
+    if (!progress || !rules.needsHeartbeat(progress)) continue;
     if (progress.mode !== 'snapshot' && rules.isCompacted(state.log, progress.nextIndex)) {
-      needSnapshot(raft, target, progress);
+      switchToSnapshot(raft, target, progress);
     }
     const { nextIndex, matchIndex } = progress;
-    const leaderCommit = rules.commitIndexToTell(matchIndex, state.commitIndex);
+    const leaderCommit = rules.commitIndexToSend(matchIndex, state.commitIndex);
     const outbox: Outbox = outboxes.get(leaderCommit) ?? [];
     outboxes.set(leaderCommit, outbox);
-    postAppend(raft, outbox, target, { nextIndex, entries: [], leaderCommit });
+    queueAppend(raft, outbox, target, { nextIndex, entries: [], leaderCommit });
   }
 }
 
@@ -336,21 +336,21 @@ type Outbox = {
   readonly message: AppendEntries;
 }[];
 
-function postedAt(outbox: Outbox, nextIndex: number): Outbox[number] | undefined {
-  for (const posted of outbox) if (posted.nextIndex === nextIndex) return posted;
+function queuedAppendAt(outbox: Outbox, nextIndex: number): Outbox[number] | undefined {
+  for (const queued of outbox) if (queued.nextIndex === nextIndex) return queued;
   return undefined;
 }
 
-function postAppend(
+function queueAppend(
   { state, effects }: Raft,
   outbox: Outbox,
   target: ReplicaId,
   append: { nextIndex: number; entries: readonly LogEntry[]; leaderCommit: number },
 ): void {
   const { nextIndex, entries, leaderCommit } = append;
-  const posted = postedAt(outbox, nextIndex);
-  if (posted) {
-    posted.to.push(target);
+  const queued = queuedAppendAt(outbox, nextIndex);
+  if (queued) {
+    queued.to.push(target);
     return;
   }
   const prevLogIndex = nextIndex - 1;
@@ -387,19 +387,19 @@ type Reason = Extract<RaftNote, { note: 'appendRefused' }>['reason'];
 export function onAppendEntries(raft: Raft, from: ReplicaId, append: AppendEntries): void {
   const { state, rules, effects } = raft;
   const { term, prevLogIndex, prevLogTerm, entries } = append;
-  if (!rules.isPossible(append)) return noteRuledOut(raft, from, 'impossible');
-  followTerm(raft, term);
+  if (!rules.isValidAppend(append)) return noteInvalidAppend(raft, from, 'impossible');
+  adoptTerm(raft, term);
   if (rules.isStale(term, state.currentTerm)) {
     noteRefusal(raft, from, 'stale-term', null);
     return refuseStale(raft, from, append);
   }
   // Election Safety (Fig. 3) rules this out. Its entries must not enter the log.
   if (state.leaderId !== null && state.leaderId !== from) {
-    return noteRuledOut(raft, from, 'second-leader');
+    return noteInvalidAppend(raft, from, 'second-leader');
   }
-  follow(raft, from);
+  followLeader(raft, from);
 
-  if (!rules.matches(state.log, prevLogIndex, prevLogTerm)) {
+  if (!rules.logMatches(state.log, prevLogIndex, prevLogTerm)) {
     if (prevLogIndex <= state.commitIndex) {
       return stopVoting(raft, `the leader of term ${term} lacks a committed entry`);
     }
@@ -407,9 +407,9 @@ export function onAppendEntries(raft: Raft, from: ReplicaId, append: AppendEntri
     noteRefusal(raft, from, 'no-match', hint);
     return refuseAppend(raft, from, append, hint);
   }
-  const held = rules.entriesHeld(state.log, prevLogIndex, entries);
-  const lacking = held === 0 ? entries : entries.slice(held);
-  if (lacking.length > 0 && !storeEntries(raft, from, prevLogIndex + 1 + held, lacking)) return;
+  const matchCount = rules.countMatching(state.log, prevLogIndex, entries);
+  const newEntries = matchCount === 0 ? entries : entries.slice(matchCount);
+  if (newEntries.length > 0 && !storeEntries(raft, from, prevLogIndex + 1 + matchCount, newEntries)) return;
   const message: AppendEntriesResponse = {
     type: 'AppendEntriesResponse',
     success: true,
@@ -465,7 +465,7 @@ function noteRefusal(
   effects.push({ type: 'note', note: { note: 'appendRefused', from, term, reason, hint } });
 }
 
-function noteRuledOut(
+function noteInvalidAppend(
   { state, effects }: Raft,
   from: ReplicaId,
   reason: 'second-leader' | 'impossible',

@@ -32,7 +32,7 @@ import type {
   RequestVoteResponse,
 } from './messages.ts';
 import type { Leader, Progress, RaftState } from './state.ts';
-import { halvesOf, isJoint, isQuorum, isVoter } from './voters.ts';
+import { voterSetsOf, isJoint, isQuorum, isVoter } from './voters.ts';
 
 export type Rules = typeof import('./rules.ts');
 type Refusal = Extract<AppendEntriesResponse, { success: false }>;
@@ -48,7 +48,7 @@ export function mustAdoptTerm(term: number, currentTerm: number): boolean {
  * R2, §5.1: a request of an older term is refused with the current term, and with nothing else. The numbers of the
  * request belong to its own term: paired with the current one, an old round would confirm a new read (R36).
  */
-export function answerToStale(
+export function staleTermResponse(
   _request: AppendEntries | InstallSnapshot | RequestVote,
   currentTerm: number,
 ): RaftMessage {
@@ -65,9 +65,9 @@ export function votedForAfter(
 }
 
 /** §5.4.1: the log with the later last term is more up to date; with equal terms, the longer one. Equal logs pass. */
-export function isUpToDate(candidate: LogPosition, mine: LogPosition): boolean {
-  if (candidate.term !== mine.term) return candidate.term > mine.term;
-  return candidate.index >= mine.index;
+export function isUpToDate(candidate: LogPosition, voterLast: LogPosition): boolean {
+  if (candidate.term !== voterLast.term) return candidate.term > voterLast.term;
+  return candidate.index >= voterLast.index;
 }
 
 /**
@@ -136,7 +136,7 @@ export function addVote(tally: Set<ReplicaId>, from: ReplicaId): void {
  * Whether a leader can have sent this: terms never decrease along a log, and none is above the term of the message.
  * Every other rule relies on this order.
  */
-export function isPossible({ term, prevLogIndex, prevLogTerm, entries }: AppendEntries): boolean {
+export function isValidAppend({ term, prevLogIndex, prevLogTerm, entries }: AppendEntries): boolean {
   if (prevLogIndex === 0 && prevLogTerm !== 0) return false;
   let last = prevLogTerm;
   for (const entry of entries) {
@@ -155,7 +155,7 @@ export function isStale(term: number, currentTerm: number): boolean {
  * R12, Fig. 2 "AppendEntries RPC" 2: a follower accepts entries only if its log has the entry before them, with the
  * same term. Below the base everything is committed, and so the same everywhere.
  */
-export function matches(log: Log, prevLogIndex: number, prevLogTerm: number): boolean {
+export function logMatches(log: Log, prevLogIndex: number, prevLogTerm: number): boolean {
   if (prevLogIndex < log.baseIndex) return true;
   return termAt(log, prevLogIndex) === prevLogTerm;
 }
@@ -164,14 +164,14 @@ export function matches(log: Log, prevLogIndex: number, prevLogTerm: number): bo
  * R13, Fig. 2 "AppendEntries RPC" 3 and 4: how many of `entries` the log already holds. Only the rest is written. The
  * log is truncated only if it has another entry at the index of the first new one.
  */
-export function entriesHeld(log: Log, prevLogIndex: number, entries: readonly LogEntry[]): number {
-  let held = 0;
+export function countMatching(log: Log, prevLogIndex: number, entries: readonly LogEntry[]): number {
+  let count = 0;
   for (const entry of entries) {
-    const index = prevLogIndex + 1 + held;
+    const index = prevLogIndex + 1 + count;
     if (index > log.baseIndex && entryAt(log, index)?.term !== entry.term) break;
-    held++;
+    count++;
   }
-  return held;
+  return count;
 }
 
 /** R13: committed entries are never removed (§5.4). No correct leader asks for it. */
@@ -206,7 +206,7 @@ export function rejectHint(log: Log, prevLogIndex: number, prevLogTerm: number):
 // ── Log replication, leader (§5.3, §5.4.2) ──────────────────────────────────────────────────────────────────────────
 
 /** R11, §8: a leader begins its term with an entry that carries no command. */
-export function firstEntries(term: number): readonly LogEntry[] {
+export function leaderNoop(term: number): readonly LogEntry[] {
   return [{ kind: 'noop', term }];
 }
 
@@ -236,9 +236,9 @@ export function nextIndexAfter(nextIndex: number, acknowledged: number): number 
 export function hasLostEntries(
   { matchIndex, matchRound }: Progress,
   { prevLogIndex, round }: Refusal,
-  begun: number,
+  leaderRound: number,
 ): boolean {
-  return prevLogIndex > 0 && prevLogIndex <= matchIndex && round > matchRound && round <= begun;
+  return prevLogIndex > 0 && prevLogIndex <= matchIndex && round > matchRound && round <= leaderRound;
 }
 
 /**
@@ -269,22 +269,22 @@ export function mayCommit(index: number, { log, currentTerm, commitIndex }: Raft
 }
 
 /** R19: a heartbeat proves nothing about entries that the follower has not acknowledged. */
-export function commitIndexToTell(matchIndex: number, commitIndex: number): number {
+export function commitIndexToSend(matchIndex: number, commitIndex: number): number {
   return Math.min(matchIndex, commitIndex);
 }
 
 /** R21: every follower gets every heartbeat, even with appends in flight: only heartbeats detect lost messages. */
-export function isOwedHeartbeat(_progress: Progress): boolean {
+export function needsHeartbeat(_progress: Progress): boolean {
   return true;
 }
 
 /** R25, dissertation §6.2: a leader steps down if no majority answers it for an election timeout. */
-export function hearsQuorum(active: ReadonlySet<ReplicaId>, configuration: Configuration): boolean {
+export function isQuorumActive(active: ReadonlySet<ReplicaId>, configuration: Configuration): boolean {
   return isQuorum(active, configuration);
 }
 
 /** K13: a leader that slept as long as the shortest election timeout may have a successor. */
-export function mayLeadOn(elapsedTicks: number, electionTicksMin: number): boolean {
+export function mayLeadAfterSleep(elapsedTicks: number, electionTicksMin: number): boolean {
   return elapsedTicks < electionTicksMin;
 }
 
@@ -300,9 +300,9 @@ export function hasWon(granted: ReadonlySet<ReplicaId>, configuration: Configura
 
 /** R8: so many refused that in one half no majority is left to win. */
 export function hasLost(refused: ReadonlySet<ReplicaId>, configuration: Configuration): boolean {
-  return halvesOf(configuration).some((half) => {
-    const left = half.filter((voter) => !refused.has(voter)).length;
-    return left < majority(half.length);
+  return voterSetsOf(configuration).some((voterSet) => {
+    const remaining = voterSet.filter((voter) => !refused.has(voter)).length;
+    return remaining < majority(voterSet.length);
   });
 }
 
@@ -310,14 +310,14 @@ export function hasLost(refused: ReadonlySet<ReplicaId>, configuration: Configur
  * R17, R31: the highest index that a majority holds; in a joint configuration, a majority of each half. A leader that
  * is no voter is in neither, and so does not count itself (R33).
  */
-export function quorumReached(
+export function quorumIndex(
   matchIndexOf: (id: ReplicaId) => number,
   configuration: Configuration,
 ): number {
   const { voters, votersOld } = configuration;
-  const reached = majorityReached(voters.map(matchIndexOf));
-  if (!isJoint(configuration)) return reached;
-  return Math.min(reached, majorityReached(votersOld.map(matchIndexOf)));
+  const index = majorityReached(voters.map(matchIndexOf));
+  if (!isJoint(configuration)) return index;
+  return Math.min(index, majorityReached(votersOld.map(matchIndexOf)));
 }
 
 /**
@@ -325,7 +325,7 @@ export function quorumReached(
  * that removes a replica is not known to be committed, that replica may have to stand: it can be the only one with the
  * entry.
  */
-export function mayStand({ self, log, commitIndex }: RaftState): boolean {
+export function mayCampaign({ self, log, commitIndex }: RaftState): boolean {
   const committed = placedAt(log.configurations, commitIndex);
   return log.configurations.some(
     ({ index, configuration }) => index >= committed.index && isVoter(self, configuration),
@@ -333,7 +333,7 @@ export function mayStand({ self, log, commitIndex }: RaftState): boolean {
 }
 
 /** R8, R27: a candidate counts votes by the latest configuration in its log, committed or not. */
-export function electorateOf({ log }: RaftState): Configuration {
+export function electionConfig({ log }: RaftState): Configuration {
   return latestConfiguration(log).configuration;
 }
 
@@ -381,16 +381,16 @@ export function roundConfirmed(
 ): number {
   // The leader counts as having answered its own round.
   const roundOf = (id: ReplicaId): number => (id === self ? round : (progress.get(id)?.round ?? 0));
-  return quorumReached(roundOf, configuration);
+  return quorumIndex(roundOf, configuration);
 }
 
 /** R36: the latest round that a follower answered. An answer to a round that has not begun is a lie, and ignored. */
-export function roundAfter(
-  answered: number,
+export function ackedRoundAfter(
+  ackedRound: number,
   { round }: AppendEntriesResponse,
-  begun: number,
+  leaderRound: number,
 ): number {
-  return round > begun ? answered : Math.max(answered, round);
+  return round > leaderRound ? ackedRound : Math.max(ackedRound, round);
 }
 
 /** R39: a lease starts when its round is sent. The factor allows clocks to drift apart by a quarter. */
@@ -399,8 +399,8 @@ export function leaseTicks(electionTicksMin: number): number {
 }
 
 /** R39, dissertation §6.4.1: no lease once the leader has allowed another replica to depose it. */
-export function mayTakeLease({ transfer, toldSuccessor }: Leader): boolean {
-  return transfer === null && !toldSuccessor;
+export function mayTakeLease({ transfer, hasSentTimeoutNow }: Leader): boolean {
+  return transfer === null && !hasSentTimeoutNow;
 }
 
 /** R39: the round of the lease is confirmed, and its timer is still running. */
@@ -419,7 +419,7 @@ export function isCompacted(log: Log, index: number): boolean {
  * Whether a leader can have sent this: the snapshot's term is not above the leader's, and its index is above 0 and not
  * impossibly high.
  */
-export function isSnapshotPossible(message: InstallSnapshot): boolean {
+export function isValidSnapshot(message: InstallSnapshot): boolean {
   const { term, lastIncludedIndex, lastIncludedTerm } = message;
   if (lastIncludedIndex === 0 || lastIncludedIndex > limits.integerMax / 2) return false;
   return lastIncludedTerm <= term;

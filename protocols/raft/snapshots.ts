@@ -14,8 +14,8 @@ import type {
   InstallSnapshotResponse,
 } from './messages.ts';
 import {
-  follow,
-  followTerm,
+  followLeader,
+  adoptTerm,
   type Progress,
   type Raft,
   recordNext,
@@ -36,27 +36,27 @@ export interface IncomingSnapshot extends Collected {
  * The last index to remove from the log. A leader keeps the entries that it still has to send to followers that answer.
  * Otherwise a follower could install a snapshot, find the next entries compacted, and need yet another snapshot.
  */
-export function newBase(raft: Raft): number {
+export function compactionIndex(raft: Raft): number {
   const { state, rules } = raft;
   const { timing } = raft.context;
   const { log, lastApplied, role, self } = state;
   const base = rules.baseAfterSnapshot(log, lastApplied);
   if (role.name !== 'leader') return base;
-  const needed = [...role.progress].flatMap(([id, { heardRound, nextIndex }]) => {
-    const silentTicks = (role.round - heardRound) * timing.heartbeatTicks;
+  const neededIndices = [...role.progress].flatMap(([id, { lastActiveRound, nextIndex }]) => {
+    const silentTicks = (role.round - lastActiveRound) * timing.heartbeatTicks;
     return id === self || silentTicks > timing.electionTicksMax ? [] : [nextIndex - 1];
   });
   const lowest = Math.max(log.baseIndex, lastApplied - limits.entriesForFollowersMax);
-  return Math.max(lowest, Math.min(base, ...needed));
+  return Math.max(lowest, Math.min(base, ...neededIndices));
 }
 
 // The leader's half of InstallSnapshot: a bounded number of pieces in flight, sent again when there is no progress.
 
 /** Pieces count as lost after this many heartbeat answers without progress: one may have overtaken the last piece. */
-const stalledMax = 2;
+const stalledRoundsMax = 2;
 
 /** The entry at `nextIndex` is compacted: from now on `progress` tracks the leader's newest snapshot. */
-export function needSnapshot({ state, effects }: Raft, to: ReplicaId, progress: Progress): void {
+export function switchToSnapshot({ state, effects }: Raft, to: ReplicaId, progress: Progress): void {
   const { snapshot } = state;
   if (!snapshot) throw new Error('a log that begins above 0 without a snapshot');
   startSnapshot(progress, snapshot);
@@ -65,16 +65,16 @@ export function needSnapshot({ state, effects }: Raft, to: ReplicaId, progress: 
 }
 
 /** Sends as many pieces as window (R21) and quota (K11) allow. */
-export function sendPieces({ state, effects }: Raft, to: ReplicaId, progress: Progress): void {
-  const { transfer, given } = progress;
+export function sendChunks({ state, effects }: Raft, to: ReplicaId, progress: Progress): void {
+  const { transfer, quota } = progress;
   if (!transfer) return;
   const { snapshot } = transfer;
   const { lastIncludedIndex, lastIncludedTerm, configuration, data } = snapshot;
-  const windowEnd = transfer.held + limits.chunksInFlightMax * limits.chunkCharactersMax;
-  while (transfer.sent < data.length && transfer.sent < windowEnd) {
-    const piece = pieceOf(data, transfer.sent, limits.chunkCharactersMax);
-    if (!mayGivePiece(given, lastIncludedIndex, piece)) return;
-    transfer.sent += piece.data.length;
+  const windowEnd = transfer.ackedOffset + limits.chunksInFlightMax * limits.chunkCharactersMax;
+  while (transfer.sentOffset < data.length && transfer.sentOffset < windowEnd) {
+    const chunk = pieceOf(data, transfer.sentOffset, limits.chunkCharactersMax);
+    if (!mayGivePiece(quota, lastIncludedIndex, chunk)) return;
+    transfer.sentOffset += chunk.data.length;
     if (state.role.name === 'leader') transfer.sentRound = state.role.round;
     const message: InstallSnapshot = {
       type: 'InstallSnapshot',
@@ -82,7 +82,7 @@ export function sendPieces({ state, effects }: Raft, to: ReplicaId, progress: Pr
       lastIncludedIndex,
       lastIncludedTerm,
       configuration,
-      ...piece,
+      ...chunk,
     };
     effects.push({ type: 'send', to: [to], message });
   }
@@ -102,22 +102,22 @@ export function onRefusalDuringTransfer(
   if (response.prevLogIndex !== progress.transfer?.snapshot.lastIncludedIndex) return;
   // No piece was sent while the follower was silent, so a newer snapshot may be sent instead.
   const isNewer = progress.transfer.snapshot !== raft.state.snapshot;
-  if (progress.transfer.sent === 0 && isNewer) needSnapshot(raft, from, progress);
+  if (progress.transfer.sentOffset === 0 && isNewer) switchToSnapshot(raft, from, progress);
   const { transfer } = progress;
   // A follower that slept answers all heartbeats of that time at once.
   const isOld = response.round <= transfer.sentRound;
-  if (transfer.sent > 0) {
+  if (transfer.sentOffset > 0) {
     if (isOld) return;
-    transfer.stalled++;
-    if (transfer.stalled < stalledMax) return;
+    transfer.stalledRounds++;
+    if (transfer.stalledRounds < stalledRoundsMax) return;
   }
-  transfer.stalled = 0;
-  transfer.sent = transfer.held;
-  sendPieces(raft, from, progress);
+  transfer.stalledRounds = 0;
+  transfer.sentOffset = transfer.ackedOffset;
+  sendChunks(raft, from, progress);
 }
 
 /** The follower says how much it holds. Once it has all of it, the leader sends the entries after the snapshot. */
-export function recordPiece(
+export function recordChunkAck(
   raft: Raft,
   from: ReplicaId,
   progress: Progress,
@@ -131,10 +131,10 @@ export function recordPiece(
     return recordNext(progress, progress.nextIndex);
   }
   if (offset > transfer.snapshot.data.length) return;
-  if (offset > transfer.held) transfer.stalled = 0;
-  transfer.held = offset;
-  transfer.sent = Math.max(transfer.sent, offset);
-  sendPieces(raft, from, progress);
+  if (offset > transfer.ackedOffset) transfer.stalledRounds = 0;
+  transfer.ackedOffset = offset;
+  transfer.sentOffset = Math.max(transfer.sentOffset, offset);
+  sendChunks(raft, from, progress);
 }
 
 // The follower's half of InstallSnapshot (§7, dissertation §5.1).
@@ -149,8 +149,8 @@ type Reason = Extract<RaftNote, { note: 'snapshotRefused' }>['reason'];
 export function onInstallSnapshot(raft: Raft, from: ReplicaId, message: InstallSnapshot): void {
   const { state, rules } = raft;
   const { term, lastIncludedIndex, lastIncludedTerm } = message;
-  if (!rules.isSnapshotPossible(message)) return noteRefusal(raft, from, 'impossible');
-  followTerm(raft, term);
+  if (!rules.isValidSnapshot(message)) return noteRefusal(raft, from, 'impossible');
+  adoptTerm(raft, term);
   if (term < state.currentTerm) {
     noteRefusal(raft, from, 'stale-term');
     return refuseStale(raft, from, message);
@@ -158,7 +158,7 @@ export function onInstallSnapshot(raft: Raft, from: ReplicaId, message: InstallS
   if (state.leaderId !== null && state.leaderId !== from) {
     return noteRefusal(raft, from, 'second-leader');
   }
-  follow(raft, from);
+  followLeader(raft, from);
 
   // A log with the snapshot's last entry already holds everything in the snapshot. It only commits up to there, and
   // keeps its later entries.
@@ -172,26 +172,26 @@ export function onInstallSnapshot(raft: Raft, from: ReplicaId, message: InstallS
   if (rules.coversSnapshot(state, lastIncludedIndex)) {
     // This includes an older snapshot that arrives late.
     if ((state.incoming?.position.index ?? 0) <= state.commitIndex) state.incoming = null;
-    return answerPiece(raft, from, message, { installed: true });
+    return ackChunk(raft, from, message, { installed: true });
   }
-  const incoming = addPiece(raft, from, message);
-  if (!incoming?.done) return answerPiece(raft, from, message, { installed: false });
+  const incoming = addChunk(raft, from, message);
+  if (!incoming?.done) return ackChunk(raft, from, message, { installed: false });
   installSnapshot(raft, from, message, incoming);
 }
 
 /** Adds the piece if it is the next one. Returns what has arrived of this snapshot, or `null` if it is not accepted. */
-function addPiece(
+function addChunk(
   { state }: Raft,
   from: ReplicaId,
   message: InstallSnapshot,
 ): IncomingSnapshot | null {
   const { term, offset, configuration } = message;
-  if (!isPieceOf(state.incoming, from, message)) {
+  if (!isChunkOf(state.incoming, from, message)) {
     if (offset !== 0) return null;
     const position = { index: message.lastIncludedIndex, term: message.lastIncludedTerm };
     // Of two snapshots of one leader, the newer one is kept. A new leader's snapshot replaces any other.
-    const held = state.incoming;
-    if (held?.term === term && held.position.index > position.index) return null;
+    const current = state.incoming;
+    if (current?.term === term && current.position.index > position.index) return null;
     state.incoming = { from, term, position, configuration, data: '', done: false };
   }
   const { incoming } = state;
@@ -200,7 +200,7 @@ function addPiece(
 }
 
 /** Whether `message` belongs to the snapshot that has arrived in part. Pieces of different leaders never mix. */
-function isPieceOf(
+function isChunkOf(
   incoming: IncomingSnapshot | null,
   from: ReplicaId,
   message: InstallSnapshot,
@@ -237,10 +237,10 @@ function installSnapshot(
   effects.push({ type: 'persist', writes });
   const note = { note: 'snapshotRestored', lastIncludedIndex: position.index, from } as const;
   effects.push({ type: 'note', note });
-  answerPiece(raft, from, message, { installed: true });
+  ackChunk(raft, from, message, { installed: true });
 }
 
-function answerPiece(
+function ackChunk(
   { state, effects }: Raft,
   from: ReplicaId,
   message: InstallSnapshot,
@@ -251,7 +251,7 @@ function answerPiece(
     type: 'InstallSnapshotResponse',
     term,
     lastIncludedIndex: message.lastIncludedIndex,
-    offset: isPieceOf(incoming, from, message) ? (incoming?.data.length ?? 0) : 0,
+    offset: isChunkOf(incoming, from, message) ? (incoming?.data.length ?? 0) : 0,
     installed,
   } as const;
   effects.push({ type: 'send', to: [from], message: response });

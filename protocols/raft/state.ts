@@ -45,13 +45,13 @@ export interface CatchUp {
   /** From 1. */
   round: number;
   /** The round ends when the newcomer matches up to here. */
-  upTo: number;
+  targetIndex: number;
   /** `Leader.round` when this round began: heartbeats are the leader's only clock. */
-  since: number;
+  startRound: number;
   done: boolean;
 }
 
-export interface Change extends NextMembers {
+export interface MembershipChange extends NextMembers {
   readonly newcomers: ReadonlyMap<ReplicaId, CatchUp>;
 }
 
@@ -59,17 +59,17 @@ export interface Leader extends Leading {
   /** One for each member. Of the leader's own, only `matchIndex` matters: it counts what is on its disk (K4). */
   readonly progress: Map<ReplicaId, Progress>;
   /** The membership change that waits for newcomers to catch up (R32). */
-  change: Change | null;
+  change: MembershipChange | null;
   /** Index of the last configuration known to be committed. */
-  settledIndex: number;
+  committedConfigIndex: number;
   /** The followers that answered since the last quorum check (R25). */
   readonly recentActive: Set<ReplicaId>;
   /** The round that the running lease timer began with. The lease holds once that round is confirmed (R39). */
   leaseRound: number | null;
   /** The target of a leadership transfer, and whether it was told to stand. */
-  transfer: { readonly to: ReplicaId; told: boolean } | null;
+  transfer: { readonly to: ReplicaId; sentTimeoutNow: boolean } | null;
   /** A TimeoutNow was sent in this term: a successor may be elected at any moment, so no lease. */
-  toldSuccessor: boolean;
+  hasSentTimeoutNow: boolean;
 }
 
 /** Saw something that the fault model rules out: it no longer votes, acknowledges or leads. */
@@ -109,7 +109,7 @@ export function configurationOf({ log }: Readonly<RaftState>): Configuration {
 }
 
 /** The other voters: a candidate asks them for votes. */
-export function othersOf(state: Readonly<RaftState>): ReplicaId[] {
+export function otherVoters(state: Readonly<RaftState>): ReplicaId[] {
   return votersIn(configurationOf(state)).filter((id) => id !== state.self);
 }
 
@@ -132,12 +132,12 @@ export function followersOf({ progress }: Leader, self: ReplicaId): ReplicaId[] 
 export interface SnapshotTransfer {
   readonly snapshot: Snapshot;
   /** Characters sent, and how many of them the follower last said it holds. */
-  sent: number;
-  held: number;
+  sentOffset: number;
+  ackedOffset: number;
   /** The latest round when pieces were last sent: answers to heartbeats up to this round say nothing about them. */
   sentRound: number;
   /** How many later heartbeats were answered without progress. */
-  stalled: number;
+  stalledRounds: number;
 }
 
 export interface Progress {
@@ -153,12 +153,12 @@ export interface Progress {
   /** The highest leaderCommit sent. */
   commitSent: number;
   /** `Leader.round` when the follower last answered in this term. It shows how long it has been silent (R32). */
-  heardRound: number;
+  lastActiveRound: number;
   /** Set in mode `snapshot`. `nextIndex` is then the entry after it, so heartbeats ask whether it is installed. */
   transfer: SnapshotTransfer | null;
   /** The latest round that the follower answered; never decreases within a term (R36). */
   round: number;
-  readonly given: Given;
+  readonly quota: Given;
 }
 
 /** A new leader assumes that every log equals its own (Fig. 2). */
@@ -170,15 +170,15 @@ export function initialProgress(lastIndex: number, round = 0): Progress {
     nextIndex: lastIndex + 1,
     inFlight: [],
     commitSent: 0,
-    heardRound: round,
+    lastActiveRound: round,
     transfer: null,
     round: 0,
-    given: nothingGiven(),
+    quota: nothingGiven(),
   };
 }
 
 /** Whether another append with entries may be sent now. */
-export function hasRoom({ mode, inFlight }: Progress): boolean {
+export function maySendAppend({ mode, inFlight }: Progress): boolean {
   if (mode === 'snapshot') return false;
   return inFlight.length < (mode === 'probe' ? 1 : limits.appendsInFlightMax);
 }
@@ -203,9 +203,9 @@ export function recordNext(progress: Progress, nextIndex: number): void {
     progress.inFlight.length = 0;
   }
   progress.nextIndex = nextIndex;
-  let settled = 0;
-  while ((progress.inFlight[settled] ?? Infinity) <= matchIndex) settled++;
-  if (settled > 0) progress.inFlight.splice(0, settled);
+  let ackedCount = 0;
+  while ((progress.inFlight[ackedCount] ?? Infinity) <= matchIndex) ackedCount++;
+  if (ackedCount > 0) progress.inFlight.splice(0, ackedCount);
 }
 
 /** Probes from `nextIndex`, one append at a time: the follower refused, or has its snapshot. */
@@ -221,7 +221,7 @@ export function startSnapshot(progress: Progress, snapshot: Snapshot): void {
   progress.mode = 'snapshot';
   progress.nextIndex = snapshot.lastIncludedIndex + 1;
   progress.inFlight.length = 0;
-  progress.transfer = { snapshot, sent: 0, held: 0, sentRound: 0, stalled: 0 };
+  progress.transfer = { snapshot, sentOffset: 0, ackedOffset: 0, sentRound: 0, stalledRounds: 0 };
 }
 
 // Every timer of a replica, and how long it runs.
@@ -254,7 +254,7 @@ export function armHeartbeat(raft: Raft): void {
 }
 
 /** Each new commit restarts this timer. */
-export function armCommitNews(raft: Raft): void {
+export function armCommitNotice(raft: Raft): void {
   armTimer(raft, timers.commitNews, commitNewsTicks);
 }
 
@@ -295,7 +295,7 @@ export function persistHardState({ state, rules, effects }: Raft): void {
 }
 
 /** R1: adopts a newer term from any message. */
-export function followTerm(raft: Raft, term: number): void {
+export function adoptTerm(raft: Raft, term: number): void {
   if (raft.rules.mustAdoptTerm(term, raft.state.currentTerm)) {
     becomeFollower(raft, term, 'higher-term');
   }
@@ -307,7 +307,7 @@ export function refuseStale(
   from: ReplicaId,
   request: AppendEntries | InstallSnapshot | RequestVote,
 ): void {
-  const message = rules.answerToStale(request, state.currentTerm);
+  const message = rules.staleTermResponse(request, state.currentTerm);
   effects.push({ type: 'send', to: [from], message });
 }
 
@@ -342,14 +342,14 @@ function endLeadership(raft: Raft, { transfer }: Leader, reason: StepDownReason 
     cancelTimer(raft, timer);
   }
   // A target that was told to stand begins a newer term: the election shows the outcome of the transfer.
-  if (!transfer || (transfer.told && reason === 'higher-term')) return;
+  if (!transfer || (transfer.sentTimeoutNow && reason === 'higher-term')) return;
   const { currentTerm: term } = state;
   const note = { note: 'transferAborted', to: transfer.to, term, reason: 'stepped-down' } as const;
   effects.push({ type: 'note', note });
 }
 
 /** A message of the current term's leader arrived: R3 for a candidate, R6 and R24 for all. */
-export function follow(raft: Raft, leader: ReplicaId): void {
+export function followLeader(raft: Raft, leader: ReplicaId): void {
   const { state, effects } = raft;
   if (state.role.name !== 'follower') becomeFollower(raft, state.currentTerm, 'leader-heard');
   if (state.leaderId !== leader) {

@@ -40,8 +40,8 @@ export function summarizeMessage(message: RaftMessage): MessageSummary {
       return { ...request, term: message.term, heavy: message.entries.length > 0 };
     case 'RequestVoteResponse': {
       const shape = message.voteGranted ? 'granted' : 'refused';
-      const about = message.preVote ? { name: 'PreVoteResponse' } : { term: message.term };
-      return { ...request, ...about, shape };
+      const fields = message.preVote ? { name: 'PreVoteResponse' } : { term: message.term };
+      return { ...request, ...fields, shape };
     }
     case 'AppendEntriesResponse': {
       const shape = message.success ? 'granted' : 'refused';
@@ -62,7 +62,7 @@ export function summarizeMessage(message: RaftMessage): MessageSummary {
 // are counted separately, and nothing is sent twice. Measured figures must equal these exactly.
 
 /** The occasions for which messages are counted. */
-type Occasion =
+type Workload =
   /** One command of a stream: the next append carries the news of its commit (§5.3). */
   | 'streamed command'
   /** A command that no other follows: the news of its commit needs its own message (R20). */
@@ -71,9 +71,9 @@ type Occasion =
   | 'election';
 
 /** For `n` voters, all of them up. */
-export function messagesPer(occasion: Occasion, n: number): MessageCounts<RaftMessage> {
+export function messagesPer(workload: Workload, n: number): MessageCounts<RaftMessage> {
   const others = n - 1;
-  switch (occasion) {
+  switch (workload) {
     case 'streamed command':
       return { AppendEntries: others, AppendEntriesResponse: others };
     case 'lone command':
@@ -86,41 +86,41 @@ export function messagesPer(occasion: Occasion, n: number): MessageCounts<RaftMe
 // The purpose of each message in a running cluster. The entries and the round of an append show whether it carries
 // commands, news of a commit, or only a heartbeat. An answer has the purpose of the message that it answers.
 
-type Purpose = 'append' | 'news' | 'heartbeat' | 'again';
+type AppendKind = 'append' | 'news' | 'heartbeat' | 'again';
 
 /** The stream of appends from one replica to another. */
-class Stream {
+class AppendStream {
   #term = 0;
   #round = 0;
   /** The last index sent in this term. */
-  #last = 0;
+  #lastIndex = 0;
 
-  classify({ term, round, prevLogIndex, entries }: AppendEntries): Purpose {
+  classify({ term, round, prevLogIndex, entries }: AppendEntries): AppendKind {
     if (term !== this.#term) this.#begin(term);
     const isNewRound = round > this.#round;
     this.#round = Math.max(this.#round, round);
     if (entries.length === 0) return isNewRound ? 'heartbeat' : 'news';
-    const isRepeated = prevLogIndex < this.#last;
-    this.#last = Math.max(this.#last, prevLogIndex + entries.length);
+    const isRepeated = prevLogIndex < this.#lastIndex;
+    this.#lastIndex = Math.max(this.#lastIndex, prevLogIndex + entries.length);
     return isRepeated ? 'again' : 'append';
   }
 
   #begin(term: number): void {
     this.#term = term;
     this.#round = 0;
-    this.#last = 0;
+    this.#lastIndex = 0;
   }
 }
 
-class Sorter implements CountSorter<RaftMessage> {
-  readonly #sent = new Map<ReplicaId, Stream>();
-  readonly #heard = new Map<ReplicaId, Stream>();
+class MessageClassifier implements CountSorter<RaftMessage> {
+  readonly #sent = new Map<ReplicaId, AppendStream>();
+  readonly #received = new Map<ReplicaId, AppendStream>();
   /** The purpose of the message that began this step. */
-  #answered: Purpose = 'heartbeat';
+  #requestKind: AppendKind = 'heartbeat';
 
   begin(cause: Received<RaftMessage> | null): void {
     if (cause?.message.type !== 'AppendEntries') return;
-    this.#answered = streamOf(this.#heard, cause.from).classify(cause.message);
+    this.#requestKind = streamOf(this.#received, cause.from).classify(cause.message);
   }
 
   sort(to: ReplicaId, message: RaftMessage): string {
@@ -128,7 +128,7 @@ class Sorter implements CountSorter<RaftMessage> {
       case 'AppendEntries':
         return streamOf(this.#sent, to).classify(message);
       case 'AppendEntriesResponse':
-        return answers[this.#answered];
+        return responseKinds[this.#requestKind];
       case 'RequestVote':
       case 'RequestVoteResponse':
       case 'TimeoutNow':
@@ -146,21 +146,21 @@ class Sorter implements CountSorter<RaftMessage> {
   }
 }
 
-const answers = {
+const responseKinds = {
   append: 'answer',
   news: 'newsAnswer',
   heartbeat: 'heartbeat',
   again: 'again',
-} as const satisfies Record<Purpose, string>;
+} as const satisfies Record<AppendKind, string>;
 
-function streamOf(streams: Map<ReplicaId, Stream>, id: ReplicaId): Stream {
-  const stream = streams.get(id) ?? new Stream();
+function streamOf(streams: Map<ReplicaId, AppendStream>, id: ReplicaId): AppendStream {
+  const stream = streams.get(id) ?? new AppendStream();
   streams.set(id, stream);
   return stream;
 }
 
 /** One command of a stream, by the kinds of `counts`. */
-function streamed(n: number) {
+function pipelinedCounts(n: number) {
   const { AppendEntries: append = 0, AppendEntriesResponse: answer = 0 } = messagesPer(
     'streamed command',
     n,
@@ -188,15 +188,15 @@ export const counts: Counts<RaftMessage> = {
       text: '4(n − 1)',
       perDecision: (n) => {
         const { AppendEntries = 0, AppendEntriesResponse = 0 } = messagesPer('lone command', n);
-        const { append, answer } = streamed(n);
+        const { append, answer } = pipelinedCounts(n);
         // A single command needs extra messages for the news of its commit (R20).
         const news = AppendEntries - append;
         const newsAnswer = AppendEntriesResponse - answer;
         return { append, answer, news, newsAnswer };
       },
     },
-    { title: 'in a stream', text: '2(n − 1)', perDecision: streamed },
+    { title: 'in a stream', text: '2(n − 1)', perDecision: pipelinedCounts },
   ],
   decided: ({ commitIndex }) => commitIndex,
-  sorter: () => new Sorter(),
+  sorter: () => new MessageClassifier(),
 };

@@ -4,7 +4,7 @@ import { isMajority, majority } from '#protocols/shared/contract/quorum.ts';
 import type { Configuration } from '#protocols/shared/log/log.ts';
 
 /** The sets of voters that must each give a majority: one, or two in a joint configuration (R31). */
-export function halvesOf({ voters, votersOld }: Configuration): (readonly ReplicaId[])[] {
+export function voterSetsOf({ voters, votersOld }: Configuration): (readonly ReplicaId[])[] {
   return votersOld.length > 0 ? [votersOld, voters] : [voters];
 }
 
@@ -35,13 +35,13 @@ export function isSameChange(a: Configuration, b: Configuration): boolean {
 
 /** Whether `tally` holds a majority of each half, as an election needs (R8, R31). */
 export function isQuorum(tally: ReadonlySet<ReplicaId>, configuration: Configuration): boolean {
-  return halvesOf(configuration).every((half) => isMajority(tally, half));
+  return voterSetsOf(configuration).every((voterSet) => isMajority(tally, voterSet));
 }
 
 /** Whether any two quorums of `a` and `b` share a voter, because of one half of `a` and one half of `b`. */
 export function quorumsIntersect(a: Configuration, b: Configuration): boolean {
-  return halvesOf(a).some((x) =>
-    halvesOf(b).some((y) => {
+  return voterSetsOf(a).some((x) =>
+    voterSetsOf(b).some((y) => {
       const together = new Set([...x, ...y]).size;
       return majority(x.length) + majority(y.length) > together;
     }),

@@ -16,18 +16,18 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { logEvents } from '#protocols/shared/log/events.ts';
 import { reasons } from './reasons.ts';
 
-const change = 'view {view}';
+const viewChange = 'view {view}';
 const operations = countField('one operation', '# operations', 'no operations');
-const shared = logEvents('primary');
+const logLayerEvents = logEvents('primary');
 
 const events = {
-  ...shared,
-  truncated: { ...shared.truncated, rule: 'VR10' },
+  ...logLayerEvents,
+  truncated: { ...logLayerEvents.truncated, rule: 'VR10' },
   viewWanted: event(
     'election',
     { view: number },
     '{who} heard no primary[ for {waited}] and asks for view {view}',
-    { rule: 'VR12', stepOf: change },
+    { rule: 'VR12', stepOf: viewChange },
   ),
   viewChangeStarted: event(
     'election',
@@ -52,14 +52,14 @@ const events = {
         restarted: 'VR20',
         'goes-on': 'VR21',
       },
-      stepOf: { majority: change, 'others-left': change },
+      stepOf: { majority: viewChange, 'others-left': viewChange },
     },
   ),
   viewStarted: event(
     'election',
     { view: number, offered: replicas(), winner: replica, op: operations },
     '{who} starts view {view}. It compared the logs of {offered}, and chose that of {winner}, with {op}',
-    { rule: 'VR9', sumsUp: change, leads: 'view' },
+    { rule: 'VR9', sumsUp: viewChange, leads: 'view' },
   ),
   viewJoined: event(
     'plain',

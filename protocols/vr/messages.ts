@@ -27,24 +27,24 @@ const round = integerSchema;
 /** The highest incarnation that the sender knows of each replica, in the order of the roster (VR19). */
 const lives = v.pipe(v.array(integerSchema), v.maxLength(limits.votersMax));
 
-const kind = <T extends string, E extends v.ObjectEntries>(type: T, entries: E) =>
+const messageOf = <T extends string, E extends v.ObjectEntries>(type: T, entries: E) =>
   v.strictObject({ type: v.literal(type), ...entries });
 
 const ownSchemas = [
   // `op` is the number of the last of `entries`.
-  kind('Prepare', { view, op, entries: entriesSchema, commit }),
-  kind('PrepareOk', { view, op, round }),
+  messageOf('Prepare', { view, op, entries: entriesSchema, commit }),
+  messageOf('PrepareOk', { view, op, round }),
   // `op` is the end of the primary's log: a backup that lost the last Prepare notices it.
-  kind('Commit', { view, op, commit, round }),
+  messageOf('Commit', { view, op, commit, round }),
   // Unless it has `entered` the view, the sender only wants it, and is still in the view before (VR12).
-  kind('StartViewChange', { view, entered: v.boolean() }),
-  kind('DoViewChange', { view, lastNormal: view, log: partSchema, lives }),
-  kind('StartView', { view, log: partSchema }),
-  kind('GetState', { view, wanted: wantedSchema }),
-  kind('NewState', { view, log: partSchema }),
-  kind('Recovery', { nonce: integerSchema, lives }),
+  messageOf('StartViewChange', { view, entered: v.boolean() }),
+  messageOf('DoViewChange', { view, lastNormal: view, log: partSchema, lives }),
+  messageOf('StartView', { view, log: partSchema }),
+  messageOf('GetState', { view, wanted: wantedSchema }),
+  messageOf('NewState', { view, log: partSchema }),
+  messageOf('Recovery', { nonce: integerSchema, lives }),
   // Only the primary sends its log.
-  kind('RecoveryResponse', { view, nonce: integerSchema, log: v.nullable(partSchema), lives }),
+  messageOf('RecoveryResponse', { view, nonce: integerSchema, log: v.nullable(partSchema), lives }),
 ] as const;
 
 type OwnMessage = Frozen<v.InferOutput<(typeof ownSchemas)[number]>>;
@@ -56,7 +56,7 @@ export const messageSchema: v.GenericSchema<unknown, VrMessage> = v.variant('typ
   ...forClientsSchemas,
 ]);
 
-const numbers = { view: integerBlock, op: integerBlock };
+const headerBlocks = { view: integerBlock, op: integerBlock };
 
 /** The binary form of the messages that every commit needs. */
 export const codec = variant<Message<'Prepare' | 'PrepareOk' | 'Commit'>, 'type'>('type', [
@@ -64,17 +64,17 @@ export const codec = variant<Message<'Prepare' | 'PrepareOk' | 'Commit'>, 'type'
     'Prepare',
     recordBlock({
       type: constant('Prepare'),
-      ...numbers,
+      ...headerBlocks,
       entries: listBlock(entryCodec),
       commit: integerBlock,
     }),
   ],
-  ['PrepareOk', recordBlock({ type: constant('PrepareOk'), ...numbers, round: integerBlock })],
+  ['PrepareOk', recordBlock({ type: constant('PrepareOk'), ...headerBlocks, round: integerBlock })],
   [
     'Commit',
     recordBlock({
       type: constant('Commit'),
-      ...numbers,
+      ...headerBlocks,
       commit: integerBlock,
       round: integerBlock,
     }),

@@ -9,20 +9,20 @@ import {
   changeRole,
   commitUpTo,
   note,
-  type Offer,
+  type LogOffer,
   type Primary,
   send,
   type Vr,
 } from './state.ts';
 
 /** §4.2, steps 3 and 4: the new primary has the log of `winner`. It executes what is committed, and tells all (VR9). */
-export function startView(vr: Vr, compared: readonly Offer[], winner: ReplicaId): void {
+export function startView(vr: Vr, rankedOffers: readonly LogOffer[], winner: ReplicaId): void {
   const { state } = vr;
   const { currentTerm: view, log } = state;
-  const commits = compared.map((offer) => offer.log.commit);
+  const commits = rankedOffers.map((offer) => offer.log.commit);
   commitUpTo(vr, Math.max(...commits));
-  becomePrimary(vr, compared);
-  const offered = compared.map(({ from }) => from);
+  becomePrimary(vr, rankedOffers);
+  const offered = rankedOffers.map(({ from }) => from);
   note(vr, { note: 'viewStarted', view, offered, winner, op: lastIndexOf(log) });
   // Every replica that has offered its log holds all up to here. The others ask for more.
   const after = Math.max(log.baseIndex, Math.min(state.commitIndex, ...commits));
@@ -33,21 +33,21 @@ export function startView(vr: Vr, compared: readonly Offer[], winner: ReplicaId)
 /**
  * Begins to lead the present view, and rebuilds the client table from the log (VR6).
  *
- * @param compared the logs of the view change that ends here
+ * @param rankedOffers the logs of the view change that ends here
  */
-export function becomePrimary(vr: Vr, compared: readonly Offer[]): void {
+export function becomePrimary(vr: Vr, rankedOffers: readonly LogOffer[]): void {
   const { log, voters, commitIndex } = vr.state;
   const primary: Primary = {
-    matched: voters.map(() => 0),
-    rounds: voters.map(() => 0),
-    heard: new Set(),
-    ordered: new Map(),
+    ackedOps: voters.map(() => 0),
+    ackedRounds: voters.map(() => 0),
+    recentActive: new Set(),
+    clientTable: new Map(),
     firstOp: lastIndexOf(log),
     commitSent: commitIndex,
-    compared,
+    rankedOffers,
     ...initialLeading(),
   };
-  for (let op = vr.rules.tableRebuiltAfter(vr.state) + 1; op <= primary.firstOp; op++) {
+  for (let op = vr.rules.clientTableStart(vr.state) + 1; op <= primary.firstOp; op++) {
     const entry = entryAt(log, op);
     if (entry?.kind === 'command') addToClientTable(primary, entry.request);
   }

@@ -11,7 +11,7 @@ import { addFirstPart, addLaterPart, catchUp } from './state-transfer.ts';
 import {
   acknowledge,
   addToClientTable,
-  armPatience,
+  armViewTimeout,
   commitUpTo,
   type Primary,
   removeFromClientTable,
@@ -29,9 +29,9 @@ function admitRequests(
   primary: Primary,
   requests: readonly ClientRequest[],
 ): ClientRequest[] {
-  const fresh = requests.filter(({ client, seq }) => !primary.ordered.get(client)?.has(seq));
-  for (const request of fresh) addToClientTable(primary, request);
-  return fresh;
+  const unseen = requests.filter(({ client, seq }) => !primary.clientTable.get(client)?.has(seq));
+  for (const request of unseen) addToClientTable(primary, request);
+  return unseen;
 }
 
 /**
@@ -57,16 +57,16 @@ export function onPrepareOk(vr: Vr, from: ReplicaId, message: Message<'PrepareOk
   const { state, rules } = vr;
   const { role: primary, voters, log } = state;
   if (primary.name !== 'leader') return;
-  if (!rules.mayCount(message, state)) return;
+  if (!rules.mayCountAck(message, state)) return;
 
-  const { matched, rounds } = primary;
-  const place = voters.indexOf(from);
-  primary.heard.add(from);
-  matched[place] = Math.max(matched[place] ?? 0, message.op);
+  const { ackedOps, ackedRounds } = primary;
+  const index = voters.indexOf(from);
+  primary.recentActive.add(from);
+  ackedOps[index] = Math.max(ackedOps[index] ?? 0, message.op);
   // Only a liar answers a round that has not begun.
-  if (message.round <= primary.round) rounds[place] = Math.max(rounds[place] ?? 0, message.round);
-  const own = matched[voters.indexOf(state.self)] ?? 0;
-  const commit = rules.committedBy(matched, own);
+  if (message.round <= primary.round) ackedRounds[index] = Math.max(ackedRounds[index] ?? 0, message.round);
+  const ownOp = ackedOps[voters.indexOf(state.self)] ?? 0;
+  const commit = rules.commitNumberOf(ackedOps, ownOp);
   if (commit <= state.commitIndex) return;
   for (let op = state.commitIndex + 1; op <= commit; op++) {
     const entry = entryAt(log, op);
@@ -77,7 +77,7 @@ export function onPrepareOk(vr: Vr, from: ReplicaId, message: Message<'PrepareOk
 }
 
 /** §4.1, step 6: no Prepare came in time to carry the commit number, so a Commit does (VR5). */
-export function onCommitNewsTimeout(vr: Vr, primary: Primary): void {
+export function onCommitNoticeTimeout(vr: Vr, primary: Primary): void {
   if (primary.commitSent < vr.state.commitIndex) sendCommit(vr, primary, 0);
 }
 
@@ -90,11 +90,11 @@ export function onHeartbeatTimeout(vr: Vr, primary: Primary): void {
 /** A primary that no majority has answered since the last check leaves its view (VR12). Our addition. */
 export function onCheckQuorumTimeout(vr: Vr, primary: Primary): void {
   const { state, rules, context } = vr;
-  primary.heard.add(state.self);
-  if (!rules.hearsQuorum(primary, state.voters)) {
+  primary.recentActive.add(state.self);
+  if (!rules.isQuorumActive(primary, state.voters)) {
     return changeView(vr, state.currentTerm + 1, 'quorum-lost');
   }
-  primary.heard.clear();
+  primary.recentActive.clear();
   armTimer(vr, timers.checkQuorum, context.timing.electionTicksMax);
 }
 
@@ -102,7 +102,7 @@ export function onCheckQuorumTimeout(vr: Vr, primary: Primary): void {
 function beginRound(vr: Vr, primary: Primary): void {
   const { voters, self } = vr.state;
   primary.round++;
-  primary.rounds[voters.indexOf(self)] = primary.round;
+  primary.ackedRounds[voters.indexOf(self)] = primary.round;
   sendCommit(vr, primary, primary.round);
 }
 
@@ -118,7 +118,7 @@ export const leaderHooks: LeaderHooks<Vr, Primary> = {
   order: prepareEntries,
   mayGiveReadIndex: ({ state, rules }, primary) => rules.mayGiveReadIndex(state, primary),
   beginRound,
-  roundConfirmed: (_vr, primary) => majorityReached(primary.rounds),
+  roundConfirmed: (_vr, primary) => majorityReached(primary.ackedRounds),
 };
 
 // ── A backup ────────────────────────────────────────────────────────────────────────────────────────────────────────
@@ -131,11 +131,11 @@ export function onPrepare(vr: Vr, from: ReplicaId, message: Message<'Prepare'>):
   if (state.role.name !== 'backup') return catchUp(vr, from, message);
 
   const last = lastIndexOf(state.log);
-  const lacking = message.op - last;
-  const hasGap = lacking > message.entries.length;
+  const missingCount = message.op - last;
+  const hasGap = missingCount > message.entries.length;
   if (!hasGap) {
-    if (lacking > 0) {
-      const writes = replaceFrom(vr, from, last + 1, message.entries.slice(-lacking));
+    if (missingCount > 0) {
+      const writes = replaceFrom(vr, from, last + 1, message.entries.slice(-missingCount));
       vr.effects.push({ type: 'persist', writes });
     }
     acknowledge(vr, from);
@@ -164,9 +164,9 @@ export function onStartView(vr: Vr, from: ReplicaId, message: Message<'StartView
   // The message is repeated or late: the backup has the log of this view.
   if (state.role.name === 'backup') return;
 
-  if (state.copy) return addLaterPart(vr, state.copy, message.log);
-  state.copy = beginCopy(from, rules.sharedWith(message.view, state));
-  addFirstPart(vr, state.copy, message.log);
+  if (state.transfer) return addLaterPart(vr, state.transfer, message.log);
+  state.transfer = beginCopy(from, rules.commonPrefixEnd(message.view, state));
+  addFirstPart(vr, state.transfer, message.log);
 }
 
 /** VR1: whether `from` is the primary of `view`, and the replica has not left that view. */
@@ -181,5 +181,5 @@ function followPrimary(vr: Vr, primary: ReplicaId, view: number): void {
   if (state.nextViewVotes.size > 0) state.nextViewVotes.clear();
   if (state.role.name === 'changing') state.role.isPrimaryHeard = true;
   if (state.role.name === 'backup') state.leaderId = primary;
-  armPatience(vr);
+  armViewTimeout(vr);
 }

@@ -3,29 +3,29 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { beginCopy, firstWanted, partFor } from '#protocols/shared/log/catching-up.ts';
 import type { Message } from './messages.ts';
 import { addFirstPart } from './state-transfer.ts';
-import { armRepeat, changeRole, note, send, type Vr, type VrState } from './state.ts';
+import { armResend, changeRole, note, send, type Vr, type VrState } from './state.ts';
 
 /** §4.3, step 1: takes part in nothing from now on, and asks all others (VR16). */
 export function startRecovery(vr: Vr): void {
-  const { copy } = vr.state;
+  const { transfer } = vr.state;
   changeRole(vr, { name: 'recovering', answers: new Map() });
-  vr.state.interruptedCopy = copy;
+  vr.state.pausedTransfer = transfer;
   sendRecovery(vr);
 }
 
 /** Its incarnation is the paper's nonce: no earlier life has used it. The timer repeats the question. */
 export function sendRecovery(vr: Vr): void {
-  const { incarnation: nonce, lives } = vr.state;
-  armRepeat(vr);
-  send(vr, vr.others, { type: 'Recovery', nonce, lives });
+  const { incarnation: nonce, incarnations } = vr.state;
+  armResend(vr);
+  send(vr, vr.others, { type: 'Recovery', nonce, lives: incarnations });
 }
 
 /** §4.3, step 2: a replica in status normal answers with its view, and the primary also with its log (VR17). */
 export function onRecovery(vr: Vr, from: ReplicaId, message: Message<'Recovery'>): void {
-  const { role, currentTerm: view, lives } = vr.state;
+  const { role, currentTerm: view, incarnations } = vr.state;
   if (role.name !== 'leader' && role.name !== 'backup') return;
   const log = role.name === 'leader' ? partFor(vr, from, firstWanted(0)) : null;
-  send(vr, [from], { type: 'RecoveryResponse', view, nonce: message.nonce, log, lives });
+  send(vr, [from], { type: 'RecoveryResponse', view, nonce: message.nonce, log, lives: incarnations });
 }
 
 /** §4.3, step 3: after a majority of answers, fetches the log of the primary of their highest view (VR18). */
@@ -37,38 +37,38 @@ export function onRecoveryResponse(
   const { state, rules } = vr;
   const { role } = state;
   if (role.name !== 'recovering' || message.nonce !== state.incarnation) return;
-  const hasChosen = state.copy !== null;
+  const hasChosen = state.transfer !== null;
   if (hasChosen) return;
 
   role.answers.set(from, message);
-  const primary = rules.recoversFrom(role, state.voters);
+  const primary = rules.recoverySource(role, state.voters);
   if (primary === null) return;
   const chosen = role.answers.get(primary);
   if (!chosen?.log) return;
   state.currentTerm = chosen.view;
-  state.copy = beginCopy(primary, 0);
-  addFirstPart(vr, state.copy, chosen.log);
+  state.transfer = beginCopy(primary, 0);
+  addFirstPart(vr, state.transfer, chosen.log);
 }
 
 /**
  * VR19, not in the paper: learns from the `lives` in a message who has restarted, and drops what these replicas said
  * before. Returns whether the message itself counts.
  */
-export function learnLives(vr: Vr, from: ReplicaId, theirs: readonly number[]): boolean {
+export function mergeIncarnations(vr: Vr, from: ReplicaId, received: readonly number[]): boolean {
   const { state, rules } = vr;
-  const { voters, self, lives: before } = state;
-  state.lives = before.map((life, place) => {
-    return voters[place] === self ? life : Math.max(life, theirs[place] ?? 0);
+  const { voters, self, incarnations: before } = state;
+  state.incarnations = before.map((known, index) => {
+    return voters[index] === self ? known : Math.max(known, received[index] ?? 0);
   });
-  const isOutdated = (lives: readonly number[], place: number): boolean =>
-    rules.isOfFormerLife(lives[place] ?? 0, state.lives[place] ?? 0);
+  const isOutdated = (vector: readonly number[], index: number): boolean =>
+    rules.isOldIncarnation(vector[index] ?? 0, state.incarnations[index] ?? 0);
 
-  for (const [place, id] of voters.entries()) {
-    if (!isOutdated(before, place)) continue;
+  for (const [index, id] of voters.entries()) {
+    if (!isOutdated(before, index)) continue;
     const hadAnswered = dropAnswerOf(id, state.role);
     if (hadAnswered) note(vr, { note: 'formerLifeIgnored', of: id });
   }
-  if (!isOutdated(theirs, voters.indexOf(from))) return true;
+  if (!isOutdated(received, voters.indexOf(from))) return true;
   note(vr, { note: 'formerLifeIgnored', of: from });
   return false;
 }

@@ -23,27 +23,27 @@ import {
   leaderHooks,
   onCheckQuorumTimeout,
   onCommit,
-  onCommitNewsTimeout,
+  onCommitNoticeTimeout,
   onHeartbeatTimeout,
   onPrepare,
   onPrepareOk,
   onStartView,
 } from './ordering.ts';
 import {
-  learnLives,
+  mergeIncarnations,
   onRecovery,
   onRecoveryResponse,
   sendRecovery,
   startRecovery,
 } from './recovery.ts';
 import * as honestRules from './rules.ts';
-import { askForMore, onGetState, onNewState } from './state-transfer.ts';
+import { requestNextPart, onGetState, onNewState } from './state-transfer.ts';
 import {
-  armRepeat,
+  armResend,
   changeRole,
   initialState,
   note,
-  persistLabel,
+  persistViews,
   stopVoting,
   timers,
   type Vr,
@@ -53,9 +53,9 @@ import {
 import {
   changeView,
   onDoViewChange,
-  onPatienceTimeout,
+  onViewTimeout,
   onStartViewChange,
-  repeatViewChange,
+  resendViewChange,
 } from './view-change.ts';
 
 /** Replace `rules` only to see what happens without one of them. */
@@ -109,9 +109,9 @@ function onStart(vr: Vr, durable: DurableState, incarnation: number): void {
   const { state, rules } = vr;
   const { self, voters } = state;
   state.incarnation = incarnation;
-  state.lives = voters.map((id) => (id === self ? incarnation : 0));
+  state.incarnations = voters.map((id) => (id === self ? incarnation : 0));
   if (durable.size === 0) {
-    persistLabel(vr);
+    persistViews(vr);
     if (rules.primaryOf(0, voters) === self) becomePrimary(vr, []);
     else changeRole(vr, { name: 'backup' });
   } else if (state.isMemoryOnly) {
@@ -122,7 +122,7 @@ function onStart(vr: Vr, durable: DurableState, incarnation: number): void {
   }
 }
 
-const labelSchema = v.pipe(
+const viewsSchema = v.pipe(
   v.strictTuple([integerSchema, integerSchema]),
   v.check(([view, lastNormal]) => lastNormal <= view),
 );
@@ -130,9 +130,9 @@ const labelSchema = v.pipe(
 /** A backup goes on in its view, and a primary changes to the next (VR20). A view change goes on too (VR21). */
 function restartFromDisk(vr: Vr, durable: DurableState): void {
   const { state, rules } = vr;
-  const label = durable.get('view');
-  if (!v.is(labelSchema, label)) return stopVoting(vr, damage('view'));
-  const [view, lastNormal] = label;
+  const views = durable.get('view');
+  if (!v.is(viewsSchema, views)) return stopVoting(vr, damage('view'));
+  const [view, lastNormal] = views;
   state.currentTerm = view;
   state.lastNormal = lastNormal;
   const error = loadLog(vr, durable, view) ?? stoppedIn(durable);
@@ -152,11 +152,11 @@ function onReceive(vr: Vr, from: ReplicaId, message: VrMessage): void {
   // A replica sends itself only one message: that its write is durable (K4).
   if (from === self && message.type !== 'PrepareOk') return;
   if ('lives' in message) {
-    const isOfPresentLife = learnLives(vr, from, message.lives);
-    if (!isOfPresentLife) return;
+    const isCurrent = mergeIncarnations(vr, from, message.lives);
+    if (!isCurrent) return;
   }
   const takesPart = role.name !== 'recovering' && role.name !== 'stopped';
-  if (!takesPart && ofViews.has(message.type)) return;
+  if (!takesPart && viewMessageTypes.has(message.type)) return;
   switch (message.type) {
     case 'Prepare':
       return onPrepare(vr, from, message);
@@ -184,7 +184,7 @@ function onReceive(vr: Vr, from: ReplicaId, message: VrMessage): void {
 }
 
 /** The messages that would make a replica take part in a view. */
-const ofViews = new Set<VrMessage['type']>([
+const viewMessageTypes = new Set<VrMessage['type']>([
   'Prepare',
   'Commit',
   'StartViewChange',
@@ -195,20 +195,20 @@ const ofViews = new Set<VrMessage['type']>([
 
 /** Passes a timer that has expired to its handler. The paper names only the timer for the primary (§4.2). */
 function onTimeout(vr: Vr, timer: string): void {
-  const { role, copy } = vr.state;
+  const { role, transfer } = vr.state;
   switch (timer) {
     case timers.patience:
-      if (role.name !== 'recovering') return onPatienceTimeout(vr);
+      if (role.name !== 'recovering') return onViewTimeout(vr);
       // The primary whose log it fetches is silent.
-      if (copy) startRecovery(vr);
+      if (transfer) startRecovery(vr);
       return;
     case timers.repeat:
-      return onRepeatTimeout(vr);
+      return onResendTimeout(vr);
     case timers.heartbeat:
       if (role.name === 'leader') onHeartbeatTimeout(vr, role);
       return;
     case timers.commitNews:
-      if (role.name === 'leader') onCommitNewsTimeout(vr, role);
+      if (role.name === 'leader') onCommitNoticeTimeout(vr, role);
       return;
     case timers.checkQuorum:
       if (role.name === 'leader') onCheckQuorumTimeout(vr, role);
@@ -219,20 +219,20 @@ function onTimeout(vr: Vr, timer: string): void {
 }
 
 /** Sends again what has got no answer. The paper assumes this in §4, and does not describe it. */
-function onRepeatTimeout(vr: Vr): void {
-  const { role, copy } = vr.state;
-  if (copy) copy.window.timeouts++;
-  if (role.name === 'changing') repeatViewChange(vr, role);
-  else if (copy) askForMore(vr, copy);
+function onResendTimeout(vr: Vr): void {
+  const { role, transfer } = vr.state;
+  if (transfer) transfer.window.timeouts++;
+  if (role.name === 'changing') resendViewChange(vr, role);
+  else if (transfer) requestNextPart(vr, transfer);
   else if (role.name === 'recovering') sendRecovery(vr);
 }
 
 /** Sets its timers again after a sleep. If its view is over, the next message tells it. Our addition (K13). */
 function onWake(vr: Vr): void {
-  const { role, copy } = vr.state;
+  const { role, transfer } = vr.state;
   changeRole(vr, role);
-  vr.state.copy = copy;
-  if (copy) armRepeat(vr);
+  vr.state.transfer = transfer;
+  if (transfer) armResend(vr);
   endQuotaPeriod(vr);
 }
 
@@ -244,6 +244,6 @@ function onOperate(vr: Vr, operation: OperatorRequest): void {
   if (operation.type !== 'transferLeadership') return refuse('fixed-seats');
   if (role.name !== 'leader') return refuse('not-leader');
   if (!vr.others.includes(operation.to)) return refuse('not-a-backup');
-  const ahead = voters.indexOf(operation.to) - voters.indexOf(self);
-  changeView(vr, view + ((ahead + voters.length) % voters.length), 'hands-over');
+  const distance = voters.indexOf(operation.to) - voters.indexOf(self);
+  changeView(vr, view + ((distance + voters.length) % voters.length), 'hands-over');
 }

@@ -8,7 +8,7 @@ import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { Timing } from '#protocols/shared/contract/timing.ts';
 import { lastIndexOf } from '#protocols/shared/log/log.ts';
 import type { Message } from './messages.ts';
-import type { Changing, Offer, Primary, Recovering, VrState } from './state.ts';
+import type { ViewChanging, LogOffer, Primary, Recovering, VrState } from './state.ts';
 export * from '#protocols/shared/log/rules.ts';
 
 export type Rules = typeof import('./rules.ts');
@@ -21,7 +21,7 @@ export function primaryOf(view: number, voters: readonly ReplicaId[]): ReplicaId
 // The normal case (§4.1).
 
 /** VR1, VR4: an acknowledgement counts only in its own view. In another view, its number names another operation. */
-export function mayCount({ view, op }: Message<'PrepareOk'>, state: VrState): boolean {
+export function mayCountAck({ view, op }: Message<'PrepareOk'>, state: VrState): boolean {
   return view === state.currentTerm && op <= lastIndexOf(state.log);
 }
 
@@ -29,12 +29,12 @@ export function mayCount({ view, op }: Message<'PrepareOk'>, state: VrState): bo
  * VR4, §4.1, step 5: an operation is committed once a majority holds it in this view, even if an earlier view ordered
  * it. The primary must be in that majority.
  */
-export function committedBy(matched: readonly number[], own: number): number {
-  return Math.min(majorityReached(matched), own);
+export function commitNumberOf(ackedOps: readonly number[], ownOp: number): number {
+  return Math.min(majorityReached(ackedOps), ownOp);
 }
 
 /** VR6: a new primary enters the requests after this operation into its client table. */
-export function tableRebuiltAfter({ lastApplied }: VrState): number {
+export function clientTableStart({ lastApplied }: VrState): number {
   return lastApplied;
 }
 
@@ -51,38 +51,38 @@ export function mayLeaveView({ self, nextViewVotes, voters }: VrState): boolean 
 }
 
 /** VR12: a primary that no majority answers leaves its view. Its heartbeats would keep the backups waiting. */
-export function hearsQuorum({ heard }: Primary, voters: readonly ReplicaId[]): boolean {
-  return isMajority(heard, voters);
+export function isQuorumActive({ recentActive }: Primary, voters: readonly ReplicaId[]): boolean {
+  return isMajority(recentActive, voters);
 }
 
 /**
  * VR11: a primary that is silent in its view change gets the shortest timeout: more time would not help it. Each view
  * whose primary was heard, and that still did not start, doubles the patience, at most twice.
  */
-export function patienceOf(
-  { role, slowViews }: VrState,
+export function viewTimeoutOf(
+  { role, timedOutViews }: VrState,
   { electionTicksMin, electionTicksMax }: Timing,
 ): { readonly ticksMin: Ticks; readonly ticksMax: Ticks } {
   if (role.name === 'changing' && !role.isPrimaryHeard) {
     return { ticksMin: electionTicksMin, ticksMax: electionTicksMin };
   }
-  const factor = 2 ** Math.min(2, slowViews);
+  const factor = 2 ** Math.min(2, timedOutViews);
   return { ticksMin: factor * electionTicksMin, ticksMax: factor * electionTicksMax };
 }
 
 /** VR8: a log is offered with the last view in which its replica was normal, whatever the views of its operations. */
-export function labelOf({ lastNormal }: VrState): number {
+export function lastNormalOf({ lastNormal }: VrState): number {
   return lastNormal;
 }
 
 /** VR9, §4.2, step 3: the newest label wins. Only among equal labels, the longest log wins. */
-export function isBetter(a: Offer, b: Offer): boolean {
+export function isMoreRecent(a: LogOffer, b: LogOffer): boolean {
   if (a.lastNormal !== b.lastNormal) return a.lastNormal > b.lastNormal;
   return a.log.last > b.log.last;
 }
 
 /** VR9: the logs to choose from, once a majority has offered them; else none. The primary's own is the first. */
-export function logsToCompare({ offers }: Changing, voters: readonly ReplicaId[]): Offer[] {
+export function logsToCompare({ offers }: ViewChanging, voters: readonly ReplicaId[]): LogOffer[] {
   return offers.size >= majority(voters.length) ? [...offers.values()] : [];
 }
 
@@ -92,12 +92,12 @@ export function logsToCompare({ offers }: Changing, voters: readonly ReplicaId[]
  * VR13, VR14: up to here the log is known to equal a log with `label`. A log with an older label shares only what is
  * committed. The rest stays in it until the whole new log has arrived.
  */
-export function sharedWith(label: number, { lastNormal, log, commitIndex }: VrState): number {
-  return label === lastNormal ? lastIndexOf(log) : commitIndex;
+export function commonPrefixEnd(otherLastNormal: number, { lastNormal, log, commitIndex }: VrState): number {
+  return otherLastNormal === lastNormal ? lastIndexOf(log) : commitIndex;
 }
 
 /** VR15: a replica gives its log only in the view asked for: if it is normal, or to the new primary that chose it. */
-export function mayGiveState(from: ReplicaId, view: number, state: VrState): boolean {
+export function maySendState(from: ReplicaId, view: number, state: VrState): boolean {
   if (view !== state.currentTerm) return false;
   return state.role.name !== 'changing' || from === primaryOf(view, state.voters);
 }
@@ -105,7 +105,7 @@ export function mayGiveState(from: ReplicaId, view: number, state: VrState): boo
 // After a crash (§4.3).
 
 /** VR18: whose log a recovering replica takes: after a majority of answers, that of the primary of their highest view. */
-export function recoversFrom(
+export function recoverySource(
   { answers }: Recovering,
   voters: readonly ReplicaId[],
 ): ReplicaId | null {
@@ -116,8 +116,8 @@ export function recoversFrom(
 }
 
 /** VR19: a replica may have forgotten what it said in an earlier life, so that no longer counts. */
-export function isOfFormerLife(life: number, newestKnown: number): boolean {
-  return life < newestKnown;
+export function isOldIncarnation(incarnation: number, newestKnown: number): boolean {
+  return incarnation < newestKnown;
 }
 
 /** VR20: a primary may have sent operations that are not on its disk. It would give their numbers away again. */

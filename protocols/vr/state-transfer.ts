@@ -20,12 +20,12 @@ import type { Message } from './messages.ts';
 import { startView } from './new-primary.ts';
 import {
   acknowledge,
-  armPatience,
-  armRepeat,
+  armViewTimeout,
+  armResend,
   changeRole,
   commitUpTo,
   note,
-  persistLabel,
+  persistViews,
   send,
   stopVoting,
   type Vr,
@@ -38,29 +38,29 @@ import {
 export function catchUp(vr: Vr, primary: ReplicaId, message: Message<'Prepare' | 'Commit'>): void {
   const { state, rules } = vr;
   const { view } = message;
-  const isFetching = state.copy !== null;
-  state.copy ??= beginCopy(primary, rules.sharedWith(view, state));
+  const isFetching = state.transfer !== null;
+  state.transfer ??= beginCopy(primary, rules.commonPrefixEnd(view, state));
   if (message.type === 'Prepare') {
-    keepAhead(state.copy, message.op - message.entries.length, message.entries);
+    keepAhead(state.transfer, message.op - message.entries.length, message.entries);
   }
   if (isFetching) return;
   const reason = state.role.name === 'backup' ? 'gap' : 'missed-start';
   note(vr, { note: 'stateAsked', of: primary, view, reason });
-  askForMore(vr, state.copy);
+  requestNextPart(vr, state.transfer);
 }
 
 /** Asks for the next part of `copy`. The timer repeats the question. */
-export function askForMore(vr: Vr, copy: Copy): void {
-  send(vr, [copy.from], { type: 'GetState', view: vr.state.currentTerm, wanted: wantedBy(copy) });
-  armRepeat(vr);
+export function requestNextPart(vr: Vr, transfer: Copy): void {
+  send(vr, [transfer.from], { type: 'GetState', view: vr.state.currentTerm, wanted: wantedBy(transfer) });
+  armResend(vr);
 }
 
 /** §5.2: answers with the part of its log that is asked for, but only in the view asked for (VR15). */
 export function onGetState(vr: Vr, from: ReplicaId, message: Message<'GetState'>): void {
   const { state, rules } = vr;
   const { view, wanted } = message;
-  if (!rules.mayGiveState(from, view, state)) return;
-  if (state.role.name === 'leader') state.role.heard.add(from);
+  if (!rules.maySendState(from, view, state)) return;
+  if (state.role.name === 'leader') state.role.recentActive.add(from);
   const log = partFor(vr, from, wanted);
   if (log) send(vr, [from], { type: 'NewState', view, log });
 }
@@ -68,54 +68,54 @@ export function onGetState(vr: Vr, from: ReplicaId, message: Message<'GetState'>
 /** §5.2: adds the part to the copy, if it comes from the replica that was asked in this view (VR13, VR14). */
 export function onNewState(vr: Vr, from: ReplicaId, message: Message<'NewState'>): void {
   const { state } = vr;
-  const copy = state.copy ?? state.interruptedCopy;
-  if (message.view !== state.currentTerm || copy?.from !== from) return;
-  const isUseful = addPart(copy, message.log);
+  const transfer = state.transfer ?? state.pausedTransfer;
+  if (message.view !== state.currentTerm || transfer?.from !== from) return;
+  const isUseful = addPart(transfer, message.log);
   if (!isUseful) return;
-  state.copy = copy;
-  continueCopy(vr, copy);
+  state.transfer = transfer;
+  continueTransfer(vr, transfer);
 }
 
 /** Nothing was asked yet, so the replica goes on even if it cannot use `part`. */
-export function addFirstPart(vr: Vr, copy: Copy, part: CatchUpPart): void {
-  addPart(copy, part);
-  continueCopy(vr, copy);
+export function addFirstPart(vr: Vr, transfer: Copy, part: CatchUpPart): void {
+  addPart(transfer, part);
+  continueTransfer(vr, transfer);
 }
 
 /** A repeated or early part leads to no new question, or questions would multiply. */
-export function addLaterPart(vr: Vr, copy: Copy, part: CatchUpPart): void {
-  const isUseful = addPart(copy, part);
-  if (isUseful) continueCopy(vr, copy);
+export function addLaterPart(vr: Vr, transfer: Copy, part: CatchUpPart): void {
+  const isUseful = addPart(transfer, part);
+  if (isUseful) continueTransfer(vr, transfer);
 }
 
-function continueCopy(vr: Vr, copy: Copy): void {
-  if (isComplete(copy)) return adoptLog(vr, copy);
-  if (vr.state.role.name === 'recovering') armPatience(vr);
-  askForMore(vr, copy);
+function continueTransfer(vr: Vr, transfer: Copy): void {
+  if (isComplete(transfer)) return adoptLog(vr, transfer);
+  if (vr.state.role.name === 'recovering') armViewTimeout(vr);
+  requestNextPart(vr, transfer);
 }
 
 /** VR10, VR14: the copy is complete. The log and its label change in one step and in one write. */
-function adoptLog(vr: Vr, copy: Copy): void {
+function adoptLog(vr: Vr, transfer: Copy): void {
   const { state } = vr;
   const { role, currentTerm: view } = state;
   const wasNormal = role.name === 'backup';
-  if (!wasNormal && (copy.last ?? 0) < state.commitIndex) {
+  if (!wasNormal && (transfer.last ?? 0) < state.commitIndex) {
     return stopVoting(vr, `the log of view ${view} lacks a committed operation`);
   }
   // VR13: Prepares may have filled the gap meanwhile, and the backup has acknowledged them.
-  const isOutdated = wasNormal && endOfCopy(copy) <= lastIndexOf(state.log);
-  const writes = isOutdated ? [] : adoptCopy(vr, copy);
+  const isOutdated = wasNormal && endOfCopy(transfer) <= lastIndexOf(state.log);
+  const writes = isOutdated ? [] : adoptCopy(vr, transfer);
   if (!writes) return stopVoting(vr, `the snapshot of view ${view} is damaged`);
   state.lastNormal = view;
-  persistLabel(vr, writes);
+  persistViews(vr, writes);
 
-  const isNewPrimary = role.name === 'changing' && role.compared.length > 0;
-  if (isNewPrimary) return startView(vr, role.compared, copy.from);
+  const isNewPrimary = role.name === 'changing' && role.rankedOffers.length > 0;
+  if (isNewPrimary) return startView(vr, role.rankedOffers, transfer.from);
   changeRole(vr, { name: 'backup' });
   if (!wasNormal) {
     const name = role.name === 'recovering' ? 'memoryRecovered' : 'viewJoined';
-    note(vr, { note: name, view, primary: copy.from });
+    note(vr, { note: name, view, primary: transfer.from });
   }
-  acknowledge(vr, copy.from);
-  commitUpTo(vr, copy.commit);
+  acknowledge(vr, transfer.from);
+  commitUpTo(vr, transfer.commit);
 }

@@ -23,33 +23,33 @@ import type { Rules } from './rules.ts';
 /** Status normal, at the primary. */
 export interface Primary extends Leading {
   /** For each replica, in the order of the roster: the last operation that it acknowledged in this view. Never falls. */
-  readonly matched: number[];
+  readonly ackedOps: number[];
   /** In the same order: the last round that it answered; at most `round`. */
-  readonly rounds: number[];
+  readonly ackedRounds: number[];
   /** Who answered since the last check of the quorum. */
-  readonly heard: Set<ReplicaId>;
+  readonly recentActive: Set<ReplicaId>;
   /** The client table's part for requests that are in the log and not executed: the `seq` of each, by client. */
-  readonly ordered: Map<ClientId, Set<number>>;
+  readonly clientTable: Map<ClientId, Set<number>>;
   /** The end of the log when the view started. */
   readonly firstOp: number;
   /** The commit number that it last told the backups; `commitSent <= commitIndex`. */
   commitSent: number;
   /** The logs that it compared, the chosen one first. Only for screens. */
-  readonly compared: readonly Offer[];
+  readonly rankedOffers: readonly LogOffer[];
 }
 
 /** The log that a replica offers to the new primary. */
-export interface Offer extends Omit<Message<'DoViewChange'>, 'type' | 'view' | 'lives'> {
+export interface LogOffer extends Omit<Message<'DoViewChange'>, 'type' | 'view' | 'lives'> {
   readonly from: ReplicaId;
 }
 
 /** Status view-change: it is in `currentTerm`, but its log is still that of an earlier view. */
-export interface Changing {
+export interface ViewChanging {
   readonly name: 'changing';
   /** Only the new primary gets offers. */
-  readonly offers: Map<ReplicaId, Offer>;
+  readonly offers: Map<ReplicaId, LogOffer>;
   /** The logs among which the new primary chose, the chosen one first; none before its choice. */
-  compared: readonly Offer[];
+  rankedOffers: readonly LogOffer[];
   /** The replicas whose log it chose, and that did not answer when it asked for the rest (VR9). */
   readonly unreachable: Set<ReplicaId>;
   /** Whether the primary of this view has been heard to take part in it (VR11). */
@@ -69,7 +69,7 @@ export interface VrState extends LogState {
   readonly isMemoryOnly: boolean;
   role:
     | Primary
-    | Changing
+    | ViewChanging
     | Recovering
     | { readonly name: 'backup' }
     | { readonly name: 'stopped'; readonly reason: string };
@@ -81,13 +81,13 @@ export interface VrState extends LogState {
   /** The replicas that have asked for the next view since this replica last heard its primary (VR12). */
   readonly nextViewVotes: Set<ReplicaId>;
   /** The views since it was last normal that did not start, although it heard their primaries (VR11). */
-  slowViews: number;
+  timedOutViews: number;
   /** The log of `currentTerm` that it is fetching. Its own log stays as it is until the copy is complete. */
-  copy: Copy | null;
+  transfer: Copy | null;
   /** K24: the copy that it left in this role and view, because the primary seemed silent. A late part resumes it. */
-  interruptedCopy: Copy | null;
+  pausedTransfer: Copy | null;
   /** The highest incarnation that it knows of each replica (VR19). Replaced, never changed. */
-  lives: readonly number[];
+  incarnations: readonly number[];
   readonly receivers: Receivers;
 }
 
@@ -116,10 +116,10 @@ export function initialState(context: ReplicaContext): VrState {
     role: { name: 'backup' },
     lastNormal: 0,
     nextViewVotes: new Set(),
-    slowViews: 0,
-    copy: null,
-    interruptedCopy: null,
-    lives: voters.map(() => 0),
+    timedOutViews: 0,
+    transfer: null,
+    pausedTransfer: null,
+    incarnations: voters.map(() => 0),
     receivers: new Map(),
     ...initialLogState(context),
   };
@@ -129,12 +129,12 @@ export function send({ effects }: Vr, to: readonly ReplicaId[], message: VrMessa
   if (to.length > 0) effects.push({ type: 'send', to, message });
 }
 
-export function note({ effects }: Vr, told: VrNote): void {
-  effects.push({ type: 'note', note: told });
+export function note({ effects }: Vr, event: VrNote): void {
+  effects.push({ type: 'note', note: event });
 }
 
 /** View and label go to the disk in one write with the changes of the log that they label. */
-export function persistLabel({ state, effects }: Vr, writes: readonly Write[] = []): void {
+export function persistViews({ state, effects }: Vr, writes: readonly Write[] = []): void {
   const value = [state.currentTerm, state.lastNormal];
   effects.push({ type: 'persist', writes: [...writes, { type: 'put', key: 'view', value }] });
 }
@@ -153,18 +153,18 @@ export function commitUpTo(vr: Vr, commit: number): void {
 }
 
 /** The request is in the log, and has not executed. */
-export function addToClientTable({ ordered }: Primary, { client, seq }: ClientRequest): void {
-  const ofClient = ordered.get(client) ?? new Set<number>();
-  ofClient.add(seq);
-  ordered.set(client, ofClient);
+export function addToClientTable({ clientTable }: Primary, { client, seq }: ClientRequest): void {
+  const seqs = clientTable.get(client) ?? new Set<number>();
+  seqs.add(seq);
+  clientTable.set(client, seqs);
 }
 
 /** The request executes now, so the service remembers it instead. */
-export function removeFromClientTable({ ordered }: Primary, { client, seq }: ClientRequest): void {
-  const ofClient = ordered.get(client);
-  if (!ofClient) return;
-  ofClient.delete(seq);
-  if (ofClient.size === 0) ordered.delete(client);
+export function removeFromClientTable({ clientTable }: Primary, { client, seq }: ClientRequest): void {
+  const seqs = clientTable.get(client);
+  if (!seqs) return;
+  seqs.delete(seq);
+  if (seqs.size === 0) clientTable.delete(client);
 }
 
 export const timers = {
@@ -177,12 +177,12 @@ export const timers = {
   checkQuorum: 'check quorum',
 } as const;
 
-export function armPatience(vr: Vr): void {
-  const { ticksMin, ticksMax } = vr.rules.patienceOf(vr.state, vr.context.timing);
+export function armViewTimeout(vr: Vr): void {
+  const { ticksMin, ticksMax } = vr.rules.viewTimeoutOf(vr.state, vr.context.timing);
   armTimer(vr, timers.patience, ticksMin, ticksMax);
 }
 
-export function armRepeat(vr: Vr): void {
+export function armResend(vr: Vr): void {
   armTimer(vr, timers.repeat, Math.ceil(vr.context.timing.electionTicksMin / 2));
 }
 
@@ -192,10 +192,10 @@ export function changeRole(vr: Vr, role: VrState['role']): void {
   const isNormal = role.name === 'leader' || role.name === 'backup';
   state.role = role;
   state.leaderId = isNormal ? rules.primaryOf(state.currentTerm, state.voters) : null;
-  state.copy = null;
-  state.interruptedCopy = null;
+  state.transfer = null;
+  state.pausedTransfer = null;
   state.nextViewVotes.clear();
-  if (isNormal) state.slowViews = 0;
+  if (isNormal) state.timedOutViews = 0;
   for (const timer of Object.values(timers)) effects.push({ type: 'cancelTimer', timer });
   switch (role.name) {
     case 'leader':
@@ -203,12 +203,12 @@ export function changeRole(vr: Vr, role: VrState['role']): void {
       armTimer(vr, timers.checkQuorum, context.timing.electionTicksMax);
       return;
     case 'backup':
-      armPatience(vr);
+      armViewTimeout(vr);
       return;
     case 'changing':
     case 'recovering':
-      armPatience(vr);
-      armRepeat(vr);
+      armViewTimeout(vr);
+      armResend(vr);
       return;
     case 'stopped':
       return;

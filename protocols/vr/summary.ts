@@ -19,7 +19,7 @@ import {
   summarizeLog,
 } from '#protocols/shared/log/summary.ts';
 import type { VrMessage } from './messages.ts';
-import type { Offer, VrState } from './state.ts';
+import type { LogOffer, VrState } from './state.ts';
 
 /** Operations of each log that the picture of a view change shows. */
 export const tailMax = 4;
@@ -46,7 +46,7 @@ export type Detail = Frozen<v.InferOutput<typeof detailSchema>>;
 
 export function summarize(state: Readonly<VrState>): ReplicaSummary {
   const { role, lastNormal } = state;
-  const offers = role.name === 'leader' ? role.compared : [];
+  const offers = role.name === 'leader' ? role.rankedOffers : [];
   const compared = offers.map((offer) => summarizeOffer(offer, state.log));
   return {
     ...summarizeLog(state),
@@ -76,14 +76,14 @@ function supportersOf({ role, self, nextViewVotes }: Readonly<VrState>): Replica
 function matchOf({ role, self, voters }: Readonly<VrState>): Record<string, number> {
   const match: Record<string, number> = {};
   if (role.name !== 'leader') return match;
-  for (const [place, id] of voters.entries()) {
-    if (id !== self) match[id] = role.matched[place] ?? 0;
+  for (const [index, id] of voters.entries()) {
+    if (id !== self) match[id] = role.ackedOps[index] ?? 0;
   }
   return match;
 }
 
 /** An offer lacks its committed operations: they are those of the primary's own log. */
-function summarizeOffer(offer: Offer, log: Log): Detail['compared'][number] {
+function summarizeOffer(offer: LogOffer, log: Log): Detail['compared'][number] {
   const { after, entries, last: op, commit } = offer.log;
   const tail: EntrySummary[] = [];
   for (let index = op - tailMax + 1; index <= op; index++) {
@@ -112,7 +112,7 @@ function kindOf(message: VrMessage, cause: VrMessage['type'] | undefined): strin
   return 'view' in message || 'nonce' in message ? 'transfer' : 'client';
 }
 
-const streamed = (n: number) => ({ prepare: n - 1, answer: n - 1 });
+const pipelinedCounts = (n: number) => ({ prepare: n - 1, answer: n - 1 });
 
 export const counts: Counts<VrMessage> = {
   kinds: [
@@ -127,8 +127,8 @@ export const counts: Counts<VrMessage> = {
     { id: 'client', title: 'forwarded for clients' },
   ],
   formulas: [
-    { title: 'by itself', text: '3(n − 1)', perDecision: (n) => ({ ...streamed(n), news: n - 1 }) },
-    { title: 'in a stream', text: '2(n − 1)', perDecision: streamed },
+    { title: 'by itself', text: '3(n − 1)', perDecision: (n) => ({ ...pipelinedCounts(n), news: n - 1 }) },
+    { title: 'in a stream', text: '2(n − 1)', perDecision: pipelinedCounts },
   ],
   decided: ({ commitIndex }) => commitIndex,
   sorter() {

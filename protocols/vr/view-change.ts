@@ -9,15 +9,15 @@ import { isMajority } from '#protocols/shared/contract/quorum.ts';
 import { beginCopy, partAfter } from '#protocols/shared/log/catching-up.ts';
 import type { VrNote } from './events.ts';
 import type { Message } from './messages.ts';
-import { addFirstPart, askForMore } from './state-transfer.ts';
+import { addFirstPart, requestNextPart } from './state-transfer.ts';
 import {
-  armPatience,
-  armRepeat,
+  armViewTimeout,
+  armResend,
   changeRole,
-  type Changing,
+  type ViewChanging,
   note,
-  type Offer,
-  persistLabel,
+  type LogOffer,
+  persistViews,
   send,
   stopVoting,
   type Vr,
@@ -29,7 +29,7 @@ import {
  * §4.2, step 1: a replica that does not hear its primary asks all for the next view (VR11). Unlike in the paper, it
  * stays in its own view until a majority asks (VR12).
  */
-export function onPatienceTimeout(vr: Vr): void {
+export function onViewTimeout(vr: Vr): void {
   const { state, rules } = vr;
   const view = state.currentTerm + 1;
   if (state.role.name === 'leader' || view > limits.integerMax) return;
@@ -37,11 +37,11 @@ export function onPatienceTimeout(vr: Vr): void {
   if (!state.nextViewVotes.has(state.self)) note(vr, { note: 'viewWanted', view });
   state.leaderId = null;
   // Its questions would tell a primary that it no longer hears that a majority still follows it.
-  if (state.copy?.from === rules.primaryOf(state.currentTerm, state.voters)) {
-    state.interruptedCopy = state.copy;
-    state.copy = null;
+  if (state.transfer?.from === rules.primaryOf(state.currentTerm, state.voters)) {
+    state.pausedTransfer = state.transfer;
+    state.transfer = null;
   }
-  armPatience(vr);
+  armViewTimeout(vr);
   send(vr, vr.others, { type: 'StartViewChange', view, entered: false });
   addVoteForNextView(vr, state.self);
 }
@@ -66,7 +66,7 @@ function markIfPrimaryHeard(vr: Vr, from: ReplicaId): void {
   if (role.name !== 'changing' || role.isPrimaryHeard) return;
   if (from !== vr.rules.primaryOf(view, voters)) return;
   role.isPrimaryHeard = true;
-  armPatience(vr);
+  armViewTimeout(vr);
 }
 
 function addVoteForNextView(vr: Vr, from: ReplicaId): void {
@@ -80,16 +80,16 @@ export function enterView(vr: Vr, view: number): void {
   const { state, rules } = vr;
   const primary = rules.primaryOf(view, state.voters);
   const hasPrimaryAsked = view === state.currentTerm + 1 && state.nextViewVotes.has(primary);
-  if (state.role.name === 'changing' && state.role.isPrimaryHeard) state.slowViews++;
+  if (state.role.name === 'changing' && state.role.isPrimaryHeard) state.timedOutViews++;
   state.currentTerm = view;
   changeRole(vr, {
     name: 'changing',
     offers: new Map(),
-    compared: [],
+    rankedOffers: [],
     unreachable: new Set(),
     isPrimaryHeard: hasPrimaryAsked || primary === state.self,
   });
-  persistLabel(vr);
+  persistViews(vr);
 }
 
 /** §4.2, steps 1 and 2: enters `view`, tells the others unless it has asked them for it, and offers its log. */
@@ -107,21 +107,21 @@ export function changeView(
   const primary = rules.primaryOf(view, state.voters);
   note(vr, { note: 'viewChangeStarted', view, primary, reason });
   if (!hasAsked) send(vr, vr.others, { type: 'StartViewChange', view, entered: true });
-  offerLog(vr);
+  sendDoViewChange(vr);
 }
 
 // ── Steps 2 to 4: choosing a log ────────────────────────────────────────────────────────────────────────────────────
 
 /** §4.2, step 2: sends the new primary its label and the first part of what it has not committed (VR8). */
-function offerLog(vr: Vr): void {
+function sendDoViewChange(vr: Vr): void {
   const { state, rules } = vr;
   const { self, currentTerm: view } = state;
   const message: Message<'DoViewChange'> = {
     type: 'DoViewChange',
     view,
-    lastNormal: rules.labelOf(state),
+    lastNormal: rules.lastNormalOf(state),
     log: partAfter(state, state.commitIndex),
-    lives: state.lives,
+    lives: state.incarnations,
   };
   const primary = rules.primaryOf(view, state.voters);
   if (primary === self) onDoViewChange(vr, self, message);
@@ -140,28 +140,28 @@ export function onDoViewChange(vr: Vr, from: ReplicaId, message: Message<'DoView
   if (role.unreachable.has(from)) return;
 
   role.offers.set(from, { from, lastNormal, log });
-  if (!state.copy) chooseLog(vr, role);
+  if (!state.transfer) chooseLog(vr, role);
 }
 
 /** VR9: once a majority has offered its logs, the new primary begins to fetch the best. */
-function chooseLog(vr: Vr, role: Changing): void {
+function chooseLog(vr: Vr, role: ViewChanging): void {
   const { state, rules } = vr;
-  const bestFirst = (a: Offer, b: Offer): number => {
-    if (rules.isBetter(a, b)) return -1;
-    return rules.isBetter(b, a) ? 1 : 0;
+  const bestFirst = (a: LogOffer, b: LogOffer): number => {
+    if (rules.isMoreRecent(a, b)) return -1;
+    return rules.isMoreRecent(b, a) ? 1 : 0;
   };
-  role.compared = rules.logsToCompare(role, state.voters).sort(bestFirst);
-  const [best] = role.compared;
+  role.rankedOffers = rules.logsToCompare(role, state.voters).sort(bestFirst);
+  const [best] = role.rankedOffers;
   if (!best) return;
-  state.copy = beginCopy(best.from, rules.sharedWith(best.lastNormal, state));
-  addFirstPart(vr, state.copy, best.log);
+  state.transfer = beginCopy(best.from, rules.commonPrefixEnd(best.lastNormal, state));
+  addFirstPart(vr, state.transfer, best.log);
 }
 
 /**
  * VR9: the sender of the chosen log does not answer. Any majority will do, so the others' logs may be enough. Returns
  * whether they are.
  */
-function chooseWithout(vr: Vr, role: Changing, silent: ReplicaId): boolean {
+function chooseLogWithout(vr: Vr, role: ViewChanging, silent: ReplicaId): boolean {
   const rest = new Set([...role.offers.keys()].filter((id) => id !== silent));
   if (!isMajority(rest, vr.state.voters)) return false;
   role.offers.delete(silent);
@@ -171,14 +171,14 @@ function chooseWithout(vr: Vr, role: Changing, silent: ReplicaId): boolean {
 }
 
 /** The view has not started yet, so the replica sends again what may have been lost (VR8). */
-export function repeatViewChange(vr: Vr, role: Changing): void {
-  const { copy, currentTerm: view } = vr.state;
-  if (copy) {
-    const hasChosenAgain = chooseWithout(vr, role, copy.from);
-    if (!hasChosenAgain) askForMore(vr, copy);
+export function resendViewChange(vr: Vr, role: ViewChanging): void {
+  const { transfer, currentTerm: view } = vr.state;
+  if (transfer) {
+    const hasChosenAgain = chooseLogWithout(vr, role, transfer.from);
+    if (!hasChosenAgain) requestNextPart(vr, transfer);
     return;
   }
-  armRepeat(vr);
+  armResend(vr);
   send(vr, vr.others, { type: 'StartViewChange', view, entered: true });
-  offerLog(vr);
+  sendDoViewChange(vr);
 }

@@ -31,7 +31,7 @@ export function startElection(zab: Zab, reason: ReasonOf<ZabNote, 'looking'>): v
   // ZB10: its last election did not lead to a broadcast.
   looking.needsInvitation = state.phase !== 'broadcast' && reason !== 'started';
   const { role } = state;
-  if (reason === 'no-leader' && role.name === 'follower' && role.copy) looking.interrupted = role;
+  if (reason === 'no-leader' && role.name === 'follower' && role.transfer) looking.pausedFollower = role;
   changeRole(zab, looking);
   note(zab, { note: 'looking', reason });
   const round = Math.min(limits.integerMax, state.vote.round + 1);
@@ -69,29 +69,29 @@ export function sendVote(zab: Zab): void {
  * A replica that is looking counts the vote. One that is further ahead answers with its own, so that the sender finds
  * the leader (ZB0). This is ZooKeeper's election, and not in the paper.
  */
-export function onVote(zab: Zab, from: ReplicaId, theirs: Message<'Vote'>): void {
+export function onVote(zab: Zab, from: ReplicaId, peerVote: Message<'Vote'>): void {
   const { state, context } = zab;
-  if (!context.voters.includes(theirs.candidate)) return;
+  if (!context.voters.includes(peerVote.candidate)) return;
   const isFromLeader = state.role.name === 'follower' && state.role.leader === from;
-  const beginsRound = !theirs.isAnswer && theirs.round > state.vote.round;
+  const beginsRound = !peerVote.isAnswer && peerVote.round > state.vote.round;
   if (isFromLeader && beginsRound) startElection(zab, 'leader-looks');
   // An established leader is found by its pings.
   if (state.phase === 'broadcast') return;
 
   const { role } = state;
-  if (role.name !== 'looking' || theirs.round < state.vote.round) answerVote(zab, from, theirs);
-  else countVote(zab, role, from, theirs);
+  if (role.name !== 'looking' || peerVote.round < state.vote.round) answerVote(zab, from, peerVote);
+  else countVote(zab, role, from, peerVote);
 }
 
 /** An answer gets no answer, or two replicas would never stop. */
-function answerVote(zab: Zab, to: ReplicaId, theirs: Message<'Vote'>): void {
-  if (!theirs.isAnswer) send(zab, [to], { type: 'Vote', ...zab.state.vote, isAnswer: true });
+function answerVote(zab: Zab, to: ReplicaId, peerVote: Message<'Vote'>): void {
+  if (!peerVote.isAnswer) send(zab, [to], { type: 'Vote', ...zab.state.vote, isAnswer: true });
 }
 
 /** ZB0: a replica joins the newest round, and repeats the best vote that it has heard in it. */
-function countVote(zab: Zab, looking: Looking, from: ReplicaId, theirs: Message<'Vote'>): void {
+function countVote(zab: Zab, looking: Looking, from: ReplicaId, peerVote: Message<'Vote'>): void {
   const { state } = zab;
-  const { round, candidate } = theirs;
+  const { round, candidate } = peerVote;
   const isNewRound = round > state.vote.round;
   if (isNewRound) {
     looking.votes.clear();
@@ -99,18 +99,18 @@ function countVote(zab: Zab, looking: Looking, from: ReplicaId, theirs: Message<
     // ZB10: the candidate that it voted for has not won.
     if (state.vote.candidate !== state.self) looking.needsInvitation = true;
   }
-  const forItself = voteForItself(state, round);
-  const mine = isNewRound ? forItself : state.vote;
-  const comparison = compareVotes(zab, theirs, mine);
+  const selfVote = voteForItself(state, round);
+  const ownVote = isNewRound ? selfVote : state.vote;
+  const comparison = compareVotes(zab, peerVote, ownVote);
   const hadMajority = hasMajority(zab, looking);
   looking.votes.set(from, candidate);
-  if (comparison > 0 && !looking.needsInvitation) return castVote(zab, looking, theirs);
+  if (comparison > 0 && !looking.needsInvitation) return castVote(zab, looking, peerVote);
 
-  if (isNewRound) castVote(zab, looking, forItself);
+  if (isNewRound) castVote(zab, looking, selfVote);
   else if (!hadMajority && hasMajority(zab, looking)) armTimer(zab, 'quiet');
   // The sender has not heard of this better candidate yet.
-  if (comparison < 0 && mine.candidate === state.self) answerVote(zab, from, theirs);
-  const isBetterCandidate = candidate === from && compareVotes(zab, theirs, forItself) > 0;
+  if (comparison < 0 && ownVote.candidate === state.self) answerVote(zab, from, peerVote);
+  const isBetterCandidate = candidate === from && compareVotes(zab, peerVote, selfVote) > 0;
   if (looking.needsInvitation && isBetterCandidate)
     send(zab, [from], { type: 'WouldFollow', round });
 }
@@ -141,8 +141,8 @@ export function onInvitation(zab: Zab, from: ReplicaId, message: Message<'Invita
   const looking = state.role;
   if (looking.name !== 'looking' || round !== state.vote.round) return;
 
-  const theirs = { round, candidate: from, history };
-  if (compareVotes(zab, theirs, state.vote) > 0) castVote(zab, looking, theirs);
+  const peerVote = { round, candidate: from, history };
+  if (compareVotes(zab, peerVote, state.vote) > 0) castVote(zab, looking, peerVote);
   if (state.vote.candidate === from) confirmMajority(zab, looking);
 }
 

@@ -28,26 +28,26 @@ import {
 
 /** §IV, step f.1.1: tells the elected `leader` the last epoch that it has accepted. */
 export function becomeFollower(zab: Zab, leader: ReplicaId): void {
-  const follower: Follower = { name: 'follower', leader, copy: null };
+  const follower: Follower = { name: 'follower', leader, transfer: null };
   changeRole(zab, follower);
   note(zab, { note: 'following', leader });
   armTimer(zab, 'election');
-  askLeader(zab, follower);
+  requestFromLeader(zab, follower);
 }
 
 /** Asks for the next part of the history, or else begins discovery. The timer repeats this while an answer is missing. */
-function askLeader(zab: Zab, { leader, copy }: Follower): void {
+function requestFromLeader(zab: Zab, { leader, transfer }: Follower): void {
   const { currentTerm: epoch, phase } = zab.state;
-  if (!copy && phase === 'broadcast') return;
-  if (copy) send(zab, [leader], { type: 'GetHistory', epoch, wanted: wantedBy(copy) });
+  if (!transfer && phase === 'broadcast') return;
+  if (transfer) send(zab, [leader], { type: 'GetHistory', epoch, wanted: wantedBy(transfer) });
   else send(zab, [leader], { type: 'FollowerInfo', acceptedEpoch: epoch });
   armTimer(zab, 'retry');
 }
 
 /** Repeats the question that has got no answer. Our addition, since messages get lost. */
 export function onRetryTimeout(zab: Zab, follower: Follower): void {
-  if (follower.copy) follower.copy.window.timeouts++;
-  askLeader(zab, follower);
+  if (follower.transfer) follower.transfer.window.timeouts++;
+  requestFromLeader(zab, follower);
 }
 
 /** §IV, step f.1.2: promises a higher epoch to its leader, and answers with its label and its last zxid (ZB2). */
@@ -58,7 +58,7 @@ export function onNewEpoch(zab: Zab, follower: Follower, message: Message<'NewEp
   if (epoch < state.currentTerm) return;
 
   if (epoch > state.currentTerm) {
-    changeRole(zab, { name: 'follower', leader, copy: null });
+    changeRole(zab, { name: 'follower', leader, transfer: null });
     acceptEpoch(zab, epoch, leader);
     note(zab, { note: 'promised', epoch, leader });
   }
@@ -78,25 +78,25 @@ export function onNewLeader(zab: Zab, follower: Follower, message: Message<'NewL
 
   armTimer(zab, 'election');
   if (state.phase === 'discovery') state.phase = 'synchronisation';
-  const hasAsked = follower.copy !== null;
-  const copy = follower.copy ?? beginCopy(follower.leader, lastSharedIndex(state, message));
-  follower.copy = copy;
-  const isUseful = addPart(copy, part);
+  const hasAsked = follower.transfer !== null;
+  const transfer = follower.transfer ?? beginCopy(follower.leader, lastSharedIndex(state, message));
+  follower.transfer = transfer;
+  const isUseful = addPart(transfer, part);
   // A repeated or early part leads to no new question, or questions would multiply.
   if (!isUseful && hasAsked) return;
-  if (!isComplete(copy)) return askLeader(zab, follower);
+  if (!isComplete(transfer)) return requestFromLeader(zab, follower);
 
-  follower.copy = null;
-  const writes = adoptCopy(zab, copy);
+  follower.transfer = null;
+  const writes = adoptCopy(zab, transfer);
   if (!writes) return;
-  const isNewLabel = state.currentEpoch !== epoch;
+  const isNewEpoch = state.currentEpoch !== epoch;
   adoptHistory(zab, follower.leader, writes);
   armTimer(zab, 'retry');
-  if (isNewLabel) note(zab, { note: 'synchronised', epoch, last: lastIndexOf(state.log) });
+  if (isNewEpoch) note(zab, { note: 'synchronised', epoch, last: lastIndexOf(state.log) });
 }
 
 /** K24: the leader was not silent: its pings waited behind this part. The replica has promised nothing since. */
-export function resumeCopy(zab: Zab, follower: Follower, message: Message<'NewLeader'>): void {
+export function resumeTransfer(zab: Zab, follower: Follower, message: Message<'NewLeader'>): void {
   if (message.epoch !== zab.state.currentTerm) return;
   changeRole(zab, follower);
   note(zab, { note: 'following', leader: follower.leader });
@@ -126,7 +126,7 @@ export function onBroadcast(
   if (message.epoch !== state.currentTerm) return;
   const isSynchronised = state.currentEpoch === message.epoch;
   if (!isSynchronised) {
-    if (message.type === 'Propose') keepForCopy(follower, message);
+    if (message.type === 'Propose') bufferProposal(follower, message);
     return;
   }
 
@@ -152,15 +152,15 @@ function onPropose(zab: Zab, follower: Follower, message: Message<'Propose'>): v
   const last = lastIndexOf(log);
   if (message.after > last) {
     fetchMissing(zab, follower);
-    return keepForCopy(follower, message);
+    return bufferProposal(follower, message);
   }
-  const fresh = message.entries.slice(last - message.after);
-  if (fresh.length === 0) return;
+  const newEntries = message.entries.slice(last - message.after);
+  if (newEntries.length === 0) return;
 
   // A copy that began before these entries would end before them.
-  follower.copy = null;
-  appendTo(log, fresh);
-  effects.push({ type: 'persist', writes: rules.entryWrites(last + 1, fresh) });
+  follower.transfer = null;
+  appendTo(log, newEntries);
+  effects.push({ type: 'persist', writes: rules.entryWrites(last + 1, newEntries) });
   send(zab, [follower.leader], { type: 'Ack', epoch, index: lastIndexOf(log), round: 0 });
 }
 
@@ -174,12 +174,12 @@ function onPing(zab: Zab, follower: Follower, ping: Message<'Ping'>): void {
 
 /** Asks for all that follows its log, unless it is doing so already. */
 function fetchMissing(zab: Zab, follower: Follower): void {
-  if (follower.copy) return;
-  follower.copy = beginCopy(follower.leader, lastIndexOf(zab.state.log));
-  askLeader(zab, follower);
+  if (follower.transfer) return;
+  follower.transfer = beginCopy(follower.leader, lastIndexOf(zab.state.log));
+  requestFromLeader(zab, follower);
 }
 
 /** A proposal that does not follow its history yet will follow the copy. */
-function keepForCopy({ copy }: Follower, message: Message<'Propose'>): void {
-  if (copy) keepAhead(copy, message.after, message.entries);
+function bufferProposal({ transfer }: Follower, message: Message<'Propose'>): void {
+  if (transfer) keepAhead(transfer, message.after, message.entries);
 }

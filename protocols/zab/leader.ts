@@ -27,22 +27,22 @@ import {
   note,
   send,
   type Leader,
-  type Prospect,
+  type ProspectiveLeader,
   type Zab,
 } from './state.ts';
 
 // ── Phase 1: discovery ──────────────────────────────────────────────────────────────────────────────────────────────
 
 /** It is elected, and begins discovery as its own first follower. */
-export function becomeProspect(zab: Zab): void {
+export function beginDiscovery(zab: Zab): void {
   const { state } = zab;
-  const prospect: Prospect = {
+  const prospect: ProspectiveLeader = {
     name: 'prospect',
-    accepted: new Map(),
-    answered: new Map(),
-    promised: new Set(),
+    acceptedEpochs: new Map(),
+    lastZxids: new Map(),
+    promisers: new Set(),
     acks: new Map(),
-    heard: new Set(),
+    recentActive: new Set(),
   };
   changeRole(zab, prospect);
   armTimer(zab, 'quorum');
@@ -52,26 +52,26 @@ export function becomeProspect(zab: Zab): void {
 }
 
 /** It chooses its epoch once it knows the accepted epochs of a majority. */
-function hasChosenEpoch({ context }: Zab, leader: Prospect | Leader): boolean {
-  return isMajority(new Set(leader.accepted.keys()), context.voters);
+function hasChosenEpoch({ context }: Zab, leader: ProspectiveLeader | Leader): boolean {
+  return isMajority(new Set(leader.acceptedEpochs.keys()), context.voters);
 }
 
 /** §IV, step ℓ.1.1: with the accepted epochs of a majority, it proposes a new epoch above all of them (ZB1). */
 export function onFollowerInfo(
   zab: Zab,
-  leader: Prospect | Leader,
+  leader: ProspectiveLeader | Leader,
   from: ReplicaId,
   info: Message<'FollowerInfo'>,
 ): void {
   const { state, rules } = zab;
   if (hasChosenEpoch(zab, leader)) return answerLateFollower(zab, from, info.acceptedEpoch);
-  leader.accepted.set(from, info.acceptedEpoch);
+  leader.acceptedEpochs.set(from, info.acceptedEpoch);
   if (!hasChosenEpoch(zab, leader)) return;
 
-  const epoch = rules.newEpoch(leader.accepted.values());
+  const epoch = rules.newEpoch(leader.acceptedEpochs.values());
   acceptEpoch(zab, epoch, state.self);
   note(zab, { note: 'epochProposed', epoch });
-  const followers = zab.others.filter((id) => leader.accepted.has(id));
+  const followers = zab.others.filter((id) => leader.acceptedEpochs.has(id));
   send(zab, followers, { type: 'NewEpoch', epoch });
   send(zab, [state.self], { type: 'AckEpoch', epoch, history: historyOf(state), isPromise: true });
 }
@@ -91,7 +91,7 @@ function answerLateFollower(zab: Zab, from: ReplicaId, acceptedEpoch: number): v
  */
 export function onAckEpoch(
   zab: Zab,
-  leader: Prospect | Leader,
+  leader: ProspectiveLeader | Leader,
   from: ReplicaId,
   ack: Message<'AckEpoch'>,
 ): void {
@@ -101,16 +101,16 @@ export function onAckEpoch(
   // Once a majority has promised, no other history matters: what it has in addition was never committed.
   if (state.phase !== 'discovery') return synchronise(zab, from, history.lastZxid);
   const comparison = rules.compareHistories(history, historyOf(state));
-  if (rules.mustGiveUp(comparison)) return startElection(zab, 'better-history');
+  if (rules.mustStepDown(comparison)) return startElection(zab, 'better-history');
 
-  leader.answered.set(from, history.lastZxid);
-  if (ack.isPromise) leader.promised.add(from);
-  if (!isMajority(leader.promised, context.voters)) return;
+  leader.lastZxids.set(from, history.lastZxid);
+  if (ack.isPromise) leader.promisers.add(from);
+  if (!isMajority(leader.promisers, context.voters)) return;
   state.phase = 'synchronisation';
   armTimer(zab, 'quorum');
   note(zab, { note: 'discovered', epoch });
   adoptHistory(zab, state.self, []);
-  for (const [id, lastZxid] of leader.answered) synchronise(zab, id, lastZxid);
+  for (const [id, lastZxid] of leader.lastZxids) synchronise(zab, id, lastZxid);
 }
 
 // ── Phase 2: synchronisation ────────────────────────────────────────────────────────────────────────────────────────
@@ -134,18 +134,18 @@ function sendHistory(zab: Zab, to: ReplicaId, wanted: Wanted): void {
 /** Sends the part of its history that a follower still lacks (ZB4, ZB6). Our addition, since messages are bounded. */
 export function onGetHistory(
   zab: Zab,
-  leader: Prospect | Leader,
+  leader: ProspectiveLeader | Leader,
   from: ReplicaId,
-  question: Message<'GetHistory'>,
+  request: Message<'GetHistory'>,
 ): void {
   const { state } = zab;
-  if (question.epoch !== state.currentTerm || state.phase === 'discovery') return;
-  leader.heard.add(from);
-  sendHistory(zab, from, question.wanted);
+  if (request.epoch !== state.currentTerm || state.phase === 'discovery') return;
+  leader.recentActive.add(from);
+  sendHistory(zab, from, request.wanted);
 }
 
 /** §IV, step ℓ.2.2: a majority holds its history, so all of it is committed, and it begins to serve (ZB5, ZB9). */
-function becomeLeader(zab: Zab, prospect: Prospect): void {
+function becomeLeader(zab: Zab, prospect: ProspectiveLeader): void {
   const { state } = zab;
   const epoch = state.currentTerm;
   const commit = lastIndexOf(state.log);
@@ -186,22 +186,22 @@ function proposeEntries(zab: Zab, _leader: Leader, entries: readonly LogEntry[])
  */
 export function onAck(
   zab: Zab,
-  leader: Prospect | Leader,
+  leader: ProspectiveLeader | Leader,
   from: ReplicaId,
   ack: Message<'Ack' | 'AckNewLeader'>,
 ): void {
   const { state, rules, context } = zab;
-  if (!rules.countsAck(ack.epoch, state) || state.phase === 'discovery') return;
+  if (!rules.mayCountAck(ack.epoch, state) || state.phase === 'discovery') return;
   // Only a liar acknowledges a transaction or a ping that the leader has not sent.
   const round = ack.type === 'Ack' ? ack.round : 0;
   const roundsBegun = leader.name === 'leader' ? leader.round : 0;
   if (ack.index > lastIndexOf(state.log) || round > roundsBegun) return;
 
-  const known = leader.acks.get(from) ?? { index: 0, round: 0 };
-  known.index = Math.max(known.index, ack.index);
-  known.round = Math.max(known.round, round);
-  leader.acks.set(from, known);
-  leader.heard.add(from);
+  const progress = leader.acks.get(from) ?? { index: 0, round: 0 };
+  progress.index = Math.max(progress.index, ack.index);
+  progress.round = Math.max(progress.round, round);
+  leader.acks.set(from, progress);
+  leader.recentActive.add(from);
   if (leader.name === 'prospect') {
     if (rules.isEstablished(leader.acks.size, context.voters.length)) becomeLeader(zab, leader);
     return;
@@ -217,7 +217,7 @@ function commitAcknowledged(zab: Zab, leader: Leader): void {
   const { state, rules, context } = zab;
   const before = state.commitIndex;
   const indices = context.voters.map((id) => leader.acks.get(id)?.index ?? 0);
-  commitUpTo(zab, rules.committedBy(indices));
+  commitUpTo(zab, rules.quorumIndex(indices));
   if (state.commitIndex === before) return;
   send(zab, zab.others, { type: 'Commit', epoch: state.currentTerm, commit: state.commitIndex });
 }
@@ -226,12 +226,12 @@ function commitAcknowledged(zab: Zab, leader: Leader): void {
  * A leader gives up if it has not finished discovery in time, or has heard no majority since the last check (ZB8). The
  * paper's §V detects failures in the same way.
  */
-export function onQuorumTimeout(zab: Zab, leader: Prospect | Leader): void {
+export function onQuorumTimeout(zab: Zab, leader: ProspectiveLeader | Leader): void {
   const { state, context } = zab;
   if (state.phase === 'discovery') return startElection(zab, 'no-majority');
-  leader.heard.add(state.self);
-  if (!isMajority(leader.heard, context.voters)) return startElection(zab, 'no-majority');
-  leader.heard.clear();
+  leader.recentActive.add(state.self);
+  if (!isMajority(leader.recentActive, context.voters)) return startElection(zab, 'no-majority');
+  leader.recentActive.clear();
   armTimer(zab, 'quorum');
 }
 

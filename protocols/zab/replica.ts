@@ -24,10 +24,10 @@ import {
   onNewEpoch,
   onNewLeader,
   onRetryTimeout,
-  resumeCopy,
+  resumeTransfer,
 } from './follower.ts';
 import {
-  becomeProspect,
+  beginDiscovery,
   leaderHooks,
   onAck,
   onAckEpoch,
@@ -109,7 +109,7 @@ function onTimeout(zab: Zab, timer: string): void {
   switch (role.name) {
     case 'looking':
       if (timer === 'retry') sendVote(zab);
-      if (timer === 'quiet') onQuietTimeout(zab, role);
+      if (timer === 'quiet') onFinalizeTimeout(zab, role);
       if (timer === 'election' && vote.candidate !== self) startElection(zab, 'no-result');
       return;
     case 'follower':
@@ -129,10 +129,10 @@ function onTimeout(zab: Zab, timer: string): void {
  * No better vote has come for a moment, so the election ends if its candidate still has a majority (ZB0). This is
  * ZooKeeper's election, and not in the paper.
  */
-function onQuietTimeout(zab: Zab, looking: Looking): void {
+function onFinalizeTimeout(zab: Zab, looking: Looking): void {
   const { vote, self } = zab.state;
   if (!hasMajority(zab, looking)) return;
-  if (vote.candidate === self) becomeProspect(zab);
+  if (vote.candidate === self) beginDiscovery(zab);
   else becomeFollower(zab, vote.candidate);
 }
 
@@ -168,7 +168,7 @@ type ToLeader = Message<'FollowerInfo' | 'AckEpoch' | 'GetHistory' | 'AckNewLead
 
 function receiveAsLeader(zab: Zab, from: ReplicaId, message: ToLeader): void {
   // The sender's quiet moment has ended before that of its candidate.
-  if (message.type === 'FollowerInfo' && isWinning(zab)) becomeProspect(zab);
+  if (message.type === 'FollowerInfo' && isWinning(zab)) beginDiscovery(zab);
   const { role } = zab.state;
   if (role.name !== 'prospect' && role.name !== 'leader') return;
   switch (message.type) {
@@ -198,9 +198,9 @@ function receiveAsFollower(zab: Zab, from: ReplicaId, message: ToFollower): void
   if (
     role.name === 'looking' &&
     message.type === 'NewLeader' &&
-    role.interrupted?.leader === from
+    role.pausedFollower?.leader === from
   ) {
-    return resumeCopy(zab, role.interrupted, message);
+    return resumeTransfer(zab, role.pausedFollower, message);
   }
   if (role.name !== 'follower' || role.leader !== from) return;
   switch (message.type) {

@@ -29,24 +29,24 @@ export function hasPromised({ promisedTo }: ZabState, leader: ReplicaId): boolea
 }
 
 /** ZB3: a better history may hold a committed transaction that the prospective leader lacks. */
-export function mustGiveUp(comparison: number): boolean {
+export function mustStepDown(comparison: number): boolean {
   return comparison > 0;
 }
 
 /** ZB4: history and label reach the disk in one write, and the acknowledgement leaves after it. */
-export function adoption(history: Write[], label: Write, acknowledgement: ZabEffect): ZabEffect[] {
-  return [{ type: 'persist', writes: [...history, label] }, acknowledgement];
+export function persistThenAck(history: Write[], epochWrite: Write, acknowledgement: ZabEffect): ZabEffect[] {
+  return [{ type: 'persist', writes: [...history, epochWrite] }, acknowledgement];
 }
 
 /** ZB5: the leader's history is committed once a majority holds it under the new label. */
-export function isEstablished(acknowledged: number, n: number): boolean {
-  return acknowledged >= majority(n);
+export function isEstablished(ackCount: number, n: number): boolean {
+  return ackCount >= majority(n);
 }
 
 /** ZB7: only an acknowledgement of the leader's epoch speaks of the leader's history. */
-export function countsAck(epoch: number, { currentTerm }: ZabState): boolean {
+export function mayCountAck(epoch: number, { currentTerm }: ZabState): boolean {
   return epoch === currentTerm;
 }
 
 /** ZB7: what a majority has acknowledged is committed, in whichever epoch it was proposed. */
-export const committedBy = majorityReached;
+export const quorumIndex = majorityReached;

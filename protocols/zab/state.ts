@@ -34,39 +34,39 @@ export interface Looking {
   /** Whether its candidate, which may be itself, knows that a majority would follow it. Ends with its vote. */
   isMajorityConfirmed: boolean;
   /** K24: its last role, if the leader seemed silent in the middle of a copy. A late part resumes that role. */
-  interrupted: Follower | null;
+  pausedFollower: Follower | null;
 }
 
 export interface Follower {
   readonly name: 'follower';
   readonly leader: ReplicaId;
   /** The leader's history, as far as it has arrived. The follower's log stays as it is meanwhile. */
-  copy: Copy | null;
+  transfer: Copy | null;
 }
 
 /** What a leader knows of the replicas, itself included. */
-interface Followers {
+interface FollowerProgress {
   /** The `acceptedEpoch` of each; the new epoch is chosen once these are a majority. */
-  readonly accepted: Map<ReplicaId, number>;
+  readonly acceptedEpochs: Map<ReplicaId, number>;
   /** The last zxid of each that has answered `NewEpoch`, and those whose answer was a promise. */
-  readonly answered: Map<ReplicaId, LogPosition>;
-  readonly promised: Set<ReplicaId>;
+  readonly lastZxids: Map<ReplicaId, LogPosition>;
+  readonly promisers: Set<ReplicaId>;
   /** Of each that holds the leader's history: up to which index, and the latest round that it has answered. */
   readonly acks: Map<ReplicaId, { index: number; round: number }>;
   /** Those heard since the last check (ZB8). */
-  readonly heard: Set<ReplicaId>;
+  readonly recentActive: Set<ReplicaId>;
 }
 
 /** The paper's *prospective leader*: elected, but not yet established. It serves no client. */
-export type Prospect = Followers & { readonly name: 'prospect' };
+export type ProspectiveLeader = FollowerProgress & { readonly name: 'prospect' };
 /** The paper's *established leader*, in phase 3. */
-export type Leader = Followers & Leading;
+export type Leader = FollowerProgress & Leading;
 
 export interface ZabState extends LogState {
   role:
     | Looking
     | Follower
-    | Prospect
+    | ProspectiveLeader
     | Leader
     | { readonly name: 'stopped'; readonly reason: string };
   /** `election` exactly while it is looking or stopped. `leaderId` is set only in `broadcast`. */
@@ -97,7 +97,7 @@ export function initialLooking(): Looking {
     needsInvitation: false,
     wouldFollow: new Set(),
     isMajorityConfirmed: false,
-    interrupted: null,
+    pausedFollower: null,
   };
 }
 
@@ -187,15 +187,15 @@ export function adoptHistory(zab: Zab, leader: ReplicaId, history: Write[]): voi
   const epoch = state.currentTerm;
   state.currentEpoch = epoch;
   const message = { type: 'AckNewLeader', epoch, index: lastIndexOf(state.log) } as const;
-  const label = { type: 'put', key: 'currentEpoch', value: epoch } as const;
-  effects.push(...rules.adoption(history, label, { type: 'send', to: [leader], message }));
+  const epochWrite = { type: 'put', key: 'currentEpoch', value: epoch } as const;
+  effects.push(...rules.persistThenAck(history, epochWrite, { type: 'send', to: [leader], message }));
 }
 
 /** Commits and executes up to `index`, as far as the log reaches. The commit index never falls. */
 export function commitUpTo(zab: Zab, index: number): void {
   const { state } = zab;
-  const reached = Math.min(index, lastIndexOf(state.log));
-  if (reached <= state.commitIndex) return;
-  state.commitIndex = reached;
+  const commitIndex = Math.min(index, lastIndexOf(state.log));
+  if (commitIndex <= state.commitIndex) return;
+  state.commitIndex = commitIndex;
   applyCommitted(zab);
 }

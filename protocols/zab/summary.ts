@@ -32,14 +32,14 @@ export function summarize(state: Readonly<ZabState>): ReplicaSummary {
 function votesFor(state: Readonly<ZabState>): ReplicaId[] {
   const { role, vote, self } = state;
   if (role.name === 'looking' && vote.candidate === self) return supportersOf(state, role);
-  return role.name === 'prospect' ? [...role.promised] : [];
+  return role.name === 'prospect' ? [...role.promisers] : [];
 }
 
-const ofElection: readonly ZabMessage['type'][] = ['Vote', 'WouldFollow', 'Invitation'];
+const electionTypes: readonly ZabMessage['type'][] = ['Vote', 'WouldFollow', 'Invitation'];
 
 export function summarizeMessage(message: ZabMessage): MessageSummary {
   const { type: name } = message;
-  if (ofElection.includes(name) || name === 'FollowerInfo') {
+  if (electionTypes.includes(name) || name === 'FollowerInfo') {
     return { name, term: null, shape: 'request', heavy: true };
   }
   if (!('epoch' in message)) return summarizeForClients(message as ForClients);
@@ -52,7 +52,7 @@ function kindOf(message: ZabMessage): string {
   const { type } = message;
   if (type === 'Ping' || (type === 'Ack' && message.round > 0)) return 'heartbeat';
   if (type === 'Propose' || type === 'Ack' || type === 'Commit') return type;
-  if (ofElection.includes(type)) return 'election';
+  if (electionTypes.includes(type)) return 'election';
   return 'epoch' in message || type === 'FollowerInfo' ? 'recovery' : 'client';
 }
 

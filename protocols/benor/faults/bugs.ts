@@ -4,20 +4,20 @@ import { majority } from '#protocols/shared/contract/quorum.ts';
 import type { BenOrNote } from '../events.ts';
 import type { BenOrMessage } from '../messages.ts';
 import { createReplica } from '../replica.ts';
-import { honest, nextValueWithoutCoin, type Rules, type Thresholds } from '../rules.ts';
+import { honestRules, nextValueWithoutCoin, type Rules, type Thresholds } from '../rules.ts';
 import { byzantineSwitch } from '../setting.ts';
 import type { BenOrState } from '../state.ts';
 
 type BenOrBug = Bug<BenOrMessage, BenOrState, BenOrNote>;
 
-function replacing(replaced: Partial<Rules>): Pick<BenOrBug, 'create'> {
-  const rules = { ...honest, ...replaced };
+function withRules(overrides: Partial<Rules>): Pick<BenOrBug, 'create'> {
+  const rules = { ...honestRules, ...overrides };
   return { create: (context) => createReplica(context, rules) };
 }
 
-const thresholds = (replaced: (n: number, f: number) => Partial<Thresholds>) =>
-  replacing({
-    thresholdsOf: (n, f, model) => ({ ...honest.thresholdsOf(n, f, model), ...replaced(n, f) }),
+const thresholds = (overrides: (n: number, f: number) => Partial<Thresholds>) =>
+  withRules({
+    thresholdsOf: (n, f, model) => ({ ...honestRules.thresholdsOf(n, f, model), ...overrides(n, f) }),
   });
 
 const safety = { breaks: 'safety', scripts: [] } as const;
@@ -72,21 +72,21 @@ export const bugs: readonly BenOrBug[] = [
     title: 'Votes of earlier phases count for the present one',
     seenIn: 'BO5',
     ...safety,
-    ...replacing({ countsFor: (phase, own) => honest.countsFor(Math.max(phase, own), own) }),
+    ...withRules({ phaseToCount: (phase, own) => honestRules.phaseToCount(Math.max(phase, own), own) }),
   },
   {
     name: 'proposal-not-persisted',
     title: 'A proposal is not written to the disk',
     seenIn: 'BO7',
     ...safety,
-    ...replacing({ isDurable: (kind) => kind === 'REPORT' }),
+    ...withRules({ isDurable: (kind) => kind === 'REPORT' }),
   },
   {
     name: 'coin-is-own-value',
     title: 'Instead of a flip, a replica keeps its value',
     seenIn: 'BO4; Fischer, Lynch and Paterson',
     ...liveness,
-    ...replacing({ nextValue: ([own]) => own ?? 0 }),
+    ...withRules({ nextValue: ([own]) => own ?? 0 }),
   },
 ];
 
@@ -94,11 +94,11 @@ export const variants: readonly Variant<BenOrMessage, BenOrState, BenOrNote>[] =
   {
     name: 'coin-off',
     title: 'Instead of a flip, a replica takes the last report that it counted',
-    ...replacing({ nextValue: nextValueWithoutCoin }),
+    ...withRules({ nextValue: nextValueWithoutCoin }),
   },
   {
     name: 'one-liar-at-any-size',
     title: 'The thresholds for one liar, even with fewer than six replicas',
-    ...replacing({ thresholdsOf: (n) => honest.thresholdsOf(n, 1, 'byzantine') }),
+    ...withRules({ thresholdsOf: (n) => honestRules.thresholdsOf(n, 1, 'byzantine') }),
   },
 ];

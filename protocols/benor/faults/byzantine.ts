@@ -8,30 +8,30 @@ import { otherThan, type Bit } from '#protocols/shared/contract/instances.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { notYetSigned, toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
 import type { BenOrNote } from '../events.ts';
-import type { BenOrMessage, BenOrStatement, Said } from '../messages.ts';
+import type { BenOrMessage, BenOrStatement, SignedMessage } from '../messages.ts';
 import type { BenOrState } from '../state.ts';
 
-type Kind = BehaviourKind<BenOrMessage, BenOrState, BenOrNote>;
+type LieKind = BehaviourKind<BenOrMessage, BenOrState, BenOrNote>;
 
 /** The message with these fields changed, signed again by its sender. */
-function changed(
-  message: Said,
+function withFields(
+  message: SignedMessage,
   fields: Partial<Record<'instance' | 'phase', number>> & { value?: Bit },
-): Said {
+): SignedMessage {
   const { signer, body, signature } = message.statement;
   // Another lie has forged it, and the liar cannot sign in that name.
   if (signature !== notYetSigned) return message;
   return { ...message, statement: toBeSigned(signer, { ...body, ...fields } as BenOrStatement) };
 }
 
-const forecast = (within: string, beyond: string) => (room: LiarsRoom) =>
+const forecast = (ifTolerated: string, ifTooMany: string) => (room: LiarsRoom) =>
   room.liars <= room.f
-    ? within
-    : `${beyond} These thresholds tolerate ${['no liar', 'one liar', 'two liars'][room.f]}.`;
+    ? ifTolerated
+    : `${ifTooMany} These thresholds tolerate ${['no liar', 'one liar', 'two liars'][room.f]}.`;
 
 /** Tells one half of the others 0, and the other half 1. */
-const twoFaced =
-  (type: Said['type']): Kind['begin'] =>
+const equivocate =
+  (type: SignedMessage['type']): LieKind['begin'] =>
   (behaviour, liar) => {
     const half = halfOf(behaviour, liar);
     const others = victimsOf({ ...behaviour, to: null }, liar);
@@ -39,13 +39,13 @@ const twoFaced =
       if (message.type !== type) return send(to, message);
       const [inHalf, rest] = split(to, half);
       return [
-        ...send<BenOrMessage, BenOrNote>(inHalf, changed(message, { value: 1 })),
-        ...send<BenOrMessage, BenOrNote>(rest, changed(message, { value: 0 })),
+        ...send<BenOrMessage, BenOrNote>(inHalf, withFields(message, { value: 1 })),
+        ...send<BenOrMessage, BenOrNote>(rest, withFields(message, { value: 0 })),
       ];
     });
   };
 
-const own: readonly Kind[] = [
+const lies: readonly LieKind[] = [
   {
     id: 'OL1',
     title: 'Report tea to some, and soup to the others',
@@ -55,7 +55,7 @@ const own: readonly Kind[] = [
       'Both values can be proposed in one phase, and then both can be decided.',
     ),
     convictedBy: ['E2'],
-    begin: twoFaced('REPORT'),
+    begin: equivocate('REPORT'),
   },
   {
     id: 'OL2',
@@ -66,7 +66,7 @@ const own: readonly Kind[] = [
       'Each half can adopt what you tell it, even after a decision.',
     ),
     convictedBy: ['E2'],
-    begin: twoFaced('PROPOSAL'),
+    begin: equivocate('PROPOSAL'),
   },
   {
     id: 'OL3',
@@ -81,7 +81,7 @@ const own: readonly Kind[] = [
       editSends(victimsOf(behaviour, liar), (message, to) => {
         const value = liar.state.series.open.input;
         const isChanged = message.type === 'PROPOSAL' && value !== null;
-        return send(to, isChanged ? changed(message, { value }) : message);
+        return send(to, isChanged ? withFields(message, { value }) : message);
       }),
   },
   {
@@ -128,12 +128,12 @@ const mutator: Mutator<BenOrMessage> = {
     const others = [{ value: otherThan(body.value ?? 0) }, { instance: body.instance + 1 }];
     const phases = 'phase' in body ? [body.phase + 1, Math.max(0, body.phase - 1)] : [];
     const all = [...others, ...phases.map((phase) => ({ phase }))];
-    return all.map((fields) => changed(message, fields));
+    return all.map((fields) => withFields(message, fields));
   },
   withHugeView(message) {
     const huge = limits.integerMax - 2;
     if (message.type === 'STATUS') return { ...message, phase: huge };
-    return changed(message, message.type === 'DECIDED' ? { instance: huge } : { phase: huge });
+    return withFields(message, message.type === 'DECIDED' ? { instance: huge } : { phase: huge });
   },
   forge,
   corrupt: () => null,
@@ -141,7 +141,7 @@ const mutator: Mutator<BenOrMessage> = {
 };
 
 /** The general lies, with the forecasts that hold here. */
-const general: Readonly<Record<string, Kind['forecast'] | null>> = {
+const genericForecasts: Readonly<Record<string, LieKind['forecast'] | null>> = {
   G1: ({ n, liars }) => `It counts as crashed: ${n - liars} of ${n} still answer.`,
   G2: () => 'The replicas that it ignores count the votes of others.',
   G3: () => 'Nothing false is decided. The others wait for you only if they need your votes.',
@@ -156,10 +156,10 @@ const general: Readonly<Record<string, Kind['forecast'] | null>> = {
   MU1: null,
 };
 
-export const behaviours: readonly Kind[] = [
-  ...own,
+export const behaviours: readonly LieKind[] = [
+  ...lies,
   ...genericBehaviours<BenOrMessage, BenOrState, BenOrNote>(mutator)
-    .filter(({ id }) => id in general)
-    .map((kind) => ({ ...kind, forecast: general[kind.id] ?? kind.forecast })),
+    .filter(({ id }) => id in genericForecasts)
+    .map((kind) => ({ ...kind, forecast: genericForecasts[kind.id] ?? kind.forecast })),
   ...tampering<BenOrMessage, BenOrState, BenOrNote>(),
 ];

@@ -28,7 +28,7 @@ export const benOrHarness = harnessOf<BenOrMessage, BenOrState, BenOrNote>(benOr
     ['OL1', 'OL2', 'OL5'],
     ['OL3', 'OL4'],
   ],
-  liarsTolerated: (n, on) => (modelOf(on) === 'crash' ? 0 : faultsOf(n, 'byzantine')),
+  liarsTolerated: (n, switches) => (modelOf(switches) === 'crash' ? 0 : faultsOf(n, 'byzantine')),
   // If the network does not look at flips, then with a chance of 2^-n or more all flips of a phase show the one value
   // that can be adopted in it, and the next phase decides.
   phasesMax: (n) => Math.ceil(Math.log(1e9) * 2 ** n) + 2,

@@ -37,23 +37,23 @@ export class BenOrInvariants implements Checker<BenOrMessage, BenOrState, BenOrN
     effects: readonly BenOrEffect[],
     event: Event<BenOrMessage>,
   ): Violation[] {
-    const found: Violation[] = [];
+    const violations: Violation[] = [];
     const { self } = state.series;
-    this.#shared.check(self, effects, found);
+    this.#shared.check(self, effects, violations);
     const isByProposals = event.type === 'receive' && event.message.type === 'PROPOSAL';
     for (const effect of effects) {
-      if (effect.type === 'ask') this.#checkFlip(state, found);
+      if (effect.type === 'ask') this.#checkFlip(state, violations);
       if (effect.type !== 'note' || effect.note.note !== 'instanceDecided') continue;
       if (!isByProposals) continue;
       const instance = this.#instance(effect.note.instance);
       if (effect.note.phase < (instance.decided?.phase ?? Infinity)) instance.decided = effect.note;
-      checkAfterDecision(instance, effect.note.instance, found);
+      checkAfterDecision(instance, effect.note.instance, violations);
     }
-    const kept = [...state.heard.values()];
-    if (kept.length > 2 || kept.some(({ size }) => size > phasesAhead + 1)) {
-      found.push({ id: 'K11', text: `${self} keeps votes of too many phases` });
+    const buffered = [...state.tallies.values()];
+    if (buffered.length > 2 || buffered.some(({ size }) => size > phasesAhead + 1)) {
+      violations.push({ id: 'K11', text: `${self} keeps votes of too many phases` });
     }
-    return found;
+    return violations;
   }
 
   checkSent(self: ReplicaId, effect: BenOrEffect): Violation[] {
@@ -97,48 +97,48 @@ export class BenOrInvariants implements Checker<BenOrMessage, BenOrState, BenOrN
   }
 
   #checkVote({ kind, instance: number, phase, value }: Vote): Violation[] {
-    const found: Violation[] = [];
+    const violations: Violation[] = [];
     const instance = this.#instance(number);
     const values = instance[kind].get(phase) ?? new Set();
     instance[kind].set(phase, values.add(value));
     const where = `in phase ${phase} of instance ${number}`;
     if (kind === 'PROPOSAL' && values.has(0) && values.has(1)) {
-      found.push({ id: 'BOI3', text: `both values were proposed ${where}` });
+      violations.push({ id: 'BOI3', text: `both values were proposed ${where}` });
     }
-    checkAfterDecision(instance, number, found);
+    checkAfterDecision(instance, number, violations);
     // BOI7: all hear enough proposals in the phase after the first decision, and then vote in one more.
     if (instance.decided && phase > instance.decided.phase + 2) {
       const text = `a replica still votes ${where}, after a decision in phase ${instance.decided.phase}`;
-      found.push({ id: 'BOI7', text });
+      violations.push({ id: 'BOI7', text });
     }
-    return found;
+    return violations;
   }
 
-  #checkFlip({ series, own, heard, thresholds }: Readonly<BenOrState>, found: Violation[]): void {
+  #checkFlip({ series, ownVotes, tallies, thresholds }: Readonly<BenOrState>, violations: Violation[]): void {
     const { self, open } = series;
-    const where = `in phase ${own.length} of instance ${open.instance}`;
-    const tally = heard.get(open.instance)?.get(own.length)?.PROPOSAL ?? new Map<never, never>();
+    const where = `in phase ${ownVotes.length} of instance ${open.instance}`;
+    const tally = tallies.get(open.instance)?.get(ownVotes.length)?.PROPOSAL ?? new Map<never, never>();
     const others = [...tally].filter(([id]) => id !== self).slice(0, thresholds.wait - 1);
-    const values = [own.at(-1)?.[1], ...others.map(([, { body }]) => body.value)];
-    const most = Math.max(...[0, 1].map((bit) => values.filter((one) => one === bit).length));
-    if (values.length < thresholds.wait || most >= thresholds.adopt) {
-      const text = `${self} flips after ${values.length} proposals, ${most} for a value, ${where}`;
-      found.push({ id: 'BOI6', text });
+    const values = [ownVotes.at(-1)?.[1], ...others.map(([, { body }]) => body.value)];
+    const topCount = Math.max(...[0, 1].map((bit) => values.filter((one) => one === bit).length));
+    if (values.length < thresholds.wait || topCount >= thresholds.adopt) {
+      const text = `${self} flips after ${values.length} proposals, ${topCount} for a value, ${where}`;
+      violations.push({ id: 'BOI6', text });
     }
     if (this.#flipped.get(self) === where) {
-      found.push({ id: 'BOI6', text: `${self} flips twice ${where}` });
+      violations.push({ id: 'BOI6', text: `${self} flips twice ${where}` });
     }
     this.#flipped.set(self, where);
   }
 }
 
 /** BOI4: in the phase after a decision, everybody reports and proposes its value. */
-function checkAfterDecision(instance: Instance, number: number, found: Violation[]): void {
+function checkAfterDecision(instance: Instance, number: number, violations: Violation[]): void {
   if (!instance.decided) return;
   const { phase, value } = instance.decided;
   for (const kind of ['REPORT', 'PROPOSAL'] as const) {
     if ([...(instance[kind].get(phase + 1) ?? [])].every((one) => one === value)) continue;
     const text = `${value} was decided in phase ${phase} of instance ${number}, but a ${kind} of the next phase differs`;
-    found.push({ id: 'BOI4', text });
+    violations.push({ id: 'BOI4', text });
   }
 }

@@ -5,16 +5,16 @@ import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { Event } from '#protocols/shared/contract/replica.ts';
 import { Service } from '#protocols/shared/contract/service/service.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
-import type { BenOrMessage, Said } from '../messages.ts';
+import type { BenOrMessage, SignedMessage } from '../messages.ts';
 import type { BenOrReplica } from '../replica.ts';
 
 /** The order in which the replica at `place` hears the others. `votes` are those of this step, by place. */
-export type Order = (place: number, votes: readonly (Bit | null)[]) => readonly number[];
+export type DeliveryOrder = (index: number, votes: readonly (Bit | null)[]) => readonly number[];
 
 /** Everybody first hears the replicas that disagree with it most. */
-export const splitter: Order = (place, votes) => {
-  const others = votes.map((_, i) => i).filter((i) => i !== place);
-  const differing = others.find((i) => votes[i] !== votes[place]);
+export const splitter: DeliveryOrder = (index, votes) => {
+  const others = votes.map((_, i) => i).filter((i) => i !== index);
+  const differing = others.find((i) => votes[i] !== votes[index]);
   return differing === undefined ? others : [differing, ...others.filter((i) => i !== differing)];
 };
 
@@ -23,30 +23,30 @@ export class Lockstep {
   readonly decisions = new Map<number, { readonly value: Bit; readonly phase: number }>();
   readonly #voters: readonly ReplicaId[];
   readonly #replicas: readonly BenOrReplica[];
-  readonly #flip: (place: number) => number;
+  readonly #flip: (index: number) => number;
   /** By place: the messages of each replica, one for each step. */
-  readonly #said: readonly Said[][];
+  readonly #sent: readonly SignedMessage[][];
 
   constructor(
     create: (context: ReplicaContext) => BenOrReplica,
     inputs: readonly Bit[],
-    flip: (place: number) => number,
+    flip: (index: number) => number,
   ) {
     const voters = inputs.map((_, i) => `${i}`.padStart(32, '0') as ReplicaId);
     this.#voters = voters;
     const service = new Service();
     this.#replicas = voters.map((self) => create({ self, voters, timing: profiles.fast, service }));
     this.#flip = flip;
-    this.#said = voters.map(() => []);
-    inputs.forEach((value, place) => {
-      this.#step(place, { type: 'start', durable: new Map(), incarnation: 1 });
-      this.#step(place, { type: 'operate', operation: { type: 'propose', instance: 1, value } });
+    this.#sent = voters.map(() => []);
+    inputs.forEach((value, index) => {
+      this.#step(index, { type: 'start', durable: new Map(), incarnation: 1 });
+      this.#step(index, { type: 'operate', operation: { type: 'propose', instance: 1, value } });
     });
   }
 
   /** The votes of the coming step, by place. */
   get votes(): (Bit | null)[] {
-    return this.#said.map((said) => (said.at(-1) as Said).statement.body.value);
+    return this.#sent.map((sent) => (sent.at(-1) as SignedMessage).statement.body.value);
   }
 
   get isOver(): boolean {
@@ -54,12 +54,12 @@ export class Lockstep {
   }
 
   /** One step of all replicas. An announcement arrives like a vote of the next step. */
-  exchange(order: Order): void {
-    const steps = this.#said.map(({ length }) => length - 1);
+  exchange(order: DeliveryOrder): void {
+    const steps = this.#sent.map(({ length }) => length - 1);
     const { votes } = this;
-    steps.forEach((_, place) => {
-      for (const sender of [place, ...order(place, votes)]) {
-        this.#hear(place, sender, steps[sender] as number);
+    steps.forEach((_, index) => {
+      for (const sender of [index, ...order(index, votes)]) {
+        this.#deliver(index, sender, steps[sender] as number);
       }
     });
   }
@@ -69,43 +69,43 @@ export class Lockstep {
    * does the third take its steps. The adversary knows their value by now. If the third has the other one, it hears
    * that again and keeps it. If not, it hears a different report and flips.
    */
-  keepOneInThePast(): void {
+  delayOneReplica(): void {
     const other = this.votes.findIndex((vote) => vote !== this.votes[0]);
     const pair = [0, other] as const;
     const third = 3 - other;
-    const stepOf = (place: number): number => (this.#said[place] as Said[]).length - 1;
-    const hearFrom = (place: number, from: number, step: number): void => {
-      for (const sender of [place, from]) this.#hear(place, sender, step);
+    const stepOf = (index: number): number => (this.#sent[index] as SignedMessage[]).length - 1;
+    const deliverFrom = (index: number, from: number, step: number): void => {
+      for (const sender of [index, from]) this.#deliver(index, sender, step);
     };
     do {
       const step = stepOf(0);
-      hearFrom(0, other, step);
-      hearFrom(other, 0, step);
+      deliverFrom(0, other, step);
+      deliverFrom(other, 0, step);
     } while (stepOf(0) % 2 === 1 || this.votes[0] !== this.votes[other]);
     for (let step = stepOf(third); step < stepOf(0); step++) {
-      const avoided = (place: number) =>
-        this.#said[place]?.[step]?.statement.body.value === this.votes[0];
-      hearFrom(third, pair.find((place) => !avoided(place)) ?? 0, step);
+      const hasPairValue = (index: number) =>
+        this.#sent[index]?.[step]?.statement.body.value === this.votes[0];
+      deliverFrom(third, pair.find((index) => !hasPairValue(index)) ?? 0, step);
     }
   }
 
-  #hear(place: number, sender: number, step: number): void {
+  #deliver(index: number, sender: number, step: number): void {
     const from = this.#voters[sender] as ReplicaId;
-    const message = this.#said[sender]?.[step] as Said;
-    this.#step(place, { type: 'receive', from, message });
+    const message = this.#sent[sender]?.[step] as SignedMessage;
+    this.#step(index, { type: 'receive', from, message });
   }
 
-  #step(place: number, event: Event<BenOrMessage>): void {
-    for (const effect of this.#replicas[place]?.step(event) ?? []) {
+  #step(index: number, event: Event<BenOrMessage>): void {
+    for (const effect of this.#replicas[index]?.step(event) ?? []) {
       if (effect.type === 'send' && effect.message.type !== 'STATUS') {
-        this.#said[place]?.push(effect.message);
+        this.#sent[index]?.push(effect.message);
       } else if (effect.type === 'ask') {
-        this.#step(place, {
+        this.#step(index, {
           type: 'answer',
-          answer: { type: 'flipped', value: this.#flip(place) },
+          answer: { type: 'flipped', value: this.#flip(index) },
         });
       } else if (effect.type === 'note' && effect.note.note === 'instanceDecided') {
-        this.decisions.set(place, effect.note);
+        this.decisions.set(index, effect.note);
       }
     }
   }

@@ -1,11 +1,11 @@
 /** What Ben-Or is known for. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
 import type { Scenario } from '#protocols/shared/checking/scenario.ts';
-import { byHand, flips, inputs, oneLiarOfSix, split } from './schedules.ts';
+import { manualScript, flips, inputs, oneLiarOfSix, splitPhase } from './schedules.ts';
 
 const title = 'A network that never lets them decide';
 const afterPhase = (phase: number): number => 150 + 200 * phase;
 
-const twoFaces = {
+const equivocationStop = {
   at: 150,
   title: 'Two faces',
   text: 'S6 lies: it tells S1 “tea”, and all others “soup”. The messages of S1 do not arrive.',
@@ -18,9 +18,9 @@ export const scenarios: readonly Scenario[] = [
     intro:
       'Two replicas want tea, and one wants soup. The network lets each of them hear the other side first.',
     script: {
-      ...byHand(title, { nodes: 3 }, [
+      ...manualScript(title, { nodes: 3 }, [
         [...flips([1, 1], [1, 1], [0, 1]), ...inputs(0, 0, 1)],
-        ...[1, 2, 3].flatMap(split),
+        ...[1, 2, 3].flatMap(splitPhase),
       ]),
       bug: 'coin-off',
     },
@@ -77,7 +77,7 @@ export const scenarios: readonly Scenario[] = [
         title: 'Thresholds for crashes',
         bug: 'crash-thresholds-for-liars',
         stops: [
-          twoFaces,
+          equivocationStop,
           {
             at: 290,
             title: 'Two decisions',
@@ -89,7 +89,7 @@ export const scenarios: readonly Scenario[] = [
         title: 'Thresholds for liars',
         bug: null,
         stops: [
-          twoFaces,
+          equivocationStop,
           {
             at: 290,
             title: 'One decision',

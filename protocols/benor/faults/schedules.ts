@@ -13,7 +13,7 @@ import { byzantineSwitch } from '../setting.ts';
 export type Move = ScriptAction | readonly ScriptAction[];
 
 /** One move every 100 ticks, from tick 100 on. */
-export function byHand(
+export function manualScript(
   title: string,
   { nodes, switches = [] }: { readonly nodes: number; readonly switches?: string[] },
   moves: readonly Move[],
@@ -35,7 +35,7 @@ export const flips = (...all: readonly Bit[][]): ScriptAction[] =>
   all.map((values, machine) => ({ type: 'flips', machine, values }));
 
 /** By machine: the sender whose vote it gets now; `null` for none. */
-export const hear = (
+export const deliverVotes = (
   type: Vote['kind'],
   phase: number,
   senders: (number | null)[],
@@ -45,19 +45,19 @@ export const hear = (
   );
 
 /** A phase of three replicas in which the first two hear the third, and the third hears the first. */
-export const split = (phase: number): Move[] => [
-  hear('REPORT', phase, [2, 2, 0]),
-  hear('PROPOSAL', phase, [2, 2, 0]),
+export const splitPhase = (phase: number): Move[] => [
+  deliverVotes('REPORT', phase, [2, 2, 0]),
+  deliverVotes('PROPOSAL', phase, [2, 2, 0]),
 ];
 
-const lie = (what: string): ScriptAction => ({
+const lie = (id: string): ScriptAction => ({
   type: 'turn',
   machine: 5,
-  behaviour: { what, to: [1, 2, 3, 4], with: [], when: null },
+  behaviour: { what: id, to: [1, 2, 3, 4], with: [], when: null },
 });
 
 /** S6 tells S1 tea, and the others soup. Nobody hears S1, and S1 does not hear S5. */
-export const oneLiarOfSix = byHand(
+export const oneLiarOfSix = manualScript(
   'One liar of six, and the thresholds for crashes',
   { nodes: 6, switches: [byzantineSwitch] },
   [

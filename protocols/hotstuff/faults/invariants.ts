@@ -16,7 +16,7 @@ import { quorumOf } from '../setting.ts';
 // What must hold for a whole cluster, over its history. The checker sees every replica. Give it each honest replica's
 // state after each step, and the effects of the step.
 
-interface Life {
+interface Incarnation {
   readonly state: Readonly<HotStuffState>;
   readonly local: LocalInvariants;
   /** What was checked already, so that nothing is checked twice. */
@@ -29,7 +29,7 @@ interface Life {
 const nothing: readonly Violation[] = [];
 
 export class ClusterInvariants implements Checker<HotStuffMessage, HotStuffState, HotStuffNote> {
-  readonly #lives = new Map<ReplicaId, Life>();
+  readonly #incarnations = new Map<ReplicaId, Incarnation>();
   /** The certified block of each phase and view. */
   readonly #certified = new Map<string, string>();
   /** Every block that an honest replica accepted: its parent, its height and its view. */
@@ -52,11 +52,11 @@ export class ClusterInvariants implements Checker<HotStuffMessage, HotStuffState
   }
 
   check(state: Readonly<HotStuffState>, effects: readonly HotStuffEffect[]): readonly Violation[] {
-    const life = this.#lifeOf(state);
-    life.local.check(state, this.#found);
-    this.#checkBlocks(life);
-    this.#checkHigh(life);
-    this.#checkCommitted(life);
+    const incarnation = this.#incarnationOf(state);
+    incarnation.local.check(state, this.#found);
+    this.#checkBlocks(incarnation);
+    this.#checkHigh(incarnation);
+    this.#checkCommitted(incarnation);
     this.#service.check(state.self, effects, this.#found);
     this.#signed.said(state.self, effects, this.#found);
     if (state.stopped !== null) this.#fail('A1', `${state.self} saw that ${state.stopped}`);
@@ -69,7 +69,7 @@ export class ClusterInvariants implements Checker<HotStuffMessage, HotStuffState
   }
 
   markCrashed(self: ReplicaId): void {
-    this.#lives.delete(self);
+    this.#incarnations.delete(self);
     this.#signed.forget(self);
   }
 
@@ -88,11 +88,11 @@ export class ClusterInvariants implements Checker<HotStuffMessage, HotStuffState
     return found;
   }
 
-  #lifeOf(state: Readonly<HotStuffState>): Life {
-    const known = this.#lives.get(state.self);
+  #incarnationOf(state: Readonly<HotStuffState>): Incarnation {
+    const known = this.#incarnations.get(state.self);
     if (known?.state === state) return known;
     const local = new LocalInvariants();
-    const life: Life = {
+    const incarnation: Incarnation = {
       state,
       local,
       highQC: null,
@@ -100,25 +100,25 @@ export class ClusterInvariants implements Checker<HotStuffMessage, HotStuffState
       committed: null,
       nodes: new Set(),
     };
-    this.#lives.set(state.self, life);
-    return life;
+    this.#incarnations.set(state.self, incarnation);
+    return incarnation;
   }
 
-  #checkBlocks(life: Life): void {
-    for (const { digest, block, height, view } of life.state.nodes.values()) {
-      if (life.nodes.has(digest) || !block) continue;
-      life.nodes.add(digest);
+  #checkBlocks(incarnation: Incarnation): void {
+    for (const { digest, block, height, view } of incarnation.state.nodes.values()) {
+      if (incarnation.nodes.has(digest) || !block) continue;
+      incarnation.nodes.add(digest);
       this.#blocks.set(digest, { parent: block.justify.block, height, view });
-      this.#checkCertificate(life.state, block.justify);
+      this.#checkCertificate(incarnation.state, block.justify);
     }
   }
 
-  #checkHigh(life: Life): void {
-    const { highQC, decided } = life.state;
-    if (highQC !== life.highQC) this.#checkCertificate(life.state, highQC);
-    if (decided && decided !== life.decided) this.#checkCertificate(life.state, decided);
-    life.highQC = highQC;
-    life.decided = decided;
+  #checkHigh(incarnation: Incarnation): void {
+    const { highQC, decided } = incarnation.state;
+    if (highQC !== incarnation.highQC) this.#checkCertificate(incarnation.state, highQC);
+    if (decided && decided !== incarnation.decided) this.#checkCertificate(incarnation.state, decided);
+    incarnation.highQC = highQC;
+    incarnation.decided = decided;
   }
 
   /** CI2: one certified block a view. CI6: its votes are a quorum's, of this block and this view. */
@@ -159,11 +159,11 @@ export class ClusterInvariants implements Checker<HotStuffMessage, HotStuffState
   }
 
   /** CI1: one block at each height. CI5: what commits has consecutive views. CI8: heights without gaps. */
-  #checkCommitted(life: Life): void {
-    const { committed, self, index } = life.state;
-    if (committed === life.committed) return;
-    const from = life.committed?.height ?? 0;
-    life.committed = committed;
+  #checkCommitted(incarnation: Incarnation): void {
+    const { committed, self, index } = incarnation.state;
+    if (committed === incarnation.committed) return;
+    const from = incarnation.committed?.height ?? 0;
+    incarnation.committed = committed;
     const known = this.#indices.get(committed.height) ?? index;
     this.#indices.set(committed.height, known);
     if (known !== index) {
@@ -277,7 +277,7 @@ class SignedInvariants {
   readonly #said = new Set<string>();
   /** The highest view that each replica gave up: as sent to others, and as signed since its last restart. */
   readonly #gaveUp = new Map<ReplicaId, number>();
-  readonly #gaveUpInLife = new Map<ReplicaId, number>();
+  readonly #gaveUpSinceStart = new Map<ReplicaId, number>();
   readonly #diskOf: DiskOf;
 
   constructor(diskOf: DiskOf) {
@@ -286,7 +286,7 @@ class SignedInvariants {
 
   /** A replica is not bound by what a crash undid before it left the machine. */
   forget(self: ReplicaId): void {
-    this.#gaveUpInLife.delete(self);
+    this.#gaveUpSinceStart.delete(self);
   }
 
   /** Checks what a step has the host sign: no new vote after a timeout of its view. A vote may be repeated. */
@@ -297,8 +297,8 @@ class SignedInvariants {
       if (message.type !== 'VOTE' && message.type !== 'TIMEOUT') continue;
       const { body, signer, signature } = message.statement;
       if (signer !== self || signature !== notYetSigned) continue;
-      const gaveUp = Math.max(this.#gaveUp.get(self) ?? 0, this.#gaveUpInLife.get(self) ?? 0);
-      if (body.kind === 'TIMEOUT') this.#gaveUpInLife.set(self, Math.max(gaveUp, body.view));
+      const gaveUp = Math.max(this.#gaveUp.get(self) ?? 0, this.#gaveUpSinceStart.get(self) ?? 0);
+      if (body.kind === 'TIMEOUT') this.#gaveUpSinceStart.set(self, Math.max(gaveUp, body.view));
       const key = `${self} ${canonical(body as unknown as Json)}`;
       if (body.kind === 'VOTE' && body.view <= gaveUp && !this.#said.has(key)) {
         const text = `${self} voted in view ${body.view} after it gave up ${gaveUp}`;

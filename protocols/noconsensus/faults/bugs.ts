@@ -2,19 +2,19 @@
 import type { Bug } from '#protocols/shared/checking/harness.ts';
 import { isStamped } from '#protocols/shared/contract/service/client.ts';
 import type { Event } from '#protocols/shared/contract/replica.ts';
-import { recordOf } from '../durable.ts';
+import { recordKeyOf } from '../durable.ts';
 import type { StoreNote } from '../events.ts';
 import type { StoreMessage } from '../messages.ts';
 import { createReplica, type StoreReplica } from '../replica.ts';
-import { compareStamps, majorities } from '../rules.ts';
-import { idOf, type StoreEffect, type StoreState } from '../state.ts';
-import { noVersions, setVersion } from '../versions.ts';
+import { compareStamps, majoritiesSwitch } from '../rules.ts';
+import { requestIdOf, type StoreEffect, type StoreState } from '../state.ts';
+import { emptyVersions, setVersion } from '../versions.ts';
 import { sameMillisecond } from './schedules.ts';
 
 type StoreBug = Bug<StoreMessage, StoreState, StoreNote>;
 
 /** A replica whose steps are those that `change` makes of an honest one. */
-const changed =
+const withStep =
   (change: (honest: StoreReplica) => StoreReplica['step']): StoreBug['create'] =>
   (context) => {
     const honest = createReplica(context);
@@ -22,59 +22,59 @@ const changed =
   };
 
 /** It keeps a tombstone only until its next heartbeat. */
-const forgetsTombstones = changed(({ state, step }) => (event) => {
+const forgetsTombstones = withStep(({ state, step }) => (event) => {
   const effects = step(event);
   if (event.type !== 'timeout') return effects;
   const all = [...state.versions.byKey.values()];
   const removals = all
     .filter(({ value }) => value === null)
     .map(
-      ({ key }) => ({ type: 'deleteRange', from: recordOf(key), to: `${recordOf(key)}~` }) as const,
+      ({ key }) => ({ type: 'deleteRange', from: recordKeyOf(key), to: `${recordKeyOf(key)}~` }) as const,
     );
   if (removals.length === 0) return effects;
-  Object.assign(state.versions, noVersions());
+  Object.assign(state.versions, emptyVersions());
   for (const version of all) if (version.value !== null) setVersion(state.versions, version);
   return [...effects, { type: 'persist', writes: removals }];
 });
 
 /** A replica has no clock, so the new stamp is just above the newest that it holds. */
-const stampsRetries = changed(({ state, step }) => {
+const restampsRetries = withStep(({ state, step }) => {
   const seen = new Set<string>();
   return (event: Event<StoreMessage>) => {
     if (event.type === 'receive' && event.message.type === 'Write') {
-      seen.add(idOf(event.message.version));
+      seen.add(requestIdOf(event.message.version));
     }
     if (event.type !== 'request') return step(event);
     const time = (state.versions.newest[0]?.time ?? 0) + 1;
     const requests = event.requests.filter(isStamped).map((request) => {
-      const isRetry = seen.has(idOf(request));
-      seen.add(idOf(request));
+      const isRetry = seen.has(requestIdOf(request));
+      seen.add(requestIdOf(request));
       return isRetry ? { ...request, time } : request;
     });
     return step({ ...event, requests });
   };
 });
 
-const confirmsEarly = changed(({ step }) => (event) => {
+const acksBeforeFsync = withStep(({ step }) => (event) => {
   const effects = step(event);
   if (event.type !== 'receive' || event.message.type !== 'Write') return effects;
   const isSend = ({ type }: StoreEffect) => type === 'send';
   return [...effects.filter(isSend), ...effects.filter((effect) => !isSend(effect))];
 });
 
-const repairsOneWay = changed(({ state: { self, voters }, step }) => (event) => {
+const repairsOneWay = withStep(({ state: { self, voters }, step }) => (event) => {
   if (event.type !== 'receive' || !('versions' in event.message)) return step(event);
   const isEarlier = voters.indexOf(event.from) < voters.indexOf(self);
   return step(isEarlier ? event : { ...event, message: { ...event.message, versions: [] } });
 });
 
-const readsOwnCopy = changed(({ step }) => (event) => {
+const readsOwnCopy = withStep(({ step }) => (event) => {
   if (event.type !== 'receive' || event.message.type !== 'Found') return step(event);
   return step({ ...event, message: { ...event.message, version: null } });
 });
 
 /** It drops its own confirmation, so a client waits while its replica is cut off. */
-const waitsForAnother = changed(({ state: { self }, step }) => (event) => {
+const waitsForAnother = withStep(({ state: { self }, step }) => (event) => {
   const isOwn = event.type === 'receive' && event.from === self;
   return isOwn ? [] : step(event);
 });
@@ -87,7 +87,7 @@ export const bugs: readonly StoreBug[] = [
     breaks: 'safety',
     create: (context) =>
       createReplica(context, {
-        replaces: (version, held) => !held || compareStamps(version, held) !== 0,
+        replaces: (version, stored) => !stored || compareStamps(version, stored) !== 0,
       }),
     scripts: [],
   },
@@ -97,7 +97,7 @@ export const bugs: readonly StoreBug[] = [
     seenIn: 'leaves out client and number in NC1',
     breaks: 'liveness',
     create: (context) =>
-      createReplica(context, { replaces: (version, held) => !held || version.time > held.time }),
+      createReplica(context, { replaces: (version, stored) => !stored || version.time > stored.time }),
     scripts: [sameMillisecond],
   },
   {
@@ -113,7 +113,7 @@ export const bugs: readonly StoreBug[] = [
     title: 'A retry gets a new stamp, so it can overwrite a later write',
     seenIn: 'leaves out NC2',
     breaks: 'safety',
-    create: stampsRetries,
+    create: restampsRetries,
     scripts: [],
   },
   {
@@ -121,8 +121,8 @@ export const bugs: readonly StoreBug[] = [
     title: 'A replica acknowledges a write before its disk has it',
     seenIn: 'leaves out K2',
     breaks: 'safety',
-    switches: [majorities.name],
-    create: confirmsEarly,
+    switches: [majoritiesSwitch.name],
+    create: acksBeforeFsync,
     scripts: [],
   },
   {
@@ -139,7 +139,7 @@ export const bugs: readonly StoreBug[] = [
     title: 'A read waits for a majority, and then answers with the replica’s own copy',
     seenIn: 'leaves out half of NC4',
     breaks: 'safety',
-    switches: [majorities.name],
+    switches: [majoritiesSwitch.name],
     create: readsOwnCopy,
     scripts: [],
   },

@@ -7,13 +7,13 @@ import type { StoreNote } from '../events.ts';
 import type { StoreMessage, Version } from '../messages.ts';
 import type { StoreEffect, StoreState } from '../state.ts';
 
-type Kind = BehaviourKind<StoreMessage, StoreState, StoreNote>;
+type LieKind = BehaviourKind<StoreMessage, StoreState, StoreNote>;
 
 const hourMs = 3_600_000;
 
 /** Changes the writes that the liar passes on to `receivers`. */
-const editing =
-  (receivers: typeof victimsOf, change: (version: Version) => Version): Kind['begin'] =>
+const tamperWith =
+  (receivers: typeof victimsOf, change: (version: Version) => Version): LieKind['begin'] =>
   (behaviour, liar) =>
     editSends(receivers(behaviour, liar), (message, to) =>
       send(
@@ -23,7 +23,7 @@ const editing =
     );
 
 /** Confirms the writes of replicas and the puts of clients, without a step. */
-const storingNothing: Kind['begin'] = () => (event, step) => {
+const storingNothing: LieKind['begin'] = () => (event, step) => {
   if (event.type === 'receive' && event.message.type === 'Write') {
     const { client, seq } = event.message.version;
     return send([event.from], { type: 'Written', client, seq });
@@ -39,7 +39,7 @@ const storingNothing: Kind['begin'] = () => (event, step) => {
   });
 };
 
-export const behaviours: readonly Kind[] = [
+export const behaviours: readonly LieKind[] = [
   {
     id: 'NB1',
     title: 'Say “I stored it”, and store nothing',
@@ -56,7 +56,7 @@ export const behaviours: readonly Kind[] = [
     forecast: () =>
       'For an hour, only a write through your replica can change a key that you wrote. Every write is still acknowledged.',
     convictedBy: [],
-    begin: editing(victimsOf, (version) => ({
+    begin: tamperWith(victimsOf, (version) => ({
       ...version,
       time: Math.min(version.time + hourMs, limits.integerMax),
     })),
@@ -68,6 +68,6 @@ export const behaviours: readonly Kind[] = [
     isForHalf: true,
     forecast: () => 'Repair spreads the false value to all, under the name of the true writer.',
     convictedBy: [],
-    begin: editing(halfOf, (version) => ({ ...version, value: 'false', seq: version.seq + 1 })),
+    begin: tamperWith(halfOf, (version) => ({ ...version, value: 'false', seq: version.seq + 1 })),
   },
 ];

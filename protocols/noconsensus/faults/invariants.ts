@@ -4,10 +4,10 @@ import { isStamped, type StampedRequest } from '#protocols/shared/contract/servi
 import { definitionOf } from '#protocols/shared/contract/service/commands.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Event, Write } from '#protocols/shared/contract/replica.ts';
-import { recordOf } from '../durable.ts';
+import { recordKeyOf } from '../durable.ts';
 import type { StoreNote } from '../events.ts';
 import type { Stamp, StoreMessage, Version } from '../messages.ts';
-import { idOf, type StoreEffect, type StoreState } from '../state.ts';
+import { requestIdOf, type StoreEffect, type StoreState } from '../state.ts';
 
 /** NC1 once more, so that a mistake in the rules does not hide itself. */
 function isBelow(a: Stamp, b: Stamp): boolean {
@@ -28,14 +28,14 @@ export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreN
   /** The first copy of each request that a replica got. */
   readonly #requests = new Map<string, StampedRequest>();
   /** By replica: its versions after its last step; after a crash, those on its disk. */
-  readonly #held = new Map<ReplicaId, Map<string, Version>>();
+  readonly #stored = new Map<ReplicaId, Map<string, Version>>();
   /** By replica: the requests that it got in this life and has not answered. */
   readonly #unanswered = new Map<ReplicaId, Set<string>>();
   /** By key: every version that a replica has held, and the highest stamp of an answered write. */
   readonly #versions = new Map<string, Version[]>();
-  readonly #answered = new Map<string, Stamp>();
+  readonly #ackedStamps = new Map<string, Stamp>();
   /** By request: that stamp when its first copy arrived. */
-  readonly #floors = new Map<string, Stamp | undefined>();
+  readonly #minStamps = new Map<string, Stamp | undefined>();
   readonly #liars = new Set<ReplicaId>();
 
   constructor(diskOf: DiskOf) {
@@ -51,13 +51,13 @@ export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreN
     const unanswered = this.#unanswered.get(self) ?? new Set();
     this.#unanswered.set(self, unanswered);
     for (const request of event.type === 'request' ? event.requests.filter(isStamped) : []) {
-      const first = this.#requests.get(idOf(request)) ?? request;
-      this.#requests.set(idOf(request), first);
-      unanswered.add(idOf(request));
-      if (!this.#floors.has(idOf(request))) {
-        this.#floors.set(idOf(request), this.#answered.get(request.command.key));
+      const first = this.#requests.get(requestIdOf(request)) ?? request;
+      this.#requests.set(requestIdOf(request), first);
+      unanswered.add(requestIdOf(request));
+      if (!this.#minStamps.has(requestIdOf(request))) {
+        this.#minStamps.set(requestIdOf(request), this.#ackedStamps.get(request.command.key));
       }
-      if (first.time !== request.time) yield { id: 'NC2', text: `${idOf(request)} has two stamps` };
+      if (first.time !== request.time) yield { id: 'NC2', text: `${requestIdOf(request)} has two stamps` };
     }
     if (event.type === 'start' || effects.some(({ type }) => type === 'persist')) {
       yield* this.#checkVersions(state);
@@ -65,7 +65,7 @@ export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreN
     for (const effect of effects) {
       if (effect.type === 'persist') this.#noteVersions(effect.writes);
       if (effect.type !== 'reply' || !('seq' in effect.reply)) continue;
-      const id = idOf({ client: effect.to, seq: effect.reply.seq });
+      const id = requestIdOf({ client: effect.to, seq: effect.reply.seq });
       unanswered.delete(id);
       const request = this.#requests.get(id);
       if (!request || effect.reply.type !== 'done' || !effect.reply.result.ok) continue;
@@ -85,7 +85,7 @@ export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreN
 
   markCrashed(self: ReplicaId): void {
     const stored = [...this.#diskOf(self).values()] as Version[];
-    this.#held.set(self, new Map(stored.map((version) => [version.key, version])));
+    this.#stored.set(self, new Map(stored.map((version) => [version.key, version])));
     this.#unanswered.delete(self);
   }
 
@@ -104,8 +104,8 @@ export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreN
   }
 
   *#checkVersions({ self, versions: { byKey } }: Readonly<StoreState>): Iterable<Violation> {
-    const before = this.#held.get(self) ?? new Map<string, Version>();
-    this.#held.set(self, new Map(byKey));
+    const before = this.#stored.get(self) ?? new Map<string, Version>();
+    this.#stored.set(self, new Map(byKey));
     for (const [key, old] of before) {
       const now = byKey.get(key);
       if (!now || isBelow(now, old))
@@ -117,7 +117,7 @@ export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreN
   }
 
   *#checkOrigin(self: ReplicaId, version: Version): Iterable<Violation> {
-    const request = this.#requests.get(idOf(version));
+    const request = this.#requests.get(requestIdOf(version));
     // Nobody checks which requests a liar gets.
     if (!request && this.#liars.size > 0) return;
     if (!request || !mayWrite(request, version)) {
@@ -125,7 +125,7 @@ export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreN
     } else if (request.time !== version.time) {
       yield {
         id: 'NC2',
-        text: `${self} holds ${idOf(request)} with a stamp that is not its client’s`,
+        text: `${self} holds ${requestIdOf(request)} with a stamp that is not its client’s`,
       };
     }
   }
@@ -136,23 +136,23 @@ export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreN
     request: StampedRequest,
     value: string | null,
   ): Iterable<Violation> {
-    const floor = this.#floors.get(idOf(request));
-    if (!floor || 2 * quorum <= voters.length || this.#liars.size > 0) return;
+    const minStamp = this.#minStamps.get(requestIdOf(request));
+    if (!minStamp || 2 * quorum <= voters.length || this.#liars.size > 0) return;
     const versions = this.#versions.get(request.command.key) ?? [];
-    if (versions.findLast((one) => one.value === value && !isBelow(one, floor))) return;
-    yield { id: 'NCI6', text: `${idOf(request)} misses the answered write ${idOf(floor)}` };
+    if (versions.findLast((one) => one.value === value && !isBelow(one, minStamp))) return;
+    yield { id: 'NCI6', text: `${requestIdOf(request)} misses the answered write ${requestIdOf(minStamp)}` };
   }
 
   *#checkWrite({ voters, quorum }: StoreState, request: StampedRequest): Iterable<Violation> {
     const { key } = request.command;
-    const highest = this.#answered.get(key);
-    if (!highest || isBelow(highest, request)) this.#answered.set(key, request);
-    const record = recordOf(key);
+    const highest = this.#ackedStamps.get(key);
+    if (!highest || isBelow(highest, request)) this.#ackedStamps.set(key, request);
+    const record = recordKeyOf(key);
     const { length } = voters.filter((id) => {
       const stored = this.#diskOf(id).get(record) as Version | undefined;
       return this.#liars.has(id) || (stored && !isBelow(stored, request));
     });
     if (length >= quorum) return;
-    yield { id: 'NCI2', text: `${idOf(request)} is answered, but on ${length} of ${quorum} disks` };
+    yield { id: 'NCI2', text: `${requestIdOf(request)} is answered, but on ${length} of ${quorum} disks` };
   }
 }

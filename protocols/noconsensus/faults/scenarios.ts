@@ -1,15 +1,15 @@
 /** NCS1 to NCS5, and a wrong clock, with captions. `tests/protocols/noconsensus/scenarios.test.ts` checks what they say. */
 import type { Scenario, Stop } from '#protocols/shared/checking/scenario.ts';
-import { chat, clockAhead, newThenOld, oneCar, smallerSideWaits, twoLunches } from './schedules.ts';
+import { chat, clockAhead, nonMonotonicRead, conflictingCas, smallerSideWaits, conflictingWrites } from './schedules.ts';
 
-const played = (...stops: Stop[]): Scenario['versions'] => [{ title: '', bug: null, stops }];
+const singleVersion = (...stops: Stop[]): Scenario['versions'] => [{ title: '', bug: null, stops }];
 
 export const scenarios: readonly Scenario[] = [
   {
     name: 'two-lunches',
     title: 'Both sides write, and the later stamp wins',
-    script: twoLunches,
-    versions: played(
+    script: conflictingWrites,
+    versions: singleVersion(
       {
         at: 90,
         title: 'Two lunches',
@@ -25,8 +25,8 @@ export const scenarios: readonly Scenario[] = [
   {
     name: 'one-car',
     title: 'Both sides sell the last car',
-    script: oneCar,
-    versions: played(
+    script: conflictingCas,
+    versions: singleVersion(
       {
         at: 90,
         title: 'Sold twice',
@@ -43,7 +43,7 @@ export const scenarios: readonly Scenario[] = [
     name: 'clock-ahead',
     title: 'A clock that is ahead beats a later write',
     script: clockAhead,
-    versions: played(
+    versions: singleVersion(
       {
         at: 90,
         title: 'Soup',
@@ -60,7 +60,7 @@ export const scenarios: readonly Scenario[] = [
     name: 'smaller-side-waits',
     title: 'With majorities, the smaller side waits',
     script: smallerSideWaits,
-    versions: played(
+    versions: singleVersion(
       {
         at: 990,
         title: 'One answer',
@@ -76,8 +76,8 @@ export const scenarios: readonly Scenario[] = [
   {
     name: 'new-then-old',
     title: 'Majorities are not enough: a read goes back in time',
-    script: newThenOld,
-    versions: played(
+    script: nonMonotonicRead,
+    versions: singleVersion(
       {
         at: 29,
         title: 'New',
@@ -94,7 +94,7 @@ export const scenarios: readonly Scenario[] = [
     name: 'chat',
     title: 'A chat loses nothing',
     script: chat,
-    versions: played(
+    versions: singleVersion(
       {
         at: 90,
         title: 'Two chats',

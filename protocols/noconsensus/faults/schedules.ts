@@ -7,29 +7,29 @@ import {
   type ScriptWorld,
 } from '#protocols/shared/checking/schedule.ts';
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
-import { majorities } from '../rules.ts';
+import { majoritiesSwitch } from '../rules.ts';
 
-const ask = (client: number, command: Command): ScriptAction => ({
+const request = (client: number, command: Command): ScriptAction => ({
   type: 'request',
   client,
   command,
 });
-const put = (client: number, key: string, value: string) => ask(client, { op: 'put', key, value });
-const getLunch = (client: number) => ask(client, { op: 'get', key: 'lunch' });
+const put = (client: number, key: string, value: string) => request(client, { op: 'put', key, value });
+const getLunch = (client: number) => request(client, { op: 'get', key: 'lunch' });
 const buy = (client: number, value: string) =>
-  ask(client, { op: 'cas', key: 'car', expected: 'for sale', value });
+  request(client, { op: 'cas', key: 'car', expected: 'for sale', value });
 
 const sides = { from: [0, 1], to: [2, 3, 4] };
 const split: ScriptAction = { type: 'cut', ...sides, bothWays: true };
-const mend: ScriptAction = { type: 'mend', ...sides };
-const withMajorities = { switches: [majorities.name] };
+const reconnect: ScriptAction = { type: 'mend', ...sides };
+const withMajorities = { switches: [majoritiesSwitch.name] };
 
 function scriptOf(
   title: string,
   actions: Readonly<Record<number, readonly ScriptAction[]>>,
   world: Partial<ScriptWorld> = {},
 ): Script {
-  const steps = Object.entries(actions).flatMap(([at, some]) => stepsAt(Number(at), ...some));
+  const steps = Object.entries(actions).flatMap(([at, batch]) => stepsAt(Number(at), ...batch));
   const { nodes = 5 } = world;
   return {
     title,
@@ -41,26 +41,26 @@ function scriptOf(
   };
 }
 
-const lunchOnBothSides = {
+const writesOnBothSides = {
   10: [split],
   20: [put(2, 'lunch', 'soup')],
   40: [put(0, 'lunch', 'pizza')],
 };
 
 /** NCS1: the smaller side writes last. */
-export const twoLunches = scriptOf('Both sides of a partition write the lunch', {
-  ...lunchOnBothSides,
-  100: [mend],
+export const conflictingWrites = scriptOf('Both sides of a partition write the lunch', {
+  ...writesOnBothSides,
+  100: [reconnect],
   500: [getLunch(2)],
 });
 
 /** NCS2: the car is offered before the split. */
-export const oneCar = scriptOf('Both sides of a partition buy the one car', {
+export const conflictingCas = scriptOf('Both sides of a partition buy the one car', {
   10: [put(0, 'car', 'for sale')],
   30: [split],
   40: [buy(0, 'sold to S1')],
   60: [buy(2, 'sold to S3')],
-  100: [mend],
+  100: [reconnect],
 });
 
 /** NC2: nothing fails, but the clock of the first writer is ahead. */
@@ -75,7 +75,7 @@ export const clockAhead = scriptOf('A clock that is ahead beats a later write', 
 export const smallerSideWaits = scriptOf(
   'With majorities, the smaller side of a partition waits',
   {
-    ...lunchOnBothSides,
+    ...writesOnBothSides,
     10: sides.from.map((machine) => ({
       type: 'link',
       machine,
@@ -96,7 +96,7 @@ export const smallerSideWaits = scriptOf(
 );
 
 /** NCS4. All of it happens before the first repair. */
-export const newThenOld = scriptOf(
+export const nonMonotonicRead = scriptOf(
   'With majorities, one read finds the new value, and a later read the old one',
   {
     1: [put(0, 'lunch', 'soup')],
@@ -112,7 +112,7 @@ export const chat = scriptOf('Each line of a chat has its own key', {
   10: [split],
   20: [put(0, 'S1/1', 'hello'), put(2, 'S3/1', 'anybody?')],
   40: [put(1, 'S2/1', 'lunch?'), put(2, 'S3/2', 'I am here')],
-  100: [mend],
+  100: [reconnect],
 });
 
 export const sameMillisecond = scriptOf('Two clients write one key in the same millisecond', {

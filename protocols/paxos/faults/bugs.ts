@@ -14,7 +14,7 @@ import { bugScripts } from './schedules.ts';
 export type PaxosReplica = Replica<PaxosMessage, PaxosState, PaxosNote>;
 export type PaxosBug = Bug<PaxosMessage, PaxosState, PaxosNote>;
 
-interface Mistake extends Pick<PaxosBug, 'name' | 'title' | 'seenIn'> {
+interface BugSpec extends Pick<PaxosBug, 'name' | 'title' | 'seenIn'> {
   readonly breaks?: 'liveness';
   readonly rules?: Partial<honest.Rules>;
   /** Changes the effects of each step. */
@@ -36,7 +36,7 @@ export function compacting(
 }
 
 const withoutWrites =
-  (prefix: string): NonNullable<Mistake['edit']> =>
+  (prefix: string): NonNullable<BugSpec['edit']> =>
   (effects) =>
     effects.map((effect) => {
       if (effect.type !== 'persist') return effect;
@@ -49,7 +49,7 @@ const withoutWrites =
 const hadBallot = new WeakSet<PaxosReplica>();
 
 /** A replica that loses its ballot stands again at once, and does not ask first. */
-function fightBack(before: readonly PaxosEffect[], replica: PaxosReplica): PaxosEffect[] {
+function outbidAtOnce(before: readonly PaxosEffect[], replica: PaxosReplica): PaxosEffect[] {
   const { state } = replica;
   const effects = [...before];
   if (hadBallot.delete(replica) && !state.multiProposer) {
@@ -70,19 +70,19 @@ function fightBack(before: readonly PaxosEffect[], replica: PaxosReplica): Paxos
 
 /** Adds an answer to each write that is decided behind a gap. */
 function answerEarly(effects: readonly PaxosEffect[], { state }: PaxosReplica): PaxosEffect[] {
-  const early: PaxosEffect[] = [];
+  const earlyReplies: PaxosEffect[] = [];
   const behindGap = state.decided.get(state.decidedUpTo + 2);
   for (const { client, seq, command } of behindGap?.value.requests ?? []) {
     if (command.op !== 'put') continue;
     const result = { ok: true, value: command.value } as const;
     const index = state.lastApplied + 1;
     const reply = { type: 'done', seq, index, result, leader: state.self } as const;
-    early.push({ type: 'reply', to: client, reply });
+    earlyReplies.push({ type: 'reply', to: client, reply });
   }
-  return [...effects, ...early];
+  return [...effects, ...earlyReplies];
 }
 
-const single: readonly Mistake[] = [
+const singleDecreeBugs: readonly BugSpec[] = [
   {
     name: 'ballot-used-again',
     title: 'After a restart, a proposer counts its ballots from the start',
@@ -93,7 +93,7 @@ const single: readonly Mistake[] = [
     name: 'old-promises-count',
     title: 'A proposer counts promises for its earlier ballots',
     seenIn: 'MyPaxos, issue 18; SP3',
-    rules: { promiseCounts: (ballot, promisedFor) => promisedFor <= ballot },
+    rules: { mayCountPromise: (ballot, promisedFor) => promisedFor <= ballot },
   },
   {
     name: 'accept-unchecked',
@@ -105,15 +105,15 @@ const single: readonly Mistake[] = [
     name: 'own-value',
     title: 'A proposer proposes its own value, whatever is reported',
     seenIn: 'leaves out SP4',
-    rules: { pick: () => null },
+    rules: { pickVote: () => null },
   },
   {
     name: 'value-of-most-promises',
     title: 'A proposer takes a reported value only if most promises report it',
     seenIn: 'a natural misreading of SP4',
     rules: {
-      pick: (votes, asked) =>
-        votes.find(({ value }) => 2 * honest.votesFor(value, votes) > asked) ?? null,
+      pickVote: (votes, responders) =>
+        votes.find(({ value }) => 2 * honest.votesFor(value, votes) > responders) ?? null,
     },
   },
   {
@@ -138,13 +138,13 @@ const single: readonly Mistake[] = [
     name: 'any-reported-value',
     title: 'A proposer takes the first reported value, not that of the highest ballot',
     seenIn: 'half of SP4',
-    rules: { pick: ([first]) => first ?? null },
+    rules: { pickVote: ([first]) => first ?? null },
   },
   {
     name: 'vote-restamped',
     title: 'An acceptor reports its vote with the ballot that it last promised',
     seenIn: 'one number for promise and vote; SP1',
-    rules: { reported: (vote, promised) => ({ ...vote, ballot: promised }) },
+    rules: { voteToReport: (vote, promised) => ({ ...vote, ballot: promised }) },
   },
   {
     name: 'accept-needs-prepare',
@@ -162,7 +162,7 @@ const single: readonly Mistake[] = [
   },
 ];
 
-const multi: readonly Mistake[] = [
+const multiPaxosBugs: readonly BugSpec[] = [
   {
     name: 'only-the-highest-slot',
     title: 'A new leader proposes only the highest reported slot again',
@@ -174,7 +174,7 @@ const multi: readonly Mistake[] = [
     name: 'commands-into-gaps',
     title: 'A new leader puts new commands into slots that it has already proposed',
     seenIn: 'breaks MP4',
-    rules: { firstFree: (decidedUpTo) => decidedUpTo + 1 },
+    rules: { firstFreeSlot: (decidedUpTo) => decidedUpTo + 1 },
   },
   {
     name: 'executes-past-a-gap',
@@ -192,7 +192,7 @@ const multi: readonly Mistake[] = [
     name: 'old-acceptances-count',
     title: 'A leader counts acceptances of its earlier ballots',
     seenIn: 'leaves out MP6',
-    rules: { acceptanceCounts: (ballot, acceptedIn) => acceptedIn <= ballot },
+    rules: { mayCountAccepted: (ballot, acceptedIn) => acceptedIn <= ballot },
   },
   {
     name: 'leader-fights-back',
@@ -200,7 +200,7 @@ const multi: readonly Mistake[] = [
     seenIn: 'leaves out MP9 and MP10',
     breaks: 'liveness',
     rules: { mayElect: () => true },
-    edit: fightBack,
+    edit: outbidAtOnce,
   },
   {
     name: 'promise-for-one-slot',
@@ -219,11 +219,11 @@ const multi: readonly Mistake[] = [
     name: 'decided-slots-are-free',
     title: 'A new leader proposes in slots that a promise has called decided',
     seenIn: 'leaves out MP3',
-    rules: { isInformed: () => true },
+    rules: { isCaughtUp: () => true },
   },
 ];
 
-const fast: readonly Mistake[] = [
+const fastPaxosBugs: readonly BugSpec[] = [
   {
     name: 'fast-majority',
     title: 'A majority of fast votes counts as a decision',
@@ -234,17 +234,17 @@ const fast: readonly Mistake[] = [
     name: 'any-value-of-the-step',
     title: 'After a fast step, a proposer takes any value that has a vote',
     seenIn: 'uses SP4 instead of FP4',
-    rules: { pick: (votes) => honest.highestVotes(votes)[0] ?? null },
+    rules: { pickVote: (votes) => honest.highestVotes(votes)[0] ?? null },
   },
   {
     name: 'collision-frees-the-slot',
     title: 'A proposer that sees two values in one step takes neither',
     seenIn: 'a natural misreading of FP4',
     rules: {
-      pick(votes, asked, n, quorum) {
+      pickVote(votes, responders, n, quorum) {
         const [first, ...rest] = honest.highestVotes(votes);
         if (!first || rest.every(({ value }) => isSame(value, first.value))) return first ?? null;
-        return { ...(honest.pick(votes, asked, n, quorum) as Vote), value: noop };
+        return { ...(honest.pickVote(votes, responders, n, quorum) as Vote), value: noop };
       },
     },
   },
@@ -252,24 +252,24 @@ const fast: readonly Mistake[] = [
     name: 'threshold-too-high',
     title: 'A value needs one vote too many to count as possibly chosen',
     seenIn: 'FP4, off by one',
-    rules: { pick: (votes, asked, n, quorum) => honest.pick(votes, asked, n, quorum + 1) },
+    rules: { pickVote: (votes, responders, n, quorum) => honest.pickVote(votes, responders, n, quorum + 1) },
   },
 ];
 
-const mistakes: Readonly<Record<string, readonly Mistake[]>> = {
-  paxos: single,
-  multipaxos: multi,
-  fastpaxos: fast,
+const bugsByProtocol: Readonly<Record<string, readonly BugSpec[]>> = {
+  paxos: singleDecreeBugs,
+  multipaxos: multiPaxosBugs,
+  fastpaxos: fastPaxosBugs,
 };
 
 export function bugsOf(protocol: string): PaxosBug[] {
-  return (mistakes[protocol] ?? []).map(({ rules, edit, breaks, ...words }) => ({
+  return (bugsByProtocol[protocol] ?? []).map(({ rules, edit, breaks, ...words }) => ({
     ...words,
     breaks: breaks ?? 'safety',
     scripts: bugScripts[words.name] ?? [],
     create(context, snapshots) {
-      const all = compacting({ ...honest, ...rules }, snapshots);
-      const replica = createReplica(context, settingOf(protocol, context), all);
+      const buggyRules = compacting({ ...honest, ...rules }, snapshots);
+      const replica = createReplica(context, settingOf(protocol, context), buggyRules);
       if (!edit) return replica;
       return { state: replica.state, step: (event) => edit(replica.step(event), replica) };
     },

@@ -10,34 +10,34 @@ import type { PaxosMessage, Value } from '../messages.ts';
 import { nextBallot } from '../rules.ts';
 import type { PaxosState } from '../state.ts';
 
-type Kind = BehaviourKind<PaxosMessage, PaxosState, PaxosNote>;
-type About = Pick<Kind, 'id' | 'title' | 'waitsFor' | 'isForHalf'>;
+type LieKind = BehaviourKind<PaxosMessage, PaxosState, PaxosNote>;
+type LieInfo = Pick<LieKind, 'id' | 'title' | 'waitsFor' | 'isForHalf'>;
 
-function lie(about: About, effect: string, begin: Kind['begin']): Kind {
+function lie(about: LieInfo, effect: string, begin: LieKind['begin']): LieKind {
   const forecast = () => `${effect} Paxos tolerates no liar: one is enough.`;
   return { ...about, forecast, convictedBy: [], begin };
 }
 
 /** A command that nobody has asked for. */
-function invented({ self, voters }: Readonly<PaxosState>, seq: number): Value {
+function forgedValue({ self, voters }: Readonly<PaxosState>, seq: number): Value {
   const command = { op: 'put', key: 'lunch', value: 'a lie' } as const;
   const request = { client: clientId(self, 'ffffffff'), seq, ackedBelow: seq, command };
   return { taker: voters.indexOf(self), requests: [request] };
 }
 
 /** A lie that replaces some of the messages to its victims. */
-const editing =
+const tamperWith =
   (
     edit: (message: PaxosMessage, state: Readonly<PaxosState>) => PaxosMessage,
-    who = victimsOf,
-  ): Kind['begin'] =>
+    targetsOf = victimsOf,
+  ): LieKind['begin'] =>
   (behaviour, liar) =>
-    editSends(who(behaviour, liar), (message, to) => send(to, edit(message, liar.state)));
+    editSends(targetsOf(behaviour, liar), (message, to) => send(to, edit(message, liar.state)));
 
 /** How many steps pass between two ballots of SB6. */
-const stepsBetween = 4;
+const stepsPerInjection = 4;
 
-const lies: readonly Kind[] = [
+const lies: readonly LieKind[] = [
   lie(
     { id: 'SB1', title: 'Break your promise', waitsFor: 'election' },
     'An old ballot and a new one both choose a value.',
@@ -57,28 +57,28 @@ const lies: readonly Kind[] = [
   lie(
     { id: 'SB2', title: 'Hide what you have accepted', waitsFor: 'election' },
     'The next proposer overwrites a chosen value.',
-    editing((message) =>
+    tamperWith((message) =>
       message.type === 'Promise' ? { ...message, count: 0, votes: [] } : message,
     ),
   ),
   lie(
     { id: 'SB3', title: 'Report a vote that never was', waitsFor: 'election' },
     'The proposer must take it, so a command that nobody sent is chosen.',
-    editing((message, state) => {
+    tamperWith((message, state) => {
       if (message.type !== 'Promise') return message;
       const slot = Math.max(message.slot, message.decidedUpTo + 1);
-      const vote = { slot, ballot: message.ballot - 1, step: 0, value: invented(state, slot) };
+      const vote = { slot, ballot: message.ballot - 1, step: 0, value: forgedValue(state, slot) };
       return { ...message, count: 1, votes: [vote] };
     }),
   ),
   lie(
     { id: 'SB4', title: 'Propose two values in one ballot', waitsFor: 'leading', isForHalf: true },
     'Acceptors hold different values for one ballot, and replicas can execute both.',
-    editing((message, state) => {
+    tamperWith((message, state) => {
       if (message.type !== 'Accept') return message;
       return {
         ...message,
-        values: message.values.map((_, i) => invented(state, message.slot + i)),
+        values: message.values.map((_, i) => forgedValue(state, message.slot + i)),
       };
     }, halfOf),
   ),
@@ -97,7 +97,7 @@ const lies: readonly Kind[] = [
         const effects = step(event);
         if (liar.state.decidedUpTo === decidedUpTo) return effects;
         const slot = liar.state.decidedUpTo + 1;
-        const votes = [{ slot, ballot: 1, step: 0, value: invented(liar.state, slot) }];
+        const votes = [{ slot, ballot: 1, step: 0, value: forgedValue(liar.state, slot) }];
         return [
           ...effects,
           ...send<PaxosMessage, PaxosNote>(victims, { type: 'Decided', votes, decidedUpTo: slot }),
@@ -116,7 +116,7 @@ const lies: readonly Kind[] = [
         const effects = step(event);
         const isRival =
           event.type === 'receive' && event.message.type === 'Prepare' && event.from !== self;
-        if (++steps % stepsBetween !== 0 && !isRival) return effects;
+        if (++steps % stepsPerInjection !== 0 && !isRival) return effects;
         const above = Math.max(ballot, ...state.promises.values());
         ballot = nextBallot(above, voters.indexOf(self), voters.length);
         const prepare = { type: 'Prepare', ballot, slot: state.decidedUpTo + 1 } as const;
@@ -128,11 +128,11 @@ const lies: readonly Kind[] = [
 
 /** The link proves the sender, and no field names one (K9). */
 const mutator: Mutator<PaxosMessage> = {
-  mutations(message, heard) {
-    const borrowed = heard.filter((other) => other.type === message.type);
-    if (!('slot' in message)) return borrowed;
+  mutations(message, received) {
+    const sameType = received.filter((other) => other.type === message.type);
+    if (!('slot' in message)) return sameType;
     const slots = [message.slot + 1, Math.max(0, message.slot - 1)];
-    return [...slots.map((slot) => ({ ...message, slot })), ...borrowed];
+    return [...slots.map((slot) => ({ ...message, slot })), ...sameType];
   },
   withHugeView: (message) =>
     'ballot' in message ? { ...message, ballot: limits.integerMax } : message,
@@ -146,7 +146,7 @@ const mutator: Mutator<PaxosMessage> = {
   },
 };
 
-export const paxosBehaviours: readonly Kind[] = [
+export const paxosBehaviours: readonly LieKind[] = [
   ...lies,
   ...genericBehaviours<PaxosMessage, PaxosState, PaxosNote>(mutator),
 ];

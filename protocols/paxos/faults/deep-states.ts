@@ -6,7 +6,7 @@ import type { PaxosMessage } from '../messages.ts';
 import type { PaxosNote } from '../events.ts';
 import type { PaxosState } from '../state.ts';
 
-const ofAll: readonly DeepState<PaxosState, PaxosNote>[] = [
+const commonStates: readonly DeepState<PaxosState, PaxosNote>[] = [
   snapshotInstalled,
   {
     title: 'a recovery from a disk with undecided votes',
@@ -14,7 +14,7 @@ const ofAll: readonly DeepState<PaxosState, PaxosNote>[] = [
   },
 ];
 
-const withoutLeader: readonly DeepState<PaxosState, PaxosNote>[] = [
+const singleDecreeStates: readonly DeepState<PaxosState, PaxosNote>[] = [
   {
     title: 'a proposer that must take over an accepted value',
     isReachedBy: (note) => note.note === 'inherited',
@@ -25,7 +25,7 @@ const withoutLeader: readonly DeepState<PaxosState, PaxosNote>[] = [
   },
 ];
 
-const withLeader: readonly DeepState<PaxosState, PaxosNote>[] = [
+const leaderStates: readonly DeepState<PaxosState, PaxosNote>[] = [
   {
     title: 'a new leader that proposes accepted values again',
     isReachedBy: (note) => note.note === 'becameLeader' && note.kept > 0,
@@ -37,7 +37,7 @@ const gapFilled: DeepState<PaxosState, PaxosNote> = {
   isReachedBy: (note) => note.note === 'becameLeader' && note.gaps > 0,
 };
 
-const withFastSteps: readonly DeepState<PaxosState, PaxosNote>[] = [
+const fastStates: readonly DeepState<PaxosState, PaxosNote>[] = [
   {
     title: 'a collision in a fast step',
     isReachedBy: (note) => note.note === 'collided',
@@ -49,8 +49,8 @@ const withFastSteps: readonly DeepState<PaxosState, PaxosNote>[] = [
 ];
 
 export function deepStatesOf(name: string): readonly DeepState<PaxosState, PaxosNote>[] {
-  if (name === 'paxos') return [...withoutLeader, ...ofAll];
-  return [...withLeader, ...(name === 'fastpaxos' ? withFastSteps : [gapFilled]), ...ofAll];
+  if (name === 'paxos') return [...singleDecreeStates, ...commonStates];
+  return [...leaderStates, ...(name === 'fastpaxos' ? fastStates : [gapFilled]), ...commonStates];
 }
 
 const repeat = repeatsIn<PaxosMessage>();

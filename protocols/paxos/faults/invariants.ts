@@ -13,10 +13,10 @@ import type { Message, PaxosMessage, Value, Vote } from '../messages.ts';
 import type { PaxosEffect, PaxosState } from '../state.ts';
 
 /** Where a vote stands, whatever its value. */
-type Place = Omit<Vote, 'value'>;
+type VotePosition = Omit<Vote, 'value'>;
 
 // The checker has its own arithmetic, so that a mistake in the rules cannot hide itself.
-const isBefore = (a: Place, b: Place): boolean =>
+const isBefore = (a: VotePosition, b: VotePosition): boolean =>
   a.ballot < b.ballot || (a.ballot === b.ballot && a.step < b.step);
 
 /** Whether `count` equal votes in the step of `vote` choose its value. */
@@ -27,23 +27,23 @@ function isQuorum(count: number, vote: Vote, { voters, setting }: Readonly<Paxos
 }
 
 /** The first vote that `message` says its sender has cast. */
-function voteRevealedBy(message: PaxosMessage, { setting }: Readonly<PaxosState>): Place | null {
+function voteRevealedBy(message: PaxosMessage, { setting }: Readonly<PaxosState>): VotePosition | null {
   if (message.type === 'Vote') return message.vote;
   if (message.type !== 'Accepted' || message.count === 0) return null;
   return { slot: message.slot, ballot: message.ballot, step: setting.fastSteps };
 }
 
 /** The README has some invariants under one id for each form. */
-function idInForm(
+function invariantId(
   { setting }: Readonly<PaxosState>,
   ids: { readonly single: string; readonly multi: string; readonly fast: string },
 ): string {
-  if (!setting.isLed) return ids.single;
+  if (!setting.hasLeader) return ids.single;
   return setting.fastSteps > 0 ? ids.fast : ids.multi;
 }
 
 /** All that has ever happened in one slot. */
-interface History {
+interface SlotHistory {
   /** The durable votes of each acceptor, in order. */
   readonly votes: Map<ReplicaId, Vote[]>;
   /** The values of classic steps, by ballot. */
@@ -52,7 +52,7 @@ interface History {
 }
 
 /** One replica since its last start. */
-interface Life {
+interface Incarnation {
   readonly state: Readonly<PaxosState>;
   checkedUpTo: number;
   readonly promises: Map<string, number>;
@@ -63,14 +63,14 @@ interface Life {
 export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosNote> {
   readonly #diskOf: DiskOf;
   readonly #service = new ServiceInvariants('MPI1');
-  readonly #slots = new Map<number, History>();
-  readonly #lives = new Map<ReplicaId, Life>();
+  readonly #slots = new Map<number, SlotHistory>();
+  readonly #incarnations = new Map<ReplicaId, Incarnation>();
   readonly #requested = new Set<string>();
   /** The life that sent the Prepare of each ballot. */
-  readonly #prepared = new Map<string, Life>();
+  readonly #prepared = new Map<string, Incarnation>();
   /** The votes of a liar are unknown. Then only what the honest replicas execute is compared. */
   #hasLiar = false;
-  #found: Violation[] = [];
+  #violations: Violation[] = [];
 
   constructor(diskOf: DiskOf) {
     this.#diskOf = diskOf;
@@ -78,44 +78,44 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
 
   check(state: Readonly<PaxosState>, effects: readonly PaxosEffect[], event: Event<PaxosMessage>) {
     const { self } = state;
-    this.#found = [];
+    this.#violations = [];
     this.#countDurableVotes(self);
-    let life = this.#lives.get(self);
-    if (life?.state !== state) {
-      life = { state, checkedUpTo: state.decidedUpTo, promises: new Map(), pending: [] };
-      this.#lives.set(self, life);
+    let incarnation = this.#incarnations.get(self);
+    if (incarnation?.state !== state) {
+      incarnation = { state, checkedUpTo: state.decidedUpTo, promises: new Map(), pending: [] };
+      this.#incarnations.set(self, incarnation);
     }
     for (const request of event.type === 'request' ? event.requests : []) {
       if (!isQuery(request)) this.#requested.add(requestKey(request));
     }
-    for (const effect of effects) if (effect.type === 'persist') this.#checkWrites(life, effect);
-    this.#checkDecided(life, effects);
-    if ((state.multiProposer?.open.size ?? 0) > limits.slotsUndecidedMax) {
+    for (const effect of effects) if (effect.type === 'persist') this.#checkWrites(incarnation, effect);
+    this.#checkDecided(incarnation, effects);
+    if ((state.multiProposer?.proposals.size ?? 0) > limits.slotsUndecidedMax) {
       this.#fail('MPI4', `${self} has too many undecided slots`);
     }
-    this.#service.check(self, effects, this.#found);
-    return this.#found;
+    this.#service.check(self, effects, this.#violations);
+    return this.#violations;
   }
 
   checkSent(self: ReplicaId, effect: PaxosEffect) {
-    const life = this.#lives.get(self);
-    if (effect.type !== 'send' || !life) return [];
-    this.#found = [];
+    const incarnation = this.#incarnations.get(self);
+    if (effect.type !== 'send' || !incarnation) return [];
+    this.#violations = [];
     this.#countDurableVotes(self);
     const { message } = effect;
-    if (message.type === 'Prepare') this.#checkPrepare(life, message);
-    if (message.type === 'Accept') this.#checkAccept(life, message);
+    if (message.type === 'Prepare') this.#checkPrepare(incarnation, message);
+    if (message.type === 'Accept') this.#checkAccept(incarnation, message);
     if (message.type === 'Refused' && message.promised <= message.ballot) {
       this.#fail('SP2', `${self} refuses ballot ${message.ballot} without a higher promise`);
     }
     if (message.type === 'Promise' && !this.#hasPromised(self, message)) {
       this.#fail('SPI5', `the promise of ${self} for ballot ${message.ballot} is not on its disk`);
     }
-    const vote = voteRevealedBy(message, life.state);
+    const vote = voteRevealedBy(message, incarnation.state);
     if (vote && !this.#isDurable(self, vote)) {
       this.#fail('SPI5', `the vote of ${self} in slot ${vote.slot} is not on its disk`);
     }
-    return this.#found;
+    return this.#violations;
   }
 
   markCrashed(self: ReplicaId): void {
@@ -127,10 +127,10 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
   }
 
   #fail(id: string, text: string): void {
-    this.#found.push({ id, text });
+    this.#violations.push({ id, text });
   }
 
-  #history(slot: number): History {
+  #history(slot: number): SlotHistory {
     const history = this.#slots.get(slot) ?? {
       votes: new Map(),
       proposed: new Map(),
@@ -140,14 +140,14 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
     return history;
   }
 
-  #checkWrites(life: Life, { writes }: Extract<PaxosEffect, { type: 'persist' }>): void {
-    const { self, accepted, promises } = life.state;
+  #checkWrites(incarnation: Incarnation, { writes }: Extract<PaxosEffect, { type: 'persist' }>): void {
+    const { self, accepted, promises } = incarnation.state;
     for (const [i, write] of writes.entries()) {
       if (write.type !== 'put') continue;
       if (write.key.startsWith('promise/')) {
-        const fell = (write.value as number) < (life.promises.get(write.key) ?? 0);
-        if (fell) this.#fail('SPI5', `the promise of ${self} fell`);
-        life.promises.set(write.key, write.value as number);
+        const hasDecreased = (write.value as number) < (incarnation.promises.get(write.key) ?? 0);
+        if (hasDecreased) this.#fail('SPI5', `the promise of ${self} fell`);
+        incarnation.promises.set(write.key, write.value as number);
       }
       if (!write.key.startsWith('slot/')) continue;
       const vote = write.value as unknown as Vote;
@@ -156,7 +156,7 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
         (one, k) => k > i && one.type === 'put' && one.key === 'decided',
       );
       if (upTo?.type === 'put' && vote.slot <= (upTo.value as number)) continue;
-      life.pending.push(vote);
+      incarnation.pending.push(vote);
       const promised = promises.get(0) ?? promises.get(vote.slot) ?? vote.ballot;
       if (accepted.has(vote.slot) && vote.ballot !== promised) {
         this.#fail('SPI5', `${self} votes in ballot ${vote.ballot}, but promised ${promised}`);
@@ -175,16 +175,16 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
   }
 
   /** Writes reach the disk in order, so a later one proves the earlier. */
-  #isDurable(self: ReplicaId, vote: Place): boolean {
-    const held = this.#diskOf(self).get(keyOf('slot', vote.slot)) as Vote | undefined;
-    return (held !== undefined && !isBefore(held, vote)) || this.#decidedOnDisk(self) >= vote.slot;
+  #isDurable(self: ReplicaId, vote: VotePosition): boolean {
+    const stored = this.#diskOf(self).get(keyOf('slot', vote.slot)) as Vote | undefined;
+    return (stored !== undefined && !isBefore(stored, vote)) || this.#decidedOnDisk(self) >= vote.slot;
   }
 
   /** Counts the votes of `self` that have reached its disk. */
   #countDurableVotes(self: ReplicaId): void {
-    const life = this.#lives.get(self);
-    while (life?.pending[0] && this.#isDurable(self, life.pending[0])) {
-      this.#countVote(life.state, life.pending.shift() as Vote);
+    const incarnation = this.#incarnations.get(self);
+    while (incarnation?.pending[0] && this.#isDurable(self, incarnation.pending[0])) {
+      this.#countVote(incarnation.state, incarnation.pending.shift() as Vote);
     }
   }
 
@@ -193,14 +193,14 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
     const { self } = state;
     const { slot } = vote;
     const history = this.#history(slot);
-    const own = history.votes.get(self) ?? [];
-    if (own.some((earlier) => !isBefore(earlier, vote))) {
+    const ownVotes = history.votes.get(self) ?? [];
+    if (ownVotes.some((earlier) => !isBefore(earlier, vote))) {
       this.#fail('FPI1', `${self} votes twice in one step of slot ${slot}, or in an earlier one`);
     }
-    history.votes.set(self, [...own, vote]);
-    const all = [...history.votes.values()].flat();
-    const equal = all.filter((other) => isSame(other, vote)).length;
-    if (isQuorum(equal, vote, state)) {
+    history.votes.set(self, [...ownVotes, vote]);
+    const allVotes = [...history.votes.values()].flat();
+    const equalCount = allVotes.filter((other) => isSame(other, vote)).length;
+    if (isQuorum(equalCount, vote, state)) {
       if (history.chosen && !isSame(history.chosen.value, vote.value)) {
         return this.#fail('SPI1', `two values are chosen in slot ${slot}`);
       }
@@ -208,27 +208,27 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
       if (isInvented && !this.#hasLiar) this.#fail('SPI2', `nobody asked for slot ${slot}`);
       if (!history.chosen || isBefore(vote, history.chosen)) history.chosen = vote;
     }
-    if (history.chosen && !this.#hasLiar) this.#checkLaterVotes(state, history.chosen, all);
+    if (history.chosen && !this.#hasLiar) this.#checkLaterVotes(state, history.chosen, allVotes);
   }
 
   /** The paper's P2a: every vote after the `chosen` one has its value. */
-  #checkLaterVotes(state: Readonly<PaxosState>, chosen: Vote, all: readonly Vote[]): void {
-    const wrong = all.find((one) => isBefore(chosen, one) && !isSame(one.value, chosen.value));
-    if (!wrong) return;
-    const isNoop = wrong.value.requests.length === 0;
-    const id = isNoop ? 'MPI3' : idInForm(state, { single: 'SPI3', multi: 'SPI3', fast: 'FPI3' });
-    const text = `ballot ${wrong.ballot} has another value than the chosen one in slot ${wrong.slot}`;
+  #checkLaterVotes(state: Readonly<PaxosState>, chosen: Vote, allVotes: readonly Vote[]): void {
+    const conflict = allVotes.find((one) => isBefore(chosen, one) && !isSame(one.value, chosen.value));
+    if (!conflict) return;
+    const isNoop = conflict.value.requests.length === 0;
+    const id = isNoop ? 'MPI3' : invariantId(state, { single: 'SPI3', multi: 'SPI3', fast: 'FPI3' });
+    const text = `ballot ${conflict.ballot} has another value than the chosen one in slot ${conflict.slot}`;
     this.#fail(id, text);
   }
 
   /** SPI6: a replica executes only chosen values. */
-  #checkDecided(life: Life, effects: readonly PaxosEffect[]): void {
-    const { self, decided, decidedUpTo, snapshot } = life.state;
+  #checkDecided(incarnation: Incarnation, effects: readonly PaxosEffect[]): void {
+    const { self, decided, decidedUpTo, snapshot } = incarnation.state;
     const hasRestored = effects.some(({ type }) => type === 'restore');
-    if (snapshot && hasRestored) life.checkedUpTo = snapshot.slot;
+    if (snapshot && hasRestored) incarnation.checkedUpTo = snapshot.slot;
     if (this.#hasLiar) return;
-    while (life.checkedUpTo < decidedUpTo) {
-      const slot = ++life.checkedUpTo;
+    while (incarnation.checkedUpTo < decidedUpTo) {
+      const slot = ++incarnation.checkedUpTo;
       const { chosen } = this.#history(slot);
       const known = decided.get(slot);
       if (!chosen) {
@@ -241,16 +241,16 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
     }
   }
 
-  #checkPrepare(life: Life, { ballot, slot }: Message<'Prepare'>): void {
-    const key = life.state.setting.isLed ? `${ballot}` : `${ballot} ${slot}`;
-    if ((this.#prepared.get(key) ?? life) !== life) {
-      this.#fail('SPI4', `${life.state.self} uses ballot ${ballot} again after a restart`);
+  #checkPrepare(incarnation: Incarnation, { ballot, slot }: Message<'Prepare'>): void {
+    const key = incarnation.state.setting.hasLeader ? `${ballot}` : `${ballot} ${slot}`;
+    if ((this.#prepared.get(key) ?? incarnation) !== incarnation) {
+      this.#fail('SPI4', `${incarnation.state.self} uses ballot ${ballot} again after a restart`);
     }
-    this.#prepared.set(key, life);
+    this.#prepared.set(key, incarnation);
   }
 
   /** A ballot has one value in each slot, and phase 1 allows that value. */
-  #checkAccept({ state }: Life, accept: Message<'Accept'>): void {
+  #checkAccept({ state }: Incarnation, accept: Message<'Accept'>): void {
     const { ballot } = accept;
     for (const [i, value] of accept.values.entries()) {
       const slot = accept.slot + i;
@@ -258,16 +258,16 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
       const before = proposed.get(ballot);
       proposed.set(ballot, value);
       if (before && !isSame(before, value)) {
-        const id = idInForm(state, { single: 'SPI4', multi: 'MPI2', fast: 'FPI2' });
+        const id = invariantId(state, { single: 'SPI4', multi: 'MPI2', fast: 'FPI2' });
         this.#fail(id, `ballot ${ballot} has two values in slot ${slot}`);
       }
       const isNewAndClassic = !before && state.setting.fastSteps === 0;
-      if (isNewAndClassic && !this.#hasLiar) this.#checkAllowed(state, { slot, ballot, value });
+      if (isNewAndClassic && !this.#hasLiar) this.#checkSafeValue(state, { slot, ballot, value });
     }
   }
 
   /** SPI3, the paper's P2c: some majority has no vote below this ballot, or its highest one has this value. */
-  #checkAllowed({ voters }: Readonly<PaxosState>, proposal: Omit<Vote, 'step'>): void {
+  #checkSafeValue({ voters }: Readonly<PaxosState>, proposal: Omit<Vote, 'step'>): void {
     const { slot, ballot, value } = proposal;
     const { votes } = this.#history(slot);
     const lastVotes = voters.map((id) => votes.get(id)?.findLast((one) => one.ballot < ballot));
@@ -276,8 +276,8 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
       if (vote && isSame(vote.value, value))
         highestWithValue = Math.max(highestWithValue, vote.ballot);
     }
-    const allowing = lastVotes.filter((vote) => (vote?.ballot ?? 0) <= highestWithValue);
-    if (2 * allowing.length <= voters.length) {
+    const safeVotes = lastVotes.filter((vote) => (vote?.ballot ?? 0) <= highestWithValue);
+    if (2 * safeVotes.length <= voters.length) {
       this.#fail('SPI3', `no majority allows the value of ballot ${ballot} in slot ${slot}`);
     }
   }

@@ -3,15 +3,15 @@ import type { Scenario, Stop } from '#protocols/shared/checking/scenario.ts';
 import { stepsAt, type Script } from '#protocols/shared/checking/schedule.ts';
 import { timers } from '../state.ts';
 import {
-  byHand,
+  manualSteps,
   chosenUnknown,
   deliver,
   deliverAll,
   evenDelays,
-  gaps,
-  ring,
+  logGaps,
+  fireTimer,
   scriptOf,
-  stands,
+  campaign,
   write,
 } from './schedules.ts';
 
@@ -28,13 +28,13 @@ function scenarioOf(name: string, script: Script, intro: string, stops: readonly
   };
 }
 
-const chosen = stop(
+const chosenStop = stop(
   590,
   'Chosen',
   'Ana, Ben and Ida have accepted “pizza” in ballot 1, so it is chosen. Ben has crashed before their answers came. Nobody knows it.',
 );
 
-const unknown: Scenario = {
+const chosenButUnknown: Scenario = {
   ...scenarioOf(
     'chosen-and-unknown',
     chosenUnknown,
@@ -46,7 +46,7 @@ const unknown: Scenario = {
       title: 'With the rule',
       bug: null,
       stops: [
-        chosen,
+        chosenStop,
         stop(
           890,
           'Eva asks',
@@ -63,7 +63,7 @@ const unknown: Scenario = {
       title: 'Without the rule',
       bug: 'own-value',
       stops: [
-        chosen,
+        chosenStop,
         stop(
           1_000,
           'Two values',
@@ -76,7 +76,7 @@ const unknown: Scenario = {
 
 /** SPS5: eight times, the proposer that has just lost does not wait. */
 const retries = Array.from({ length: 8 }, (_, i) =>
-  stepsAt(220 + 120 * i, ring(1 + (i % 2), timers.retry)),
+  stepsAt(220 + 120 * i, fireTimer(1 + (i % 2), timers.retry)),
 );
 const duel: Script = {
   ...scriptOf(
@@ -90,19 +90,19 @@ const duel: Script = {
 /** FPS3: two values reach the acceptors in different orders, and neither gets a fast quorum. */
 const collision = scriptOf(
   ['fastpaxos', 5, 'Two values collide'],
-  byHand(
-    stands(0, 5),
+  manualSteps(
+    campaign(0, 5),
     deliverAll,
     write(1, 'pizza'),
     write(4, 'soup'),
     [...deliver(1, 0, 2), ...deliver(4, 3)],
     deliverAll,
-    [ring(0, timers.heartbeat), deliverAll],
+    [fireTimer(0, timers.heartbeat), deliverAll],
   ),
 );
 
 export const scenarios: readonly Scenario[] = [
-  unknown,
+  chosenButUnknown,
   scenarioOf(
     'duel',
     duel,
@@ -120,7 +120,7 @@ export const scenarios: readonly Scenario[] = [
       ),
     ],
   ),
-  scenarioOf('gaps', gaps, 'Ana will lead, and send three commands.', [
+  scenarioOf('gaps', logGaps, 'Ana will lead, and send three commands.', [
     stop(
       790,
       'Crash',

@@ -13,7 +13,7 @@ export const write = (client: number, value: string): ScriptAction => ({
   client,
   command: { op: 'put', key: 'lunch', value },
 });
-export const ring = (machine: number, timer: string): ScriptAction => ({
+export const fireTimer = (machine: number, timer: string): ScriptAction => ({
   type: 'ring',
   machine,
   timer,
@@ -25,24 +25,24 @@ const dropAll: ScriptAction = { type: 'dropAll' };
 export const deliver = (from: number, ...to: number[]): ScriptAction[] =>
   to.map((one) => ({ type: 'deliver', from, to: one, nth: 0 }));
 /** The oldest packet from each of `from` arrives at `to`. */
-export const answer = (to: number, ...from: number[]): ScriptAction[] =>
+export const deliverTo = (to: number, ...from: number[]): ScriptAction[] =>
   from.flatMap((one) => deliver(one, to));
 /** The machine crashes with its client, and all packets are lost. */
-const die = (machine: number): ScriptAction[] => [
+const crashWithClient = (machine: number): ScriptAction[] => [
   { type: 'crash', machine, write: 'lost' },
   { type: 'vanish', client: machine },
   dropAll,
 ];
 /** Nobody hears a leader any more, and the election timer of `machine` expires first. */
-export const stands = (machine: number, n: number): ScriptAction[] => [
-  ...Array.from({ length: n }, (_, i) => ring(i, timers.leaderHeard)),
-  ring(machine, timers.election),
+export const campaign = (machine: number, n: number): ScriptAction[] => [
+  ...Array.from({ length: n }, (_, i) => fireTimer(i, timers.leaderHeard)),
+  fireTimer(machine, timers.election),
 ];
 
 type Move = ScriptAction | readonly ScriptAction[];
 
 /** Time stands still, and a person makes one move every 100 ticks. */
-export const byHand = (...moves: readonly Move[]): ScriptStep[] =>
+export const manualSteps = (...moves: readonly Move[]): ScriptStep[] =>
   [{ type: 'freeze' } as const, ...moves].flatMap((move, i) => stepsAt(100 * i, ...[move].flat()));
 
 const names = ['Ana', 'Ben', 'Eva', 'Ida', 'Leo'];
@@ -65,33 +65,33 @@ export function scriptOf(
 /** SPS2: a majority accepts pizza, and its proposer crashes before it hears of that. */
 export const chosenUnknown = scriptOf(
   ['paxos', 5, 'Chosen, and nobody knows it'],
-  byHand(
+  manualSteps(
     write(1, 'pizza'),
     deliver(1, 0, 3),
-    answer(1, 0, 3),
+    deliverTo(1, 0, 3),
     deliver(1, 0, 3),
-    die(1),
+    crashWithClient(1),
     write(2, 'soup'),
     deliver(2, 0, 4),
-    answer(2, 0, 4),
+    deliverTo(2, 0, 4),
     deliverAll,
   ),
 );
 
 /** MPS1: only the last of three proposals reaches a follower before the leader crashes. */
-export const gaps = scriptOf(
+export const logGaps = scriptOf(
   ['multipaxos', 3, 'A new leader finds gaps'],
-  byHand(
-    stands(0, 3),
+  manualSteps(
+    campaign(0, 3),
     deliverAll,
     write(0, 'tea'),
     write(0, 'soup'),
     write(0, 'pizza'),
     { type: 'deliver', from: 0, to: 1, nth: 2 } as const,
-    die(0),
-    stands(1, 3),
+    crashWithClient(0),
+    campaign(1, 3),
     deliverAll,
-    [ring(1, timers.heartbeat), deliverAll],
+    [fireTimer(1, timers.heartbeat), deliverAll],
   ),
 );
 
@@ -104,65 +104,65 @@ export const evenDelays = {
 /** SPS9: the promise for a first ballot arrives in the second, after its acceptor has voted for soup. */
 const latePromise = scriptOf(
   ['paxos', 3, 'A promise arrives one ballot late'],
-  byHand(
+  manualSteps(
     write(1, 'pizza'),
     deliver(1, 0),
     write(2, 'soup'),
     deliver(2, 0),
-    answer(2, 0),
+    deliverTo(2, 0),
     deliver(2, 0),
-    ring(1, timers.retry),
-    answer(1, 0),
+    fireTimer(1, timers.retry),
+    deliverTo(1, 0),
   ),
 );
 
 /** SPS3: one promise reports pizza, and the other reports soup in a higher ballot. */
 const twoReports = scriptOf(
   ['paxos', 3, 'Two promises report different values'],
-  byHand(
+  manualSteps(
     write(1, 'pizza'),
     deliver(1, 0),
-    answer(1, 0),
+    deliverTo(1, 0),
     dropAll,
     write(2, 'soup'),
     deliver(2, 0),
-    answer(2, 0),
+    deliverTo(2, 0),
     deliver(2, 0),
     dropAll,
-    ring(1, timers.retry),
+    fireTimer(1, timers.retry),
     deliver(1, 0),
-    answer(1, 0),
+    deliverTo(1, 0),
   ),
 );
 
 /** MPS5: an acceptance is held back until its leader has been elected a second time. */
 const lateAcceptance = scriptOf(
   ['multipaxos', 5, 'An acceptance arrives one ballot late'],
-  byHand(
-    stands(0, 5),
+  manualSteps(
+    campaign(0, 5),
     deliverAll,
     write(0, 'pizza'),
     deliver(0, 1),
     [{ type: 'hold', from: 1, to: 0, nth: 0 }, dropAll],
     [1, 3, 4].map((to): ScriptAction => ({ type: 'filter', from: 0, to, message: 'Accept' })),
-    ring(0, timers.checkQuorum),
-    ring(0, timers.checkQuorum),
-    stands(0, 5),
+    fireTimer(0, timers.checkQuorum),
+    fireTimer(0, timers.checkQuorum),
+    campaign(0, 5),
     deliverAll,
-    [ring(0, timers.heartbeat), ...answer(0, 1)],
+    [fireTimer(0, timers.heartbeat), ...deliverTo(0, 1)],
   ),
 );
 
 /** MP3: the candidate has missed a slot that its only promiser knows to be decided. */
-const uninformed = scriptOf(
+const laggingCandidate = scriptOf(
   ['multipaxos', 3, 'A candidate has missed a decision'],
-  byHand(
-    stands(0, 3),
+  manualSteps(
+    campaign(0, 3),
     deliverAll,
     [{ type: 'filter', from: 0, to: 2, message: 'Accept' }, write(0, 'pizza'), deliverAll],
-    [ring(0, timers.commitNews), ...deliver(0, 1)],
-    die(0),
-    [write(2, 'soup'), ...stands(2, 3)],
+    [fireTimer(0, timers.commitNews), ...deliver(0, 1)],
+    crashWithClient(0),
+    [write(2, 'soup'), ...campaign(2, 3)],
     deliverAll,
   ),
 );
@@ -180,8 +180,8 @@ const twoProposers = scriptOf(
 const twoCandidates = scriptOf(
   ['multipaxos', 3, 'A second replica wants to lead'],
   [
-    ...stepsAt(1, ring(0, timers.election)),
-    ...stepsAt(200, ring(1, timers.election), { type: 'heal', core: [0, 1, 2] }),
+    ...stepsAt(1, fireTimer(0, timers.election)),
+    ...stepsAt(200, fireTimer(1, timers.election), { type: 'heal', core: [0, 1, 2] }),
   ],
   slowLinks,
 );
@@ -189,14 +189,14 @@ const twoCandidates = scriptOf(
 /** FPS2: a fast quorum votes for pizza, one acceptor for soup, and the coordinator crashes. */
 const chosenFast = scriptOf(
   ['fastpaxos', 5, 'A new coordinator finds two values'],
-  byHand(
-    stands(0, 5),
+  manualSteps(
+    campaign(0, 5),
     deliverAll,
     write(4, 'pizza'),
     write(1, 'soup'),
     deliver(4, 0, 2, 3),
-    die(0),
-    stands(1, 5),
+    crashWithClient(0),
+    campaign(1, 5),
     deliverAll,
   ),
 );
@@ -206,7 +206,7 @@ export const bugScripts: Readonly<Record<string, readonly Script[]>> = {
   'any-reported-value': [twoReports],
   'vote-restamped': [twoReports],
   'old-acceptances-count': [lateAcceptance],
-  'decided-slots-are-free': [uninformed],
+  'decided-slots-are-free': [laggingCandidate],
   'leader-fights-back': [twoCandidates],
   'no-back-off': [twoProposers],
   'any-value-of-the-step': [chosenFast],

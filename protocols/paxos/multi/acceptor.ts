@@ -27,17 +27,17 @@ export function onMultiPrepare(paxos: Paxos, from: ReplicaId, prepare: Message<'
   const votes = state.accepted
     .values()
     .filter((vote) => vote.slot >= slot)
-    .map((vote) => rules.reported(vote, promised));
+    .map((vote) => rules.voteToReport(vote, promised));
   if (!mayReport(paxos, from, votes)) return;
   const { decidedUpTo } = state;
   const count = votes.length;
-  for (const piece of piecesOf(votes)) {
-    send(paxos, [from], { type: 'Promise', ballot, slot, decidedUpTo, count, votes: piece });
+  for (const chunk of chunksOf(votes)) {
+    send(paxos, [from], { type: 'Promise', ballot, slot, decidedUpTo, count, votes: chunk });
   }
 }
 
 /** The votes of each message of one promise. A promise without votes is one message too. */
-function piecesOf(votes: readonly Vote[]): (readonly Vote[])[] {
+function chunksOf(votes: readonly Vote[]): (readonly Vote[])[] {
   if (votes.length === 0) return [[]];
   return cutIntoBatches(votes, ({ value }) => valueBytes(value), limits.slotsUndecidedMax);
 }
@@ -62,8 +62,8 @@ export function onMultiAccept(paxos: Paxos, from: ReplicaId, request: Message<'A
     if (!rules.isInWindow(state.decidedUpTo, slot + i)) continue;
     votes.push({ slot: slot + i, ballot, step, value: values[i] as Value });
   }
-  const fresh = votes.filter((vote) => !hasCast(paxos, vote));
-  accept(paxos, fresh);
+  const unseen = votes.filter((vote) => !hasCast(paxos, vote));
+  accept(paxos, unseen);
   send(paxos, [from], {
     type: 'Accepted',
     ballot,

@@ -2,8 +2,8 @@
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { listBytesMax } from '#protocols/shared/kit/requests/batches.ts';
-import { dequeue, enqueue, hasWaiting, notYetWaiting, wantNextValue } from '../clients.ts';
-import { freeSlot, offerNext } from '../fast.ts';
+import { dequeue, enqueue, hasPending, notYetQueued, batchNextValue } from '../clients.ts';
+import { freeSlot, proposeNextFast } from '../fast.ts';
 import { requestsBytes, type Value } from '../messages.ts';
 import {
   armTimer,
@@ -20,29 +20,29 @@ import {
 import { propose } from './proposer.ts';
 
 /** After every step. MP16: the last leader may have lost requests, so a new one gets all that are unanswered. */
-export function handToNewLeader(paxos: Paxos): void {
+export function resendToNewLeader(paxos: Paxos): void {
   const { state } = paxos;
   const ballot = state.leaderId === null ? 0 : promisedIn(paxos, state.decidedUpTo + 1);
-  if (ballot === state.handedIn) return;
-  state.handedIn = ballot;
+  if (ballot === state.forwardedBallot) return;
+  state.forwardedBallot = ballot;
   if (ballot === 0) return;
   state.forwardedBytes = 0;
-  enqueue(paxos, state.self, notYetWaiting(state, state.self, [...state.unanswered.values()]));
+  enqueue(paxos, state.self, notYetQueued(state, state.self, [...state.unanswered.values()]));
 }
 
 /** After every step: proposes, forwards or offers the waiting requests, as far as that is possible now. */
 export function proposeWaiting(paxos: Paxos): void {
   const { state, rules } = paxos;
-  if (!hasWaiting(state) || state.leaderId === null) return;
+  if (!hasPending(state) || state.leaderId === null) return;
   // A replica offers one value at a time.
-  if (state.offered) return;
+  if (state.fastProposal) return;
 
   const leader = asLeader(state);
-  if (leader && !isFastSlot(state, leader.last + 1)) return proposeAsLeader(paxos, leader);
+  if (leader && !isFastSlot(state, leader.lastSlot + 1)) return proposeAsLeader(paxos, leader);
   const slot = leader ? Math.max(freeSlot(paxos), firstFastSlot(state)) : freeSlot(paxos);
   if (!isFastSlot(state, slot)) return forwardToLeader(paxos, state.leaderId);
-  wantNextValue(state);
-  if (rules.isInWindow(state.decidedUpTo, slot)) offerNext(paxos, slot);
+  batchNextValue(state);
+  if (rules.isInWindow(state.decidedUpTo, slot)) proposeNextFast(paxos, slot);
 }
 
 /** §3: the leader runs only a few slots ahead (MP5). Later requests wait, and then share a slot. */
@@ -53,8 +53,8 @@ function proposeAsLeader(paxos: Paxos, leader: MultiProposer): void {
     state.decidedUpTo + limits.appendsInFlightMax,
   );
   const values: Value[] = [];
-  while (leader.last + values.length < lastSlot && hasWaiting(state)) values.push(dequeue(state));
-  propose(paxos, leader, leader.last + 1, values);
+  while (leader.lastSlot + values.length < lastSlot && hasPending(state)) values.push(dequeue(state));
+  propose(paxos, leader, leader.lastSlot + 1, values);
 }
 
 /** Above this, requests wait and take turns (SP11). On the link to the leader, a word would wait behind a flood. */
@@ -63,13 +63,13 @@ const forwardedBytesMax = 4 * listBytesMax;
 /** MP16: a follower forwards only a few messages ahead. */
 function forwardToLeader(paxos: Paxos, leader: ReplicaId): void {
   const { state, context } = paxos;
-  while (hasWaiting(state) && state.forwardedBytes < forwardedBytesMax) {
+  while (hasPending(state) && state.forwardedBytes < forwardedBytesMax) {
     const value = dequeue(state);
     // What others have forwarded is never forwarded again: their clients repeat it.
     if (contactOf(state, value) !== state.self) continue;
     send(paxos, [leader], { type: 'ForwardRequests', requests: value.requests });
     state.forwardedBytes += requestsBytes(value.requests);
   }
-  if (!hasWaiting(state) || state.running.has(timers.forward)) return;
+  if (!hasPending(state) || state.activeTimers.has(timers.forward)) return;
   armTimer(paxos, timers.forward, Math.ceil(context.timing.electionTicksMin / 2));
 }

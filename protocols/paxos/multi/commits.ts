@@ -7,7 +7,7 @@ import { noop, type Message, type Vote } from '../messages.ts';
 import {
   armTimer,
   contactOf,
-  othersOf,
+  otherVoters,
   ownerOf,
   send,
   timers,
@@ -19,20 +19,20 @@ import {
  * §2.3: the leader says up to which slot all is decided. A follower learns the slots in which it has voted for that
  * leader's proposal, and fetches the others (MP8).
  */
-export function onCommit(paxos: Paxos, from: ReplicaId, news: Message<'Commit' | 'Accept'>): void {
+export function onCommit(paxos: Paxos, from: ReplicaId, commit: Message<'Commit' | 'Accept'>): void {
   const { state, rules } = paxos;
-  if (ownerOf(state, news.ballot) !== from) return;
+  if (ownerOf(state, commit.ballot) !== from) return;
   const chosen: Vote[] = [];
-  for (let slot = state.decidedUpTo + 1; slot <= news.decidedUpTo; slot++) {
+  for (let slot = state.decidedUpTo + 1; slot <= commit.decidedUpTo; slot++) {
     const vote = state.decided.get(slot) ?? state.accepted.get(slot);
     if (!vote) break;
     const isChosen =
-      state.decided.has(slot) || rules.isLeadersValue(vote, news.ballot, state.setting);
+      state.decided.has(slot) || rules.isLeadersValue(vote, commit.ballot, state.setting);
     if (!isChosen) break;
     chosen.push(vote);
   }
   if (chosen.length > 0) learn(paxos, chosen);
-  fetchUpTo(paxos, from, news.decidedUpTo);
+  fetchUpTo(paxos, from, commit.decidedUpTo);
 }
 
 /** The slots above `before` have executed. Their contacts hear of it at once, because clients wait there. */
@@ -47,13 +47,13 @@ export function announceDecisions(paxos: Paxos, leader: MultiProposer, before: n
     if (contact !== state.self && !contacts.includes(contact)) contacts.push(contact);
   }
   send(paxos, contacts, { type: 'Commit', ballot: leader.ballot, decidedUpTo });
-  if (!state.running.has(timers.commitNews)) armTimer(paxos, timers.commitNews, commitNewsTicks);
+  if (!state.activeTimers.has(timers.commitNews)) armTimer(paxos, timers.commitNews, commitNewsTicks);
 }
 
 /** §2.3: tells all others of the decisions that no Accept has carried in time (MP8). */
-export function onCommitNewsTimeout(paxos: Paxos, leader: MultiProposer): void {
+export function onCommitNoticeTimeout(paxos: Paxos, leader: MultiProposer): void {
   const { decidedUpTo } = paxos.state;
-  if (leader.toldUpTo >= decidedUpTo) return;
-  leader.toldUpTo = decidedUpTo;
-  send(paxos, othersOf(paxos.state), { type: 'Commit', ballot: leader.ballot, decidedUpTo });
+  if (leader.announcedUpTo >= decidedUpTo) return;
+  leader.announcedUpTo = decidedUpTo;
+  send(paxos, otherVoters(paxos.state), { type: 'Commit', ballot: leader.ballot, decidedUpTo });
 }

@@ -1,13 +1,13 @@
 /** Multi-Paxos and Fast Paxos: which handler gets each message and timer. */
 import { onForClients } from '#protocols/shared/log/clients.ts';
 import { acceptRequests } from '../clients.ts';
-import { offerVote, onPropose, onVote } from '../fast.ts';
-import type { Form } from '../form.ts';
+import { proposeFast, onPropose, onVote } from '../fast.ts';
+import type { PaxosVariant } from '../form.ts';
 import { onPromise } from '../proposer.ts';
 import { asLeader, timers } from '../state.ts';
 import { onMultiAccept, onMultiPrepare } from './acceptor.ts';
-import { handToNewLeader, proposeWaiting } from './clients.ts';
-import { onCommit, onCommitNewsTimeout } from './commits.ts';
+import { resendToNewLeader, proposeWaiting } from './clients.ts';
+import { onCommit, onCommitNoticeTimeout } from './commits.ts';
 import {
   onCheckQuorumTimeout,
   onElectionTimeout,
@@ -17,7 +17,7 @@ import {
 } from './leader.ts';
 import { leadIfPromised, onMultiAccepted, onMultiRefused } from './proposer.ts';
 
-export const withLeader: Form = {
+export const leaderBased: PaxosVariant = {
   firstTimer: timers.election,
 
   receive(paxos, from, message) {
@@ -69,20 +69,20 @@ export const withLeader: Form = {
         if (leader) onCheckQuorumTimeout(paxos, leader);
         return;
       case timers.commitNews:
-        if (leader) onCommitNewsTimeout(paxos, leader);
+        if (leader) onCommitNoticeTimeout(paxos, leader);
         return;
       case timers.forward:
         state.forwardedBytes = 0;
         return;
       case timers.retry:
-        if (state.offered) offerVote(paxos, state.offered);
+        if (state.fastProposal) proposeFast(paxos, state.fastProposal);
     }
   },
 
   afterStep(paxos) {
     const proposer = paxos.state.multiProposer;
     if (proposer) leadIfPromised(paxos, proposer);
-    handToNewLeader(paxos);
+    resendToNewLeader(paxos);
     proposeWaiting(paxos);
   },
 };

@@ -11,7 +11,7 @@ import {
   cancelTimer,
   isFastSlot,
   note,
-  othersOf,
+  otherVoters,
   timers,
   type MultiProposer,
   type Paxos,
@@ -20,7 +20,7 @@ import {
 
 /** Whether it leads, or has heard its leader within the shortest election timeout (MP10). */
 export function hearsLeader(state: PaxosState): boolean {
-  return state.leaderId === state.self || state.running.has(timers.leaderHeard);
+  return state.leaderId === state.self || state.activeTimers.has(timers.leaderHeard);
 }
 
 /** The leader of the promised ballot has sent `accept`. */
@@ -35,13 +35,13 @@ export function followLeader(paxos: Paxos, from: ReplicaId, accept: Message<'Acc
 }
 
 /** The higher ballot `by` exists, so the leader that it knew is deposed. */
-export function forgetLeader(paxos: Paxos, by: number): void {
+export function forgetLeader(paxos: Paxos, higherBallot: number): void {
   const { state } = paxos;
-  if (state.multiProposer?.ballot !== by) stepDown(paxos, 'outbid');
+  if (state.multiProposer?.ballot !== higherBallot) stepDown(paxos, 'outbid');
   clearLeader(state);
   state.tallies.clear();
   // The new ballot may have no fast steps. If it has, the others ask for help again.
-  for (const other of othersOf(state)) state.wanted.delete(other);
+  for (const other of otherVoters(state)) state.pendingValues.delete(other);
   cancelTimer(paxos, timers.leaderHeard);
   armRandomTimeout(paxos, timers.election);
 }
@@ -61,7 +61,7 @@ export function stepDown(paxos: Paxos, reason: ReasonOf<PaxosNote, 'steppedDown'
 function clearLeader(state: PaxosState): void {
   state.leaderId = null;
   state.anyFrom = null;
-  state.offered = null;
+  state.fastProposal = null;
 }
 
 /**
@@ -70,9 +70,9 @@ function clearLeader(state: PaxosState): void {
  */
 export function closeProposal(paxos: Paxos, leader: MultiProposer, decision: Vote): void {
   const { slot, value } = decision;
-  const proposed = leader.open.get(slot)?.vote.value;
+  const proposed = leader.proposals.get(slot)?.vote.value;
   const isOfOwnBallot = proposed ? isSame(proposed, value) : isFastSlot(paxos.state, slot);
   if (!isOfOwnBallot) stepDown(paxos, 'outbid');
-  leader.open.delete(slot);
-  leader.last = Math.max(leader.last, slot);
+  leader.proposals.delete(slot);
+  leader.lastSlot = Math.max(leader.lastSlot, slot);
 }

@@ -13,7 +13,7 @@ import {
   cancelTimer,
   isFastSlot,
   note,
-  othersOf,
+  otherVoters,
   promisedIn,
   send,
   timers,
@@ -40,16 +40,16 @@ export function onElectionTimeout(paxos: Paxos): void {
   if (!proposer) return;
   const { ballot } = proposer;
   note(paxos, { note: 'preVoteStarted', ballot });
-  send(paxos, othersOf(state), { type: 'PreVote', ballot });
+  send(paxos, otherVoters(state), { type: 'PreVote', ballot });
   onPreVoteResponse(paxos, proposer, state.self, { type: 'PreVoteResponse', ballot, promised: 0 });
 }
 
 /** Says that it would promise, unless it hears a leader (MP10). Our addition, after Raft's PreVote. */
-export function onPreVote(paxos: Paxos, from: ReplicaId, question: Message<'PreVote'>): void {
+export function onPreVote(paxos: Paxos, from: ReplicaId, request: Message<'PreVote'>): void {
   const { state, rules } = paxos;
   if (!rules.mayElect(hearsLeader(state))) return;
   const promised = promisedIn(paxos, state.decidedUpTo + 1);
-  send(paxos, [from], { type: 'PreVoteResponse', ballot: question.ballot, promised });
+  send(paxos, [from], { type: 'PreVoteResponse', ballot: request.ballot, promised });
 }
 
 /** Begins phase 1 once a majority would promise, with a ballot above their promises (MP10). Our addition. */
@@ -61,9 +61,9 @@ export function onPreVoteResponse(
 ): void {
   const { state, rules } = paxos;
   if (proposer.phase !== 'asking' || answer.ballot !== proposer.ballot) return;
-  state.seen = Math.max(state.seen, answer.promised);
-  proposer.heard.add(from);
-  if (proposer.heard.size >= rules.classicQuorum(state.voters.length)) prepareAllSlots(paxos);
+  state.highestSeen = Math.max(state.highestSeen, answer.promised);
+  proposer.responders.add(from);
+  if (proposer.responders.size >= rules.classicQuorum(state.voters.length)) prepareAllSlots(paxos);
 }
 
 /**
@@ -73,13 +73,13 @@ export function onPreVoteResponse(
 export function onCheckQuorumTimeout(paxos: Paxos, leader: MultiProposer): void {
   const { state, rules, context } = paxos;
   const n = state.voters.length;
-  leader.heard.add(state.self);
-  const heard = leader.heard.size;
-  leader.heard.clear();
-  if (heard < rules.classicQuorum(n)) return stepDown(paxos, 'quorum-lost');
+  leader.responders.add(state.self);
+  const activeCount = leader.responders.size;
+  leader.responders.clear();
+  if (activeCount < rules.classicQuorum(n)) return stepDown(paxos, 'quorum-lost');
   armTimer(paxos, timers.checkQuorum, context.timing.electionTicksMax);
-  const isFastPathOpen = isFastSlot(state, leader.last + 1);
-  if (isFastPathOpen && heard < rules.fastQuorum(n)) closeFastPath(paxos, 'too-few');
+  const isFastPathOpen = isFastSlot(state, leader.lastSlot + 1);
+  if (isFastPathOpen && activeCount < rules.fastQuorum(n)) closeFastPath(paxos, 'too-few');
 }
 
 // ── Heartbeats and reads ────────────────────────────────────────────────────────────────────────────────────────────
@@ -91,41 +91,41 @@ export function onCheckQuorumTimeout(paxos: Paxos, leader: MultiProposer): void 
 export function onHeartbeatTimeout(paxos: Paxos, leader: MultiProposer): void {
   beginRound(paxos, leader);
   armTimer(paxos, timers.heartbeat, paxos.context.timing.heartbeatTicks);
-  leader.beats++;
-  if (leader.beats % 2 === 0) repeatOverdue(paxos, leader);
+  leader.heartbeats++;
+  if (leader.heartbeats % 2 === 0) resendOverdue(paxos, leader);
 }
 
 /** Asks again about each slot that has stayed undecided since the last call. */
-function repeatOverdue(paxos: Paxos, leader: MultiProposer): void {
+function resendOverdue(paxos: Paxos, leader: MultiProposer): void {
   const { state } = paxos;
   for (let slot = state.decidedUpTo + 1; slot <= leader.overdueUpTo; slot++) {
     if (state.decided.has(slot)) continue;
-    const proposal = leader.open.get(slot);
-    if (proposal) repeatIfLost(paxos, leader, proposal);
+    const proposal = leader.proposals.get(slot);
+    if (proposal) resendIfLost(paxos, leader, proposal);
     else if (isFastSlot(state, slot)) repairSlot(paxos, leader, slot);
     // The repair may have begun a new ballot (FP8).
     if (state.multiProposer !== leader) return;
   }
-  leader.overdueUpTo = leader.last;
+  leader.overdueUpTo = leader.lastSlot;
 }
 
 /**
  * K25: repeats an Accept for the acceptors that have answered a later heartbeat instead. For the others, it may still be
  * on its way, and a copy would only delay it.
  */
-function repeatIfLost(paxos: Paxos, leader: MultiProposer, proposal: LeaderProposal): void {
+function resendIfLost(paxos: Paxos, leader: MultiProposer, proposal: LeaderProposal): void {
   const { vote, acceptors, sentInRound } = proposal;
   const repeatedInRound = (proposal.repeatedInRound ??= new Map<ReplicaId, number>());
   const hasAnsweredLater = (id: ReplicaId): boolean =>
-    (leader.rounds.get(id) ?? 0) > (repeatedInRound.get(id) ?? sentInRound);
-  const missed = paxos.state.voters.filter((id) => !acceptors.includes(id) && hasAnsweredLater(id));
-  if (missed.length === 0) return;
-  for (const id of missed) repeatedInRound.set(id, leader.round);
-  send(paxos, missed, acceptOf(paxos, leader, vote.slot, [vote.value]));
+    (leader.ackedRounds.get(id) ?? 0) > (repeatedInRound.get(id) ?? sentInRound);
+  const targets = paxos.state.voters.filter((id) => !acceptors.includes(id) && hasAnsweredLater(id));
+  if (targets.length === 0) return;
+  for (const id of targets) repeatedInRound.set(id, leader.round);
+  send(paxos, targets, acceptOf(paxos, leader, vote.slot, [vote.value]));
 }
 
 /** MP14: a lease is this part of the time for which a follower refuses other ballots. The rest is for clocks that drift. */
-const leasePart = 0.5;
+const leaseFraction = 0.5;
 
 /** What the log layer needs for reads (MP13, MP14). Requests never reach it: they wait for slots in `../clients.ts`. */
 export const leaderHooks: LeaderHooks<Paxos, MultiProposer> = {
@@ -136,17 +136,17 @@ export const leaderHooks: LeaderHooks<Paxos, MultiProposer> = {
   beginRound(paxos, leader) {
     beginRound(paxos, leader);
     const wantsLease = leader.owed.some(({ read }) => read === 'lease');
-    if (!wantsLease || paxos.state.running.has(timers.lease)) return;
+    if (!wantsLease || paxos.state.activeTimers.has(timers.lease)) return;
     leader.leaseRound = leader.round;
-    armTimer(paxos, timers.lease, Math.floor(paxos.context.timing.electionTicksMin * leasePart));
+    armTimer(paxos, timers.lease, Math.floor(paxos.context.timing.electionTicksMin * leaseFraction));
   },
 
   roundConfirmed({ state }, leader) {
-    return majorityReached(state.voters.map((id) => leader.rounds.get(id) ?? 0));
+    return majorityReached(state.voters.map((id) => leader.ackedRounds.get(id) ?? 0));
   },
 
   holdsLease({ state }, leader, confirmed) {
-    if (!state.running.has(timers.lease)) return false;
+    if (!state.activeTimers.has(timers.lease)) return false;
     return leader.leaseRound > 0 && confirmed >= leader.leaseRound;
   },
 };

@@ -9,19 +9,19 @@ import { cutIntoBatches } from '#protocols/shared/kit/requests/batches.ts';
 import { initialLeading } from '#protocols/shared/log/state.ts';
 import { learn } from '../execution.ts';
 import { noop, valueBytes, type Message, type Value, type Vote } from '../messages.ts';
-import { pickReported, promisesThatCount } from '../promises.ts';
+import { pickReported, validPromises } from '../promises.ts';
 import { nextOwnBallot } from '../proposer.ts';
 import {
   armTimer,
   cancelTimer,
   isFastSlot,
   note,
-  othersOf,
+  otherVoters,
   send,
   timers,
   type MultiProposer,
   type Paxos,
-  type Report,
+  type PromiseReport,
 } from '../state.ts';
 import { promiseIfHigher } from './acceptor.ts';
 import { announceDecisions } from './commits.ts';
@@ -41,17 +41,17 @@ export function newProposer(
     ballot,
     slot,
     classicSlots,
-    heard: new Set([paxos.state.self]),
+    responders: new Set([paxos.state.self]),
     reports: new Map(),
-    open: new NumberTable(),
-    last: 0,
+    proposals: new NumberTable(),
+    lastSlot: 0,
     recoveredUpTo: 0,
     overdueUpTo: 0,
-    beats: 0,
+    heartbeats: 0,
     leaseRound: 0,
-    rounds: new Map(),
-    toldUpTo: 0,
-    collidedAt: null,
+    ackedRounds: new Map(),
+    announcedUpTo: 0,
+    lastCollisionSlot: null,
     ...initialLeading(),
   };
 }
@@ -75,7 +75,7 @@ export function prepareAllSlots(paxos: Paxos, classicSlots = 0): void {
 export function leadIfPromised(paxos: Paxos, proposer: MultiProposer): void {
   const { state, rules } = paxos;
   if (proposer.phase !== 'preparing') return;
-  const promises = promisesThatCount(paxos, proposer);
+  const promises = validPromises(paxos, proposer);
   if (promises.length < rules.classicQuorum(state.voters.length)) return;
   proposer.phase = 'proposing';
   proposer.reports.clear();
@@ -83,7 +83,7 @@ export function leadIfPromised(paxos: Paxos, proposer: MultiProposer): void {
 }
 
 /** §3: every slot that may be chosen keeps its value, and the gaps between them get no-ops (MP4). */
-function becomeLeader(paxos: Paxos, leader: MultiProposer, promises: readonly Report[]): void {
+function becomeLeader(paxos: Paxos, leader: MultiProposer, promises: readonly PromiseReport[]): void {
   const { state, rules, context } = paxos;
   const { decidedUpTo } = state;
   const reportedSlots = promises.flatMap(({ votes }) => [...votes.keys()]);
@@ -102,8 +102,8 @@ function becomeLeader(paxos: Paxos, leader: MultiProposer, promises: readonly Re
   cancelTimer(paxos, timers.election);
   armTimer(paxos, timers.checkQuorum, context.timing.electionTicksMax);
   propose(paxos, leader, first, values);
-  leader.recoveredUpTo = rules.firstFree(decidedUpTo, highest) - 1;
-  leader.last = leader.recoveredUpTo;
+  leader.recoveredUpTo = rules.firstFreeSlot(decidedUpTo, highest) - 1;
+  leader.lastSlot = leader.recoveredUpTo;
   if (values.length === 0) beginRound(paxos, leader);
   armTimer(paxos, timers.heartbeat, context.timing.heartbeatTicks);
 }
@@ -123,11 +123,11 @@ export function propose(
     send(paxos, state.voters, acceptOf(paxos, leader, slot, batch));
     for (const value of batch) {
       const vote = { slot, ballot, step, value };
-      leader.open.set(slot, { vote, acceptors: [], sentInRound: leader.round });
-      leader.last = Math.max(leader.last, slot);
+      leader.proposals.set(slot, { vote, acceptors: [], sentInRound: leader.round });
+      leader.lastSlot = Math.max(leader.lastSlot, slot);
       slot++;
     }
-    leader.toldUpTo = state.decidedUpTo;
+    leader.announcedUpTo = state.decidedUpTo;
   }
 }
 
@@ -153,9 +153,9 @@ export function acceptOf(
 export function beginRound(paxos: Paxos, leader: MultiProposer): void {
   const { state } = paxos;
   leader.round++;
-  leader.rounds.set(state.self, leader.round);
-  leader.toldUpTo = state.decidedUpTo;
-  send(paxos, othersOf(state), acceptOf(paxos, leader, state.decidedUpTo + 1, []));
+  leader.ackedRounds.set(state.self, leader.round);
+  leader.announcedUpTo = state.decidedUpTo;
+  send(paxos, otherVoters(state), acceptOf(paxos, leader, state.decidedUpTo + 1, []));
 }
 
 /** §3: counts the acceptances of each slot, and learns the slots that a majority has accepted (SP6, MP6). */
@@ -167,15 +167,15 @@ export function onMultiAccepted(
 ): void {
   const { state, rules } = paxos;
   if (leader.phase !== 'proposing') return;
-  if (!rules.acceptanceCounts(leader.ballot, answer.ballot)) return;
+  if (!rules.mayCountAccepted(leader.ballot, answer.ballot)) return;
   // Only a liar answers a round that has not begun.
   if (answer.round > leader.round) return;
 
-  leader.heard.add(from);
-  if (answer.round > (leader.rounds.get(from) ?? 0)) leader.rounds.set(from, answer.round);
+  leader.responders.add(from);
+  if (answer.round > (leader.ackedRounds.get(from) ?? 0)) leader.ackedRounds.set(from, answer.round);
   if (isFastSlot(state, answer.last)) {
     const lastInWindow = Math.min(answer.last, state.decidedUpTo + limits.slotsUndecidedMax);
-    leader.last = Math.max(leader.last, lastInWindow);
+    leader.lastSlot = Math.max(leader.lastSlot, lastInWindow);
   }
   const chosen = countAcceptances(paxos, leader, from, answer);
   if (chosen.length === 0) return;
@@ -197,7 +197,7 @@ function countAcceptances(
   const chosen: Vote[] = [];
   for (let i = 0; i < count; i++) {
     const slot = answer.slot + i;
-    const proposal = leader.open.get(slot);
+    const proposal = leader.proposals.get(slot);
     if (!proposal || state.decided.has(slot)) continue;
     if (proposal.acceptors.includes(from)) continue;
     proposal.acceptors.push(from);
@@ -214,6 +214,6 @@ export function onMultiRefused(
 ): void {
   const { state } = paxos;
   if (refusal.ballot !== proposer.ballot || refusal.promised <= proposer.ballot) return;
-  state.seen = Math.max(state.seen, refusal.promised);
+  state.highestSeen = Math.max(state.highestSeen, refusal.promised);
   forgetLeader(paxos, refusal.promised);
 }

@@ -28,7 +28,7 @@ import { quorumOf } from '#protocols/shared/slots/setting.ts';
 // Invariants of a whole cluster over its history. The checker sees every replica. Feed it the state of each honest
 // replica after each step, and the effects of the step.
 
-interface Life {
+interface Incarnation {
   readonly state: Readonly<PbftState>;
   readonly local: LocalInvariants;
   /** The last values seen, so that nothing is checked twice. */
@@ -51,7 +51,7 @@ interface Taken {
 }
 
 export class ClusterInvariants implements Checker<PbftMessage, PbftState, PbftNote> {
-  readonly #lives = new Incarnations<PbftState, Life>(newLife);
+  readonly #incarnations = new Incarnations<PbftState, Incarnation>(newIncarnation);
   /** By sequence number. */
   readonly #decided = new Map<number, Decided>();
   /** By view and sequence number. */
@@ -73,16 +73,16 @@ export class ClusterInvariants implements Checker<PbftMessage, PbftState, PbftNo
     effects: readonly PbftEffect[],
     event: Event<PbftMessage>,
   ): readonly Violation[] {
-    const life = this.#lives.of(state);
-    this.#checkView(life);
+    const incarnation = this.#incarnations.of(state);
+    this.#checkView(incarnation);
     if (state.overdue !== null) this.#highest = Math.max(this.#highest, state.view + 1);
-    for (const slot of state.slots.values()) this.#checkSlot(life, slot);
-    this.#checkNewView(life);
+    for (const slot of state.slots.values()) this.#checkSlot(incarnation, slot);
+    this.#checkNewView(incarnation);
     checkTentative(state, effects, this.#found.list);
     this.#slots.check(state, effects, this.#found.list);
     this.#signed.said(state.self, effects, this.#found.list);
-    life.local.check(state, effects, this.#found.list);
-    life.local.checkHeard(state, event, this.#found.list);
+    incarnation.local.check(state, effects, this.#found.list);
+    incarnation.local.checkHeard(state, event, this.#found.list);
     checkSizes(state, effects, this.#found.list);
     return this.#found.drain();
   }
@@ -93,7 +93,7 @@ export class ClusterInvariants implements Checker<PbftMessage, PbftState, PbftNo
   }
 
   markCrashed(self: ReplicaId): void {
-    this.#lives.end(self);
+    this.#incarnations.end(self);
     this.#signed.forget(self);
   }
 
@@ -102,26 +102,26 @@ export class ClusterInvariants implements Checker<PbftMessage, PbftState, PbftNo
   }
 
   /** P21: only timeouts of honest replicas lead to new views, one view each. Others may only join such a view. */
-  #checkView(life: Life): void {
-    const { self, view } = life.state;
-    if (view === life.view) return;
-    if (view > this.#highest && view > life.view + 1) {
-      this.#found.fail('P21', `${self} leaps from view ${life.view} to view ${view}`);
+  #checkView(incarnation: Incarnation): void {
+    const { self, view } = incarnation.state;
+    if (view === incarnation.view) return;
+    if (view > this.#highest && view > incarnation.view + 1) {
+      this.#found.fail('P21', `${self} leaps from view ${incarnation.view} to view ${view}`);
     }
-    life.view = view;
+    incarnation.view = view;
     this.#highest = Math.max(this.#highest, view);
   }
 
-  #checkSlot(life: Life, slot: Slot): void {
+  #checkSlot(incarnation: Incarnation, slot: Slot): void {
     const { n, prepared, decision } = slot;
-    if (prepared && life.prepared.get(n) !== prepared.prePrepare.body.view) {
+    if (prepared && incarnation.prepared.get(n) !== prepared.prePrepare.body.view) {
       const { view, digest } = prepared.prePrepare.body;
-      life.prepared.set(n, view);
+      incarnation.prepared.set(n, view);
       this.#checkPrepared(view, n, digest);
     }
-    if (!decision || life.decided.has(n)) return;
-    life.decided.add(n);
-    checkDecision(slot, life.state, this.#found.list);
+    if (!decision || incarnation.decided.has(n)) return;
+    incarnation.decided.add(n);
+    checkDecision(slot, incarnation.state, this.#found.list);
     const view = decision.commits[0]?.body.view ?? 0;
     this.#checkDecided(n, decision.digest, view);
   }
@@ -147,11 +147,11 @@ export class ClusterInvariants implements Checker<PbftMessage, PbftState, PbftNo
   }
 
   /** PI3: every later NEW-VIEW proposes a committed batch again, or proves a checkpoint that covers it. */
-  #checkNewView(life: Life): void {
-    const { newView, setting } = life.state;
-    if (!newView || life.newView === newView.body) return;
+  #checkNewView(incarnation: Incarnation): void {
+    const { newView, setting } = incarnation.state;
+    if (!newView || incarnation.newView === newView.body) return;
     const { body } = newView;
-    life.newView = body;
+    incarnation.newView = body;
     const known = this.#newViews.get(body.view) ?? [];
     this.#newViews.set(body.view, known);
     const taken = { newView: body, provenStable: provenStable(body, setting) };
@@ -175,7 +175,7 @@ function provenStable({ viewChanges }: NewView, setting: Setting): number {
   return Math.max(0, ...proven);
 }
 
-function newLife(state: Readonly<PbftState>): Life {
+function newIncarnation(state: Readonly<PbftState>): Incarnation {
   return {
     state,
     local: new LocalInvariants(),
@@ -329,7 +329,7 @@ class SignedInvariants {
   readonly #released = new Map<string, string>();
   /** For each replica the highest view of a VIEW-CHANGE that left its machine, or was made since its restart. */
   readonly #left = new Map<ReplicaId, number>();
-  readonly #leftInLife = new Map<ReplicaId, number>();
+  readonly #leftSinceStart = new Map<ReplicaId, number>();
   readonly #diskOf: DiskOf;
 
   constructor(diskOf: DiskOf) {
@@ -337,7 +337,7 @@ class SignedInvariants {
   }
 
   forget(self: ReplicaId): void {
-    this.#leftInLife.delete(self);
+    this.#leftSinceStart.delete(self);
   }
 
   /** Checks new statements after a step: none may be in a view that the replica left. Adds violations to `found`. */
@@ -345,8 +345,8 @@ class SignedInvariants {
     for (const effect of effects) {
       for (const { body, signer, signature } of statementsOf(effect)) {
         if (signer !== self || signature !== notYetSigned || body.kind === 'CHECKPOINT') continue;
-        const left = Math.max(this.#left.get(self) ?? 0, this.#leftInLife.get(self) ?? 0);
-        if (body.kind === 'VIEW-CHANGE') this.#leftInLife.set(self, Math.max(left, body.view));
+        const left = Math.max(this.#left.get(self) ?? 0, this.#leftSinceStart.get(self) ?? 0);
+        if (body.kind === 'VIEW-CHANGE') this.#leftSinceStart.set(self, Math.max(left, body.view));
         else if (body.view < left) {
           const text = `${self} said ${body.kind} ${placeOf(body)} in a view it left`;
           found.push({ id: 'PI7', text });

@@ -9,8 +9,8 @@ import type { RaftNote } from '../events.ts';
 import type { RaftMessage, RequestVote } from '../messages.ts';
 import { createReplica } from '../replica.ts';
 import type { RaftState } from '../state.ts';
-import { halvesOf, votersIn } from '../voters.ts';
-import { ownDice } from './own-dice.ts';
+import { voterSetsOf, votersIn } from '../voters.ts';
+import { nondeterminismBug } from './own-dice.ts';
 import { oldRound } from './scenarios.ts';
 import * as schedules from './schedules.ts';
 
@@ -19,10 +19,10 @@ type RaftBug = Bug<RaftMessage, RaftState, RaftNote>;
 /** @param scripts schedules that trigger the bug directly, if random runs take too long to find it */
 function bug(
   description: Omit<RaftBug, 'create' | 'scripts'>,
-  replaced: Partial<honest.Rules>,
+  overrides: Partial<honest.Rules>,
   scripts: RaftBug['scripts'] = [],
 ): RaftBug {
-  const rules = { ...honest, ...replaced };
+  const rules = { ...honest, ...overrides };
   return {
     ...description,
     create: (context, snapshots) => createReplica(context, compacting(rules, snapshots)),
@@ -31,19 +31,19 @@ function bug(
 }
 
 /** How many answers were counted for a tally, including repeated ones. */
-const answersIn = new WeakMap<ReadonlySet<ReplicaId>, number>();
+const responseCounts = new WeakMap<ReadonlySet<ReplicaId>, number>();
 
 /** R4 with another comparison of logs. */
 function mayVote(
   from: ReplicaId,
   { term }: RequestVote,
   voter: RaftState,
-  isUpToDate: (mine: { index: number; term: number }) => boolean,
+  isUpToDate: (voterLast: { index: number; term: number }) => boolean,
 ): boolean {
   const { votedFor, leaderId, currentTerm } = voter;
-  const free = votedFor === from || (votedFor === null && leaderId === null);
+  const isVoteFree = votedFor === from || (votedFor === null && leaderId === null);
   // A pre-vote may ask about a later term, in which this replica has not voted.
-  if (term < currentTerm || (term === currentTerm && !free)) return false;
+  if (term < currentTerm || (term === currentTerm && !isVoteFree)) return false;
   return isUpToDate(lastPositionOf(voter.log));
 }
 
@@ -106,7 +106,7 @@ export const bugs: readonly RaftBug[] = [
     },
     {
       mayGrantVote: (from, request, voter) =>
-        mayVote(from, request, voter, (mine) => request.lastLogIndex >= mine.index),
+        mayVote(from, request, voter, (voterLast) => request.lastLogIndex >= voterLast.index),
     },
     [schedules.manyOldEntries],
   ),
@@ -153,11 +153,11 @@ export const bugs: readonly RaftBug[] = [
     },
     {
       addVote: (tally, from) => {
-        answersIn.set(tally, (answersIn.get(tally) ?? tally.size) + 1);
+        responseCounts.set(tally, (responseCounts.get(tally) ?? tally.size) + 1);
         tally.add(from);
       },
       hasWon: (granted, { voters }) =>
-        (answersIn.get(granted) ?? granted.size) >= majority(voters.length),
+        (responseCounts.get(granted) ?? granted.size) >= majority(voters.length),
     },
   ),
 
@@ -169,7 +169,7 @@ export const bugs: readonly RaftBug[] = [
       seenIn: 'PySyncObj#5, CCF',
       breaks: 'safety',
     },
-    { mayCommit: (index, { commitIndex }) => index > commitIndex, firstEntries: () => [] },
+    { mayCommit: (index, { commitIndex }) => index > commitIndex, leaderNoop: () => [] },
     [schedules.figureEight],
   ),
   bug(
@@ -193,11 +193,11 @@ export const bugs: readonly RaftBug[] = [
       breaks: 'safety',
     },
     {
-      quorumReached: (matchIndexOf, configuration) =>
+      quorumIndex: (matchIndexOf, configuration) =>
         Math.min(
-          ...halvesOf(configuration).map((half) => {
-            const held = half.map(matchIndexOf).sort((a, b) => b - a);
-            return held[Math.max(0, majority(half.length) - 2)] ?? 0;
+          ...voterSetsOf(configuration).map((voterSet) => {
+            const indices = voterSet.map(matchIndexOf).sort((a, b) => b - a);
+            return indices[Math.max(0, majority(voterSet.length) - 2)] ?? 0;
           }),
         ),
     },
@@ -238,12 +238,12 @@ export const bugs: readonly RaftBug[] = [
     },
     {
       execute: (service, { client, seq, command }, index) => {
-        const once = clientId(ownerOf(client), index.toString(16).padStart(8, '0'));
-        return service.execute({ client: once, seq, ackedBelow: 1, command }, index);
+        const freshClient = clientId(ownerOf(client), index.toString(16).padStart(8, '0'));
+        return service.execute({ client: freshClient, seq, ackedBelow: 1, command }, index);
       },
     },
   ),
-  ownDice,
+  nondeterminismBug,
 
   // Mistakes of followers about their log (R12–R14).
   bug(
@@ -262,7 +262,7 @@ export const bugs: readonly RaftBug[] = [
       seenIn: 'Fig. 2 "AppendEntries RPC" 2 left out',
       breaks: 'safety',
     },
-    { matches: (log, prevLogIndex) => prevLogIndex <= lastIndexOf(log) },
+    { logMatches: (log, prevLogIndex) => prevLogIndex <= lastIndexOf(log) },
   ),
   bug(
     {
@@ -271,7 +271,7 @@ export const bugs: readonly RaftBug[] = [
       seenIn: 'RaftOS#2',
       breaks: 'safety',
     },
-    { entriesHeld: () => 0, mayTruncate: () => true },
+    { countMatching: () => 0, mayTruncate: () => true },
   ),
   bug(
     {
@@ -281,7 +281,7 @@ export const bugs: readonly RaftBug[] = [
       breaks: 'safety',
     },
     {
-      entriesHeld: (log, prevLogIndex, entries) =>
+      countMatching: (log, prevLogIndex, entries) =>
         Math.max(0, Math.min(entries.length, lastIndexOf(log) - prevLogIndex)),
     },
   ),
@@ -295,7 +295,7 @@ export const bugs: readonly RaftBug[] = [
     {
       commitIndexOfFollower: ({ leaderCommit }, { commitIndex, log }) =>
         Math.max(commitIndex, Math.min(leaderCommit, lastIndexOf(log))),
-      commitIndexToTell: (_matchIndex, commitIndex) => commitIndex,
+      commitIndexToSend: (_matchIndex, commitIndex) => commitIndex,
     },
   ),
   bug(
@@ -338,7 +338,7 @@ export const bugs: readonly RaftBug[] = [
       seenIn: 'etcd and Consul in the Jepsen analysis of 2014',
       breaks: 'safety',
     },
-    { roundConfirmed: () => Infinity, hearsQuorum: () => true },
+    { roundConfirmed: () => Infinity, isQuorumActive: () => true },
   ),
   bug(
     {
@@ -356,8 +356,8 @@ export const bugs: readonly RaftBug[] = [
       seenIn: 'etcd raft PR 397: rounds were identified by numbers that clients chose',
       breaks: 'safety',
     },
-    { roundAfter: (_answered, _response, begun) => begun },
-    [schedules.answeredLate],
+    { ackedRoundAfter: (_ackedRound, _response, leaderRound) => leaderRound },
+    [schedules.lateHeartbeatAcks],
   ),
   bug(
     {
@@ -368,8 +368,8 @@ export const bugs: readonly RaftBug[] = [
       breaks: 'safety',
     },
     {
-      answerToStale(request, term) {
-        if (request.type !== 'AppendEntries') return honest.answerToStale(request, term);
+      staleTermResponse(request, term) {
+        if (request.type !== 'AppendEntries') return honest.staleTermResponse(request, term);
         const { prevLogIndex, round } = request;
         const hint = { index: 0, term: 0 };
         return { type: 'AppendEntriesResponse', success: false, term, prevLogIndex, hint, round };
@@ -388,7 +388,7 @@ export const bugs: readonly RaftBug[] = [
     },
     {
       roundConfirmed: ({ progress, round }, self, { voters }) => {
-        const rounds = [...progress].map(([id, theirs]) => (id === self ? round : theirs.round));
+        const rounds = [...progress].map(([id, peer]) => (id === self ? round : peer.round));
         return rounds.sort((a, b) => b - a)[majority(voters.length) - 1] ?? 0;
       },
     },
@@ -404,7 +404,7 @@ export const bugs: readonly RaftBug[] = [
       breaks: 'safety',
     },
     {
-      quorumReached: (matchIndexOf, configuration) =>
+      quorumIndex: (matchIndexOf, configuration) =>
         majorityReached(votersIn(configuration).map(matchIndexOf)),
       hasWon: (granted, configuration) => {
         const voters = votersIn(configuration);
@@ -420,8 +420,8 @@ export const bugs: readonly RaftBug[] = [
       breaks: 'safety',
     },
     {
-      quorumReached: (matchIndexOf, { voters }) =>
-        honest.quorumReached(matchIndexOf, { voters, votersOld: [], learners: [] }),
+      quorumIndex: (matchIndexOf, { voters }) =>
+        honest.quorumIndex(matchIndexOf, { voters, votersOld: [], learners: [] }),
     },
   ),
   bug(
@@ -441,7 +441,7 @@ export const bugs: readonly RaftBug[] = [
       breaks: 'safety',
     },
     { isChangeUnderWay: () => false },
-    [schedules.changesAtOnce],
+    [schedules.overlappingChanges],
   ),
   bug(
     {
@@ -451,7 +451,7 @@ export const bugs: readonly RaftBug[] = [
       breaks: 'safety',
     },
     { hasCommittedInTerm: () => true },
-    [schedules.bugOf2015],
+    [schedules.singleServerChangeBug],
   ),
   bug(
     {
@@ -461,7 +461,7 @@ export const bugs: readonly RaftBug[] = [
       breaks: 'safety',
     },
     {
-      electorateOf: ({ log, commitIndex }) =>
+      electionConfig: ({ log, commitIndex }) =>
         placedAt(log.configurations, commitIndex).configuration,
     },
   ),
@@ -510,7 +510,7 @@ export const bugs: readonly RaftBug[] = [
       seenIn: 'WRaft#8; etcd `replicate_pause.txt`',
       breaks: 'liveness',
     },
-    { isOwedHeartbeat: ({ inFlight }) => inFlight.length === 0 },
+    { needsHeartbeat: ({ inFlight }) => inFlight.length === 0 },
   ),
   bug(
     {
@@ -519,8 +519,8 @@ export const bugs: readonly RaftBug[] = [
       seenIn: 'RaftOS#4, WRaft#3; etcd `lagging_commit.txt`',
       breaks: 'liveness',
     },
-    { commitIndexToTell: () => 0 },
-    [schedules.commitNewsLost],
+    { commitIndexToSend: () => 0 },
+    [schedules.commitNoticeLost],
   ),
   bug(
     {
@@ -529,7 +529,7 @@ export const bugs: readonly RaftBug[] = [
       seenIn: 'dissertation §6.2 left out',
       breaks: 'liveness',
     },
-    { hearsQuorum: () => true },
+    { isQuorumActive: () => true },
   ),
   bug(
     {
@@ -552,7 +552,7 @@ export const bugs: readonly RaftBug[] = [
       breaks: 'liveness',
     },
     { restartsElectionTimer: (_request, isGranted) => isGranted },
-    [schedules.asksWithoutEnd],
+    [schedules.endlessPreVotes],
   ),
   bug(
     {
@@ -562,7 +562,7 @@ export const bugs: readonly RaftBug[] = [
       breaks: 'liveness',
     },
     { restartsElectionTimer: ({ preVote }, isGranted) => !isGranted || !preVote },
-    [schedules.asksBehindWithoutEnd],
+    [schedules.endlessStalePreVotes],
   ),
   bug(
     {
@@ -572,7 +572,7 @@ export const bugs: readonly RaftBug[] = [
       breaks: 'liveness',
     },
     { mustKeepLeader: () => false },
-    [schedules.deafToItsLeader],
+    [schedules.cutOffFromLeader],
   ),
   bug(
     {
@@ -590,7 +590,7 @@ export const bugs: readonly RaftBug[] = [
       seenIn: '§8 left out; etcd `TestCannotCommitWithoutNewTermEntry`',
       breaks: 'liveness',
     },
-    { firstEntries: () => [] },
+    { leaderNoop: () => [] },
     [schedules.leftUncommitted],
   ),
 ];

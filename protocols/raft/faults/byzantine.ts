@@ -71,21 +71,21 @@ export const doubleVoteOrEntry: EvidenceKind<RaftStatement> = {
 
 // Lies of a leader, or of a replica that claims to lead (RB1, RB5, RB6, RB7, RB11).
 
-type Kind = BehaviourKind<RaftMessage, RaftState, RaftNote>;
+type LieKind = BehaviourKind<RaftMessage, RaftState, RaftNote>;
 type Liar = LiarContext<RaftMessage, RaftState, RaftNote>;
 
-const oneIsEnough = 'Raft tolerates no liar: one is enough.';
+const noToleranceText = 'Raft tolerates no liar: one is enough.';
 
 /** RB1: an AppendEntries of the next term, from a replica that was not elected. */
-const unelectedLeader: Kind = {
+const unelectedLeader: LieKind = {
   id: 'RB1',
   title: 'Act as the leader without an election',
   waitsFor: 'following',
-  forecast: () => `Followers obey any newer term and drop committed entries. ${oneIsEnough}`,
+  forecast: () => `Followers obey any newer term and drop committed entries. ${noToleranceText}`,
   convictedBy: [],
   begin: (behaviour, liar) => (event, step) => {
-    const hears = event.type === 'receive' && event.message.type === 'AppendEntries';
-    if (!hears || event.message.entries.length === 0) return step(event);
+    const isAppend = event.type === 'receive' && event.message.type === 'AppendEntries';
+    if (!isAppend || event.message.entries.length === 0) return step(event);
     const victims = victimsOf(behaviour, liar).filter((id) => id !== event.from);
     const forged = send<RaftMessage, RaftNote>(victims, appendOfNextTerm(liar, event.message));
     return [...step(event), ...forged];
@@ -109,12 +109,12 @@ function appendOfNextTerm({ state }: Liar, append: AppendEntries): AppendEntries
 }
 
 /** RB11: like RB1, but the entries hold another command, and are said to be committed. So the victims execute it. */
-const falseLeader: Kind = {
+const poseAsLeader: LieKind = {
   id: 'RB11',
   title: 'Pose as the leader, and send a false command',
   isForFollowers: true,
   waitsFor: 'following',
-  forecast: () => `The other followers believe you, and commit the false command. ${oneIsEnough}`,
+  forecast: () => `The other followers believe you, and commit the false command. ${noToleranceText}`,
   convictedBy: [],
   isSkippedByRandomRuns: true,
   begin: (behaviour, liar) => (event, step) => {
@@ -131,12 +131,12 @@ const falseLeader: Kind = {
 };
 
 /** RB5: it sends some followers different entries, with the same index and term. */
-const twoLogs: Kind = {
+const equivocate: LieKind = {
   id: 'RB5',
   title: 'When you lead, send a false command',
   waitsFor: 'leading',
   isForHalf: true,
-  forecast: () => `Replicas execute logs that differ. ${oneIsEnough}`,
+  forecast: () => `Replicas execute logs that differ. ${noToleranceText}`,
   convictedBy: ['E16'],
   begin: (behaviour, liar) =>
     editSends(victimsOf(behaviour, liar), (message, to) =>
@@ -150,11 +150,11 @@ const twoLogs: Kind = {
 };
 
 /** RB6: claims that an entry is committed although no majority holds it. */
-const commitsTooFar: Kind = {
+const commitWithoutQuorum: LieKind = {
   id: 'RB6',
   title: 'When you lead, commit entries without a majority',
   waitsFor: 'leading',
-  forecast: () => `Its victims execute entries that may still be lost. ${oneIsEnough}`,
+  forecast: () => `Its victims execute entries that may still be lost. ${noToleranceText}`,
   convictedBy: [],
   begin: (behaviour, liar) =>
     editSends(victimsOf(behaviour, liar), (message, to) => {
@@ -165,11 +165,11 @@ const commitsTooFar: Kind = {
 };
 
 /** RB7: an empty snapshot, with an index beyond every log. */
-const forgedSnapshot: Kind = {
+const forgedSnapshot: LieKind = {
   id: 'RB7',
   title: 'Forge a snapshot',
   waitsFor: 'command',
-  forecast: () => `Its victims accept any state as the leader's. ${oneIsEnough}`,
+  forecast: () => `Its victims accept any state as the leader's. ${noToleranceText}`,
   convictedBy: [],
   begin: (behaviour, liar) => {
     let sent = false;
@@ -197,18 +197,18 @@ function snapshotOf({ state }: Liar): InstallSnapshot {
   };
 }
 
-const leadingLies: readonly Kind[] = [
+const leaderLies: readonly LieKind[] = [
   unelectedLeader,
-  twoLogs,
-  commitsTooFar,
+  equivocate,
+  commitWithoutQuorum,
   forgedSnapshot,
-  falseLeader,
+  poseAsLeader,
 ];
 
 // Lies of a voter, a candidate and a follower (RB2, RB3, RB4), and lies to clients (RB9).
 
 /** RB2: every candidate gets the vote. */
-const doubleVote: Kind = {
+const doubleVote: LieKind = {
   id: 'RB2',
   title: 'Vote twice in one election',
   waitsFor: 'election',
@@ -227,7 +227,7 @@ const doubleVote: Kind = {
 };
 
 /** RB3: acknowledges entries and stores nothing. */
-const storesNothing: Kind = {
+const ackWithoutStoring: LieKind = {
   id: 'RB3',
   title: 'Say “I stored it”, and store nothing',
   waitsFor: 'nothing',
@@ -238,10 +238,10 @@ const storesNothing: Kind = {
 };
 
 /** By how many entries a candidate overstates its log. */
-const inventedEntries = 1_000;
+const overstatedEntries = 1_000;
 
 /** RB4: claims a log that is more up to date than any other. */
-const longerLog: Kind = {
+const overstateLog: LieKind = {
   id: 'RB4',
   title: 'Claim to know more, to win an election',
   waitsFor: 'election',
@@ -251,27 +251,27 @@ const longerLog: Kind = {
   begin: (behaviour, liar) =>
     editSends(victimsOf(behaviour, liar), (message, to) => {
       if (message.type !== 'RequestVote') return send(to, message);
-      const lastLogIndex = message.lastLogIndex + inventedEntries;
+      const lastLogIndex = message.lastLogIndex + overstatedEntries;
       return send(to, { ...message, lastLogIndex, lastLogTerm: message.term });
     }),
 };
 
 /** RB9: the client waits for only one answer, and gets a false one at once. */
-const answersClients: Kind = {
+const lieToClients: LieKind = {
   id: 'RB9',
   title: 'Answer clients at once, and wrongly',
   waitsFor: 'command',
   forecast: () => 'A client of Raft believes the first answer: it reads values that nobody wrote.',
   convictedBy: [],
   begin: () => (event, step) => {
-    if (event.type === 'request') return event.requests.map(lieTo);
+    if (event.type === 'request') return event.requests.map(falseReplyTo);
     return step(event).map((effect) =>
       effect.type === 'reply' ? { ...effect, reply: falsified(effect.reply) } : effect,
     );
   },
 };
 
-function lieTo(request: ClientMessage): RaftEffect {
+function falseReplyTo(request: ClientMessage): RaftEffect {
   const result = { ok: true, value: 'a lie' } as const;
   const reply: ClientReply = isQuery(request)
     ? { type: 'read', query: request.query, served: request.read, index: 1, result, leader: null }
@@ -279,22 +279,22 @@ function lieTo(request: ClientMessage): RaftEffect {
   return { type: 'reply', to: request.client, reply };
 }
 
-const followingLies: readonly Kind[] = [doubleVote, storesNothing, longerLog, answersClients];
+const followerLies: readonly LieKind[] = [doubleVote, ackWithoutStoring, overstateLog, lieToClients];
 
 // Lies that stop progress: endless new terms and needless elections (RB8, RB10).
 
 /** The liar sends an extra message once in so many steps. */
-const stepsBetween = 4;
+const stepsPerInjection = 4;
 
 /** RB8: an answer of the next term, which any leader adopts. PreVote and stickiness stop requests, not answers. */
-const endlessTerms: Kind = {
+const inflateTerm: LieKind = {
   id: 'RB8',
   title: 'Force new elections all the time',
   waitsFor: 'message',
   forecast: () => 'Every leader steps down for a newer term: endless elections, and no decisions.',
   convictedBy: [],
   begin: (behaviour, liar) =>
-    addingMessages(behaviour, liar, () => ({
+    injectMessages(behaviour, liar, () => ({
       type: 'AppendEntriesResponse',
       success: true,
       term: liar.state.currentTerm + 1,
@@ -304,14 +304,14 @@ const endlessTerms: Kind = {
 };
 
 /** RB10: claims that the leader told it to stand. So even sticky replicas vote for it, or at least adopt its term. */
-const transferFlag: Kind = {
+const fakeTransfer: LieKind = {
   id: 'RB10',
   title: 'Stand for election, and claim that the leader asked you to',
   waitsFor: 'message',
   forecast: () => 'The flag bypasses the protection of leaders: endless elections.',
   convictedBy: [],
   begin: (behaviour, liar) =>
-    addingMessages(behaviour, liar, () => {
+    injectMessages(behaviour, liar, () => {
       const { index, term } = lastPositionOf(liar.state.log);
       return {
         type: 'RequestVote',
@@ -324,10 +324,10 @@ const transferFlag: Kind = {
     }),
 };
 
-const askingLies: readonly Kind[] = [endlessTerms, transferFlag];
+const livenessLies: readonly LieKind[] = [inflateTerm, fakeTransfer];
 
 /** Takes honest steps, but sometimes adds a message. */
-function addingMessages(
+function injectMessages(
   behaviour: Behaviour,
   liar: Liar,
   extra: () => RaftMessage,
@@ -335,7 +335,7 @@ function addingMessages(
   let steps = 0;
   return (event, step) => {
     const effects = step(event);
-    if (++steps % stepsBetween !== 0) return effects;
+    if (++steps % stepsPerInjection !== 0) return effects;
     return [...effects, ...send<RaftMessage, RaftNote>(victimsOf(behaviour, liar), extra())];
   };
 }
@@ -347,11 +347,11 @@ type RaftBehaviour = BehaviourKind<RaftMessage, RaftState, RaftNote>;
 
 /** The link proves the sender, and no field names one (K9). So a liar cannot pretend to be another replica. */
 const mutator: Mutator<RaftMessage> = {
-  mutations(message, heard) {
-    const borrowed = heard.filter((other) => other.type === message.type);
-    if (!('term' in message)) return borrowed;
+  mutations(message, received) {
+    const sameType = received.filter((other) => other.type === message.type);
+    if (!('term' in message)) return sameType;
     const terms = [message.term + 1, Math.max(0, message.term - 1)];
-    return [...terms.map((term) => ({ ...message, term })), ...borrowed];
+    return [...terms.map((term) => ({ ...message, term })), ...sameType];
   },
   withHugeView: (message) =>
     'term' in message ? { ...message, term: limits.integerMax } : message,
@@ -365,8 +365,8 @@ const mutator: Mutator<RaftMessage> = {
 };
 
 export const raftBehaviours: readonly RaftBehaviour[] = [
-  ...leadingLies,
-  ...followingLies,
-  ...askingLies,
+  ...leaderLies,
+  ...followerLies,
+  ...livenessLies,
   ...genericBehaviours<RaftMessage, RaftState, RaftNote>(mutator),
 ];

@@ -23,23 +23,23 @@ import type { RaftNote } from '../events.ts';
 import type { RaftMessage } from '../messages.ts';
 import { isUpToDate } from '../rules.ts';
 import { configurationOf, type Leader, type RaftEffect, type RaftState } from '../state.ts';
-import { halvesOf, isQuorum, isVoter, quorumsIntersect } from '../voters.ts';
+import { voterSetsOf, isQuorum, isVoter, quorumsIntersect } from '../voters.ts';
 
 // Invariants of a whole cluster over its history. Unlike a replica, the checker sees all replicas. Give it the state of
 // a replica after each of its steps, and the effects of the step.
 
-interface Committed {
+interface CommittedEntry {
   readonly entry: LogEntry;
   /** The term of the first replica that knew of the commit. The commit happened in that term or before. */
-  readonly inTerm: number;
+  readonly commitTerm: number;
 }
 
-interface Life {
+interface Incarnation {
   readonly state: Readonly<RaftState>;
   readonly local: LocalInvariants;
   commitIndex: number;
   snapshotIndex: number;
-  last: LogPosition;
+  lastPosition: LogPosition;
   /** In force before the step: its quorums decided what the step committed. */
   configuration: Configuration;
   /** The match index that the leader knew for each follower. */
@@ -49,14 +49,14 @@ interface Life {
 export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNote> {
   /** A liar's state is not checked. What honest replicas believe because of a liar is checked. */
   readonly #liars = new Set<ReplicaId>();
-  readonly #lives = new Incarnations<RaftState, Life>(newLife);
+  readonly #incarnations = new Incarnations<RaftState, Incarnation>(newIncarnation);
   readonly #leaders = new Map<number, ReplicaId>();
   /** By index, then by term. */
   readonly #entries: Map<number, { readonly entry: LogEntry; readonly before: number }>[] = [];
-  readonly #committed: Committed[] = [];
+  readonly #committed: CommittedEntry[] = [];
   readonly #service = new ServiceInvariants('I14');
   readonly #disks: DiskInvariants;
-  readonly #found = new Violations();
+  readonly #violations = new Violations();
 
   constructor(diskOf: DiskOf) {
     this.#disks = new DiskInvariants(diskOf);
@@ -69,60 +69,60 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
 
   /** The cost depends on what the step changed and on the number of replicas, not on the length of the log. */
   check(state: Readonly<RaftState>, effects: readonly RaftEffect[]): readonly Violation[] {
-    const life = this.#lives.of(state);
+    const incarnation = this.#incarnations.of(state);
     const { role } = state;
-    if (role.name === 'leader') this.#checkLosses(life, effects);
-    life.local.check(state, this.#found.list);
-    if (role.name === 'leader') this.#checkLeader(life, role);
-    this.#checkEntries(state, life.local.changed);
+    if (role.name === 'leader') this.#checkLostEntries(incarnation, effects);
+    incarnation.local.check(state, this.#violations.list);
+    if (role.name === 'leader') this.#checkLeader(incarnation, role);
+    this.#checkEntries(state, incarnation.local.firstChanged);
     const last = lastPositionOf(state.log);
-    const moved = last.index !== life.last.index || last.term !== life.last.term;
-    life.last = last;
-    if (state.commitIndex !== life.commitIndex) {
-      this.#checkCommitted(life);
-      this.#checkUpToDate(life);
-    } else if (moved) {
-      this.#checkUpToDate(life);
+    const hasLogChanged = last.index !== incarnation.lastPosition.index || last.term !== incarnation.lastPosition.term;
+    incarnation.lastPosition = last;
+    if (state.commitIndex !== incarnation.commitIndex) {
+      this.#checkCommitted(incarnation);
+      this.#checkUpToDate(incarnation);
+    } else if (hasLogChanged) {
+      this.#checkUpToDate(incarnation);
     }
-    this.#checkSnapshot(life);
+    this.#checkSnapshot(incarnation);
     this.#checkConfigurations(state);
-    life.configuration = configurationOf(state);
-    this.#service.check(state.self, effects, this.#found.list);
-    if (role.name === 'stopped') this.#found.fail('A1', `${state.self} saw that ${role.reason}`);
-    return this.#found.drain();
+    incarnation.configuration = configurationOf(state);
+    this.#service.check(state.self, effects, this.#violations.list);
+    if (role.name === 'stopped') this.#violations.fail('A1', `${state.self} saw that ${role.reason}`);
+    return this.#violations.drain();
   }
 
   markCrashed(self: ReplicaId): void {
-    const life = this.#lives.end(self);
-    if (life) this.#forgetUnwritten(life);
+    const incarnation = this.#incarnations.end(self);
+    if (incarnation) this.#forgetUnwritten(incarnation);
   }
 
   /** A single voter leads before its term is durable. After a crash it may lead that term again. */
-  #forgetUnwritten({ state: { self, currentTerm }, configuration }: Life): void {
+  #forgetUnwritten({ state: { self, currentTerm }, configuration }: Incarnation): void {
     if (currentTerm <= this.#disks.termOf(self)) return;
     if (!isQuorum(new Set([self]), configuration)) return;
     this.#leaders.delete(currentTerm);
-    this.#entries.forEach((named) => named.delete(currentTerm));
+    this.#entries.forEach((byTerm) => byTerm.delete(currentTerm));
   }
 
   markByzantine(self: ReplicaId): void {
     this.#liars.add(self);
-    this.#lives.end(self);
+    this.#incarnations.end(self);
   }
 
   checkSent(self: ReplicaId, effect: RaftEffect): readonly Violation[] {
-    this.#disks.released(self, effect, this.#found.list);
-    return this.#found.drain();
+    this.#disks.checkSent(self, effect, this.#violations.list);
+    return this.#violations.drain();
   }
 
   /** I10: a match index falls only if the leader reports a loss (R42), and only a liar loses entries. */
-  #checkLosses({ state, local }: Life, effects: readonly RaftEffect[]): void {
+  #checkLostEntries({ state, local }: Incarnation, effects: readonly RaftEffect[]): void {
     for (const effect of effects) {
       if (effect.type !== 'note' || effect.note.note !== 'entriesLost') continue;
       const { from } = effect.note;
       local.forgetMatch(from);
       if (this.#liars.has(from)) continue;
-      this.#found.fail('I10', `${state.self} saw that the honest ${from} has lost entries`);
+      this.#violations.fail('I10', `${state.self} saw that the honest ${from} has lost entries`);
     }
   }
 
@@ -130,38 +130,38 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
    * A term has one leader (I1). It holds all that is committed (I4), no follower is ahead of it (I8), it commits only what
    * is on its disk (I9), and its match indices are true (I11).
    */
-  #checkLeader(life: Life, { progress }: Leader): void {
-    const { self, currentTerm, log, commitIndex } = life.state;
+  #checkLeader(incarnation: Incarnation, { progress }: Leader): void {
+    const { self, currentTerm, log, commitIndex } = incarnation.state;
     const known = this.#leaders.get(currentTerm);
     if (known === undefined) {
       this.#leaders.set(currentTerm, self);
-      life.matchIndex.clear();
-      this.#checkComplete(life.state);
-    } else if (known !== self) this.#found.fail('I1', `two leaders in term ${currentTerm}`);
+      incarnation.matchIndex.clear();
+      this.#checkCompleteness(incarnation.state);
+    } else if (known !== self) this.#violations.fail('I1', `two leaders in term ${currentTerm}`);
     const lastIndex = lastIndexOf(log);
-    for (const { state, last } of this.#lives.all()) {
-      if (last.term === currentTerm && last.index > lastIndex && state !== life.state) {
-        this.#found.fail('I8', `${state.self} is ahead of its leader in term ${currentTerm}`);
+    for (const { state, lastPosition } of this.#incarnations.all()) {
+      if (lastPosition.term === currentTerm && lastPosition.index > lastIndex && state !== incarnation.state) {
+        this.#violations.fail('I8', `${state.self} is ahead of its leader in term ${currentTerm}`);
       }
     }
-    if (commitIndex !== life.commitIndex && !this.#disks.holds(self, commitIndex)) {
-      this.#found.fail('I9', `leader of term ${currentTerm} committed what its disk lacks`);
+    if (commitIndex !== incarnation.commitIndex && !this.#disks.hasEntry(self, commitIndex)) {
+      this.#violations.fail('I9', `leader of term ${currentTerm} committed what its disk lacks`);
     }
-    for (const id of life.matchIndex.keys()) if (!progress.has(id)) life.matchIndex.delete(id);
+    for (const id of incarnation.matchIndex.keys()) if (!progress.has(id)) incarnation.matchIndex.delete(id);
     for (const [id, { matchIndex }] of progress) {
-      if (matchIndex === (life.matchIndex.get(id) ?? 0)) continue;
-      life.matchIndex.set(id, matchIndex);
-      this.#checkMatch(life.state, id, matchIndex);
+      if (matchIndex === (incarnation.matchIndex.get(id) ?? 0)) continue;
+      incarnation.matchIndex.set(id, matchIndex);
+      this.#checkMatch(incarnation.state, id, matchIndex);
     }
   }
 
   /** I4: checking the last committed entry is enough, since equal (index, term) means equal logs up to there (I3). */
-  #checkComplete({ currentTerm, log }: RaftState): void {
+  #checkCompleteness({ currentTerm, log }: RaftState): void {
     for (let index = this.#committed.length; index > 0; index--) {
-      const { entry, inTerm } = this.#committed[index - 1] as Committed;
-      if (inTerm >= currentTerm) continue;
+      const { entry, commitTerm } = this.#committed[index - 1] as CommittedEntry;
+      if (commitTerm >= currentTerm) continue;
       if (index >= log.baseIndex && termAt(log, index) !== entry.term) {
-        this.#found.fail('I4', `leader of term ${currentTerm} lacks committed entry ${index}`);
+        this.#violations.fail('I4', `leader of term ${currentTerm} lacks committed entry ${index}`);
       }
       return;
     }
@@ -171,27 +171,27 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
   #checkMatch({ currentTerm, log }: RaftState, id: ReplicaId, matchIndex: number): void {
     const term = this.#disks.termOf(id);
     if (matchIndex === 0 || term > currentTerm || this.#liars.has(id)) return;
-    if (term < currentTerm || !this.#disks.holds(id, matchIndex, termAt(log, matchIndex))) {
-      this.#found.fail('I11', `${id} does not hold entry ${matchIndex} as its leader believes`);
+    if (term < currentTerm || !this.#disks.hasEntry(id, matchIndex, termAt(log, matchIndex))) {
+      this.#violations.fail('I11', `${id} does not hold entry ${matchIndex} as its leader believes`);
     }
   }
 
   /** I3 and I13: (index, term) identifies one entry with one predecessor, and the leader of the term made it. */
-  #checkEntries({ self, role, currentTerm, log }: RaftState, changed: number): void {
-    for (let index = changed; index <= lastIndexOf(log); index++) {
+  #checkEntries({ self, role, currentTerm, log }: RaftState, firstChanged: number): void {
+    for (let index = firstChanged; index <= lastIndexOf(log); index++) {
       const entry = entryAt(log, index);
       const before = termAt(log, index - 1);
       if (!entry || before === undefined) continue;
-      const named = (this.#entries[index] ??= new Map());
-      const known = named.get(entry.term);
+      const byTerm = (this.#entries[index] ??= new Map());
+      const known = byTerm.get(entry.term);
       if (!known) {
-        named.set(entry.term, { entry, before });
-        if ((role.name !== 'leader' || entry.term !== currentTerm) && !this.#mayBeLiars(entry)) {
-          const made = `was made by ${self}, who did not lead its term`;
-          this.#found.fail('I13', `entry ${index} of term ${entry.term} ${made}`);
+        byTerm.set(entry.term, { entry, before });
+        if ((role.name !== 'leader' || entry.term !== currentTerm) && !this.#mayBeByzantine(entry)) {
+          const origin = `was made by ${self}, who did not lead its term`;
+          this.#violations.fail('I13', `entry ${index} of term ${entry.term} ${origin}`);
         }
       } else if (known.before !== before || !isSame(known.entry, entry)) {
-        this.#found.fail(
+        this.#violations.fail(
           'I3',
           `entry ${index} of term ${entry.term} of ${self} differs from another's`,
         );
@@ -200,56 +200,56 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
   }
 
   /** Whether a liar may have made the entry: no honest replica led its term. */
-  #mayBeLiars({ term }: LogEntry): boolean {
+  #mayBeByzantine({ term }: LogEntry): boolean {
     const leader = this.#leaders.get(term);
     return this.#liars.size > 0 && (leader === undefined || this.#liars.has(leader));
   }
 
   /** What this step committed is the same everywhere (I5), on a majority of disks (I6), and with later leaders (I4). */
-  #checkCommitted(life: Life): void {
-    const { state } = life;
-    for (let index = life.commitIndex + 1; index <= state.commitIndex; index++) {
+  #checkCommitted(incarnation: Incarnation): void {
+    const { state } = incarnation;
+    for (let index = incarnation.commitIndex + 1; index <= state.commitIndex; index++) {
       const entry = entryAt(state.log, index);
       const known = this.#committed[index - 1];
       if (known) {
-        if (entry && !isSame(known.entry, entry)) this.#found.fail('I5', `two entries ${index}`);
+        if (entry && !isSame(known.entry, entry)) this.#violations.fail('I5', `two entries ${index}`);
         continue;
       }
-      const first = entry ?? life.local.log.dropped(index);
+      const first = entry ?? incarnation.local.log.dropped(index);
       if (!first) {
-        this.#found.fail('I5', `${state.self} skipped entry ${index}`);
+        this.#violations.fail('I5', `${state.self} skipped entry ${index}`);
         break;
       }
-      this.#committed.push({ entry: first, inTerm: state.currentTerm });
-      this.#checkHolders(life, index, first.term);
+      this.#committed.push({ entry: first, commitTerm: state.currentTerm });
+      this.#checkReplicated(incarnation, index, first.term);
     }
-    life.commitIndex = Math.max(life.commitIndex, state.commitIndex);
+    incarnation.commitIndex = Math.max(incarnation.commitIndex, state.commitIndex);
   }
 
-  #checkHolders({ state, configuration }: Life, index: number, term: number): void {
-    for (const half of halvesOf(configuration)) {
-      const holders = half.filter((id) => this.#disks.holds(id, index, term)).length;
-      if (holders < majority(half.length)) {
-        this.#found.fail('I6', `entry ${index} is committed and on ${holders} disks`);
+  #checkReplicated({ state, configuration }: Incarnation, index: number, term: number): void {
+    for (const voterSet of voterSetsOf(configuration)) {
+      const holders = voterSet.filter((id) => this.#disks.hasEntry(id, index, term)).length;
+      if (holders < majority(voterSet.length)) {
+        this.#violations.fail('I6', `entry ${index} is committed and on ${holders} disks`);
       }
     }
-    for (const { state: other } of this.#lives.all()) {
+    for (const { state: other } of this.#incarnations.all()) {
       if (other.role.name !== 'leader' || other.currentTerm <= state.currentTerm) continue;
       if (index >= other.log.baseIndex && termAt(other.log, index) !== term) {
-        this.#found.fail('I4', `leader of term ${other.currentTerm} lacks entry ${index}`);
+        this.#violations.fail('I4', `leader of term ${other.currentTerm} lacks entry ${index}`);
       }
     }
   }
 
   /** I14 for snapshots, and I5: a snapshot contains only committed entries. */
-  #checkSnapshot(life: Life): void {
-    const { self, snapshot } = life.state;
-    if (!snapshot || snapshot.lastIncludedIndex === life.snapshotIndex) return;
+  #checkSnapshot(incarnation: Incarnation): void {
+    const { self, snapshot } = incarnation.state;
+    if (!snapshot || snapshot.lastIncludedIndex === incarnation.snapshotIndex) return;
     const { lastIncludedIndex: index, lastIncludedTerm } = snapshot;
-    life.snapshotIndex = index;
-    this.#service.checkSnapshot(self, index, snapshot, this.#found.list);
+    incarnation.snapshotIndex = index;
+    this.#service.checkSnapshot(self, index, snapshot, this.#violations.list);
     if (this.#committed[index - 1]?.entry.term !== lastIncludedTerm) {
-      this.#found.fail('I5', `${self} has a snapshot of what was not committed at ${index}`);
+      this.#violations.fail('I5', `${self} has a snapshot of what was not committed at ${index}`);
     }
   }
 
@@ -262,38 +262,38 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
     if (latest.index <= this.#committed.length) return;
     const before = placedAt(log.configurations, latest.index - 1);
     if (before.index > this.#committed.length) {
-      this.#found.fail('I15', `${self} has two uncommitted configurations`);
+      this.#violations.fail('I15', `${self} has two uncommitted configurations`);
     }
     if (!quorumsIntersect(before.configuration, latest.configuration)) {
-      this.#found.fail('I15', `the configuration of ${latest.index} has a quorum of its own`);
+      this.#violations.fail('I15', `the configuration of ${latest.index} has a quorum of its own`);
     }
   }
 
   /** I7: a replica at least as up to date as another holds all that the other committed. Only `life` has changed. */
-  #checkUpToDate(life: Life): void {
-    for (const other of this.#lives.all()) {
-      if (other === life) continue;
-      if (isUpToDate(life.last, other.last)) this.#checkHolds(life, other);
-      if (isUpToDate(other.last, life.last)) this.#checkHolds(other, life);
+  #checkUpToDate(incarnation: Incarnation): void {
+    for (const other of this.#incarnations.all()) {
+      if (other === incarnation) continue;
+      if (isUpToDate(incarnation.lastPosition, other.lastPosition)) this.#checkHasCommitted(incarnation, other);
+      if (isUpToDate(other.lastPosition, incarnation.lastPosition)) this.#checkHasCommitted(other, incarnation);
     }
   }
 
-  #checkHolds({ state: ahead }: Life, { state: behind }: Life): void {
+  #checkHasCommitted({ state: ahead }: Incarnation, { state: behind }: Incarnation): void {
     const { commitIndex, log } = behind;
     if (commitIndex < ahead.log.baseIndex) return;
     if (termAt(ahead.log, commitIndex) !== termAt(log, commitIndex)) {
-      this.#found.fail('I7', `${ahead.self} lacks what ${behind.self} committed`);
+      this.#violations.fail('I7', `${ahead.self} lacks what ${behind.self} committed`);
     }
   }
 }
 
-function newLife(state: Readonly<RaftState>): Life {
+function newIncarnation(state: Readonly<RaftState>): Incarnation {
   return {
     state,
     local: new LocalInvariants(),
     commitIndex: 0,
     snapshotIndex: 0,
-    last: { index: 0, term: 0 },
+    lastPosition: { index: 0, term: 0 },
     configuration: configurationOf(state),
     matchIndex: new Map(),
   };
@@ -301,29 +301,29 @@ function newLife(state: Readonly<RaftState>): Life {
 
 // Invariants of one replica after each of its steps, checked from its state alone.
 
-const none: readonly LogEntry[] = [];
+const noEntries: readonly LogEntry[] = [];
 
 /**
  * Finds what changed in a log since the last `update`, in time proportional to the change. Handlers only truncate,
  * compact and append, so an entry that is still the same object has the same prefix.
  */
-class LogWatch {
-  readonly #seen: LogEntry[] = [];
+class LogDiff {
+  readonly #entries: LogEntry[] = [];
   #baseIndex = 0;
-  #dropped = none;
+  #dropped = noEntries;
   #firstDropped = 1;
 
   /** The first index that differs from last time; above the last index if nothing does. */
   update({ baseIndex, entries }: Log): number {
     this.#firstDropped = this.#baseIndex + 1;
-    const gone = baseIndex - this.#baseIndex;
-    this.#dropped = gone > 0 ? this.#seen.splice(0, gone) : none;
+    const droppedCount = baseIndex - this.#baseIndex;
+    this.#dropped = droppedCount > 0 ? this.#entries.splice(0, droppedCount) : noEntries;
     this.#baseIndex = baseIndex;
-    let same = Math.min(this.#seen.length, entries.length);
-    while (same > 0 && this.#seen[same - 1] !== entries[same - 1]) same--;
-    if (same < this.#seen.length) this.#seen.length = same;
-    for (let i = same; i < entries.length; i++) this.#seen.push(entries[i] as LogEntry);
-    return baseIndex + same + 1;
+    let sameCount = Math.min(this.#entries.length, entries.length);
+    while (sameCount > 0 && this.#entries[sameCount - 1] !== entries[sameCount - 1]) sameCount--;
+    if (sameCount < this.#entries.length) this.#entries.length = sameCount;
+    for (let i = sameCount; i < entries.length; i++) this.#entries.push(entries[i] as LogEntry);
+    return baseIndex + sameCount + 1;
   }
 
   /** The entry at `index` if it was compacted between the last two updates. */
@@ -334,9 +334,9 @@ class LogWatch {
 
 /** Checks one replica from start to crash. The cost depends on what a step changed, not on the length of the log. */
 class LocalInvariants {
-  readonly log = new LogWatch();
+  readonly log = new LogDiff();
   /** The first log index that the latest step changed; above the last index if there is none. */
-  changed = 1;
+  firstChanged = 1;
   #currentTerm = 0;
   #votedFor: ReplicaId | null = null;
   #commitIndex = 0;
@@ -347,12 +347,12 @@ class LocalInvariants {
   readonly #matchIndex = new Map<ReplicaId, number>();
 
   /** Call it after every step: adds violations to `found`. */
-  check(state: Readonly<RaftState>, found: Violation[]): void {
-    this.#checkMonotone(state, found);
-    this.#checkSnapshot(state, found);
-    this.changed = this.log.update(state.log);
-    this.#checkLog(state, found);
-    this.#checkRole(state, found);
+  check(state: Readonly<RaftState>, violations: Violation[]): void {
+    this.#checkMonotone(state, violations);
+    this.#checkSnapshot(state, violations);
+    this.firstChanged = this.log.update(state.log);
+    this.#checkLog(state, violations);
+    this.#checkRole(state, violations);
     this.#currentTerm = state.currentTerm;
     this.#votedFor = state.votedFor;
     this.#commitIndex = state.commitIndex;
@@ -367,86 +367,86 @@ class LocalInvariants {
   }
 
   /** Term and indices never fall (I10), only committed entries are applied (I14), and a vote stays in its term (I12). */
-  #checkMonotone(state: Readonly<RaftState>, found: Violation[]): void {
+  #checkMonotone(state: Readonly<RaftState>, violations: Violation[]): void {
     const { currentTerm, votedFor, commitIndex, lastApplied } = state;
-    if (currentTerm < this.#currentTerm) found.push({ id: 'I10', text: 'currentTerm went down' });
-    if (commitIndex < this.#commitIndex) found.push({ id: 'I10', text: 'commitIndex went down' });
-    if (lastApplied < this.#lastApplied) found.push({ id: 'I10', text: 'lastApplied went down' });
-    if (lastApplied > commitIndex) found.push({ id: 'I14', text: 'applied what is not committed' });
+    if (currentTerm < this.#currentTerm) violations.push({ id: 'I10', text: 'currentTerm went down' });
+    if (commitIndex < this.#commitIndex) violations.push({ id: 'I10', text: 'commitIndex went down' });
+    if (lastApplied < this.#lastApplied) violations.push({ id: 'I10', text: 'lastApplied went down' });
+    if (lastApplied > commitIndex) violations.push({ id: 'I14', text: 'applied what is not committed' });
     const sameTerm = currentTerm === this.#currentTerm;
     if (sameTerm && this.#votedFor !== null && votedFor !== this.#votedFor) {
-      found.push({ id: 'I12', text: `the vote of term ${currentTerm} was taken back` });
+      violations.push({ id: 'I12', text: `the vote of term ${currentTerm} was taken back` });
     }
   }
 
   /** The snapshot's index never decreases, is applied, and leaves no gap to the log. */
-  #checkSnapshot({ snapshot, lastApplied, log }: RaftState, found: Violation[]): void {
+  #checkSnapshot({ snapshot, lastApplied, log }: RaftState, violations: Violation[]): void {
     const index = snapshot?.lastIncludedIndex ?? 0;
-    if (index < this.#snapshotIndex) found.push({ id: 'I10', text: 'an older snapshot' });
-    if (index > lastApplied) found.push({ id: 'I14', text: 'a snapshot of what is not applied' });
+    if (index < this.#snapshotIndex) violations.push({ id: 'I10', text: 'an older snapshot' });
+    if (index > lastApplied) violations.push({ id: 'I14', text: 'a snapshot of what is not applied' });
     if (log.baseIndex > index) {
-      found.push({ id: 'I5', text: 'the log begins above the snapshot' });
+      violations.push({ id: 'I5', text: 'the log begins above the snapshot' });
     }
   }
 
-  #checkLog({ log, currentTerm, commitIndex, role }: RaftState, found: Violation[]): void {
-    const { changed } = this;
+  #checkLog({ log, currentTerm, commitIndex, role }: RaftState, violations: Violation[]): void {
+    const { firstChanged } = this;
     if (commitIndex > lastIndexOf(log)) {
-      found.push({ id: 'I5', text: 'committed what is not in the log' });
+      violations.push({ id: 'I5', text: 'committed what is not in the log' });
     }
-    if (changed <= this.#commitIndex) {
-      found.push({ id: 'I5', text: `lost committed entry ${changed}` });
+    if (firstChanged <= this.#commitIndex) {
+      violations.push({ id: 'I5', text: `lost committed entry ${firstChanged}` });
     }
-    const leads = role.name === 'leader' && this.#ledTerm === currentTerm;
-    if (leads && changed <= this.#lastIndex) {
-      found.push({ id: 'I2', text: `a leader changed its own entry ${changed}` });
+    const isStillLeader = role.name === 'leader' && this.#ledTerm === currentTerm;
+    if (isStillLeader && firstChanged <= this.#lastIndex) {
+      violations.push({ id: 'I2', text: `a leader changed its own entry ${firstChanged}` });
     }
-    for (let i = changed - log.baseIndex - 1; i < log.entries.length; i++) {
+    for (let i = firstChanged - log.baseIndex - 1; i < log.entries.length; i++) {
       const term = log.entries[i]?.term ?? 0;
       const before = i === 0 ? log.baseTerm : (log.entries[i - 1]?.term ?? 0);
       if (term < before || term > currentTerm) {
         const text = `entry ${log.baseIndex + i + 1} has the impossible term ${term}`;
-        found.push({ id: 'I3', text });
+        violations.push({ id: 'I3', text });
       }
     }
   }
 
-  #checkRole(state: Readonly<RaftState>, found: Violation[]): void {
+  #checkRole(state: Readonly<RaftState>, violations: Violation[]): void {
     const { role, currentTerm } = state;
     if (role.name === 'candidate' || role.name === 'preCandidate') {
       const configuration = configurationOf(state);
       for (const tally of [role.granted, role.refused]) {
         for (const id of tally) {
           if (isVoter(id, configuration)) continue;
-          found.push({ id: 'I1', text: 'counted the vote of a stranger' });
+          violations.push({ id: 'I1', text: 'counted the vote of a stranger' });
         }
       }
     }
     if (role.name !== 'leader') return;
     if (this.#ledTerm !== currentTerm) this.#matchIndex.clear();
-    this.#checkProgress(role, lastIndexOf(state.log), found);
-    checkLeadership(role, state, found);
+    this.#checkProgress(role, lastIndexOf(state.log), violations);
+    checkLeadership(role, state, violations);
   }
 
   /** Each follower's indices stay in order and never fall (I10, I11); its appends and rounds are bounded (R21, R36). */
-  #checkProgress({ progress, round: begun }: Leader, lastIndex: number, found: Violation[]): void {
+  #checkProgress({ progress, round: leaderRound }: Leader, lastIndex: number, violations: Violation[]): void {
     // A replica that is added again after removal starts at 0.
     for (const id of this.#matchIndex.keys()) if (!progress.has(id)) this.#matchIndex.delete(id);
     for (const [id, { matchIndex, nextIndex, inFlight, round }] of progress) {
       if (nextIndex <= matchIndex) {
-        found.push({ id: 'I11', text: `nextIndex <= matchIndex of ${id}` });
+        violations.push({ id: 'I11', text: `nextIndex <= matchIndex of ${id}` });
       }
       if (matchIndex > lastIndex) {
-        found.push({ id: 'I11', text: `matchIndex of ${id} beyond the log` });
+        violations.push({ id: 'I11', text: `matchIndex of ${id} beyond the log` });
       }
       if (nextIndex > lastIndex + 1) {
-        found.push({ id: 'I11', text: `nextIndex of ${id} beyond the log` });
+        violations.push({ id: 'I11', text: `nextIndex of ${id} beyond the log` });
       }
       const before = this.#matchIndex.get(id) ?? 0;
-      if (matchIndex < before) found.push({ id: 'I10', text: `matchIndex of ${id} went down` });
-      if (round > begun) found.push({ id: 'R36', text: `${id} answered a round never begun` });
+      if (matchIndex < before) violations.push({ id: 'I10', text: `matchIndex of ${id} went down` });
+      if (round > leaderRound) violations.push({ id: 'R36', text: `${id} answered a round never begun` });
       if (inFlight.length > limits.appendsInFlightMax) {
-        found.push({ id: 'R21', text: `too many appends on their way to ${id}` });
+        violations.push({ id: 'R21', text: `too many appends on their way to ${id}` });
       }
       if (matchIndex !== before) this.#matchIndex.set(id, matchIndex);
     }
@@ -454,22 +454,22 @@ class LocalInvariants {
 }
 
 /** A leader's read indices (R36), lease (R39) and leadership transfer (I1). */
-function checkLeadership(leader: Leader, state: Readonly<RaftState>, found: Violation[]): void {
-  const { owed, round, leaseRound, transfer, toldSuccessor } = leader;
+function checkLeadership(leader: Leader, state: Readonly<RaftState>, violations: Violation[]): void {
+  const { owed, round, leaseRound, transfer, hasSentTimeoutNow } = leader;
   for (const { index, after } of owed) {
     if (after > round) {
-      found.push({ id: 'R36', text: 'a read waits for a round that was never begun' });
+      violations.push({ id: 'R36', text: 'a read waits for a round that was never begun' });
     }
     if ((index ?? 0) > state.commitIndex) {
-      found.push({ id: 'R36', text: 'a read index not committed' });
+      violations.push({ id: 'R36', text: 'a read index not committed' });
     }
   }
-  if (leaseRound !== null && (transfer || toldSuccessor)) {
-    found.push({ id: 'R39', text: 'a lease while another may be elected' });
+  if (leaseRound !== null && (transfer || hasSentTimeoutNow)) {
+    violations.push({ id: 'R39', text: 'a lease while another may be elected' });
   }
   if (!transfer) return;
   if (transfer.to === state.self || !isVoter(transfer.to, configurationOf(state))) {
-    found.push({ id: 'I1', text: 'leadership goes to somebody who cannot have it' });
+    violations.push({ id: 'I1', text: 'leadership goes to somebody who cannot have it' });
   }
 }
 
@@ -489,54 +489,54 @@ class DiskInvariants {
   }
 
   /** Whether the disk holds an entry at `index`, of `term` if given, or a snapshot of it. */
-  holds(id: ReplicaId, index: number, term?: number): boolean {
+  hasEntry(id: ReplicaId, index: number, term?: number): boolean {
     const disk = this.#diskOf(id);
     const snapshot = snapshotPositionOf(disk);
     if (snapshot && snapshot.index > index) return true;
     const entry = disk.get((this.#keys[index] ??= logKey(index))) as LogEntry | undefined;
-    const held = snapshot?.index === index ? snapshot.term : entry?.term;
-    return held !== undefined && (term === undefined || held === term);
+    const storedTerm = snapshot?.index === index ? snapshot.term : entry?.term;
+    return storedTerm !== undefined && (term === undefined || storedTerm === term);
   }
 
   /** Call it when an effect leaves the machine: adds violations to `found`. */
-  released(self: ReplicaId, effect: RaftEffect, found: Violation[]): void {
+  checkSent(self: ReplicaId, effect: RaftEffect, violations: Violation[]): void {
     if (effect.type !== 'send') return;
     const { to, message } = effect;
     // A pre-vote binds nobody, so it need not be durable.
     if ('preVote' in message && message.preVote) return;
-    if (message.type === 'RequestVote') this.#checkVote(self, message.term, self, found);
+    if (message.type === 'RequestVote') this.#checkVote(self, message.term, self, violations);
     if (message.type === 'RequestVoteResponse' && message.voteGranted) {
-      for (const candidate of to) this.#checkVote(self, message.term, candidate, found);
+      for (const candidate of to) this.#checkVote(self, message.term, candidate, violations);
     }
     if (message.type === 'AppendEntriesResponse' && message.success) {
       const { term, matchIndex } = message;
       const current = matchIndex > 0 && this.#diskOf(self).get('term') === term;
-      if (current && !this.holds(self, matchIndex)) {
+      if (current && !this.hasEntry(self, matchIndex)) {
         const text = `${self} acknowledged entry ${matchIndex}, which its disk lacks`;
-        found.push({ id: 'K2', text });
+        violations.push({ id: 'K2', text });
       }
     }
     if (message.type === 'InstallSnapshotResponse' && message.installed) {
-      if (!this.holds(self, message.lastIncludedIndex)) {
+      if (!this.hasEntry(self, message.lastIncludedIndex)) {
         const text = `${self} acknowledged a snapshot, which its disk lacks`;
-        found.push({ id: 'K2', text });
+        violations.push({ id: 'K2', text });
       }
     }
   }
 
   /** I12: one vote per replica and term, even across crashes. K2: the vote is durable before it is sent. */
-  #checkVote(self: ReplicaId, term: number, candidate: ReplicaId, found: Violation[]): void {
+  #checkVote(self: ReplicaId, term: number, candidate: ReplicaId, violations: Violation[]): void {
     const key = `${term} ${self}`;
     const before = this.#votes.get(key) ?? candidate;
     this.#votes.set(key, before);
     if (before !== candidate) {
-      found.push({ id: 'I12', text: `${self} voted twice in term ${term}` });
+      violations.push({ id: 'I12', text: `${self} voted twice in term ${term}` });
     }
     const durableTerm = this.termOf(self);
     const vote = this.#diskOf(self).get('vote');
     if (durableTerm < term || (durableTerm === term && vote !== candidate)) {
       const text = `the vote of ${self} in term ${term} left before it was durable`;
-      found.push({ id: 'K2', text });
+      violations.push({ id: 'K2', text });
     }
   }
 }

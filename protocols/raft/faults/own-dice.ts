@@ -10,7 +10,7 @@ import * as honest from '../rules.ts';
 import type { RaftState } from '../state.ts';
 import { oneRandomCall } from './schedules.ts';
 
-export const ownDice: Bug<RaftMessage, RaftState, RaftNote> = {
+export const nondeterminismBug: Bug<RaftMessage, RaftState, RaftNote> = {
   name: 'each-replica-rolls',
   title: 'Each replica draws its own number when it executes “put ticket = random()”',
   seenIn: 'rqlite before 7.7.0',

@@ -22,7 +22,7 @@ const scriptOf = (
   until,
 });
 
-const five = { nodes: 5, clients: 5 };
+const fiveNodes = { nodes: 5, clients: 5 };
 const S1 = 0;
 const S2 = 1;
 const S3 = 2;
@@ -40,7 +40,7 @@ const deliverAll: ScriptAction = { type: 'deliverAll' };
 const dropAll: ScriptAction = { type: 'dropAll' };
 
 /** So much time has passed that nobody relies on a leader, and the election timer of `machine` expires first. */
-const stands = (machine: number, all = [S1, S2, S3, S4, S5]): ScriptAction[] => [
+const campaign = (machine: number, all = [S1, S2, S3, S4, S5]): ScriptAction[] => [
   ...[timers.lease, timers.leaderHeard].flatMap((timer) =>
     all.map((machine): ScriptAction => ({ type: 'ring', machine, timer })),
   ),
@@ -48,15 +48,15 @@ const stands = (machine: number, all = [S1, S2, S3, S4, S5]): ScriptAction[] => 
 ];
 
 /** One step of a person every 100 ticks, from tick `from` on. */
-const byHand = (from: number, ...moves: readonly (ScriptAction | ScriptAction[])[]): ScriptStep[] =>
+const manualSteps = (from: number, ...moves: readonly (ScriptAction | ScriptAction[])[]): ScriptStep[] =>
   moves.flatMap((move, i) => stepsAt(from + 100 * i, ...[move].flat()));
 
 /** After a restart, a replica learns the newer term from the refusals, and wins when it stands again. */
-const comesBack = (machine: number) => [
+const restartAndWin = (machine: number) => [
   restart(machine),
-  stands(machine),
+  campaign(machine),
   deliverAll,
-  stands(machine),
+  campaign(machine),
   deliverAll,
 ];
 
@@ -65,27 +65,27 @@ const heartbeat = (machine: number): ScriptAction[] => [
   deliverAll,
 ];
 
-const toC: readonly ScriptStep[] = [
-  ...byHand(0, { type: 'freeze' }, stands(S1), deliverAll, write(S1, 'pizza'), {
+const stepsToC: readonly ScriptStep[] = [
+  ...manualSteps(0, { type: 'freeze' }, campaign(S1), deliverAll, write(S1, 'pizza'), {
     type: 'deliver',
     from: S1,
     to: S2,
     nth: 0,
   }),
-  ...byHand(500, crash(S1), dropAll, stands(S5), deliverAll, write(S5, 'soup')),
-  ...byHand(
+  ...manualSteps(500, crash(S1), dropAll, campaign(S5), deliverAll, write(S5, 'soup')),
+  ...manualSteps(
     1_000,
     crash(S5),
     dropAll,
     { type: 'link', machine: S1, peers: [S4], cut: 'both', faults: null },
-    ...comesBack(S1),
+    ...restartAndWin(S1),
     ...heartbeat(S1),
   ),
 ];
-const toD = [...toC, ...byHand(2_000, crash(S1), ...comesBack(S5), ...heartbeat(S5))];
-const toE = [...toC, ...byHand(2_000, write(S1, 'rice'), deliverAll, crash(S1), ...comesBack(S5))];
+const stepsToD = [...stepsToC, ...manualSteps(2_000, crash(S1), ...restartAndWin(S5), ...heartbeat(S5))];
+const stepsToE = [...stepsToC, ...manualSteps(2_000, write(S1, 'rice'), deliverAll, crash(S1), ...restartAndWin(S5))];
 
-const letters = (c: string, d: string): readonly Stop[] => [
+const figure8Stops = (c: string, d: string): readonly Stop[] => [
   {
     at: 450,
     title: '(a)',
@@ -109,7 +109,7 @@ const letters = (c: string, d: string): readonly Stop[] => [
   {
     at: 2_750,
     title: '(e)',
-    steps: toE,
+    steps: stepsToE,
     text: '(e) Another ending after (c): S1 commits “rice” of its own term before it crashes. Now S2 and S3 refuse to vote for S5, so “pizza” is safe.',
   },
 ];
@@ -119,7 +119,7 @@ const figureVersions: Scenario['versions'] = [
   {
     title: 'Without the rule',
     bug: 'old-term-committed-by-counting',
-    stops: letters(
+    stops: figure8Stops(
       'S1 counts the copies, and commits this entry of an older term.',
       'It overwrites “pizza”, which S1 had committed.',
     ),
@@ -127,7 +127,7 @@ const figureVersions: Scenario['versions'] = [
   {
     title: 'With the rule',
     bug: 'no-entry-of-its-own',
-    stops: letters(
+    stops: figure8Stops(
       'But S1 does not commit it: a leader counts the copies only for entries of its own term.',
       'It overwrites “pizza”. Nothing is lost: “pizza” was never committed.',
     ),
@@ -137,89 +137,89 @@ const figureVersions: Scenario['versions'] = [
 type Replicas = Parameters<Required<Task>['isDone']>[0];
 
 /** How many replicas begin with the same entry as `machine`. */
-function copies(replicas: Replicas, machine: number): number {
+function countCopies(replicas: Replicas, machine: number): number {
   const terms = replicas.map((replica) => replica?.log[0]?.term);
   return terms.filter((term) => term !== undefined && term === terms[machine]).length;
 }
 
 /** Whether `machine` leads the newest term. */
-function leads(replicas: Replicas, machine: number): boolean {
+function isLeader(replicas: Replicas, machine: number): boolean {
   const { role, term = 0 } = replicas[machine] ?? {};
   return role === 'leader' && replicas.every((other) => (other?.term ?? 0) <= term);
 }
 
-const rule = 'a leader counts copies only for entries of its own term';
-const twice =
+const commitRule = 'a leader counts copies only for entries of its own term';
+const campaignTwiceHint =
   'Let it stand for election and deliver all, twice: the first time, it only learns the newer term.';
 
 /** An entry that reaches too many replicas spoils the figure, so its task is then not done. */
 const tasks: readonly Task[] = [
   {
-    text: `The figure shows why Raft has this rule: ${rule}. (a) Let S1 stand for election, and press “Deliver all”.`,
-    isDone: (all) => leads(all, S1),
+    text: `The figure shows why Raft has this rule: ${commitRule}. (a) Let S1 stand for election, and press “Deliver all”.`,
+    isDone: (all) => isLeader(all, S1),
   },
   {
     text: '(a) Write at S1, and deliver the entry only to S2.',
-    isDone: (all) => copies(all, S1) === 2,
+    isDone: (all) => countCopies(all, S1) === 2,
   },
   {
     text: '(b) Crash S1, and drop all. Let S5 stand for election, and deliver all.',
-    isDone: (all) => leads(all, S5) && copies(all, S1) === 2,
+    isDone: (all) => isLeader(all, S5) && countCopies(all, S1) === 2,
   },
   {
     text: '(b) Write at S5. Deliver the entry to nobody.',
-    isDone: (all) => copies(all, S5) === 1,
+    isDone: (all) => countCopies(all, S5) === 1,
   },
   {
-    text: `(c) Crash S5, and drop all. Restart S1. ${twice}`,
-    isDone: (all) => leads(all, S1) && copies(all, S5) === 1,
+    text: `(c) Crash S5, and drop all. Restart S1. ${campaignTwiceHint}`,
+    isDone: (all) => isLeader(all, S1) && countCopies(all, S5) === 1,
   },
   {
     text: '(c) Let S1 send a heartbeat, and deliver all. Its old entry then has a majority.',
-    isDone: (all) => copies(all, S1) >= 3 && copies(all, S5) === 1,
+    isDone: (all) => countCopies(all, S1) >= 3 && countCopies(all, S5) === 1,
   },
-  { text: `(d) Crash S1. Restart S5. ${twice}`, isDone: (all) => leads(all, S5) },
+  { text: `(d) Crash S1. Restart S5. ${campaignTwiceHint}`, isDone: (all) => isLeader(all, S5) },
   {
     text: '(d) Let S5 send a heartbeat, and deliver all.',
-    isDone: (all) => copies(all, S5) >= 3,
+    isDone: (all) => countCopies(all, S5) >= 3,
   },
   {
-    text: `S5 has overwritten an entry that a majority had. So Raft has a rule: ${rule}. With the rule, S1 never commits the entry, and no promise is broken.`,
+    text: `S5 has overwritten an entry that a majority had. So Raft has a rule: ${commitRule}. With the rule, S1 never commits the entry, and no promise is broken.`,
   },
 ];
 
 /** Sets the links between S1 and S5 and the other three. As in a room, a cut also hits the clients. */
-const minority = (cut: 'both' | null): ScriptAction[] =>
+const setMinorityLinks = (cut: 'both' | null): ScriptAction[] =>
   [S1, S5].map((machine) => ({ type: 'link', machine, peers: [S2, S3, S4], cut, faults: null }));
 
 /** S1 commits “tea”. Then S1 and S5 are cut off, and the others elect S2. */
-const deposed = (meanwhile: readonly ScriptStep[]): ScriptStep[] => [
-  ...stepsAt(10, ...stands(S1)),
+const deposeLeader = (extraSteps: readonly ScriptStep[]): ScriptStep[] => [
+  ...stepsAt(10, ...campaign(S1)),
   ...stepsAt(50, write(S1, 'tea')),
-  ...stepsAt(100, ...minority('both')),
-  ...meanwhile,
-  ...stepsAt(380, ...stands(S2)),
+  ...stepsAt(100, ...setMinorityLinks('both')),
+  ...extraSteps,
+  ...stepsAt(380, ...campaign(S2)),
   ...stepsAt(410, write(S2, 'soup')),
 ];
 
-const lostWrite = scriptOf('a leader is cut off and takes a write that is lost', five, {
-  steps: [...deposed(stepsAt(110, write(S1, 'pizza'))), ...stepsAt(500, ...minority(null))],
+const lostWrite = scriptOf('a leader is cut off and takes a write that is lost', fiveNodes, {
+  steps: [...deposeLeader(stepsAt(110, write(S1, 'pizza'))), ...stepsAt(500, ...setMinorityLinks(null))],
   until: 1_000,
 });
 
-const staleRead = scriptOf('a leader that is cut off answers a local read', five, {
+const staleRead = scriptOf('a leader that is cut off answers a local read', fiveNodes, {
   steps: [
-    ...deposed([]),
+    ...deposeLeader([]),
     ...stepsAt(450, { type: 'query', client: S1, key: 'x', read: 'local' }),
     ...stepsAt(480, { type: 'query', client: S1, key: 'x', read: 'index' }),
-    ...stepsAt(560, ...minority(null)),
+    ...stepsAt(560, ...setMinorityLinks(null)),
   ],
   until: 1_300,
 });
 
 /** `stands` in a cluster of three. */
-const standsOfThree = (machine: number): ScriptAction[] =>
-  stands(machine).filter((action) => 'machine' in action && action.machine <= S3);
+const campaignAmongThree = (machine: number): ScriptAction[] =>
+  campaign(machine).filter((action) => 'machine' in action && action.machine <= S3);
 
 /** LKS6: S1 takes a lease under a slow clock and is cut off. Its second read comes long after the lease should have ended. */
 const slowClock = scriptOf(
@@ -227,7 +227,7 @@ const slowClock = scriptOf(
   { nodes: 3, clients: 3 },
   {
     steps: [
-      ...stepsAt(10, ...standsOfThree(S1)),
+      ...stepsAt(10, ...campaignAmongThree(S1)),
       ...stepsAt(50, write(S1, 'tea')),
       ...stepsAt(
         120,
@@ -244,18 +244,18 @@ const slowClock = scriptOf(
 );
 
 /** DKS5: S3 is down, so the majority for “pizza” is S1 and S2, whose disk lies. Then the other majority goes on. */
-const diskThatLied = scriptOf(
+const lostFsync = scriptOf(
   'one lying disk of three loses a committed write',
   { nodes: 3, clients: 3 },
   {
     steps: [
-      ...stepsAt(10, ...standsOfThree(S1)),
+      ...stepsAt(10, ...campaignAmongThree(S1)),
       ...stepsAt(50, write(S1, 'tea')),
       ...stepsAt(150, crash(S3), { type: 'disk', machine: S2, disk: { type: 'lying' } }),
       ...stepsAt(200, write(S1, 'pizza')),
       ...stepsAt(300, crash(S1), crash(S2)),
       ...stepsAt(400, restart(S2), restart(S3)),
-      ...stepsAt(420, ...standsOfThree(S3)),
+      ...stepsAt(420, ...campaignAmongThree(S3)),
       ...stepsAt(500, { type: 'query', client: S3, key: 'x', read: 'index' }),
       ...stepsAt(700, restart(S1)),
     ],
@@ -264,7 +264,7 @@ const diskThatLied = scriptOf(
 );
 
 /** At the second check, S1 has had no answer since the first, and steps down. */
-const checksQuorum: ScriptAction = { type: 'ring', machine: S1, timer: timers.checkQuorum };
+const fireCheckQuorum: ScriptAction = { type: 'ring', machine: S1, timer: timers.checkQuorum };
 
 /** The first round of term 1 is refused in term 2. The refusal arrives when S1 waits for the first round of term 2. */
 export const oldRound: Script = {
@@ -273,37 +273,37 @@ export const oldRound: Script = {
     { nodes: 3, clients: 3 },
     {
       steps: [
-        ...byHand(
+        ...manualSteps(
           0,
           { type: 'freeze' },
-          standsOfThree(S1),
+          campaignAmongThree(S1),
           deliverAll,
           write(S1, 'tea'),
           deliverAll,
         ),
-        ...byHand(500, [
+        ...manualSteps(500, [
           { type: 'ring', machine: S1, timer: timers.heartbeat },
           { type: 'hold', from: S1, to: S2, nth: 0 },
           deliverAll,
         ]),
-        ...byHand(600, checksQuorum, checksQuorum, standsOfThree(S1), deliverAll),
-        ...byHand(
+        ...manualSteps(600, fireCheckQuorum, fireCheckQuorum, campaignAmongThree(S1), deliverAll),
+        ...manualSteps(
           1_000,
           { type: 'deliver', from: S1, to: S2, nth: 0 },
           { type: 'hold', from: S2, to: S1, nth: 0 },
         ),
-        ...byHand(
+        ...manualSteps(
           1_200,
           [
             { type: 'cut', from: [S1], to: [S3], bothWays: true },
             { type: 'cut', from: [S1], to: [S2], bothWays: false },
           ],
-          standsOfThree(S3),
+          campaignAmongThree(S3),
           deliverAll,
           write(S3, 'soup'),
           deliverAll,
         ),
-        ...byHand(
+        ...manualSteps(
           1_700,
           { type: 'query', client: S1, key: 'x', read: 'index' },
           { type: 'deliver', from: S2, to: S1, nth: 0 },
@@ -343,7 +343,7 @@ const splitVote = scriptOf(
         10,
         { type: 'clog', from: S1, to: S4, ticks: 20 },
         { type: 'clog', from: S2, to: S3, ticks: 20 },
-        ...[S1, S2].flatMap((machine) => stands(machine, [S1, S2, S3, S4])),
+        ...[S1, S2].flatMap((machine) => campaign(machine, [S1, S2, S3, S4])),
       ),
     ],
     until: 700,
@@ -351,18 +351,18 @@ const splitVote = scriptOf(
 );
 
 /** The no-op and “pizza” travel together, and S1 crashes before a follower hears that they are committed. */
-const staleCandidate = scriptOf('a candidate lacks a committed entry', five, {
+const staleCandidate = scriptOf('a candidate lacks a committed entry', fiveNodes, {
   steps: [
-    ...byHand(
+    ...manualSteps(
       0,
       [{ type: 'freeze' }, { type: 'filter', from: S1, to: null, message: 'AppendEntries' }],
-      [...stands(S1), deliverAll],
+      [...campaign(S1), deliverAll],
       [write(S1, 'pizza'), deliverAll],
       [{ type: 'unfilter' }, { type: 'cut', from: [S1], to: [S4, S5], bothWays: true }],
       heartbeat(S1),
     ),
-    ...byHand(800, crash(S1), stands(S5), deliverAll),
-    ...byHand(1_300, [write(S5, 'soup'), deliverAll], heartbeat(S5)),
+    ...manualSteps(800, crash(S1), campaign(S5), deliverAll),
+    ...manualSteps(1_300, [write(S5, 'soup'), deliverAll], heartbeat(S5)),
   ],
   until: 1_500,
 });
@@ -371,9 +371,9 @@ export const scenarios: readonly Scenario[] = [
   {
     name: 'figure-8',
     title: 'Figure 8: on a majority, and still not safe',
-    intro: `The figure shows why Raft has this rule: ${rule}.`,
+    intro: `The figure shows why Raft has this rule: ${commitRule}.`,
     script: {
-      ...scriptOf('Figure 8 of the paper', five, { steps: toD, until: 2_750 }),
+      ...scriptOf('Figure 8 of the paper', fiveNodes, { steps: stepsToD, until: 2_750 }),
       bug: 'old-term-committed-by-counting',
     },
     versions: figureVersions,
@@ -382,7 +382,7 @@ export const scenarios: readonly Scenario[] = [
     name: 'figure-8-by-hand',
     title: 'Set up Figure 8 yourself',
     script: {
-      ...scriptOf('five replicas wait', five, { steps: stepsAt(0, { type: 'freeze' }), until: 0 }),
+      ...scriptOf('five replicas wait', fiveNodes, { steps: stepsAt(0, { type: 'freeze' }), until: 0 }),
       bug: 'old-term-committed-by-counting',
     },
     tasks,
@@ -459,7 +459,7 @@ export const scenarios: readonly Scenario[] = [
     name: 'lying-disk',
     title: 'The disk that lied',
     intro: 'One of three disks says “stored” too early. Is a majority still safe?',
-    script: diskThatLied,
+    script: lostFsync,
     versions: [
       {
         title: '',

@@ -2,27 +2,27 @@
 import { randomCall } from '#protocols/shared/checking/dice.ts';
 import { quietWorld, type Script, type ScriptStep } from '#protocols/shared/checking/schedule.ts';
 
-const tenfold = 9_000_000;
+const tenfoldDrift = 9_000_000;
 
 /** From `from` to `to` the clock of `machine` runs ten times as fast: it stands for election before all others. */
-export function hurries(machine: number, from: number, to: number): ScriptStep[] {
+export function speedUpClock(machine: number, from: number, to: number): ScriptStep[] {
   return [
-    { type: 'drift', at: from, machine, millionths: tenfold },
+    { type: 'drift', at: from, machine, millionths: tenfoldDrift },
     { type: 'drift', at: to, machine, millionths: 0 },
   ];
 }
 
 /** In a new world, `machine` becomes leader in term 1 by about tick 100. */
-export function first(machine: number): ScriptStep[] {
-  return hurries(machine, 0, 200);
+export function electFirst(machine: number): ScriptStep[] {
+  return speedUpClock(machine, 0, 200);
 }
 
-export function inOrder(steps: readonly ScriptStep[]): ScriptStep[] {
+export function sortByTick(steps: readonly ScriptStep[]): ScriptStep[] {
   return [...steps].sort((a, b) => a.at - b.at);
 }
 
 /** None of `machines` ever stands for election: their pre-votes reach nobody. */
-function neverStand(...machines: readonly number[]): ScriptStep[] {
+function neverCampaign(...machines: readonly number[]): ScriptStep[] {
   return machines.map((from) => ({ type: 'filter', at: 0, from, to: null, message: 'PreVote' }));
 }
 
@@ -66,7 +66,7 @@ export const oneRandomCall: Script = {
   bug: 'each-replica-rolls',
   world: { ...quietWorld, clients: 3 },
   steps: [
-    ...first(0),
+    ...electFirst(0),
     {
       type: 'request',
       at: 300,
@@ -85,9 +85,9 @@ export const figureEight: Script = {
   protocol: 'raft',
   bug: 'old-term-committed-by-counting',
   world: { ...quietWorld, nodes: 5, clients: 5 },
-  steps: inOrder([
-    ...first(0),
-    ...neverStand(1, 2, 3),
+  steps: sortByTick([
+    ...electFirst(0),
+    ...neverCampaign(1, 2, 3),
     // (a) S1 leads, and replicates to S2 alone.
     { type: 'cut', at: 900, from: [0], to: [2, 3, 4], bothWays: true },
     ...puts(1_000, 0, 1),
@@ -96,7 +96,7 @@ export const figureEight: Script = {
     { type: 'vanish', at: 1_020, client: 0 },
     { type: 'crash', at: 1_020, machine: 0, write: 'kept' },
     { type: 'cut', at: 1_020, from: [1], to: [0, 2, 3, 4], bothWays: true },
-    ...hurries(4, 1_020, 1_400),
+    ...speedUpClock(4, 1_020, 1_400),
     { type: 'cut', at: 1_400, from: [4], to: [0, 1, 2, 3], bothWays: true },
     ...puts(1_410, 4, 1),
     // (c) S5 crashes. S1 leads again, and what it has gets a majority.
@@ -104,13 +104,13 @@ export const figureEight: Script = {
     { type: 'crash', at: 1_450, machine: 4, write: 'kept' },
     { type: 'restart', at: 1_460, machine: 0 },
     { type: 'mend', at: 1_460, from: [0, 1], to: [0, 1, 2, 3] },
-    ...hurries(0, 1_460, 1_900),
+    ...speedUpClock(0, 1_460, 1_900),
     // (d) S1 crashes. S5 leads by the votes of S3 and S4.
     { type: 'crash', at: 1_950, machine: 0, write: 'kept' },
     { type: 'cut', at: 1_950, from: [1], to: [2, 3, 4], bothWays: true },
     { type: 'restart', at: 1_950, machine: 4 },
     { type: 'mend', at: 1_950, from: [4], to: [2, 3] },
-    ...hurries(4, 1_960, 2_900),
+    ...speedUpClock(4, 1_960, 2_900),
   ]),
   until: 3_000,
 };
@@ -121,16 +121,16 @@ export const manyOldEntries: Script = {
   protocol: 'raft',
   bug: 'longer-log-wins',
   world: { ...quietWorld, clients: 2 },
-  steps: inOrder([
-    ...first(0),
-    ...neverStand(2),
+  steps: sortByTick([
+    ...electFirst(0),
+    ...neverCampaign(2),
     { type: 'cut', at: 1_000, from: [0], to: [1, 2], bothWays: true },
     ...puts(1_010, 0, 10),
-    ...hurries(1, 1_010, 1_500),
+    ...speedUpClock(1, 1_010, 1_500),
     ...puts(1_500, 1, 1),
     { type: 'cut', at: 1_550, from: [1], to: [0, 2], bothWays: true },
     { type: 'mend', at: 1_550, from: [0], to: [2] },
-    ...hurries(0, 1_550, 2_400),
+    ...speedUpClock(0, 1_550, 2_400),
   ]),
   until: 2_500,
 };
@@ -141,19 +141,19 @@ export const oldAppend: Script = {
   protocol: 'raft',
   bug: 'old-leader-obeyed',
   world: { ...quietWorld, clients: 2 },
-  steps: inOrder([
-    ...first(0),
-    ...neverStand(2),
+  steps: sortByTick([
+    ...electFirst(0),
+    ...neverCampaign(2),
     { type: 'clog', at: 1_000, from: 0, to: 2, ticks: 900 },
     { type: 'cut', at: 1_000, from: [0], to: [1], bothWays: true },
     ...puts(1_010, 0, 1),
-    ...hurries(1, 1_010, 1_500),
+    ...speedUpClock(1, 1_010, 1_500),
     ...puts(1_500, 1, 1),
     { type: 'cut', at: 1_860, from: [1], to: [2], bothWays: true },
     { type: 'crash', at: 1_870, machine: 2, write: 'kept' },
     { type: 'restart', at: 1_880, machine: 2 },
     // Both lack the other entry now, and elect one of themselves.
-    ...hurries(0, 1_950, 2_900),
+    ...speedUpClock(0, 1_950, 2_900),
   ]),
   until: 3_000,
 };
@@ -164,13 +164,13 @@ export const oldAcknowledgement: Script = {
   protocol: 'raft',
   bug: 'old-acknowledgements-counted',
   world: { ...quietWorld, nodes: 5, clients: 2 },
-  steps: inOrder([
-    ...first(0),
-    ...neverStand(2, 3, 4),
+  steps: sortByTick([
+    ...electFirst(0),
+    ...neverCampaign(2, 3, 4),
     { type: 'cut', at: 900, from: [0, 2], to: [1, 3, 4], bothWays: true },
     { type: 'clog', at: 900, from: 2, to: 0, ticks: 2_000 },
     ...puts(950, 0, 8),
-    ...hurries(1, 910, 1_500),
+    ...speedUpClock(1, 910, 1_500),
     { type: 'mend', at: 1_600, from: [0, 2], to: [1, 3, 4] },
     { type: 'cut', at: 1_990, from: [0], to: [2], bothWays: false },
     { type: 'transfer', at: 2_000, machine: 1, to: 0 },
@@ -181,17 +181,17 @@ export const oldAcknowledgement: Script = {
 
 // Schedules for mistakes about who counts.
 
-const all = [0, 1, 2];
+const allThree = [0, 1, 2];
 
 /** The leader is asked for the second change before any replica has acknowledged the first. */
-export const changesAtOnce: Script = {
+export const overlappingChanges: Script = {
   title: 'a voter is removed and at once added again',
   protocol: 'raft',
   bug: 'changes-overlap',
   world: quietWorld,
   steps: [1_000, 1_001].flatMap((at) =>
-    all.map((machine) => {
-      const voters = at === 1_000 ? [0, 1] : all;
+    allThree.map((machine) => {
+      const voters = at === 1_000 ? [0, 1] : allThree;
       return { type: 'membership', at, machine, voters, learners: [] } as const;
     }),
   ),
@@ -199,7 +199,7 @@ export const changesAtOnce: Script = {
 };
 
 /** Machine 3 is asked every ten ticks, so one request arrives before its first entry as leader can be committed. */
-const asked = Array.from({ length: 60 }, (_, i): ScriptStep => {
+const membershipRequests = Array.from({ length: 60 }, (_, i): ScriptStep => {
   return { type: 'membership', at: 1_250 + 10 * i, machine: 3, voters: [1, 2, 3], learners: [] };
 });
 
@@ -207,87 +207,86 @@ const asked = Array.from({ length: 60 }, (_, i): ScriptStep => {
  * Of four machines, 0 leads and removes 3, but this reaches nobody. Then 1 and 2 elect 3. It removes 0; its entries
  * reach only 2. Majorities of the two new configurations need not meet: 0 comes back and wins with the vote of 1.
  */
-export const bugOf2015: Script = {
+export const singleServerChangeBug: Script = {
   title: 'two leaders after each other change the same configuration',
   protocol: 'raft',
   bug: 'change-before-own-entry',
   world: { ...quietWorld, nodes: 4 },
   steps: [
-    ...first(0),
+    ...electFirst(0),
     { type: 'cut', at: 1_000, from: [0], to: [1, 2, 3], bothWays: true },
     { type: 'membership', at: 1_001, machine: 0, voters: [0, 1, 2], learners: [] },
     { type: 'filter', at: 1_001, from: 3, to: 1, message: 'AppendEntries' },
     { type: 'drift', at: 1_002, machine: 3, millionths: 9_000_000 },
-    ...asked,
+    ...membershipRequests,
     { type: 'cut', at: 1_900, from: [3], to: [0, 1, 2], bothWays: true },
     { type: 'mend', at: 1_900, from: [0], to: [1, 2] },
-    ...hurries(0, 1_901, 3_000),
+    ...speedUpClock(0, 1_901, 3_000),
   ],
   until: 3_500,
 };
 
 // Schedules for mistakes that show only once all faults are healed.
 
-const allFive = [0, 1, 2];
 
 /** The only request is committed at about tick 1,010. The news of it, two ticks later, reaches nobody. */
-export const commitNewsLost: Script = {
+export const commitNoticeLost: Script = {
   title: 'the news of the last commit is lost, and no command follows',
   protocol: 'raft',
   bug: 'lags-until-next-command',
   world: quietWorld,
   steps: [
     { type: 'request', at: 1_000, client: 0, command: { op: 'put', key: 'k', value: '1' } },
-    { type: 'cut', at: 1_012, from: allFive, to: allFive, bothWays: true },
-    { type: 'mend', at: 1_022, from: allFive, to: allFive },
-    { type: 'heal', at: 1_100, core: allFive },
+    { type: 'cut', at: 1_012, from: allThree, to: allThree, bothWays: true },
+    { type: 'mend', at: 1_022, from: allThree, to: allThree },
+    { type: 'heal', at: 1_100, core: allThree },
   ],
   until: 1_100,
 };
 
 /** Machine 2 hears nobody. Its fast clock makes it ask for votes three times as often as it should. */
-const babbling = (at: number): ScriptStep[] => [
-  { type: 'cut', at: 1_500, from: allFive, to: allFive, bothWays: true },
+const disruptiveCandidate = (at: number): ScriptStep[] => [
+  { type: 'cut', at: 1_500, from: allThree, to: allThree, bothWays: true },
   { type: 'drift', at: 1_500, machine: 2, millionths: 2_000_000 },
   { type: 'mend', at, from: [2], to: [0, 1] },
   { type: 'cut', at, from: [0, 1], to: [2], bothWays: false },
   { type: 'heal', at: at + 1_000, core: [0, 1] },
 ];
 
-export const asksWithoutEnd: Script = {
+export const endlessPreVotes: Script = {
   title: 'a replica that hears no answers keeps asking for votes that it would get',
   protocol: 'raft',
   bug: 'pre-vote-restarts-timer',
   world: quietWorld,
-  steps: babbling(2_500),
+  steps: disruptiveCandidate(2_500),
   until: 3_500,
 };
 
-export const asksBehindWithoutEnd: Script = {
+export const endlessStalePreVotes: Script = {
   title: 'a replica whose log is behind keeps asking for votes that it cannot get',
   protocol: 'raft',
   bug: 'refusal-restarts-timer',
   world: quietWorld,
   steps: [
-    ...first(0),
+    ...electFirst(0),
     { type: 'cut', at: 900, from: [2], to: [0, 1], bothWays: true },
     { type: 'request', at: 1_000, client: 0, command: { op: 'put', key: 'k', value: '1' } },
-    ...babbling(2_500),
+    ...disruptiveCandidate(2_500),
   ],
   until: 3_500,
 };
 
 /** Machine 3 reaches 1 and 2, but not their leader 0. */
-export const deafToItsLeader: Script = {
+export const cutOffFromLeader: Script = {
   title: 'a replica that hears everyone except the leader keeps standing for election',
   protocol: 'raft',
   bug: 'no-stickiness',
   world: { ...quietWorld, nodes: 5 },
   steps: [
-    ...first(0),
+    ...electFirst(0),
     { type: 'crash', at: 1_500, machine: 4, write: 'lost' },
     { type: 'cut', at: 1_500, from: [0], to: [3], bothWays: true },
-    { type: 'heal', at: 1_500, core: allFive },
+    { type: 'heal', at: 1_500, core: allThree },
   ],
   until: 1_500,
 };
@@ -299,12 +298,12 @@ export const leftUncommitted: Script = {
   bug: 'no-entry-of-its-own',
   world: quietWorld,
   steps: [
-    ...first(0),
+    ...electFirst(0),
     { type: 'filter', at: 990, from: null, to: 0, message: 'AppendEntriesResponse' },
     { type: 'request', at: 1_000, client: 0, command: { op: 'put', key: 'k', value: '1' } },
     { type: 'vanish', at: 1_010, client: 0 },
     { type: 'crash', at: 1_010, machine: 0, write: 'kept' },
-    { type: 'heal', at: 1_020, core: allFive },
+    { type: 'heal', at: 1_020, core: allThree },
   ],
   until: 1_020,
 };
@@ -313,28 +312,28 @@ export const leftUncommitted: Script = {
 
 /** From tick `at` on, client 1 writes and client 0 reads every ten ticks. */
 const writesAndReads = (at: number): ScriptStep[] =>
-  Array.from({ length: 10 }, (_, i) => at + 10 * i).flatMap((when): ScriptStep[] => [
+  Array.from({ length: 10 }, (_, i) => at + 10 * i).flatMap((tick): ScriptStep[] => [
     {
       type: 'request',
-      at: when,
+      at: tick,
       client: 1,
-      command: { op: 'put', key: 'k', value: String(when) },
+      command: { op: 'put', key: 'k', value: String(tick) },
     },
-    { type: 'query', at: when, client: 0, key: 'k' },
+    { type: 'query', at: tick, client: 0, key: 'k' },
   ]);
 
 /** From tick 1,060 on, 0 reaches nobody. Answers sent before then arrive only at tick 1,440. */
-export const answeredLate: Script = {
+export const lateHeartbeatAcks: Script = {
   title: 'a deposed leader is asked to read, and then hears old answers first',
   protocol: 'raft',
   bug: 'any-answer-confirms-a-round',
   world: { ...quietWorld, clients: 2 },
   steps: [
-    ...first(0),
+    ...electFirst(0),
     { type: 'clog', at: 1_000, from: 1, to: 0, ticks: 440 },
     { type: 'clog', at: 1_000, from: 2, to: 0, ticks: 440 },
     { type: 'cut', at: 1_060, from: [0], to: [1, 2], bothWays: false },
-    ...inOrder([...hurries(1, 1_060, 1_400), ...writesAndReads(1_370)]),
+    ...sortByTick([...speedUpClock(1, 1_060, 1_400), ...writesAndReads(1_370)]),
   ],
   until: 1_700,
 };
@@ -346,10 +345,10 @@ export const confirmedByLearners: Script = {
   bug: 'anyone-confirms-a-round',
   world: { ...quietWorld, nodes: 5, newcomers: 2, clients: 2 },
   steps: [
-    ...first(0),
+    ...electFirst(0),
     { type: 'membership', at: 300, machine: 0, voters: [0, 1, 2], learners: [3, 4] },
     { type: 'cut', at: 1_060, from: [0, 3, 4], to: [1, 2], bothWays: true },
-    ...inOrder([...hurries(1, 1_060, 1_400), ...writesAndReads(1_370)]),
+    ...sortByTick([...speedUpClock(1, 1_060, 1_400), ...writesAndReads(1_370)]),
   ],
   until: 1_700,
 };

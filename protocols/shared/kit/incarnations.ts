@@ -21,13 +21,13 @@ export class Violations {
   }
 }
 
-interface Life<S> {
+interface Incarnation<S> {
   readonly state: Readonly<S>;
 }
 
 /** One life per replica at a time. A crash ends it, and a state object not seen before starts a new one. */
-export class Incarnations<S extends { readonly self: ReplicaId }, L extends Life<S>> {
-  readonly #lives = new Map<ReplicaId, L>();
+export class Incarnations<S extends { readonly self: ReplicaId }, L extends Incarnation<S>> {
+  readonly #incarnations = new Map<ReplicaId, L>();
   readonly #begin: (state: Readonly<S>) => L;
 
   constructor(begin: (state: Readonly<S>) => L) {
@@ -35,21 +35,21 @@ export class Incarnations<S extends { readonly self: ReplicaId }, L extends Life
   }
 
   of(state: Readonly<S>): L {
-    const known = this.#lives.get(state.self);
+    const known = this.#incarnations.get(state.self);
     if (known?.state === state) return known;
-    const life = this.#begin(state);
-    this.#lives.set(state.self, life);
-    return life;
+    const incarnation = this.#begin(state);
+    this.#incarnations.set(state.self, incarnation);
+    return incarnation;
   }
 
   /** Ends the life of `self` and returns it if there was one. */
   end(self: ReplicaId): L | undefined {
-    const life = this.#lives.get(self);
-    this.#lives.delete(self);
-    return life;
+    const incarnation = this.#incarnations.get(self);
+    this.#incarnations.delete(self);
+    return incarnation;
   }
 
   all(): Iterable<L> {
-    return this.#lives.values();
+    return this.#incarnations.values();
   }
 }

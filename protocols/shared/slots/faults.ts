@@ -24,7 +24,7 @@ interface Ids {
 export class SlotInvariants {
   readonly #ids: Ids;
   readonly #service: ServiceInvariants;
-  readonly #lives = new Incarnations((state: Readonly<SlotState>) => ({
+  readonly #incarnations = new Incarnations((state: Readonly<SlotState>) => ({
     state,
     stable: 0,
     executed: 0,
@@ -49,23 +49,23 @@ export class SlotInvariants {
     const { self, executed, index, stable, snapshots, stopped } = state;
     const { execution, bounds, checkpoints } = this.#ids;
     const fail = (id: string, text: string) => found.push({ id, text: `${self} ${text}` });
-    const life = this.#lives.of(state);
-    if (executed !== life.executed && differs(this.#indices, executed, index)) {
+    const incarnation = this.#incarnations.of(state);
+    if (executed !== incarnation.executed && differs(this.#indices, executed, index)) {
       fail(execution, `executed ${index} commands up to ${executed}`);
     }
-    const taken = stable.n === life.stable ? snapshots.values() : [...snapshots.values(), stable];
+    const taken = stable.n === incarnation.stable ? snapshots.values() : [...snapshots.values(), stable];
     for (const { n, digest } of taken) {
       if (differs(this.#checkpoints, n, digest))
         fail(checkpoints, `has another state after slot ${n}`);
     }
     this.#service.check(self, effects, found);
-    if (stable.n < life.stable) fail(bounds, 'lowered h');
-    if (executed < life.executed || index < life.index)
+    if (stable.n < incarnation.stable) fail(bounds, 'lowered h');
+    if (executed < incarnation.executed || index < incarnation.index)
       fail(execution, 'executed less than before');
     if (stable.n > executed) fail(execution, 'has a stable checkpoint of what is not executed');
-    life.stable = stable.n;
-    life.executed = executed;
-    life.index = index;
+    incarnation.stable = stable.n;
+    incarnation.executed = executed;
+    incarnation.index = index;
     const excess = excessOf(state);
     if (excess !== null) fail(bounds, `keeps ${excess}`);
     if (stopped !== null) fail('A1', `saw that ${stopped}`);

@@ -23,7 +23,7 @@ import {
 type State = Readonly<TendermintState>;
 
 /** The last values seen of one replica since its start. */
-interface Life {
+interface Incarnation {
   readonly state: State;
   executed: number;
   height: number;
@@ -47,7 +47,7 @@ export class ClusterInvariants implements Checker<
   TendermintState,
   TendermintNote
 > {
-  readonly #lives = new Incarnations<TendermintState, Life>((state) => {
+  readonly #incarnations = new Incarnations<TendermintState, Incarnation>((state) => {
     return { state, executed: 0, height: 0, round: 0, lockedRound: -1, validRound: -1 };
   });
   readonly #slots = new SlotInvariants({ execution: 'TMI8', bounds: 'K11', checkpoints: 'TMI8' });
@@ -68,10 +68,10 @@ export class ClusterInvariants implements Checker<
     effects: readonly TendermintEffect[],
     event: Event<TendermintMessage>,
   ): readonly Violation[] {
-    const life = this.#lives.of(state);
+    const incarnation = this.#incarnations.of(state);
     this.#checkProofs(state.current);
-    this.#checkDecisions(life);
-    this.#checkVoting(life);
+    this.#checkDecisions(incarnation);
+    this.#checkVoting(incarnation);
     this.#checkKept(state, event);
     for (const effect of effects) {
       if (effect.type === 'setTimer') this.#checkTimer(state, effect.timer, effect.ticksMin);
@@ -109,7 +109,7 @@ export class ClusterInvariants implements Checker<
   }
 
   markCrashed(self: ReplicaId): void {
-    this.#lives.end(self);
+    this.#incarnations.end(self);
   }
 
   markByzantine(self: ReplicaId): void {
@@ -154,10 +154,10 @@ export class ClusterInvariants implements Checker<
   }
 
   /** TMI1: one value is decided in each height, by a quorum (TM11). */
-  #checkDecisions(life: Life): void {
-    const { self, executed, decisions, previous, setting } = life.state;
-    if (executed === life.executed) return;
-    for (let n = life.executed + 1; n <= executed; n++) {
+  #checkDecisions(incarnation: Incarnation): void {
+    const { self, executed, decisions, previous, setting } = incarnation.state;
+    if (executed === incarnation.executed) return;
+    for (let n = incarnation.executed + 1; n <= executed; n++) {
       const decision = decisions.get(n);
       if (!decision) continue;
       if (!isCertificate(decision.precommits, setting))
@@ -168,25 +168,25 @@ export class ClusterInvariants implements Checker<
         this.#found.fail('TMI1', `two values are decided in height ${n}`);
       if (decided.round < (seen.decided?.round ?? Infinity)) seen.decided = decided;
     }
-    life.executed = executed;
+    incarnation.executed = executed;
     if (previous) this.#checkProofs(previous);
   }
 
   /** TMI4: within a height, the rounds of the replica, of its lock and of its valid value never decrease. */
-  #checkVoting(life: Life): void {
-    const { self, current, setting } = life.state;
+  #checkVoting(incarnation: Incarnation): void {
+    const { self, current, setting } = incarnation.state;
     const { n: height, round, locked, valid, entry } = current;
     const lockedRound = locked?.round ?? -1;
     const validRound = valid?.round ?? -1;
-    const isSame = height === life.height;
+    const isSame = height === incarnation.height;
     const isLower =
-      round < life.round || lockedRound < life.lockedRound || validRound < life.validRound;
+      round < incarnation.round || lockedRound < incarnation.lockedRound || validRound < incarnation.validRound;
     if (isSame && isLower) {
       this.#found.fail('TMI4', `${self} went back to an earlier round, lock or valid value`);
     }
     if (lockedRound > validRound)
       this.#found.fail('TMI4', `${self} has a lock that is newer than its valid value`);
-    if (round > (isSame ? life.round : 0)) {
+    if (round > (isSame ? incarnation.round : 0)) {
       // TM10, TM12: a quorum has precommitted in the round before, or f + 1 replicas are in this one.
       const isJoined = entry.some(({ body }) => body.round === round);
       const signers = new Set(entry.map(({ signer }) => signer)).size;
@@ -197,7 +197,7 @@ export class ClusterInvariants implements Checker<
         );
       }
     }
-    Object.assign(life, { height, round, lockedRound, validRound });
+    Object.assign(incarnation, { height, round, lockedRound, validRound });
   }
 
   /** TM1, TM4, TM7 and TMI6: what a replica must have when it signs. */

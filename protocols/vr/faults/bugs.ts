@@ -15,8 +15,8 @@ import type { VrState } from '../state.ts';
 type VrBug = Bug<VrMessage, VrState, VrNote>;
 type Description = Omit<VrBug, 'create' | 'scripts' | 'breaks'> & Partial<VrBug>;
 
-function bug(description: Description, replaced: Partial<Rules>): VrBug {
-  const rules = { ...honest, ...replaced };
+function bug(description: Description, overrides: Partial<Rules>): VrBug {
+  const rules = { ...honest, ...overrides };
   return {
     breaks: 'safety',
     scripts: [],
@@ -26,22 +26,22 @@ function bug(description: Description, replaced: Partial<Rules>): VrBug {
 }
 
 /** §5.2 of the paper: a replica that hears of a later view cuts its log to its commit number, and then asks. */
-function cutsFirst({ takesLabel }: { readonly takesLabel: boolean }): VrBug['create'] {
+function truncatesFirst({ adoptsView }: { readonly adoptsView: boolean }): VrBug['create'] {
   return (context, snapshots) => {
     const replica = createReplica(context, compacting(honest, snapshots));
     const state = replica.state as VrState;
     const step: typeof replica.step = (event) => {
       const effects = replica.step(event);
-      const asks = effects.some(
+      const requestsState = effects.some(
         (one) =>
           one.type === 'note' &&
           one.note.note === 'stateAsked' &&
           one.note.reason === 'missed-start',
       );
-      if (!asks) return effects;
+      if (!requestsState) return effects;
       const removal = truncationWrite(state.commitIndex + 1, lastIndexOf(state.log));
       truncateFrom(state.log, state.commitIndex + 1);
-      if (takesLabel) {
+      if (adoptsView) {
         state.lastNormal = state.currentTerm;
         state.role = { name: 'backup' };
       }
@@ -65,8 +65,8 @@ export const bugs: readonly VrBug[] = [
       title:
         'State transfer as in the paper: a replica cuts its log and takes the new view, and only then asks',
       seenIn: '§5.2 of the paper; found by Vanlightly with TLA+',
-      create: cutsFirst({ takesLabel: true }),
-      scripts: [schedules.oneMissesStart],
+      create: truncatesFirst({ adoptsView: true }),
+      scripts: [schedules.oneMissesStartView],
     },
     {},
   ),
@@ -75,8 +75,8 @@ export const bugs: readonly VrBug[] = [
       name: 'log-cut-before-transfer',
       title: 'A replica keeps its label during state transfer, but cuts its log first',
       seenIn: 'half a repair of §5.2',
-      create: cutsFirst({ takesLabel: false }),
-      scripts: [schedules.bothMissStart],
+      create: truncatesFirst({ adoptsView: false }),
+      scripts: [schedules.bothMissStartView],
     },
     {},
   ),
@@ -85,9 +85,9 @@ export const bugs: readonly VrBug[] = [
       name: 'longest-log-wins',
       title: 'The new primary chooses the longest log, whatever its label',
       seenIn: '§4.2, step 3 misread',
-      scripts: [schedules.longestLoses],
+      scripts: [schedules.longestLogLoses],
     },
-    { isBetter: (a, b) => a.log.last > b.log.last },
+    { isMoreRecent: (a, b) => a.log.last > b.log.last },
   ),
   bug(
     {
@@ -97,9 +97,9 @@ export const bugs: readonly VrBug[] = [
       scripts: [schedules.figureEight],
     },
     {
-      labelOf: ({ log }) => lastPositionOf(log).term,
-      sharedWith: (label, state) =>
-        label < state.currentTerm ? state.commitIndex : honest.sharedWith(label, state),
+      lastNormalOf: ({ log }) => lastPositionOf(log).term,
+      commonPrefixEnd: (label, state) =>
+        label < state.currentTerm ? state.commitIndex : honest.commonPrefixEnd(label, state),
     },
   ),
   bug(
@@ -118,9 +118,9 @@ export const bugs: readonly VrBug[] = [
         'Without disks, a DoViewChange counts although its sender has since crashed and recovered',
       seenIn: 'Michael, Ports, Sharma and Szekeres, 2017',
       ...schedules.inMemory,
-      scripts: [schedules.formerLife],
+      scripts: [schedules.oldIncarnation],
     },
-    { isOfFormerLife: () => false },
+    { isOldIncarnation: () => false },
   ),
   bug(
     {
@@ -129,14 +129,14 @@ export const bugs: readonly VrBug[] = [
       seenIn: '§4.1: the check of the view left out',
       scripts: [schedules.lateAcknowledgement],
     },
-    { mayCount: ({ op }, { log }) => op <= lastIndexOf(log) },
+    { mayCountAck: ({ op }, { log }) => op <= lastIndexOf(log) },
   ),
   bug(
     {
       name: 'own-log-left-out',
       title: 'The new primary counts itself, but does not compare its own log',
       seenIn: '§4.2, step 3: "including itself" misread',
-      scripts: [schedules.onlyOwnLogHasIt],
+      scripts: [schedules.commitOnlyInOwnLog],
     },
     { logsToCompare: (role, voters) => honest.logsToCompare(role, voters).slice(1) },
   ),
@@ -147,7 +147,7 @@ export const bugs: readonly VrBug[] = [
       seenIn: '§4.2, steps 4 and 5 left out',
       scripts: [schedules.retryInLog],
     },
-    { tableRebuiltAfter: ({ log }) => lastIndexOf(log) },
+    { clientTableStart: ({ log }) => lastIndexOf(log) },
   ),
   bug(
     {
@@ -158,7 +158,7 @@ export const bugs: readonly VrBug[] = [
       scripts: [schedules.oldPrimaryAnswers],
     },
     {
-      recoversFrom({ answers }, voters) {
+      recoverySource({ answers }, voters) {
         if (answers.size < majority(voters.length)) return null;
         for (const [from, { log }] of answers) if (log) return from;
         return null;
@@ -190,6 +190,6 @@ export const bugs: readonly VrBug[] = [
       seenIn: '§4.2 of the paper; repaired in TigerBeetle',
       breaks: 'liveness',
     },
-    { hearsQuorum: () => true },
+    { isQuorumActive: () => true },
   ),
 ];

@@ -9,26 +9,26 @@ import type { VrNote } from '../events.ts';
 import type { VrMessage } from '../messages.ts';
 import type { VrState } from '../state.ts';
 
-type Kind = BehaviourKind<VrMessage, VrState, VrNote>;
+type LieKind = BehaviourKind<VrMessage, VrState, VrNote>;
 
-const oneIsEnough = 'VR tolerates no liar: one is enough.';
+const noToleranceText = 'VR tolerates no liar: one is enough.';
 const noLog = { after: 0, entries: [], piece: null, last: 0, commit: 0 } as const;
 
 /** Sends its victims the changed messages. */
-const editing =
-  (change: (message: VrMessage) => VrMessage): Kind['begin'] =>
+const tamperWith =
+  (change: (message: VrMessage) => VrMessage): LieKind['begin'] =>
   (behaviour, liar) =>
     editSends(victimsOf(behaviour, liar), (message, to) => send(to, change(message)));
 
 /** Takes honest steps, but adds a message after every fourth. */
-const adding =
-  (word: (state: Readonly<VrState>) => VrMessage): Kind['begin'] =>
+const injectMessages =
+  (messageOf: (state: Readonly<VrState>) => VrMessage): LieKind['begin'] =>
   (behaviour, liar) => {
     let steps = 0;
     return (event, step) => {
       const effects = step(event);
       if (++steps % 4 !== 0) return effects;
-      return [...effects, ...send<VrMessage, VrNote>(victimsOf(behaviour, liar), word(liar.state))];
+      return [...effects, ...send<VrMessage, VrNote>(victimsOf(behaviour, liar), messageOf(liar.state))];
     };
   };
 
@@ -39,7 +39,7 @@ function laterOwnView({ currentTerm, voters, self }: Readonly<VrState>): number 
 }
 
 /** Starts a view whose log ends with another command than the primary has just sent, and calls that committed. */
-const posingAsPrimary: Kind['begin'] = (behaviour, liar) => (event, step) => {
+const posingAsPrimary: LieKind['begin'] = (behaviour, liar) => (event, step) => {
   if (event.type !== 'receive' || event.message.type !== 'Prepare') return step(event);
   const { op } = event.message;
   const view = laterOwnView(liar.state);
@@ -49,14 +49,14 @@ const posingAsPrimary: Kind['begin'] = (behaviour, liar) => (event, step) => {
   return [...send<VrMessage, VrNote>(victims, { type: 'StartView', view, log }), ...step(event)];
 };
 
-const lies: readonly Omit<Kind, 'convictedBy'>[] = [
+const lies: readonly Omit<LieKind, 'convictedBy'>[] = [
   {
     id: 'VB1',
     title: 'Say “I stored it”, and store nothing',
     waitsFor: 'election',
     forecast: () =>
-      `It offers an empty log at a view change, so committed operations can vanish. ${oneIsEnough}`,
-    begin: editing((message) =>
+      `It offers an empty log at a view change, so committed operations can vanish. ${noToleranceText}`,
+    begin: tamperWith((message) =>
       message.type === 'DoViewChange' ? { ...message, log: noLog } : message,
     ),
   },
@@ -65,9 +65,9 @@ const lies: readonly Omit<Kind, 'convictedBy'>[] = [
     title: 'Claim that your empty log is the newest',
     waitsFor: 'election',
     forecast: () =>
-      `The next view change chooses its log, which lacks all committed operations. Replicas that notice this stop. ${oneIsEnough}`,
+      `The next view change chooses its log, which lacks all committed operations. Replicas that notice this stop. ${noToleranceText}`,
     // With the label of the view before, a longer log with the same label would still win.
-    begin: editing((message) =>
+    begin: tamperWith((message) =>
       message.type === 'DoViewChange'
         ? { ...message, lastNormal: message.view, log: noLog }
         : message,
@@ -78,7 +78,7 @@ const lies: readonly Omit<Kind, 'convictedBy'>[] = [
     title: 'When you lead, send a false command',
     waitsFor: 'leading',
     isForHalf: true,
-    forecast: () => `Replicas execute logs that differ. ${oneIsEnough}`,
+    forecast: () => `Replicas execute logs that differ. ${noToleranceText}`,
     begin: (behaviour, liar) =>
       editSends(halfOf(behaviour, liar), (message, to) =>
         send(
@@ -94,8 +94,8 @@ const lies: readonly Omit<Kind, 'convictedBy'>[] = [
     title: 'Act as the leader, although nobody asked for it',
     waitsFor: 'message',
     forecast: () =>
-      `Backups obey any later view, and drop what they have not executed. ${oneIsEnough}`,
-    begin: adding((state) => {
+      `Backups obey any later view, and drop what they have not executed. ${noToleranceText}`,
+    begin: injectMessages((state) => {
       const log = { ...noLog, after: state.commitIndex, last: state.commitIndex };
       return { type: 'StartView', view: laterOwnView(state), log };
     }),
@@ -105,7 +105,7 @@ const lies: readonly Omit<Kind, 'convictedBy'>[] = [
     title: 'Ask for a new leader all the time',
     waitsFor: 'message',
     forecast: () => 'Nothing happens: a replica leaves its view only if a majority asks for that.',
-    begin: adding(({ currentTerm }) => ({
+    begin: injectMessages(({ currentTerm }) => ({
       type: 'StartViewChange',
       view: Math.min(currentTerm + 1, limits.integerMax),
       entered: false,
@@ -116,8 +116,8 @@ const lies: readonly Omit<Kind, 'convictedBy'>[] = [
     title: 'Force a new leader all the time',
     waitsFor: 'message',
     forecast: () =>
-      `It claims to have left the view, so all must follow: endless view changes. ${oneIsEnough}`,
-    begin: adding(({ currentTerm }) => ({
+      `It claims to have left the view, so all must follow: endless view changes. ${noToleranceText}`,
+    begin: injectMessages(({ currentTerm }) => ({
       type: 'StartViewChange',
       view: Math.min(currentTerm + 1, limits.integerMax),
       entered: true,
@@ -128,18 +128,18 @@ const lies: readonly Omit<Kind, 'convictedBy'>[] = [
     title: 'Pose as the leader, and send a false command',
     isForFollowers: true,
     waitsFor: 'following',
-    forecast: () => `The other backups believe you, and commit the false command. ${oneIsEnough}`,
+    forecast: () => `The other backups believe you, and commit the false command. ${noToleranceText}`,
     isSkippedByRandomRuns: true,
     begin: posingAsPrimary,
   },
 ];
 
 const mutator: Mutator<VrMessage> = {
-  mutations(message, heard) {
-    const borrowed = heard.filter((other) => other.type === message.type);
-    if (!('view' in message)) return borrowed;
+  mutations(message, received) {
+    const sameType = received.filter((other) => other.type === message.type);
+    if (!('view' in message)) return sameType;
     const views = [message.view + 1, Math.max(0, message.view - 1)];
-    return [...views.map((view) => ({ ...message, view })), ...borrowed];
+    return [...views.map((view) => ({ ...message, view })), ...sameType];
   },
   withHugeView: (message) =>
     'view' in message ? { ...message, view: limits.integerMax } : message,
@@ -152,7 +152,7 @@ const mutator: Mutator<VrMessage> = {
   withoutClient: withoutForwarded,
 };
 
-export const behaviours: readonly Kind[] = [
+export const behaviours: readonly LieKind[] = [
   ...lies.map((lie) => ({ ...lie, convictedBy: [] })),
   ...genericBehaviours<VrMessage, VrState, VrNote>(mutator),
 ];

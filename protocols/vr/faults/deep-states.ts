@@ -20,12 +20,12 @@ export const deepStates: readonly DeepState<VrState, VrNote>[] = [
   {
     title: 'a recovery from a disk with operations',
     isReachedBy: (note) => note.note === 'recovered' && note.op > 0,
-    existsWith: (on) => !on.includes(memoryOnly.name),
+    existsWith: (switches) => !switches.includes(memoryOnly.name),
   },
   {
     title: 'a recovery without a disk',
     isReachedBy: (note) => note.note === 'memoryRecovered',
-    existsWith: (on) => on.includes(memoryOnly.name),
+    existsWith: (switches) => switches.includes(memoryOnly.name),
   },
 ];
 

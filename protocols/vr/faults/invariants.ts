@@ -12,7 +12,7 @@ import type { VrMessage } from '../messages.ts';
 import { primaryOf } from '../rules.ts';
 import type { VrEffect, VrState } from '../state.ts';
 
-interface Life {
+interface Incarnation {
   readonly state: Readonly<VrState>;
   role: VrState['role'] | null;
   view: number;
@@ -22,9 +22,9 @@ interface Life {
 
 export class VrInvariants implements Checker<VrMessage, VrState, VrNote> {
   readonly #diskOf: DiskOf;
-  readonly #findings = new Violations();
+  readonly #violations = new Violations();
   readonly #service = new ServiceInvariants('VRI1');
-  readonly #lives = new Incarnations<VrState, Life>((state) => ({
+  readonly #incarnations = new Incarnations<VrState, Incarnation>((state) => ({
     state,
     role: null,
     view: 0,
@@ -44,74 +44,74 @@ export class VrInvariants implements Checker<VrMessage, VrState, VrNote> {
 
   check(state: Readonly<VrState>, effects: readonly VrEffect[]): readonly Violation[] {
     const { self, role } = state;
-    const findings = this.#findings;
-    const life = this.#lives.of(state);
+    const violations = this.#violations;
+    const incarnation = this.#incarnations.of(state);
     this.#isMemoryOnly = state.isMemoryOnly;
-    if (role.name === 'leader') this.#checkPrimary(state, life.role !== role);
-    if (role.name === 'stopped') findings.fail('VRI2', `${self} stopped: ${role.reason}`);
-    this.#checkNumbers(life);
-    this.#checkCommitted(life);
-    this.#checkLabel(state);
-    this.#service.check(self, effects, findings.list);
+    if (role.name === 'leader') this.#checkPrimary(state, incarnation.role !== role);
+    if (role.name === 'stopped') violations.fail('VRI2', `${self} stopped: ${role.reason}`);
+    this.#checkMonotonic(incarnation);
+    this.#checkCommitted(incarnation);
+    this.#checkLastNormal(state);
+    this.#service.check(self, effects, violations.list);
     for (const effect of effects) {
       if (effect.type === 'note') this.#checkNote(state, effect.note);
     }
-    life.role = role;
-    life.view = state.currentTerm;
-    life.lastNormal = state.lastNormal;
-    life.commit = state.commitIndex;
-    return findings.drain();
+    incarnation.role = role;
+    incarnation.view = state.currentTerm;
+    incarnation.lastNormal = state.lastNormal;
+    incarnation.commit = state.commitIndex;
+    return violations.drain();
   }
 
   /** View and label never fall, and the label is at most the view (VRI4). The same holds for the commit number (VRI6). */
-  #checkNumbers(life: Life): void {
-    const { self, currentTerm: view, lastNormal, commitIndex: commit, log } = life.state;
-    if (lastNormal > view || view < life.view || lastNormal < life.lastNormal) {
-      this.#findings.fail('VRI4', `${self} went back to view ${view} with label ${lastNormal}`);
+  #checkMonotonic(incarnation: Incarnation): void {
+    const { self, currentTerm: view, lastNormal, commitIndex: commit, log } = incarnation.state;
+    if (lastNormal > view || view < incarnation.view || lastNormal < incarnation.lastNormal) {
+      this.#violations.fail('VRI4', `${self} went back to view ${view} with label ${lastNormal}`);
     }
-    if (commit < life.commit || commit > lastIndexOf(log)) {
-      this.#findings.fail('VRI6', `${self} has commit number ${commit}`);
+    if (commit < incarnation.commit || commit > lastIndexOf(log)) {
+      this.#violations.fail('VRI6', `${self} has commit number ${commit}`);
     }
   }
 
   /** VRI1: what this step committed is what all others committed there. */
-  #checkCommitted(life: Life): void {
-    const { self, currentTerm: view, commitIndex, log } = life.state;
-    for (let op = life.commit + 1; op <= commitIndex; op++) {
+  #checkCommitted(incarnation: Incarnation): void {
+    const { self, currentTerm: view, commitIndex, log } = incarnation.state;
+    for (let op = incarnation.commit + 1; op <= commitIndex; op++) {
       const entry = entryAt(log, op);
       if (!entry) continue;
       const known = this.#committed.get(op);
       if (!known) {
         this.#committed.set(op, { entry, view });
       } else if (!isSame(entry, known.entry)) {
-        this.#findings.fail('VRI1', `${self} committed another operation ${op}`);
+        this.#violations.fail('VRI1', `${self} committed another operation ${op}`);
       }
     }
   }
 
   /** VRI5: the primary that the label names had the last operation of the log. */
-  #checkLabel({ self, lastNormal, commitIndex, log }: Readonly<VrState>): void {
+  #checkLastNormal({ self, lastNormal, commitIndex, log }: Readonly<VrState>): void {
     const op = lastIndexOf(log);
     const last = log.entries.at(-1);
     if (!last || op <= commitIndex) return;
     // The primary may have had this operation only in a snapshot.
-    const theirs = this.#logs.get(lastNormal)?.get(op) ?? this.#committed.get(op)?.entry;
-    if (isSame(last, theirs)) return;
+    const primaryEntry = this.#logs.get(lastNormal)?.get(op) ?? this.#committed.get(op)?.entry;
+    if (isSame(last, primaryEntry)) return;
     const text = `${self} has label ${lastNormal} on a log that the primary never had`;
-    this.#findings.fail('VRI5', text);
+    this.#violations.fail('VRI5', text);
   }
 
   /** No request is in the log twice (VRI7), and snapshots of one operation are equal (VRI1). */
   #checkNote({ self, snapshot }: Readonly<VrState>, note: VrNote): void {
     if (note.note === 'repeated') {
-      this.#findings.fail('VRI7', `operation ${note.index} repeats operation ${note.first}`);
+      this.#violations.fail('VRI7', `operation ${note.index} repeats operation ${note.first}`);
     }
     if (note.note === 'compacted') {
       this.#service.checkSnapshot(
         self,
         note.lastIncludedIndex,
         snapshot?.data,
-        this.#findings.list,
+        this.#violations.list,
       );
     }
   }
@@ -127,7 +127,7 @@ export class VrInvariants implements Checker<VrMessage, VrState, VrNote> {
     for (const [op, committed] of this.#committed) {
       if (committed.view >= view || op <= log.baseIndex) continue;
       if (isSame(committed.entry, entryAt(log, op))) continue;
-      return this.#findings.fail(
+      return this.#violations.fail(
         'VRI2',
         `${self} starts view ${view} without committed operation ${op}`,
       );
@@ -142,41 +142,41 @@ export class VrInvariants implements Checker<VrMessage, VrState, VrNote> {
       for (const [i, entry] of message.entries.entries()) {
         const key = `${first + i} in view ${message.view}`;
         if (!isSame(entry, this.#prepared.get(key) ?? entry)) {
-          this.#findings.fail('VRI3', `${self} prepared two operations ${key}`);
+          this.#violations.fail('VRI3', `${self} prepared two operations ${key}`);
         }
         this.#prepared.set(key, entry);
       }
     }
     if (!this.#isMemoryOnly && !isDurable(message, this.#diskOf(self))) {
-      this.#findings.fail('VRI4', `${self} sent a ${message.type} that its disk does not back`);
+      this.#violations.fail('VRI4', `${self} sent a ${message.type} that its disk does not back`);
     }
-    return this.#findings.drain();
+    return this.#violations.drain();
   }
 
   /** Nobody has heard of a view whose start never reached the disk. Its primary may start it again with another log. */
   markCrashed(self: ReplicaId): void {
-    const voters = this.#lives.end(self)?.state.voters;
+    const voters = this.#incarnations.end(self)?.state.voters;
     const disk = this.#diskOf(self);
     // Without disks, only the start of view 0 is written.
     if (!voters || (this.#isMemoryOnly && disk.size > 0)) return;
-    const [, lastNormal] = viewAndLabelOn(disk);
+    const [, lastNormal] = storedViews(disk);
     for (const view of this.#logs.keys()) {
       if (view > lastNormal && primaryOf(view, voters) === self) this.#logs.delete(view);
     }
   }
 
   markByzantine(self: ReplicaId): void {
-    this.#lives.end(self);
+    this.#incarnations.end(self);
   }
 }
 
-function viewAndLabelOn(disk: DurableState): readonly [number, number] {
+function storedViews(disk: DurableState): readonly [number, number] {
   return (disk.get('view') ?? [-1, -1]) as [number, number];
 }
 
 /** K2: whether the disk has what `message` promises, or that of a later view. */
 function isDurable(message: VrMessage, disk: DurableState): boolean {
-  const [view, lastNormal] = viewAndLabelOn(disk);
+  const [view, lastNormal] = storedViews(disk);
   if (message.type === 'DoViewChange') return view >= message.view;
   if (message.type === 'StartView' || message.type === 'Prepare') return lastNormal >= message.view;
   if (message.type !== 'PrepareOk' || lastNormal > message.view) return true;

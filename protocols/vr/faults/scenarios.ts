@@ -1,8 +1,8 @@
 /** Moments of VR that people ask about. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
 import type { Scenario, Stop } from '#protocols/shared/checking/scenario.ts';
-import { longestLoses, oneMissesStart, withoutDisks } from './schedules.ts';
+import { longestLogLoses, oneMissesStartView, withoutDisks } from './schedules.ts';
 
-const beforeTheChoice: readonly Stop[] = [
+const openingStops: readonly Stop[] = [
   {
     at: 39,
     title: 'A long log',
@@ -25,13 +25,13 @@ export const scenarios: readonly Scenario[] = [
   {
     name: 'whose-log',
     title: 'Whose log does the new primary choose?',
-    script: longestLoses,
+    script: longestLogLoses,
     versions: [
       {
         title: 'By label',
         bug: null,
         stops: [
-          ...beforeTheChoice,
+          ...openingStops,
           {
             at: 150,
             title: 'The choice',
@@ -43,7 +43,7 @@ export const scenarios: readonly Scenario[] = [
         title: 'By length',
         bug: 'longest-log-wins',
         stops: [
-          ...beforeTheChoice,
+          ...openingStops,
           {
             at: 150,
             title: 'The choice',
@@ -56,7 +56,7 @@ export const scenarios: readonly Scenario[] = [
   {
     name: 'state-transfer',
     title: 'The mistake in the paper: state transfer loses a committed command',
-    script: oneMissesStart,
+    script: oneMissesStartView,
     versions: [
       {
         title: 'As published',

@@ -13,7 +13,7 @@ export const write = (client: number, value: string): ScriptAction => ({
   client,
   command: { op: 'put', key: 'lunch', value },
 });
-export const lose = (
+export const dropMessages = (
   message: string,
   from: number | null = null,
   to: number | null = null,
@@ -24,13 +24,13 @@ export const cut = (from: number[], to: number[]): ScriptAction => ({
   to,
   bothWays: true,
 });
-export const mend = (from: number[], to: number[]): ScriptAction => ({ type: 'mend', from, to });
+export const reconnect = (from: number[], to: number[]): ScriptAction => ({ type: 'mend', from, to });
 export const crash = (machine: number): ScriptAction => ({ type: 'crash', machine, write: 'lost' });
 export const restart = (machine: number): ScriptAction => ({ type: 'restart', machine });
-export const suspect = (...machines: number[]): ScriptAction[] =>
+export const suspectPrimary = (...machines: number[]): ScriptAction[] =>
   machines.map((machine) => ({ type: 'ring', machine, timer: timers.patience }));
 const handOver = (machine: number, to: number): ScriptAction => ({ type: 'transfer', machine, to });
-const vanish = (client: number): ScriptAction => ({ type: 'vanish', client });
+const removeClient = (client: number): ScriptAction => ({ type: 'vanish', client });
 const unfilter: ScriptAction = { type: 'unfilter' };
 
 /** Client i talks to machine i. */
@@ -39,7 +39,7 @@ export function scriptOf(
   actions: Readonly<Record<number, readonly ScriptAction[]>>,
   world: Partial<ScriptWorld> = {},
 ): Script {
-  const steps = Object.entries(actions).flatMap(([at, some]) => stepsAt(Number(at), ...some));
+  const steps = Object.entries(actions).flatMap(([at, batch]) => stepsAt(Number(at), ...batch));
   const { nodes = 3 } = world;
   const until = (steps.at(-1)?.at ?? 0) + 100;
   return {
@@ -54,34 +54,34 @@ export function scriptOf(
 
 export const inMemory = { switches: [memoryOnly.name] };
 
-export const longestLoses = scriptOf(
+export const longestLogLoses = scriptOf(
   'the longest log has an old label',
   {
     10: [write(0, 'bread')],
     30: [cut([0], [1, 2, 3, 4]), write(0, 'pizza'), write(0, 'cake'), write(0, 'tea')],
-    40: [vanish(0), ...suspect(1, 2, 3, 4)],
-    70: [cut([4], [1]), lose('Commit'), write(1, 'soup')],
-    110: [crash(1), unfilter, mend([0], [2, 3, 4]), lose('DoViewChange', 3), ...suspect(2, 3, 4)],
-    120: suspect(0),
+    40: [removeClient(0), ...suspectPrimary(1, 2, 3, 4)],
+    70: [cut([4], [1]), dropMessages('Commit'), write(1, 'soup')],
+    110: [crash(1), unfilter, reconnect([0], [2, 3, 4]), dropMessages('DoViewChange', 3), ...suspectPrimary(2, 3, 4)],
+    120: suspectPrimary(0),
   },
   { nodes: 5 },
 );
 
-const missedStart = (title: string, more: readonly ScriptAction[]): Script =>
+const missedStart = (title: string, extraActions: readonly ScriptAction[]): Script =>
   scriptOf(title, {
-    5: [lose('Commit'), lose('StartView'), lose('GetState')],
+    5: [dropMessages('Commit'), dropMessages('StartView'), dropMessages('GetState')],
     10: [write(0, 'pizza')],
-    30: [lose('DoViewChange', 2), handOver(0, 1)],
-    45: [crash(0), restart(0), ...more],
+    30: [dropMessages('DoViewChange', 2), handOver(0, 1)],
+    45: [crash(0), restart(0), ...extraActions],
     60: [write(1, 'cake')],
-    80: [cut([1], [0, 2]), vanish(1), unfilter, ...suspect(0, 2)],
+    80: [cut([1], [0, 2]), removeClient(1), unfilter, ...suspectPrimary(0, 2)],
     110: [write(2, 'soup')],
   });
 
-export const oneMissesStart = missedStart('a replica hears of a view whose start it has missed', [
+export const oneMissesStartView = missedStart('a replica hears of a view whose start it has missed', [
   cut([1], [0]),
 ]);
-export const bothMissStart = missedStart(
+export const bothMissStartView = missedStart(
   'two replicas hear of a view whose start they have missed',
   [],
 );
@@ -90,35 +90,35 @@ export const figureEight = scriptOf(
   'an old operation is committed in a later view, beside a newer one',
   {
     10: [cut([0], [1, 2]), write(0, 'pizza')],
-    20: [vanish(0), ...suspect(1, 2)],
+    20: [removeClient(0), ...suspectPrimary(1, 2)],
     40: [cut([1], [2]), write(1, 'soup')],
-    50: [vanish(1), mend([0], [2]), lose('Commit'), ...suspect(2)],
-    60: suspect(0),
-    90: [crash(2), mend([0], [1]), ...suspect(0)],
-    100: suspect(1),
+    50: [removeClient(1), reconnect([0], [2]), dropMessages('Commit'), ...suspectPrimary(2)],
+    60: suspectPrimary(0),
+    90: [crash(2), reconnect([0], [1]), ...suspectPrimary(0)],
+    100: suspectPrimary(1),
   },
 );
 
-export const onlyOwnLogHasIt = scriptOf(
+export const commitOnlyInOwnLog = scriptOf(
   'of the logs that the new primary compares, only its own has a committed operation',
   {
-    5: [cut([1], [0, 2]), lose('Commit'), handOver(0, 2)],
+    5: [cut([1], [0, 2]), dropMessages('Commit'), handOver(0, 2)],
     30: [write(2, 'pizza')],
-    50: [crash(2), mend([0], [1]), ...suspect(0)],
-    60: suspect(1),
+    50: [crash(2), reconnect([0], [1]), ...suspectPrimary(0)],
+    60: suspectPrimary(1),
   },
 );
 
 export const unwrittenPrepare = scriptOf(
   'the primary crashes after its Prepare has left, and before its own write',
-  { 50: [write(0, 'pizza')], 55: [crash(0), vanish(0), restart(0)], 60: [write(0, 'soup')] },
+  { 50: [write(0, 'pizza')], 55: [crash(0), removeClient(0), restart(0)], 60: [write(0, 'soup')] },
   { disk: { delayMin: 10, delayMean: 0, lieTicks: 0 } },
 );
 
 export const retryInLog = scriptOf(
   'a retry reaches the new primary while its request is not executed',
   {
-    5: [lose('PrepareOk')],
+    5: [dropMessages('PrepareOk')],
     10: [write(0, 'pizza')],
     20: [handOver(0, 1)],
     40: [{ type: 'retry', client: 0 }],
@@ -127,19 +127,19 @@ export const retryInLog = scriptOf(
   },
 );
 
-export const formerLife = scriptOf(
+export const oldIncarnation = scriptOf(
   'a replica offers its log, crashes, recovers into the old view, and acknowledges more',
   {
     10: [
       cut([1], [0, 3, 4]),
-      lose('StartViewChange', 2),
-      lose('StartViewChange', 3, 4),
-      lose('StartViewChange', 4, 3),
-      ...suspect(2, 3, 4),
+      dropMessages('StartViewChange', 2),
+      dropMessages('StartViewChange', 3, 4),
+      dropMessages('StartViewChange', 4, 3),
+      ...suspectPrimary(2, 3, 4),
     ],
     20: [crash(2), cut([1], [2]), restart(2)],
     60: [cut([4], [0, 2, 3]), write(0, 'pizza')],
-    80: [unfilter, mend([1], [4]), { type: 'ring', machine: 1, timer: timers.repeat }],
+    80: [unfilter, reconnect([1], [4]), { type: 'ring', machine: 1, timer: timers.repeat }],
   },
   { nodes: 5, ...inMemory },
 );
@@ -147,11 +147,11 @@ export const formerLife = scriptOf(
 export const oldPrimaryAnswers = scriptOf(
   'a recovering replica hears a deposed primary, and backups of the new one',
   {
-    10: [cut([0], [1, 2, 3, 4]), ...suspect(1, 2, 3, 4)],
+    10: [cut([0], [1, 2, 3, 4]), ...suspectPrimary(1, 2, 3, 4)],
     30: [cut([1], [4]), write(1, 'pizza')],
-    50: [crash(2), cut([1], [2]), mend([0], [2]), restart(2)],
-    70: [cut([1, 3], [0, 2, 4]), mend([0], [4]), ...suspect(4)],
-    80: suspect(0, 2),
+    50: [crash(2), cut([1], [2]), reconnect([0], [2]), restart(2)],
+    70: [cut([1, 3], [0, 2, 4]), reconnect([0], [4]), ...suspectPrimary(4)],
+    80: suspectPrimary(0, 2),
   },
   { nodes: 5, ...inMemory },
 );
@@ -160,19 +160,19 @@ export const lateAcknowledgement = scriptOf(
   'an acknowledgement arrives when its primary leads again, with another log',
   {
     10: [cut([0], [1, 2, 3]), { type: 'clog', from: 4, to: 0, ticks: 90 }, write(0, 'pizza')],
-    20: [vanish(0), crash(0), restart(0), cut([4], [1, 2, 3]), ...suspect(1, 2, 3)],
+    20: [removeClient(0), crash(0), restart(0), cut([4], [1, 2, 3]), ...suspectPrimary(1, 2, 3)],
     40: [
-      mend([0], [1, 2, 3]),
-      lose('StartViewChange', 0, 4),
-      lose('StartView', 0, 4),
-      lose('Commit', 0, 4),
-      lose('Prepare', 0, 4),
+      reconnect([0], [1, 2, 3]),
+      dropMessages('StartViewChange', 0, 4),
+      dropMessages('StartView', 0, 4),
+      dropMessages('Commit', 0, 4),
+      dropMessages('Prepare', 0, 4),
     ],
     80: [handOver(1, 0)],
     92: [cut([0, 1], [2, 3]), write(0, 'soup')],
-    110: [vanish(0), cut([0, 1], [4]), mend([4], [2, 3]), ...suspect(2, 3)],
-    120: [...suspect(4)],
-    140: suspect(2, 3, 4),
+    110: [removeClient(0), cut([0, 1], [4]), reconnect([4], [2, 3]), ...suspectPrimary(2, 3)],
+    120: [...suspectPrimary(4)],
+    140: suspectPrimary(2, 3, 4),
   },
   { nodes: 5 },
 );
@@ -191,9 +191,9 @@ export const withoutDisks = scriptOf(
 export const earlyRead = scriptOf(
   'a backup reads before the new primary knows what was committed',
   {
-    5: [lose('Commit', 0)],
+    5: [dropMessages('Commit', 0)],
     10: [write(0, 'pizza')],
-    30: [crash(0), lose('PrepareOk'), ...suspect(1, 2)],
+    30: [crash(0), dropMessages('PrepareOk'), ...suspectPrimary(1, 2)],
     45: [{ type: 'query', client: 2, key: 'lunch' }],
     60: [unfilter],
   },

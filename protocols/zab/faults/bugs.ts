@@ -12,21 +12,21 @@ import * as schedules from './schedules.ts';
 type ZabBug = Bug<ZabMessage, ZabState, ZabNote>;
 
 /** For the bugs that random runs rarely find. */
-const provoking: Readonly<Record<string, ZabBug['scripts']>> = {
+const bugScripts: Readonly<Record<string, ZabBug['scripts']>> = {
   'old-acks-counted': [schedules.lateAck],
-  'label-ignored': [schedules.newerLabel],
+  'label-ignored': [schedules.newerCurrentEpoch],
   'election-trusted': [schedules.staleElection],
-  'epoch-promised-twice': [schedules.twoProspects],
+  'epoch-promised-twice': [schedules.twoProspectiveLeaders],
 };
 
-function bug(name: string, title: string, seenIn: string, replaced: Partial<honest.Rules>): ZabBug {
-  const rules = { ...honest, ...replaced };
+function bug(name: string, title: string, seenIn: string, overrides: Partial<honest.Rules>): ZabBug {
+  const rules = { ...honest, ...overrides };
   return {
     name,
     title,
     seenIn,
     breaks: 'safety',
-    scripts: provoking[name] ?? [],
+    scripts: bugScripts[name] ?? [],
     create: (context, snapshots) => createReplica(context, compacting(rules, snapshots)),
   };
 }
@@ -37,7 +37,7 @@ export const bugs: readonly ZabBug[] = [
     'A follower acknowledges the new leader before the history is on its disk',
     'ZooKeeper 4646',
     {
-      adoption: (...parts) => honest.adoption(...parts).toReversed(),
+      persistThenAck: (...parts) => honest.persistThenAck(...parts).toReversed(),
     },
   ),
   bug('counter-goes-on', 'A new leader counts on from its last zxid, in the old epoch', 'ZB7', {
@@ -50,7 +50,7 @@ export const bugs: readonly ZabBug[] = [
     },
   }),
   bug('old-acks-counted', 'A leader counts acknowledgements of an older epoch', 'ZB7', {
-    countsAck: (epoch, { currentTerm }) => epoch <= currentTerm,
+    mayCountAck: (epoch, { currentTerm }) => epoch <= currentTerm,
   }),
   bug('serves-before-synchronised', 'A leader serves before a majority holds its history', 'ZB5', {
     isEstablished: () => true,
@@ -69,7 +69,7 @@ export const bugs: readonly ZabBug[] = [
     'The elected replica leads although a follower has a better history',
     'ZB3',
     {
-      mustGiveUp: () => false,
+      mustStepDown: () => false,
     },
   ),
   bug('epoch-promised-twice', 'A replica promises the same epoch to two leaders', 'ZB2', {

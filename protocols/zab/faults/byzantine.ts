@@ -9,17 +9,17 @@ import type { ZabNote } from '../events.ts';
 import type { ZabMessage } from '../messages.ts';
 import type { ZabState } from '../state.ts';
 
-type Kind = BehaviourKind<ZabMessage, ZabState, ZabNote>;
-type About = Pick<Kind, 'id' | 'title' | 'waitsFor' | 'isForHalf'>;
+type LieKind = BehaviourKind<ZabMessage, ZabState, ZabNote>;
+type LieInfo = Pick<LieKind, 'id' | 'title' | 'waitsFor' | 'isForHalf'>;
 
-const lie = (about: About, effect: string, begin: Kind['begin']): Kind => ({
+const lie = (about: LieInfo, effect: string, begin: LieKind['begin']): LieKind => ({
   ...about,
   begin,
   convictedBy: [],
   forecast: () => `${effect} Zab tolerates no liar: one is enough.`,
 });
 
-const own: readonly Kind[] = [
+const lies: readonly LieKind[] = [
   lie(
     { id: 'ZL1', title: 'Acknowledge commands, and throw them away', waitsFor: 'following' },
     'A committed command may vanish with the next leader.',
@@ -70,9 +70,9 @@ const inEpoch = (message: ZabMessage, epoch: (old: number) => number): ZabMessag
   'epoch' in message ? { ...message, epoch: epoch(message.epoch) } : message;
 
 const mutator: Mutator<ZabMessage> = {
-  mutations: (message, heard) => [
+  mutations: (message, received) => [
     ...[1, -1].map((by) => inEpoch(message, (epoch) => Math.max(0, epoch + by))),
-    ...heard.filter(({ type }) => type === message.type),
+    ...received.filter(({ type }) => type === message.type),
   ],
   withHugeView: (message) => inEpoch(message, () => limits.integerMax),
   forge: () => null,
@@ -84,4 +84,4 @@ const mutator: Mutator<ZabMessage> = {
   withoutClient: withoutForwarded,
 };
 
-export const behaviours = [...own, ...genericBehaviours<ZabMessage, ZabState, ZabNote>(mutator)];
+export const behaviours = [...lies, ...genericBehaviours<ZabMessage, ZabState, ZabNote>(mutator)];

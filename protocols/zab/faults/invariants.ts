@@ -19,11 +19,11 @@ import type { ZabEffect, ZabState } from '../state.ts';
 
 export class ZabInvariants implements Checker<ZabMessage, ZabState, ZabNote> {
   readonly #diskOf: DiskOf;
-  readonly #found = new Violations();
+  readonly #violations = new Violations();
   readonly #service = new ServiceInvariants('ZBI1');
   readonly #liars = new Set<ReplicaId>();
   /** The epochs whose discovery has succeeded. */
-  readonly #discovered = new Set<number>();
+  readonly #discoveredEpochs = new Set<number>();
   /** By index, then by epoch. */
   readonly #proposed: Map<number, LogEntry>[] = [];
   /** From index 1: the epoch of each committed transaction, and the epoch in which it was committed. */
@@ -45,16 +45,16 @@ export class ZabInvariants implements Checker<ZabMessage, ZabState, ZabNote> {
     }
     while (this.#committed.length < commitIndex) this.#checkCommitted(state);
     const known = this.#committed[commitIndex - 1];
-    const own = termAt(log, commitIndex);
-    if (known && known.term !== own) {
-      this.#found.fail('ZBI1', `${self} has committed another entry ${commitIndex}`);
+    const ownEpoch = termAt(log, commitIndex);
+    if (known && known.term !== ownEpoch) {
+      this.#violations.fail('ZBI1', `${self} has committed another entry ${commitIndex}`);
     }
     if (currentEpoch > currentTerm) {
-      this.#found.fail('ZBI7', `the label of ${self} is above its promise`);
+      this.#violations.fail('ZBI7', `the label of ${self} is above its promise`);
     }
-    if (role.name === 'stopped') this.#found.fail('A1', `${self} saw that ${role.reason}`);
-    this.#service.check(self, effects, this.#found.list);
-    return this.#found.drain();
+    if (role.name === 'stopped') this.#violations.fail('A1', `${self} saw that ${role.reason}`);
+    this.#service.check(self, effects, this.#violations.list);
+    return this.#violations.drain();
   }
 
   checkSent(self: ReplicaId, effect: ZabEffect): readonly Violation[] {
@@ -69,12 +69,12 @@ export class ZabInvariants implements Checker<ZabMessage, ZabState, ZabNote> {
     switch (message.type) {
       case 'NewEpoch':
       case 'AckEpoch':
-        return this.#epochOn(self, 'acceptedEpoch') >= message.epoch;
+        return this.#storedEpoch(self, 'acceptedEpoch') >= message.epoch;
       case 'AckNewLeader':
       case 'Ack': {
-        const label = this.#epochOn(self, 'currentEpoch');
-        if (label !== message.epoch) return label > message.epoch;
-        return this.#holds(self, message.index);
+        const currentEpoch = this.#storedEpoch(self, 'currentEpoch');
+        if (currentEpoch !== message.epoch) return currentEpoch > message.epoch;
+        return this.#hasEntry(self, message.index);
       }
       default:
         return true;
@@ -89,12 +89,12 @@ export class ZabInvariants implements Checker<ZabMessage, ZabState, ZabNote> {
 
   /** An epoch has one leader (ZBI2), which holds all that older epochs committed (ZBI4). */
   #checkDiscovered({ self, currentTerm: epoch, log }: ZabState): void {
-    if (this.#discovered.has(epoch)) this.#found.fail('ZBI2', `two leaders in epoch ${epoch}`);
-    this.#discovered.add(epoch);
+    if (this.#discoveredEpochs.has(epoch)) this.#violations.fail('ZBI2', `two leaders in epoch ${epoch}`);
+    this.#discoveredEpochs.add(epoch);
     // Equal zxids mean equal histories up to there, so the last transaction stands for all.
     const index = 1 + this.#committed.findLastIndex(({ inEpoch }) => inEpoch < epoch);
     if (index > log.baseIndex && termAt(log, index) !== this.#committed[index - 1]?.term) {
-      this.#found.fail('ZBI4', `${self} begins epoch ${epoch}, and lacks committed entry ${index}`);
+      this.#violations.fail('ZBI4', `${self} begins epoch ${epoch}, and lacks committed entry ${index}`);
     }
   }
 
@@ -106,17 +106,17 @@ export class ZabInvariants implements Checker<ZabMessage, ZabState, ZabNote> {
     const known = byEpoch.get(entry.term) ?? entry;
     const isOwn = role.name === 'leader' && entry.term === currentTerm;
     if (!byEpoch.has(entry.term) && !isOwn && this.#liars.size === 0) {
-      this.#found.fail(
+      this.#violations.fail(
         'ZBI3',
         `${self} made entry ${index} of epoch ${entry.term}, which it does not lead`,
       );
     }
     byEpoch.set(entry.term, known);
     if (!isSame(known, entry)) {
-      this.#found.fail('ZBI3', `two entries ${index} in epoch ${entry.term}`);
+      this.#violations.fail('ZBI3', `two entries ${index} in epoch ${entry.term}`);
     }
     if (entry.term < (termAt(log, index - 1) ?? 0)) {
-      this.#found.fail('ZBI7', `entry ${index} of ${self} follows one of a newer epoch`);
+      this.#violations.fail('ZBI7', `entry ${index} of ${self} follows one of a newer epoch`);
     }
   }
 
@@ -130,20 +130,20 @@ export class ZabInvariants implements Checker<ZabMessage, ZabState, ZabNote> {
     const holders = voters.filter(
       (id) =>
         this.#liars.has(id) ||
-        (this.#epochOn(id, 'currentEpoch') >= inEpoch && this.#holds(id, index, term)),
+        (this.#storedEpoch(id, 'currentEpoch') >= inEpoch && this.#hasEntry(id, index, term)),
     );
     if (holders.length >= majority(voters.length)) return;
-    this.#found.fail(
+    this.#violations.fail(
       'ZBI5',
       `${self} commits entry ${index}, which no majority holds with label ${inEpoch}`,
     );
   }
 
-  #epochOn(id: ReplicaId, key: string): number {
+  #storedEpoch(id: ReplicaId, key: string): number {
     return Number(this.#diskOf(id).get(key) ?? 0);
   }
 
-  #holds(id: ReplicaId, index: number, term?: number): boolean {
+  #hasEntry(id: ReplicaId, index: number, term?: number): boolean {
     const disk = this.#diskOf(id);
     const entry = disk.get(logKey(index)) as { readonly term: number } | undefined;
     if (!entry) return index <= (snapshotPositionOf(disk)?.index ?? 0);

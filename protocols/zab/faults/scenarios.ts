@@ -1,13 +1,13 @@
 /** What Zab is known for. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
 import type { Scenario } from '#protocols/shared/checking/scenario.ts';
 import {
-  byHand,
+  manualScript,
   crash,
   deliver,
   deliverAll,
   dropAll,
   restart,
-  ring,
+  fireTimer,
   write,
   type Move,
 } from './schedules.ts';
@@ -22,12 +22,12 @@ const toLeader = followers.map((one) => deliver(one, S2));
 const fromLeader = followers.map((one) => deliver(S2, one));
 
 /** The moves up to each stop. */
-const acts: readonly (readonly [title: string, text: string, ...moves: Move[]])[] = [
+const stages: readonly (readonly [title: string, text: string, ...moves: Move[]])[] = [
   [
     'The crash',
     'S5 led epoch 1, and has crashed. “pizza” is on three of five disks, but nobody knows that. “soup” is only on S5.',
     deliverAll,
-    ring('quiet', S1, S2, S3, S4, S5),
+    fireTimer('quiet', S1, S2, S3, S4, S5),
     deliverAll,
     write(S5, 'tea'),
     deliverAll,
@@ -39,9 +39,9 @@ const acts: readonly (readonly [title: string, text: string, ...moves: Move[]])[
   [
     'Election',
     'Phase 0: each replica repeats the best history that it has heard of. S1 and S2 have the best, and the later one wins. S2 may not serve yet.',
-    ring('election', S1, S2, S3, S4),
+    fireTimer('election', S1, S2, S3, S4),
     deliverAll,
-    ring('quiet', S1, S2, S3, S4),
+    fireTimer('quiet', S1, S2, S3, S4),
   ],
   [
     'Discovery',
@@ -64,12 +64,12 @@ const acts: readonly (readonly [title: string, text: string, ...moves: Move[]])[
     'S5 returns',
     'S5 has restarted, and passed phases 1 and 2. It has removed “soup”: the leader lacks it, so it was never committed.',
     restart(S5),
-    ring('heartbeat', S2),
+    fireTimer('heartbeat', S2),
     deliverAll,
   ],
 ];
 
-const movesOf = (some: typeof acts): Move[] => some.flatMap(([, , ...moves]) => moves);
+const movesOf = (played: typeof stages): Move[] => played.flatMap(([, , ...moves]) => moves);
 const title = 'Four phases: first equal logs, then new commands';
 
 export const scenarios: readonly Scenario[] = [
@@ -77,16 +77,16 @@ export const scenarios: readonly Scenario[] = [
     name: 'four-phases',
     title,
     intro: 'A leader crashes with two open transactions. Which of them survives?',
-    script: byHand(title, 5, movesOf(acts)),
+    script: manualScript(title, 5, movesOf(stages)),
     showsPicture: true,
     versions: [
       {
         title: '',
         bug: null,
-        stops: acts.map(([title, text], i) => ({
+        stops: stages.map(([title, text], i) => ({
           title,
           text,
-          at: 100 * movesOf(acts.slice(0, i + 1)).length + 50,
+          at: 100 * movesOf(stages.slice(0, i + 1)).length + 50,
         })),
       },
     ],

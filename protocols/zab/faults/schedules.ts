@@ -10,7 +10,7 @@ import {
 export type Move = ScriptAction | readonly ScriptAction[];
 
 /** One move every 100 ticks, from tick 100 on. Client i talks to machine i. */
-export function byHand(title: string, nodes: number, moves: readonly Move[]): Script {
+export function manualScript(title: string, nodes: number, moves: readonly Move[]): Script {
   const all = [{ type: 'freeze' } as const, ...moves];
   const steps = all.flatMap((move, i) => stepsAt(100 * i, ...[move].flat()));
   const world = { ...quietWorld, nodes, clients: nodes };
@@ -27,14 +27,14 @@ export const deliver = (from: number, to: number): ScriptAction => ({
   to,
   nth: 0,
 });
-export const ring = (timer: string, ...machines: number[]): ScriptAction[] =>
+export const fireTimer = (timer: string, ...machines: number[]): ScriptAction[] =>
   machines.map((machine) => ({ type: 'ring', machine, timer }));
 export const write = (client: number, value: string): ScriptAction => ({
   type: 'request',
   client,
   command: { op: 'put', key: 'x', value },
 });
-const lose = (message: string): ScriptAction => ({ type: 'filter', from: null, to: null, message });
+const dropMessages = (message: string): ScriptAction => ({ type: 'filter', from: null, to: null, message });
 const unfilter: ScriptAction = { type: 'unfilter' };
 const hold = (from: number, to: number, nth = 0): ScriptAction => ({ type: 'hold', from, to, nth });
 
@@ -46,36 +46,36 @@ const powerCut = [crash(S1), crash(S2), crash(S3), dropAll];
 /** The machines that are looking vote, and follow the winner. */
 const elect = (...machines: number[]): Move[] => [
   deliverAll,
-  ring('quiet', ...machines),
+  fireTimer('quiet', ...machines),
   deliverAll,
 ];
 
 /** All crash. These machines restart, and elect a leader. */
-const only = (...machines: number[]): Move[] => [
+const restartOnly = (...machines: number[]): Move[] => [
   [...powerCut, ...machines.map(restart)],
   ...elect(...machines),
 ];
 
-export const newerLabel = byHand('[ZB3] the newer label wins against the newer zxid', 3, [
-  ...only(S1, S2, S3),
+export const newerCurrentEpoch = manualScript('[ZB3] the newer label wins against the newer zxid', 3, [
+  ...restartOnly(S1, S2, S3),
   write(S3, 'pizza'),
-  ...only(S1, S2),
+  ...restartOnly(S1, S2),
   write(S2, 'soup'),
-  ...only(S1, S3),
-  ...only(S1, S2),
+  ...restartOnly(S1, S3),
+  ...restartOnly(S1, S2),
 ]);
 
-export const lateAck = byHand('[ZB7] an acknowledgement of an older epoch does not count', 3, [
-  ...only(S1, S3),
+export const lateAck = manualScript('[ZB7] an acknowledgement of an older epoch does not count', 3, [
+  ...restartOnly(S1, S3),
   write(S3, 'pizza'),
   deliver(S3, S1),
   hold(S1, S3),
-  lose('NewLeader'),
-  ...only(S2, S3),
+  dropMessages('NewLeader'),
+  ...restartOnly(S2, S3),
   deliver(S1, S3),
 ]);
 
-export const staleElection = byHand(
+export const staleElection = manualScript(
   '[ZB3] late messages elect a replica that lacks a transaction',
   3,
   [
@@ -83,25 +83,25 @@ export const staleElection = byHand(
     deliver(S3, S2),
     [hold(S2, S3), hold(S2, S3, 1)],
     ...elect(S1, S3),
-    ring('heartbeat', S3),
+    fireTimer('heartbeat', S3),
     hold(S3, S1),
-    ...only(S1, S2),
+    ...restartOnly(S1, S2),
     write(S2, 'pizza'),
     deliverAll,
     [...powerCut, restart(S1), restart(S3)],
     dropAll,
     deliver(S2, S3),
     deliver(S2, S3),
-    ring('quiet', S3),
+    fireTimer('quiet', S3),
     deliver(S3, S1),
     deliverAll,
   ],
 );
 
-export const twoProspects = byHand('[ZBS4] two replicas propose the same epoch', 3, [
-  lose('NewEpoch'),
-  ...only(S1, S3),
-  [unfilter, lose('NewLeader'), { type: 'cut', from: [S1, S2], to: [S3], bothWays: true }],
+export const twoProspectiveLeaders = manualScript('[ZBS4] two replicas propose the same epoch', 3, [
+  dropMessages('NewEpoch'),
+  ...restartOnly(S1, S3),
+  [unfilter, dropMessages('NewLeader'), { type: 'cut', from: [S1, S2], to: [S3], bothWays: true }],
   [crash(S1), restart(S1), restart(S2)],
   ...elect(S1, S2),
   [
@@ -113,18 +113,18 @@ export const twoProspects = byHand('[ZBS4] two replicas propose the same epoch',
   ...elect(S1),
 ]);
 
-export const higherEpoch = byHand(
+export const higherEpoch = manualScript(
   '[ZBS5] a follower has accepted a higher epoch than its leader',
   3,
   [
-    lose('NewEpoch'),
-    ...only(S1, S3),
-    ...only(S1, S3),
-    ...only(S1, S3),
+    dropMessages('NewEpoch'),
+    ...restartOnly(S1, S3),
+    ...restartOnly(S1, S3),
+    ...restartOnly(S1, S3),
     unfilter,
-    ...only(S1, S2),
+    ...restartOnly(S1, S2),
     restart(S3),
-    ring('heartbeat', S2),
+    fireTimer('heartbeat', S2),
     deliverAll,
     [{ type: 'unfreeze' }, { type: 'heal', core: [S1, S2, S3] }],
   ],

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { detailOf } from '#protocols/benor/summary.ts';
 import {
-  countsFor,
+  phaseToCount,
   faultsOf,
   nextValueWithoutCoin,
   outcomeOf,
@@ -82,7 +82,7 @@ describe('the rules', () => {
   });
 
   test('[BO5] in phase 3, the phases 3 to 67 count', () => {
-    expect([2, 3, 67, 68].map((phase) => countsFor(phase, 3))).toEqual([null, 3, 67, null]);
+    expect([2, 3, 67, 68].map((phase) => phaseToCount(phase, 3))).toEqual([null, 3, 67, null]);
   });
 });
 
@@ -147,14 +147,14 @@ describe('a vote', () => {
 
   test('[BO5] [K11] is dropped when its phase or its instance is over', () => {
     const bench = inPhase(3);
-    const { heard } = bench.replica.state;
+    const { tallies } = bench.replica.state;
     bench.receive(2, report);
     bench.receive(2, { ...report, phase: 3 });
-    expect([...(heard.get(1)?.keys() ?? [])]).toEqual([3]);
+    expect([...(tallies.get(1)?.keys() ?? [])]).toEqual([3]);
     bench.announce(1, 1, 1);
     bench.receive(2, report);
     bench.receive(2, { ...report, instance: 4 });
-    expect(heard.size).toBe(0);
+    expect(tallies.size).toBe(0);
   });
 
   test('[BO10] carries the votes of others that led to it, but only against liars', () => {

@@ -1,8 +1,8 @@
 /** Plays instances with real replicas, and compares their phases with the exact distribution. */
 import { lastPhaseChances } from '#protocols/benor/chances.ts';
 import { createReplica } from '#protocols/benor/replica.ts';
-import { honest } from '#protocols/benor/rules.ts';
-import { Lockstep, splitter, type Order } from '#protocols/benor/faults/lockstep.ts';
+import { honestRules } from '#protocols/benor/rules.ts';
+import { Lockstep, splitter, type DeliveryOrder } from '#protocols/benor/faults/lockstep.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 
@@ -23,7 +23,7 @@ export const distributionCases: readonly DistributionCase[] = [
 
 /** The chance of every phase from 1; what comes later is below 10^-12. */
 export const exactPhaseDistribution = ({ n, f, ones }: DistributionCase): number[] =>
-  lastPhaseChances(honest.thresholdsOf(n, f, 'crash'), [n - ones, ones], 200);
+  lastPhaseChances(honestRules.thresholdsOf(n, f, 'crash'), [n - ones, ones], 200);
 
 export const meanPhaseOf = (shares: readonly number[]): number =>
   shares.reduce((mean, share, i) => mean + share * (i + 1), 0);
@@ -36,15 +36,15 @@ export function samplePhaseDistribution(
   onesPerMille = 500,
 ): number[] {
   const random = new SeededRandom(1, `${n} ${f} ${ones} ${network}`);
-  const rules = { ...honest, faultsOf: () => f };
+  const rules = { ...honestRules, faultsOf: () => f };
   const inputs = Array.from({ length: n }, (_, i): Bit => (i < ones ? 1 : 0));
   const places = inputs.map((_, i) => i);
-  const fair: Order = (place) => random.shuffle(places.filter((i) => i !== place));
+  const fair: DeliveryOrder = (place) => random.shuffle(places.filter((i) => i !== place));
   const flip = () => Number(random.chance(onesPerMille));
   const counts: number[] = [];
   for (let i = 0; i < runs; i++) {
     const run = new Lockstep((context) => createReplica(context, rules), inputs, flip);
-    if (network === 'past') while (new Set(run.votes).size > 1) run.keepOneInThePast();
+    if (network === 'past') while (new Set(run.votes).size > 1) run.delayOneReplica();
     while (!run.isOver) run.exchange(network === 'fair' ? fair : splitter);
     const last = Math.max(...[...run.decisions.values()].map(({ phase }) => phase));
     counts[last - 1] = (counts[last - 1] ?? 0) + 1;

@@ -1,6 +1,6 @@
 /** "With probability 1", tested: the phases of real replicas against calculated ones. */
 import { expect, test } from 'vitest';
-import { pastMean, splitterMean, splitterSurvives } from '#protocols/benor/chances.ts';
+import { delayedReplicaMean, splitterMean, splitterSurvives } from '#protocols/benor/chances.ts';
 import { variantNamed } from '#protocols/shared/checking/harness.ts';
 import { benOrExpectedPhases } from '#features/workshop/lessons/content/randomized/toss-for-it.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
@@ -71,7 +71,7 @@ test.each(bySuiteSize({ quick: [3], full: [3, 5] }))(
 test('a network that keeps one of three in the past lasts longer than the splitter', () => {
   const mean = meanPhaseOf(samplePhaseDistribution({ n: 3, f: 1, ones: 1 }, 'past', 1_000));
   // About five standard errors.
-  expect(Math.abs(mean - pastMean)).toBeLessThan(2);
+  expect(Math.abs(mean - delayedReplicaMean)).toBeLessThan(2);
 });
 
 test('the lasso proves a loop for both rules without a coin, and finds none with the coin', () => {

@@ -5,12 +5,12 @@ import type { BenOrMessage } from '#protocols/benor/messages.ts';
 import { benOr } from '#protocols/benor/protocol.ts';
 import { faultsOf, thresholdsOf } from '#protocols/benor/rules.ts';
 import {
-  byHand,
+  manualScript,
   deliverAll,
   flips,
-  hear,
+  deliverVotes,
   inputs,
-  split,
+  splitPhase,
   type Move,
 } from '#protocols/benor/faults/schedules.ts';
 import { variantNamed } from '#protocols/shared/checking/harness.ts';
@@ -33,7 +33,7 @@ const harness = harnessOf('benor');
 const byzantine = ['byzantine'];
 
 function play(nodes: number, moves: readonly Move[], switches: string[] = []) {
-  const played = run(byHand('', { nodes, switches }, moves));
+  const played = run(manualScript('', { nodes, switches }, moves));
   expect(played.violation).toBeNull();
   return played;
 }
@@ -85,8 +85,8 @@ function attack(n: number): Move[] {
       ...flips(...all.map((): Bit[] => [1])),
       ...inputs(...all.map((i): Bit => (i === liar ? 1 : 0))),
     ],
-    ...[0, ...victims].map((from) => hear('REPORT', 1, Array<number>(n).fill(from))),
-    ...[liar, ...victims].map((from) => hear('PROPOSAL', 1, [from])),
+    ...[0, ...victims].map((from) => deliverVotes('REPORT', 1, Array<number>(n).fill(from))),
+    ...[liar, ...victims].map((from) => deliverVotes('PROPOSAL', 1, [from])),
     [{ type: 'cut', from: [0], to: all, bothWays: false }, deliverAll],
   ];
 }
@@ -98,14 +98,14 @@ describe('scenarios', () => {
   });
 
   test('[BOS2] [BO4] without a proposal all flip, and equal flips decide in phase 2', () => {
-    const { all } = play(3, [flips([1], [1], [1]), inputs(0, 0, 1), ...split(1), ...split(2)]);
+    const { all } = play(3, [flips([1], [1], [1]), inputs(0, 0, 1), ...splitPhase(1), ...splitPhase(2)]);
     expect(all('proposed')).toEqual(Array(3).fill('null@1 1@2'));
     expect(all('flipped')).toEqual(['1@1', '1@1', '1@1']);
     expect(all('instanceDecided')).toEqual(['1@2', '1@2', '1@2']);
   });
 
   test('[BOS3] [BO3] one adopts and two flip the other value: nothing is decided', () => {
-    const phase = [hear('REPORT', 1, [1, 2, 0]), hear('PROPOSAL', 1, [1, 2, 1])];
+    const phase = [deliverVotes('REPORT', 1, [1, 2, 0]), deliverVotes('PROPOSAL', 1, [1, 2, 1])];
     const { all, of } = play(3, [flips([], [1], [1]), inputs(0, 0, 1), ...phase]);
     expect(all('proposed')).toEqual(['0@1', 'null@1', 'null@1']);
     expect(all('adopted')).toEqual(['0@1', '', '']);
@@ -115,7 +115,7 @@ describe('scenarios', () => {
   });
 
   test('[BOS4] [BO6] a replica that hears the proposals late decides by DECIDED', () => {
-    const phase = [inputs(0, 0, 0), hear('REPORT', 1, [1, 0, 0]), hear('PROPOSAL', 1, [1, 0])];
+    const phase = [inputs(0, 0, 0), deliverVotes('REPORT', 1, [1, 0, 0]), deliverVotes('PROPOSAL', 1, [1, 0])];
     expect(play(3, phase).all('instanceDecided')).toEqual(['0@1', '0@1', '']);
     const where = { type: 'DECIDED' };
     const { all } = play(3, [...phase, { type: 'pick', from: 0, to: 2, where, fate: 'deliver' }]);
@@ -151,7 +151,7 @@ describe('scenarios', () => {
 
   test('[BOS7] the same rules and the same attack split five', () => {
     const { all, violation } = run({
-      ...byHand('', { nodes: 5 }, attack(5)),
+      ...manualScript('', { nodes: 5 }, attack(5)),
       bug: 'one-liar-at-any-size',
     });
     expect(all('instanceDecided').slice(0, 4)).toEqual(['0@1', '1@3', '1@3', '1@3']);
@@ -189,12 +189,12 @@ describe('rules', () => {
   });
 
   test('[BO2] only the first n − f reports count, even if more came before the input', () => {
-    const early = [inputs(null, 1, 0), hear('REPORT', 1, [1]), hear('REPORT', 1, [2]), inputs(0)];
+    const early = [inputs(null, 1, 0), deliverVotes('REPORT', 1, [1]), deliverVotes('REPORT', 1, [2]), inputs(0)];
     expect(play(3, early).all('proposed')[0]).toBe('null@1');
   });
 
   test('[BO4] by hand, a replica flips when its person does, or after the timeout; and only once', () => {
-    const waiting = [flips([1, 0], [0, 1]), inputs(0, 0, 1), ...split(1)];
+    const waiting = [flips([1, 0], [0, 1]), inputs(0, 0, 1), ...splitPhase(1)];
     expect(play(3, waiting, ['toss-by-hand']).all('flipped')).toEqual(['', '', '']);
     const toss: ScriptAction = { type: 'toss', machine: 0 };
     const { all } = play(3, [...waiting, [toss, toss], toss, ring('toss', 1)], ['toss-by-hand']);
@@ -220,8 +220,8 @@ describe('rules', () => {
         );
       }
     }
-    const { heard, series } = replica.state;
-    expect([...heard.values()].map(({ size }) => size)).toEqual([65, 65]);
+    const { tallies, series } = replica.state;
+    expect([...tallies.values()].map(({ size }) => size)).toEqual([65, 65]);
     expect(series.announced.get(r(1))?.size).toBe(limits.instancesKept + 1);
   });
 
@@ -255,12 +255,12 @@ describe('rules', () => {
   });
 
   test('[BO7] a restart keeps the flip, and repeats the report', () => {
-    const flipped = [flips([1, 0], [1], [1]), inputs(0, 0, 1), ...split(1)];
+    const flipped = [flips([1, 0], [1], [1]), inputs(0, 0, 1), ...splitPhase(1)];
     const { all } = play(3, [
       ...flipped,
       [...crash(0), dropAll],
       restart(0),
-      hear('REPORT', 2, [null, 0]),
+      deliverVotes('REPORT', 2, [null, 0]),
     ]);
     expect(all('flipped')[0]).toBe('1@1');
     expect(all('proposed')[1]).toBe('null@1 1@2');
@@ -270,8 +270,8 @@ describe('rules', () => {
     const cut: ScriptAction = { type: 'cut', from: [2], to: [0, 1], bothWays: true };
     const differ = flips([0, 0, 0, 0, 0, 0, 1], [1, 1, 1, 1, 1, 1, 1]);
     const phases = [1, 2, 3, 4, 5, 6].flatMap((k) => [
-      hear('REPORT', k, [1, 0]),
-      hear('PROPOSAL', k, [1, 0]),
+      deliverVotes('REPORT', k, [1, 0]),
+      deliverVotes('PROPOSAL', k, [1, 0]),
     ]);
     const back: ScriptAction[] = [...crash(1), { type: 'mend', from: [2], to: [0, 1] }];
     const asks = [1, 2, 3].flatMap(() => [ring('status', 0, 2), deliverAll]);
@@ -297,7 +297,7 @@ describe('rules', () => {
       machine: 0,
       behaviour: { what, to: null, with: [], when: null },
     };
-    const script = byHand('', { nodes: 6, switches: byzantine }, [
+    const script = manualScript('', { nodes: 6, switches: byzantine }, [
       turn,
       inputs(1, 1, 1, 1, 1, 1),
       deliverAll,
@@ -334,7 +334,7 @@ describe('messages', () => {
   });
 
   test('three phases cost three times as many votes', () => {
-    const moves = [flips([1, 1], [1, 1], [0, 1]), inputs(0, 0, 1), ...[1, 2, 3].flatMap(split)];
+    const moves = [flips([1, 1], [1, 1], [0, 1]), inputs(0, 0, 1), ...[1, 2, 3].flatMap(splitPhase)];
     expect(play(3, moves).sent).toEqual({ REPORT: 18, PROPOSAL: 18, DECIDED: 6 });
   });
 });

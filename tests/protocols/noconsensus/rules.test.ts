@@ -268,7 +268,7 @@ test('[NC9] a write is lost only if the winner was written without knowledge of 
     time: 3,
     lead: 2,
   });
-  expect(a.replica.state.losses).toEqual([]);
+  expect(a.replica.state.lostWrites).toEqual([]);
 });
 
 test('[NC9] a write is lost also if its time is that of a write which the winner knew', () => {
@@ -278,7 +278,7 @@ test('[NC9] a write is lost also if its time is that of a write which the winner
   // Its client's clock was set back, so only the number rises.
   a.ask(1, { op: 'put', key: 'lunch', value: 'soup' }, 2);
   carry(b, a, b.put(3, 'pizza'));
-  expect(a.replica.state.losses).toMatchObject([{ loser: { value: 'soup' } }]);
+  expect(a.replica.state.lostWrites).toMatchObject([{ loser: { value: 'soup' } }]);
 });
 
 test('[NC10] no client can end the epoch, or write without a stamp', () => {

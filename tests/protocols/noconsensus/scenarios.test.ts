@@ -39,10 +39,10 @@ const ok = (value: string | null) => ({ ok: true, value });
 const five = (value: string) => Array<string>(5).fill(value);
 
 test('[NCS1] both sides are answered, and the later stamp wins from the smaller side', () => {
-  const split = atStop(schedules.twoLunches, 0);
+  const split = atStop(schedules.conflictingWrites, 0);
   expect(split.answers).toEqual([ok('soup'), ok('pizza')]);
   expect(split.copies('lunch')).toEqual(['pizza', 'pizza', 'soup', 'soup', 'soup']);
-  const healed = atStop(schedules.twoLunches, 1);
+  const healed = atStop(schedules.conflictingWrites, 1);
   expect(healed.copies('lunch')).toEqual(five('pizza'));
   expect(healed.losses[0]).toMatchObject({
     loser: { command: { value: 'soup' } },
@@ -51,11 +51,11 @@ test('[NCS1] both sides are answered, and the later stamp wins from the smaller 
 });
 
 test('[NCS2] both sides buy the one car, and the checker finds no order for that', () => {
-  expect(atStop(schedules.oneCar, 0).answers.slice(1)).toEqual([
+  expect(atStop(schedules.conflictingCas, 0).answers.slice(1)).toEqual([
     ok('sold to S1'),
     ok('sold to S3'),
   ]);
-  const healed = atStop(schedules.oneCar, 1);
+  const healed = atStop(schedules.conflictingCas, 1);
   expect(healed.copies('car')).toEqual(five('sold to S3'));
   expect(checkClientAnswers(healed.simulation)).toMatchObject({ id: 'I16' });
 });
@@ -77,11 +77,11 @@ test('[NCS3] with majorities, the smaller side waits until the network heals', (
 });
 
 test('[NCS4] with majorities, a read finds the new value and a later one the old', () => {
-  const first = atStop(schedules.newThenOld, 0);
+  const first = atStop(schedules.nonMonotonicRead, 0);
   expect(first.copies('lunch')).toEqual(['pizza', 'soup', 'soup']);
   expect(first.answers).toEqual([ok('soup'), null, ok('pizza')]);
   expect(checkClientAnswers(first.simulation)).toBe('ok');
-  const second = atStop(schedules.newThenOld, 1);
+  const second = atStop(schedules.nonMonotonicRead, 1);
   expect(second.answers.at(-1)).toEqual(ok('soup'));
   expect(checkClientAnswers(second.simulation)).toMatchObject({ id: 'I16' });
 });

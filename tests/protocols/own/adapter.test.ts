@@ -11,7 +11,7 @@ import type { OpenFile } from '#protocols/own/calls.ts';
 import { compileRaft } from '#protocols/own/file.ts';
 import type { OwnMessage } from '#protocols/own/messages.ts';
 import { type OwnNote, ownOutline } from '#protocols/own/protocol.ts';
-import { lengthIn } from '#protocols/own/records.ts';
+import { logLengthIn } from '#protocols/own/records.ts';
 import { sampleSource } from '#protocols/own/sample.ts';
 import type { OwnState } from '#protocols/own/state.ts';
 import { numberedMemberId } from '../../runtime/room/guard/guard-fixture.ts';
@@ -76,7 +76,7 @@ test('a repeated request becomes one entry in each term that its replica leads',
     const command = { op: 'put', key: 'lunch', value: 'soup' } as const;
     const requests = [{ client: clientId(other, '0'.repeat(8)), seq, ackedBelow: 1, command }];
     replica.step({ type: 'request', requests });
-    return lengthIn(replica.state.records);
+    return logLengthIn(replica.state.records);
   };
   const vote = (term: number, granted: boolean) =>
     replica.step({ type: 'receive', from: other, message: { type: 'Vote', term, granted } });

@@ -93,7 +93,7 @@ describe('the disk', () => {
     expect(set).toEqual({ election: [300, 600], [timers.leaderHeard]: [300, 300] });
     expect([again.service.digest(), again.state.currentTerm]).toEqual([bench.service.digest(), 2]);
     expect([again.state.accepted.values(), again.state.decided.size]).toEqual([[vote(3, 2, Y)], 2]);
-    expect(again.state.deeds.map(({ did, vote: { slot } }) => `${did} ${slot}`)).toEqual([
+    expect(again.state.actions.map(({ did, vote: { slot } }) => `${did} ${slot}`)).toEqual([
       'accept 3',
       'promise 3',
     ]);
@@ -102,7 +102,7 @@ describe('the disk', () => {
 
   test('a first start has nothing to tell', () => {
     const bench = new PaxosTestBench(paxos);
-    expect([groupEffects(bench.startEffects).notes, bench.state.deeds]).toEqual([[], []]);
+    expect([groupEffects(bench.startEffects).notes, bench.state.actions]).toEqual([[], []]);
   });
 
   test('without a leader, a restart restores only the promises of undecided slots', () => {

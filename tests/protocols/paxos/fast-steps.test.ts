@@ -214,7 +214,7 @@ describe('the coordinator', () => {
     const bench = coordinator();
     const hears = (last: number) => {
       bench.receive(0, accepted(1, 1, { count: 0, last }));
-      return bench.state.multiProposer?.last;
+      return bench.state.multiProposer?.lastSlot;
     };
     expect([1, 3, 2, 10 ** 9].map(hears)).toEqual([1, 3, 3, limits.slotsUndecidedMax]);
   });

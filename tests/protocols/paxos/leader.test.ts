@@ -239,7 +239,7 @@ describe('the leader', () => {
     const bench = leaderBench();
     bench.write();
     bench.receive(0, accepted(1, 1));
-    expect(bench.state.multiProposer?.open.size).toBe(0);
+    expect(bench.state.multiProposer?.proposals.size).toBe(0);
   });
 });
 
@@ -395,7 +395,7 @@ describe('timers', () => {
       ['Accept'],
       { heartbeat: [50, 50], [timers.checkQuorum]: timeout },
     ]);
-    expect(bench.state.running.has(timers.lease)).toBe(false);
+    expect(bench.state.activeTimers.has(timers.lease)).toBe(false);
   });
 
   test('[K13] after an election timeout of sleep it steps down', () => {

@@ -113,7 +113,7 @@ describe('[SP10] help', () => {
   test('[K11] it keeps one value of each replica', () => {
     const bench = new PaxosTestBench(paxos);
     for (let seq = 1; seq <= 50; seq++) bench.receive(2, help(valueOf(2, seq)));
-    expect([...bench.state.wanted.values()]).toEqual([valueOf(2, 50)]);
+    expect([...bench.state.pendingValues.values()]).toEqual([valueOf(2, 50)]);
   });
 
   test.each([
@@ -132,14 +132,14 @@ describe('[SP10] help', () => {
       decided(...Array.from({ length: slots }, (_, i) => vote(i + 1, 3, i === 0 ? Y : noop))),
     );
     bench.receive(2, help(Y, lost));
-    expect(bench.state.wanted.size).toBe(kept);
+    expect(bench.state.pendingValues.size).toBe(kept);
   });
 
   test('a question about slots that a snapshot has replaced is taken', () => {
     const bench = new PaxosTestBench(paxos, { snapshots: { every: 1, kept: 0 } });
     bench.receive(0, decided(vote(1, 3, X)));
     bench.receive(2, help(Y));
-    expect(bench.state.wanted.size).toBe(1);
+    expect(bench.state.pendingValues.size).toBe(1);
   });
 
   test('in a fast step a helper offers the older value, unless it has a vote in a lower slot', () => {
@@ -169,7 +169,7 @@ describe('[SP10] help', () => {
     classic.receive(2, accept(5, 1, [], { anyFrom: 2 }));
     for (const bench of [classic, followerBench(), leaderBench()]) {
       bench.receive(0, help(X, 1));
-      expect(bench.state.wanted.size).toBe(0);
+      expect(bench.state.pendingValues.size).toBe(0);
     }
   });
 });
@@ -216,7 +216,7 @@ describe('[SP11] turns and shares', () => {
   test('a value has at most as many requests as a message', () => {
     const bench = new PaxosTestBench(paxos);
     bench.write(words(limits.requestsPerMessageMax + 1, 5));
-    expect(bench.state.wanted.get(r(1))?.requests).toHaveLength(limits.requestsPerMessageMax);
+    expect(bench.state.pendingValues.get(r(1))?.requests).toHaveLength(limits.requestsPerMessageMax);
   });
 
   test('at a leader the contacts take turns, each with its own values', () => {

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { noop } from '#protocols/paxos/messages.ts';
 import { paxos } from '#protocols/paxos/protocol.ts';
-import { backOff, nextBallot, pick } from '#protocols/paxos/rules.ts';
+import { backOff, nextBallot, pickVote } from '#protocols/paxos/rules.ts';
 import { timers } from '#protocols/paxos/state.ts';
 import {
   accept,
@@ -51,7 +51,7 @@ test.each([
   ['a value that can have a fast quorum', [vote(1, 1, X), vote(1, 1, Y), vote(1, 1, Y)], 3, Y],
   ['the lowest contact if none can', [vote(1, 1, Y), vote(1, 1, X), vote(1, 1, Y)], 4, X],
 ])('[SP4] [FP4] of five acceptors, it picks %s', (_, votes, asked, value) => {
-  expect(pick(votes, asked, 5, 4)?.value ?? null).toEqual(value);
+  expect(pickVote(votes, asked, 5, 4)?.value ?? null).toEqual(value);
 });
 
 describe('phase 1', () => {
@@ -147,7 +147,7 @@ describe('[SP7] a lost ballot', () => {
     ['without a higher promise', refused(1, 1)],
   ])('a refusal %s changes nothing', (_, message) => {
     const bench = preparing();
-    expect([bench.receive(0, message).effects, bench.state.seen]).toEqual([[], 0]);
+    expect([bench.receive(0, message).effects, bench.state.highestSeen]).toEqual([[], 0]);
   });
 
   test('a ballot of another begins the wait again; one for a later slot does not', () => {

@@ -33,10 +33,10 @@ describe('follower', () => {
 
   test('[R12] below the base of the log everything counts as matching', () => {
     const log = { baseIndex: 4, baseTerm: 2, entries: [], configurations: [] };
-    expect(rules.matches(log, 3, 1)).toBe(true);
-    expect(rules.matches(log, 4, 2)).toBe(true);
-    expect(rules.matches(log, 4, 1)).toBe(false);
-    expect(rules.entriesHeld(log, 2, append(3, [2, 1], [1, 2, 3]).entries)).toBe(2);
+    expect(rules.logMatches(log, 3, 1)).toBe(true);
+    expect(rules.logMatches(log, 4, 2)).toBe(true);
+    expect(rules.logMatches(log, 4, 1)).toBe(false);
+    expect(rules.countMatching(log, 2, append(3, [2, 1], [1, 2, 3]).entries)).toBe(2);
   });
 
   test.each([

@@ -7,7 +7,7 @@ import { networkDelays, RaftTestCluster } from '../fixtures/raft-test-cluster.ts
 import { bySuiteSize } from '../../setup/suite-size.ts';
 
 const blind: honest.Rules = { ...honest, mustKeepLeader: () => false };
-const deaf: honest.Rules = { ...honest, hearsQuorum: () => true };
+const deaf: honest.Rules = { ...honest, isQuorumActive: () => true };
 
 /** A world with a leader that has just committed something. */
 function settled(n: number, seed: number, rules: honest.Rules = honest): RaftTestCluster {

@@ -253,7 +253,7 @@ describe('a leader', () => {
     const bench = leaderBench();
     bench.timeout('heartbeat');
     expect(noteEffectsOf(bench.receive(ben, answer))).toEqual(notes);
-    expect(progressOf(bench, ben).heardRound).toBe(round);
+    expect(progressOf(bench, ben).lastActiveRound).toBe(round);
   });
 
   test('[R20] tells no commit to a follower that it still probes, or whose window is full', () => {
@@ -322,7 +322,7 @@ describe('a leader', () => {
 
   test('[R31] in a joint configuration commits only what the old voters hold too', () => {
     const joint = { voters: [ana, leo], votersOld: roster(3), learners: [] };
-    expect(rules.quorumReached((id) => (id === ana || id === leo ? 5 : 2), joint)).toBe(2);
+    expect(rules.quorumIndex((id) => (id === ana || id === leo ? 5 : 2), joint)).toBe(2);
   });
 
   test.each([

@@ -230,7 +230,7 @@ describe('leader', () => {
     bench.receive(ben, held(5));
     expect(progressOf(bench, ben)).toMatchObject({ matchIndex: 0, transfer: { held: 5 } });
     bench.receive(ben, held(limits.snapshotCharactersMax));
-    expect(progressOf(bench, ben).transfer?.held).toBe(5);
+    expect(progressOf(bench, ben).transfer?.ackedOffset).toBe(5);
     bench.receive(ben, held(0, true));
     expect(progressOf(bench, ben)).toMatchObject({
       matchIndex: 6,
@@ -296,7 +296,7 @@ describe('leader', () => {
     const bench = leader();
     bench.receive(ben, appendRefusal(2, 7, [3, 1]));
     const transfer = progressOf(bench, ben).transfer;
-    expect(transfer?.sent).toBeLessThanOrEqual(
+    expect(transfer?.sentOffset).toBeLessThanOrEqual(
       limits.chunksInFlightMax * limits.chunkCharactersMax,
     );
     bench.receive(ben, held(limits.chunkCharactersMax));

@@ -54,7 +54,7 @@ describe('in a cluster', () => {
     else expect(cluster.historyProblem()).toBeNull();
   }
 
-  const believing: Partial<honest.Rules> = { hearsQuorum: () => true };
+  const believing: Partial<honest.Rules> = { isQuorumActive: () => true };
 
   test.each<[string, Partial<honest.Rules>, ReadMode, boolean]>([
     ['[RS30] a deposed leader gives no stale answer', believing, 'index', false],

@@ -179,7 +179,7 @@ describe('former lives', () => {
     bench.receive(2, doViewChange(1, 0, empty, [0, 0, 1, 0, 0]));
     const result = bench.receive(3, doViewChange(1, 0, empty, [5, 9, 2, 1, 0]));
     expect(result).toMatchObject({ order: [], notes: ignored(2) });
-    expect(bench.state.lives).toEqual([5, 1, 2, 1, 0]);
+    expect(bench.state.incarnations).toEqual([5, 1, 2, 1, 0]);
     expect(bench.receive(2, doViewChange(1, 0, empty, [0, 0, 1, 0, 0]))).toMatchObject({
       order: [],
       notes: ignored(2),

@@ -16,14 +16,14 @@ import type { VrState } from '#protocols/vr/state.ts';
 import { vrHarness } from '#protocols/vr/faults/index.ts';
 import {
   crash,
-  formerLife,
+  oldIncarnation,
   inMemory,
-  longestLoses,
-  lose,
-  oneMissesStart,
+  longestLogLoses,
+  dropMessages,
+  oneMissesStartView,
   restart,
   retryInLog,
-  suspect,
+  suspectPrimary,
   unwrittenPrepare,
   write,
 } from '#protocols/vr/faults/schedules.ts';
@@ -116,7 +116,7 @@ test.each([3, 5, 7])(
   '[VR8] the primary of %i is dead: (n − 1)² + (n − 2) + (n − 1) messages',
   (n) => {
     const world = new World(n);
-    world.act(crash(0), ...suspect(...Array.from({ length: n }, (_, i) => i)));
+    world.act(crash(0), ...suspectPrimary(...Array.from({ length: n }, (_, i) => i)));
     expect(world.counted()).toEqual({
       StartViewChange: (n - 1) ** 2,
       DoViewChange: n - 2,
@@ -139,7 +139,7 @@ test('[VRS2] the primary dies before anybody hears of the commit: the retry gets
 });
 
 test('[VRS3] the newest label beats a longer log', () => {
-  const world = played(longestLoses);
+  const world = played(longestLogLoses);
   expect(world.logs).toEqual(all(4, '2/2 bread! soup! pizza! cake! tea!'));
   expect(world.noted('viewStarted').at(-1)?.note).toMatchObject({ offered: [r(2), r(4), r(0)] });
   const answered = world.simulation.clients.history.map(({ index }) => index);
@@ -148,7 +148,7 @@ test('[VRS3] the newest label beats a longer log', () => {
 
 test('[VRS4] the next primaries are dead too: each costs one shortest timeout', () => {
   const world = new World(9);
-  world.act(crash(0), crash(1), crash(2), crash(3), ...suspect(4, 5, 6, 7, 8));
+  world.act(crash(0), crash(1), crash(2), crash(3), ...suspectPrimary(4, 5, 6, 7, 8));
   for (const view of [1, 2, 3]) {
     expect(world.logs).toEqual(all(5, `${view}/0`));
     world.run(electionTicksMin + 1);
@@ -158,12 +158,12 @@ test('[VRS4] the next primaries are dead too: each costs one shortest timeout', 
 
 test('[VR9] the new primary hears the best log, but cannot ask for it: it chooses among the others', () => {
   const world = new World(5);
-  world.act(lose('Prepare', 0, 1), lose('GetState', 1), write(0, 'pizza'));
-  world.act(lose('Prepare', 0, 2), lose('Prepare', 0, 3), lose('GetState'), write(0, 'soup'));
+  world.act(dropMessages('Prepare', 0, 1), dropMessages('GetState', 1), write(0, 'pizza'));
+  world.act(dropMessages('Prepare', 0, 2), dropMessages('Prepare', 0, 3), dropMessages('GetState'), write(0, 'soup'));
   world.stop = (from, to, { type }) => from === r(1) && to === r(4) && type === 'GetState';
-  world.act({ type: 'vanish', client: 0 }, crash(0), { type: 'unfilter' }, ...suspect(4, 1, 2));
-  expect(world.state(1).copy?.from).toBe(r(4));
-  world.act(...suspect(3));
+  world.act({ type: 'vanish', client: 0 }, crash(0), { type: 'unfilter' }, ...suspectPrimary(4, 1, 2));
+  expect(world.state(1).transfer?.from).toBe(r(4));
+  world.act(...suspectPrimary(3));
   world.run(electionTicksMin / 2);
   expect(world.logs).toEqual(all(4, '1/1 pizza!'));
 });
@@ -172,7 +172,7 @@ test('[VR12] a backup that no longer hears its primary does not prevent a view c
   const world = new World(5);
   world.stop = (_, to, { type }) => to === r(2) && (type === 'Prepare' || type === 'NewState');
   world.act(write(0, 'pizza'));
-  expect(world.state(2).copy?.from).toBe(r(0));
+  expect(world.state(2).transfer?.from).toBe(r(0));
   world.stop = (from, to) => from === r(0) && to !== r(1);
   world.act(crash(4));
   world.run(4 * electionTicksMax);
@@ -182,12 +182,12 @@ test('[VR12] a backup that no longer hears its primary does not prevent a view c
 test('[VRS5] a replica that missed the start of a view keeps its log and its label', () => {
   expect(
     played({
-      ...oneMissesStart,
-      steps: oneMissesStart.steps.filter(({ at }) => at < 80),
+      ...oneMissesStartView,
+      steps: oneMissesStartView.steps.filter(({ at }) => at < 80),
       until: 79,
     }).logs,
   ).toEqual(['1/0 pizza', '1/1 pizza! cake', '1/0 pizza']);
-  expect(played(oneMissesStart).logs[2]).toBe('2/2 pizza! soup!');
+  expect(played(oneMissesStartView).logs[2]).toBe('2/2 pizza! soup!');
 });
 
 test.each([
@@ -251,7 +251,7 @@ test('[VRS10] a retry of a request in the log is not ordered again, and is answe
 
 test('[VR14] a lost StartView is fetched after the next heartbeat', () => {
   const world = new World(3);
-  world.act(write(0, 'pizza'), lose('StartView', 1, 2));
+  world.act(write(0, 'pizza'), dropMessages('StartView', 1, 2));
   world.act({ type: 'transfer', machine: 0, to: 1 });
   expect(world.logs[2]).toBe('1/0 pizza!');
   world.run(profiles.fast.heartbeatTicks);
@@ -274,7 +274,7 @@ test('[VR9] a new primary fetches a snapshot and a log of many messages before i
   expect(last - world.state(2).commitIndex).toBeGreaterThan(limits.entriesPerAppendMax);
   world.stop = () => false;
   world.mend();
-  world.act(crash(0), ...suspect(1, 2));
+  world.act(crash(0), ...suspectPrimary(1, 2));
   world.run(20);
   expect(world.noted('viewStarted')).toMatchObject([
     { self: r(1), note: { winner: r(2), op: last } },
@@ -318,7 +318,7 @@ test('[VR16] the first start in an epoch is no recovery, whatever the count of l
 });
 
 test('[VR19] the offer of a former life does not count', () => {
-  const world = played(formerLife);
+  const world = played(oldIncarnation);
   expect(world.noted('formerLifeIgnored')).toMatchObject([{ self: r(1), note: { of: r(2) } }]);
   expect(world.noted('viewStarted')).toEqual([]);
 });
@@ -328,7 +328,7 @@ test('[VR20] [VR21] after a restart, a backup goes on in its view, and a view ch
   world.act(write(0, 'pizza'));
   world.act(crash(2), restart(2));
   expect(world.state(2).role.name).toBe('backup');
-  world.act(lose('DoViewChange'), { type: 'transfer', machine: 0, to: 1 });
+  world.act(dropMessages('DoViewChange'), { type: 'transfer', machine: 0, to: 1 });
   world.act(crash(0), crash(2), { type: 'unfilter' }, restart(2));
   expect(world.logs.map((log) => log.replace('!', ''))).toEqual(all(2, '1/1 pizza'));
 });

@@ -7,11 +7,11 @@ import { harnessOf } from '../fixtures/harnesses.ts';
 import {
   crash,
   cut,
-  lose,
-  mend,
+  dropMessages,
+  reconnect,
   restart,
   scriptOf,
-  suspect,
+  suspectPrimary,
   write,
 } from '#protocols/vr/faults/schedules.ts';
 import { nonEmpty } from '../../setup/present.ts';
@@ -23,11 +23,11 @@ test('[VRI5] a primary may start a view again with another log, if the first sta
   const script = scriptOf(
     'a view is started twice',
     {
-      100: [lose('Prepare'), cut([2], [0, 1])],
+      100: [dropMessages('Prepare'), cut([2], [0, 1])],
       160: [write(0, 'pizza')],
       190: [{ type: 'transfer', machine: 0, to: 1 }],
       220: [crash(1), cut([0], [1, 2])],
-      221: [mend([1], [2]), restart(1)],
+      221: [reconnect([1], [2]), restart(1)],
       1_500: [write(1, 'soup')],
     },
     { disk: { delayMin: 20, delayMean: 0, lieTicks: 0 } },
@@ -52,10 +52,10 @@ test.each([
   };
   // Only S1 and the liar S3 get the command, and only S1 knows that it is committed. Then S2 takes over.
   const script = scriptOf(what, {
-    5: machine === 0 ? [turn] : [cut([0], [1]), lose('Commit')],
+    5: machine === 0 ? [turn] : [cut([0], [1]), dropMessages('Commit')],
     10: [write(0, 'pizza')],
     20: [turn, { type: 'query', client: 2, key: 'lunch' }],
-    200: [crash(0), ...suspect(1, 2)],
+    200: [crash(0), ...suspectPrimary(1, 2)],
   });
   expect(runScriptExpectingLies({ harness }, script).violation?.id ?? 'nothing').toBe(id);
 });

@@ -14,7 +14,7 @@ import { r } from '../fixtures/ids.ts';
 import { runScriptExpectingLies, expectSafeRuns } from '../../runtime/simulator/checked-runs.ts';
 
 const harness = harnessOf('zab');
-const { byHand, crash, deliver, deliverAll, dropAll, restart, ring, write } = schedules;
+const { manualScript, crash, deliver, deliverAll, dropAll, restart, fireTimer, write } = schedules;
 
 /** The logs at the end of `script`, and all events in words. No invariant may be violated. */
 async function ending(script: Script) {
@@ -24,9 +24,9 @@ async function ending(script: Script) {
 }
 
 /** S3 leads epoch 1, and has committed “tea”. */
-const begun = [deliverAll, ring('quiet', 0, 1, 2), deliverAll, write(2, 'tea'), deliverAll];
-const withoutS3 = [[crash(2), dropAll], ring('election', 0, 1), deliverAll, ring('quiet', 0, 1)];
-const after = (...moves: schedules.Move[]) => ending(byHand('a test', 3, [...begun, ...moves]));
+const begun = [deliverAll, fireTimer('quiet', 0, 1, 2), deliverAll, write(2, 'tea'), deliverAll];
+const withoutS3 = [[crash(2), dropAll], fireTimer('election', 0, 1), deliverAll, fireTimer('quiet', 0, 1)];
+const after = (...moves: schedules.Move[]) => ending(manualScript('a test', 3, [...begun, ...moves]));
 
 describe('scenarios', () => {
   test('[ZBS1] [ZB4] a follower removes the transaction that only it has from a dead leader', async () => {
@@ -37,7 +37,7 @@ describe('scenarios', () => {
       write(1, 'rice'),
       deliverAll,
       restart(2),
-      ring('heartbeat', 1),
+      fireTimer('heartbeat', 1),
       deliverAll,
     );
     expect(told).toContain('S3 removes its log from entry 2 on');
@@ -66,7 +66,7 @@ describe('scenarios', () => {
   });
 
   test('[ZBS4] [ZB2] of two replicas that propose the same epoch, only one gets a majority', async () => {
-    const { told } = await ending(schedules.twoProspects);
+    const { told } = await ending(schedules.twoProspectiveLeaders);
     expect(told.match(/S\d(?= proposes epoch 1)/g)).toEqual(['S3', 'S2']);
     expect(told.match(/S\d(?= has a majority of promises)/g)).toEqual(['S2']);
   });
@@ -82,7 +82,7 @@ describe('scenarios', () => {
   });
 
   test('[ZB3] the newer label wins against the newer zxid', async () => {
-    expect((await ending(schedules.newerLabel)).logs).toBe('leads 4: - | - | down: -');
+    expect((await ending(schedules.newerCurrentEpoch)).logs).toBe('leads 4: - | - | down: -');
   });
 
   test('[ZB7] an acknowledgement of an older epoch does not count', async () => {
@@ -95,13 +95,13 @@ describe('scenarios', () => {
   });
 
   test('[ZB8] a leader that hears no majority gives up', async () => {
-    const { told } = await after(ring('quorum', 2), ring('quorum', 2));
+    const { told } = await after(fireTimer('quorum', 2), fireTimer('quorum', 2));
     expect(told.match(/S3 looks for a leader: no majority follows it/g)).toHaveLength(1);
   });
 
   test('[ZB10] a replica takes back its vote for a candidate that answered and then crashed', () => {
     const all = [0, 1, 2, 3, 4];
-    const script = byHand('a test', 5, [
+    const script = manualScript('a test', 5, [
       [dropAll, ...all.map((machine) => ({ type: 'pause' as const, machine }))],
       all.map((machine) => ({ type: 'wake' as const, machine })),
       deliver(4, 0),
@@ -120,7 +120,7 @@ describe('scenarios', () => {
       { type: 'cut', from: [3], to: [0, 1, 2], bothWays: false },
       { type: 'heal', core: [0, 1, 2] },
     );
-    const script = { ...byHand('a test', 5, []), steps };
+    const script = { ...manualScript('a test', 5, []), steps };
     expect(runScript({ harness }, script)).toMatchObject({ violation: null, leaders: 1 });
   });
 
@@ -212,7 +212,7 @@ describe('one liar is enough', () => {
     ],
     ['ZL3', 'ZBI3', [turn(2, 'ZL3'), write(2, 'pizza'), deliverAll]],
   ])('%s violates %s', (_, id, moves) => {
-    const script = byHand('a test', 3, [...begun, ...moves]);
+    const script = manualScript('a test', 3, [...begun, ...moves]);
     expect(runScriptExpectingLies({ harness }, script).violation?.id).toBe(id);
   });
 });

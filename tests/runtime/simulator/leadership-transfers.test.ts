@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
-import { first, hurries } from '#protocols/raft/faults/schedules.ts';
+import { electFirst, speedUpClock } from '#protocols/raft/faults/schedules.ts';
 import { putRequestSteps } from './fixtures.ts';
 import { runAndCollectNotes, type CollectedNote } from './collect-notes.ts';
 
@@ -12,7 +12,7 @@ describe('in the joint phase', () => {
   const world = { nodes: 5, newcomers: 2 };
   /** The joint configuration is active at tick 1,010, and no acknowledgement of the old half arrives. */
   const halfway: ScriptStep[] = [
-    ...first(0),
+    ...electFirst(0),
     { type: 'membership', at: 1_000, machine: 0, voters: [0, 3, 4], learners: [] },
     { type: 'filter', at: 1_011, from: 1, to: 0, message: 'AppendEntriesResponse' },
     { type: 'filter', at: 1_011, from: 2, to: 0, message: 'AppendEntriesResponse' },
@@ -68,12 +68,12 @@ describe('in the joint phase', () => {
   test('[RS22] a removed leader that misses the end of the change cannot win an election', () => {
     const { violation, notes, leaders } = runAndCollectNotes(
       [
-        ...first(0),
+        ...electFirst(0),
         { type: 'membership', at: 1_000, machine: 0, voters: [1, 3, 4], learners: [] },
         // It has sent the joint configuration, and then gets no more messages.
         { type: 'cut', at: 1_013, from: [0], to: [1, 2, 3, 4], bothWays: true },
         { type: 'mend', at: 4_000, from: [0], to: [1, 2, 3, 4] },
-        ...hurries(0, 4_001, 6_000),
+        ...speedUpClock(0, 4_001, 6_000),
         ...putRequestSteps(20),
         { type: 'heal', at: 6_000, core: [0, 1, 2, 3, 4] },
       ],
@@ -91,7 +91,7 @@ describe('in the joint phase', () => {
   test('[RS22] a voter that the change turns into a learner cannot take over', () => {
     const { violation, notes } = runAndCollectNotes(
       [
-        ...first(0),
+        ...electFirst(0),
         { type: 'membership', at: 1_000, machine: 0, voters: [0, 3, 4], learners: [1] },
         { type: 'transfer', at: 1_100, machine: 0, to: 1 },
         { type: 'heal', at: 1_500, core: [0, 1, 3, 4] },
@@ -112,7 +112,7 @@ describe('in the joint phase', () => {
 describe('to a target that is receiving a snapshot', () => {
   /** Machine 2 misses so many entries that it needs a snapshot. */
   const behind: ScriptStep[] = [
-    ...first(0),
+    ...electFirst(0),
     { type: 'cut', at: 900, from: [2], to: [0, 1], bothWays: true },
     ...putRequestSteps(20),
     { type: 'mend', at: 2_200, from: [2], to: [0, 1] },

@@ -8,7 +8,7 @@ import { parseSimulateArgs } from '../../cli/parse-command-line.ts';
 import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
 import type { SimulationMode } from '#runtime/simulator/run.ts';
 import { drawSwarm, recoverableSwarm } from '#runtime/simulator/faults/swarm.ts';
-import { first } from '#protocols/raft/faults/schedules.ts';
+import { electFirst } from '#protocols/raft/faults/schedules.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import { runHonestRaft, raftHarness, putRequestSteps } from './fixtures.ts';
@@ -18,10 +18,10 @@ import { isFullSize } from '../../setup/suite-size.ts';
 
 test('[R32] newcomers neither vote nor become candidates, and are added', () => {
   const world = { nodes: 5, newcomers: 2 };
-  const idle = runAndCollectNotes(first(0), 900, world);
+  const idle = runAndCollectNotes(electFirst(0), 900, world);
   expect(idle.notes.filter(({ by }) => by >= 3)).toEqual([]);
   const steps: ScriptStep[] = [
-    ...first(0),
+    ...electFirst(0),
     ...putRequestSteps(10),
     { type: 'membership', at: 1_200, machine: 0, voters: [0, 3, 4], learners: [1] },
     { type: 'heal', at: 2_000, core: [0, 1, 3, 4] },
@@ -34,7 +34,7 @@ test('[R32] newcomers neither vote nor become candidates, and are added', () => 
 
 test('[RS36] a replica with a damaged disk stays away for good, and a newcomer gets everything from its peers', () => {
   const steps: ScriptStep[] = [
-    ...first(0),
+    ...electFirst(0),
     ...putRequestSteps(20),
     { type: 'lose', at: 2_100, machine: 1 },
     { type: 'restart', at: 2_200, machine: 1 },
@@ -140,7 +140,7 @@ describe('a membership change without its leader', () => {
   const world = { nodes: 4, newcomers: 1 };
   /** The newcomer is a learner, and gets too few messages to catch up. */
   const begun: ScriptStep[] = [
-    ...first(0),
+    ...electFirst(0),
     { type: 'filter', at: 1_001, from: 0, to: 3, message: 'AppendEntries' },
     { type: 'membership', at: 1_010, machine: 0, voters: [0, 1, 2, 3], learners: [] },
   ];

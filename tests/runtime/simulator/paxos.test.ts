@@ -2,11 +2,11 @@
 import { describe, expect, test } from 'vitest';
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import {
-  byHand,
+  manualSteps,
   chosenUnknown,
   deliver,
   deliverAll,
-  answer,
+  deliverTo,
   scriptOf,
   write,
 } from '#protocols/paxos/faults/schedules.ts';
@@ -22,39 +22,39 @@ describe('one liar is enough', () => {
     );
 
   test('[SB1] a broken promise lets two proposers decide', () => {
-    const steps = byHand(
+    const steps = manualSteps(
       write(1, 'x'),
       deliver(1, 0),
-      answer(1, 0),
+      deliverTo(1, 0),
       write(2, 'y'),
       deliver(2, 0),
-      answer(2, 0),
+      deliverTo(2, 0),
       deliver(2, 0),
-      answer(2, 0),
+      deliverTo(2, 0),
       deliver(1, 0),
-      answer(1, 0),
+      deliverTo(1, 0),
     );
     expect(run('SB1', 0, steps).violation?.id).toBe('MPI1');
   });
 
   test('[SB2] a hidden vote lets the next proposer overwrite a decision', () => {
-    const steps = byHand(
+    const steps = manualSteps(
       write(1, 'x'),
       deliver(1, 0),
-      answer(1, 0),
+      deliverTo(1, 0),
       deliver(1, 0),
-      answer(1, 0),
+      deliverTo(1, 0),
       write(2, 'y'),
       deliver(2, 0),
-      answer(2, 0),
+      deliverTo(2, 0),
       deliver(2, 0),
-      answer(2, 0),
+      deliverTo(2, 0),
     );
     expect(run('SB2', 0, steps).violation?.id).toBe('MPI1');
   });
 
   test('[SB3] a command that nobody sent gets a slot', () => {
-    const steps = byHand(write(1, 'x'), deliver(1, 0), answer(1, 0), deliver(1, 0), answer(1, 0));
+    const steps = manualSteps(write(1, 'x'), deliver(1, 0), deliverTo(1, 0), deliver(1, 0), deliverTo(1, 0));
     expect(run('SB3', 0, steps)).toMatchObject({ commits: 1, lies: { SB3: expect.any(Number) } });
   });
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { Simulation } from '#runtime/simulator/simulation.ts';
 import { quietWorld, type ScriptStep } from '#protocols/shared/checking/schedule.ts';
-import { first } from '#protocols/raft/faults/schedules.ts';
+import { electFirst } from '#protocols/raft/faults/schedules.ts';
 import { raftHarness, runRaftScript, putRequestSteps } from './fixtures.ts';
 import { nonEmpty } from '../../setup/present.ts';
 
@@ -15,11 +15,11 @@ const crash = (machine: number, at = 950): ScriptStep => ({
 });
 
 test('[§5.1] five replicas survive the failure of two, but not of three', () => {
-  const two = runRaftScript([...first(0), crash(3), crash(4), ...putRequestSteps(20)], 3_000, five);
+  const two = runRaftScript([...electFirst(0), crash(3), crash(4), ...putRequestSteps(20)], 3_000, five);
   expect(two.violation).toBeNull();
   expect(two.commits).toBe(21);
   const three = runRaftScript(
-    [...first(0), crash(2), crash(3), crash(4), ...putRequestSteps(20)],
+    [...electFirst(0), crash(2), crash(3), crash(4), ...putRequestSteps(20)],
     3_000,
     five,
   );
@@ -43,7 +43,7 @@ test('[§5.1] in normal operation, one leads, and all others follow it', () => {
 });
 
 test('[§5.2] when the leader fails, another is elected and serves the clients', () => {
-  const steps = [...first(0), ...putRequestSteps(4), crash(0, 1_300)];
+  const steps = [...electFirst(0), ...putRequestSteps(4), crash(0, 1_300)];
   const { violation, leaders, commits } = runRaftScript(
     [...steps, { type: 'request', at: 3_000, client: 0, command: { op: 'get', key: 'k' } }],
     4_000,
@@ -56,7 +56,7 @@ test('[§5.2] when the leader fails, another is elected and serves the clients',
 
 test('[§5.3, §5.5] a restarted follower gets all missed entries at once', () => {
   const steps: ScriptStep[] = [
-    ...first(0),
+    ...electFirst(0),
     crash(2),
     ...putRequestSteps(40),
     { type: 'restart', at: 4_000, machine: 2 },
@@ -75,10 +75,10 @@ test('[§5.3] a minority of slow replicas does not slow down the cluster', () =>
     machine,
     ticks: 200,
   }));
-  const all = [...first(0), ...putRequestSteps(20)];
+  const all = [...electFirst(0), ...putRequestSteps(20)];
   const until = 2_000;
   const fast = runRaftScript(all, until, five);
-  const mixed = runRaftScript([...first(0), ...slow, ...putRequestSteps(20)], until, five);
+  const mixed = runRaftScript([...electFirst(0), ...slow, ...putRequestSteps(20)], until, five);
   expect(fast.commits).toBe(21);
   expect(mixed.commits).toBe(fast.commits);
 });

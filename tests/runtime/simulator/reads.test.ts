@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { checkClientHistory, countStaleReads } from '#runtime/simulator/checks/history.ts';
 import { runScript } from '#runtime/simulator/run.ts';
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
-import { first, hurries, inOrder } from '#protocols/raft/faults/schedules.ts';
+import { electFirst, speedUpClock, sortByTick } from '#protocols/raft/faults/schedules.ts';
 import { raftHarness, runRaftScript, raftScriptOf } from './fixtures.ts';
 
 /** Client i first tries machine i. */
@@ -16,13 +16,13 @@ describe('lease', () => {
   /** Leader 0 gets a lease and is cut off. At tick 1,500, before it notices, another leader has answered a write. */
   function deposed(millionths: number): ScriptStep[] {
     return [
-      ...first(0),
+      ...electFirst(0),
       put(900, 0, 'old'),
       { type: 'query', at: 1_000, client: 0, key: 'k', read: 'lease' },
       { type: 'drift', at: 1_010, machine: 0, millionths },
       { type: 'cut', at: 1_020, from: [0], to: [1, 2], bothWays: true },
-      ...inOrder([
-        ...hurries(1, 1_020, 1_490),
+      ...sortByTick([
+        ...speedUpClock(1, 1_020, 1_490),
         put(1_450, 1, 'new'),
         { type: 'query', at: 1_500, client: 0, key: 'k', read: 'lease' },
       ]),
@@ -57,7 +57,7 @@ describe('lease', () => {
 
 describe('local', () => {
   const behind: ScriptStep[] = [
-    ...first(0),
+    ...electFirst(0),
     put(900, 0, 'old'),
     { type: 'cut', at: 1_000, from: [2], to: [0, 1], bothWays: true },
     put(1_100, 0, 'new'),
@@ -147,7 +147,7 @@ test('a query in a script names its read mode; the default is index', () => {
           }
         },
       },
-      raftScriptOf([...first(0), step], 1_500),
+      raftScriptOf([...electFirst(0), step], 1_500),
     );
   }
   expect(served).toEqual(['index', 'local']);

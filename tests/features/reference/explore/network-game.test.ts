@@ -1,7 +1,7 @@
 /** "You are the network": its lamps and its loop, and that it plays like real replicas. */
 import { expect, test } from 'vitest';
 import { createReplica } from '#protocols/benor/replica.ts';
-import { honest, nextValueWithoutCoin } from '#protocols/benor/rules.ts';
+import { honestRules, nextValueWithoutCoin } from '#protocols/benor/rules.ts';
 import { Lockstep } from '#protocols/benor/faults/lockstep.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
@@ -69,7 +69,7 @@ test('the splitter loops after two phases without a coin; with it, equal values 
 });
 
 test.each(['on', 'off'] as const)('coin %s: real replicas do what the game shows', (coin) => {
-  const rules = coin === 'on' ? honest : { ...honest, nextValue: nextValueWithoutCoin };
+  const rules = coin === 'on' ? honestRules : { ...honestRules, nextValue: nextValueWithoutCoin };
   const random = new SeededRandom(1, coin);
   for (let i = 0; i < 100; i++) {
     let game = newNetworkGame(coin);

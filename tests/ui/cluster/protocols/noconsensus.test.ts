@@ -1,7 +1,7 @@
 /** What the screens show of a cluster without consensus. */
 import { expect, test } from 'vitest';
 import type { Script } from '#protocols/shared/checking/schedule.ts';
-import { clockAhead, twoLunches } from '#protocols/noconsensus/faults/schedules.ts';
+import { clockAhead, conflictingWrites } from '#protocols/noconsensus/faults/schedules.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { memberOfClient } from '#runtime/simulator/client-members.ts';
 import { machineViewsOf } from '#ui/screens/alone/simulated-picture.ts';
@@ -17,7 +17,7 @@ import { buildWallTable } from '#ui/cluster/protocols/noconsensus/wall.ts';
 import { captionOf } from '#ui/cluster/headline/headline.ts';
 import { playTimeline } from '../../screens/alone/timeline-helpers.ts';
 
-const timeline = await playTimeline(twoLunches);
+const timeline = await playTimeline(conflictingWrites);
 
 /** As the person at S3 sees them. */
 function seatsAt(at: number, run = timeline) {
@@ -83,10 +83,10 @@ test('[NC9] a lost write is listed once, and its writer reads that it is theirs'
 });
 
 test('[NC9] a writer without a seat has the name that the events use, and reads of their own loss', async () => {
-  const steps = twoLunches.steps.map((step) =>
+  const steps = conflictingWrites.steps.map((step) =>
     step.type === 'request' && step.client === 0 ? { ...step, client: 5 } : step,
   );
-  const script: Script = { ...twoLunches, world: { ...twoLunches.world, clients: 6 }, steps };
+  const script: Script = { ...conflictingWrites, world: { ...conflictingWrites.world, clients: 6 }, steps };
   const run = await playTimeline(script);
   const people = { nameOf: run.observer.name, isSelf: () => false };
   expect(storeKeyRows(seatsAt(520, run), 8, people)[0]?.cells[0]).toMatchObject({ by: 'Client 6' });

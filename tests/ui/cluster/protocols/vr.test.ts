@@ -4,10 +4,10 @@ import type { EntrySummary } from '#protocols/shared/contract/display/summary.ts
 import { batchText } from '#ui/cluster/model/batch-text.ts';
 import { logComparisonOf, operationLabelsOf } from '#ui/cluster/protocols/vr/log-comparison.ts';
 import { playTimeline } from '../../screens/alone/timeline-helpers.ts';
-import { longestLoses } from '#protocols/vr/faults/schedules.ts';
+import { longestLogLoses } from '#protocols/vr/faults/schedules.ts';
 
 async function pictureAt(at: number, bug: string | null = null) {
-  const { moments } = (await playTimeline({ ...longestLoses, bug })).run;
+  const { moments } = (await playTimeline({ ...longestLogLoses, bug })).run;
   return logComparisonOf(moments.findLast((moment) => moment.at <= at)?.picture.seats ?? []);
 }
 

@@ -5,13 +5,13 @@
  */
 import { findLasso, type Lasso } from '#protocols/shared/checking/lasso.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
-import { honest, nextValueWithoutCoin, type Outcome } from '#protocols/benor/rules.ts';
+import { honestRules, nextValueWithoutCoin, type Outcome } from '#protocols/benor/rules.ts';
 
 export const networkGameReplicaNames = ['Ana', 'Ben', 'Eva'] as const;
 export const networkGameReplicaCount = networkGameReplicaNames.length;
-const thresholds = honest.thresholdsOf(
+const thresholds = honestRules.thresholdsOf(
   networkGameReplicaCount,
-  honest.faultsOf(networkGameReplicaCount, 'crash'),
+  honestRules.faultsOf(networkGameReplicaCount, 'crash'),
   'crash',
 );
 
@@ -68,12 +68,12 @@ export function possibleGameMoves(game: NetworkGameState): NetworkGameMove[] {
     if (from === to) return [];
     const move = { step, to, from, own, received } as const;
     if (step === 'report') {
-      return { ...move, action: 'propose', value: honest.proposalOf([own, received], thresholds) };
+      return { ...move, action: 'propose', value: honestRules.proposalOf([own, received], thresholds) };
     }
-    const outcome = honest.outcomeOf([own, received], thresholds);
+    const outcome = honestRules.outcomeOf([own, received], thresholds);
     if (outcome.type !== 'flip') return { ...move, action: outcome.type, value: outcome.value };
     const reports = [values[to], moves[to]?.received] as Bit[];
-    const value = (game.coin === 'on' ? honest.nextValue : nextValueWithoutCoin)(reports);
+    const value = (game.coin === 'on' ? honestRules.nextValue : nextValueWithoutCoin)(reports);
     return value === 'flip'
       ? { ...move, action: 'flip', value: null }
       : { ...move, action: 'take', value };

@@ -1,6 +1,6 @@
 /**
- * Evidence in Ben-Or: two different statements where an honest replica makes one. A decision has no certificate, so
- * there are no forks to investigate.
+ * Evidence in Ben-Or: equivocation, that is, two different signed statements for one step. A decision has no
+ * certificate, so there are no forks to investigate.
  */
 import { withoutCertificates } from '#protocols/shared/kit/evidence/evidence-watch.ts';
 import {
@@ -19,7 +19,7 @@ const topicOf = (body: BenOrStatement): string => `${body.kind} ${positionOf(bod
 const valueName = ({ value }: BenOrStatement): string =>
   value === null ? 'nothing' : instances.values[value];
 
-/** BOI5: a vote is durable before it is sent, and is repeated unchanged. */
+/** A vote is durable before it is sent, and is repeated unchanged (BOI5). */
 const doubleVote: EvidenceKind<BenOrStatement> = {
   id: 'E2',
   title: 'two votes in one step',

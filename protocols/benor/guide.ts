@@ -1,4 +1,4 @@
-/** The prose of Ben-Or’s page. */
+/** The text of Ben-Or’s page. */
 import type { Guide } from '#protocols/shared/contract/display/guide.ts';
 
 export const benOrGuide: Guide = {

@@ -1,10 +1,10 @@
-/** The messages of Ben-Or. The protocol needs no signatures; Synod adds them so that two-faced votes leave evidence. */
+/** The messages of Ben-Or. The protocol needs no signatures; Synod adds them so that equivocation leaves evidence. */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import { bitSchema } from '#protocols/shared/contract/instances.ts';
 import { signedSchema, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 
-/** With more replicas, the flips agree so rarely that an instance takes hours. Eleven tolerate two liars. */
+/** With more replicas, the flips agree so rarely that an instance takes hours. Eleven tolerate two Byzantine replicas. */
 export const votersMax = 11;
 
 const position = { instance: integerSchema, phase: integerSchema };
@@ -25,7 +25,7 @@ export type BenOrStatement = Vote | v.InferOutput<typeof decided>;
 
 export const statementSchema = signedSchema(v.variant('kind', [report, proposal, decided]));
 
-/** BO10: the votes of others that led to this message. They count for nothing; they can only convict their signers. */
+/** The votes of others that led to this message (BO10). They are not tallied, and serve only as evidence of equivocation. */
 const saw = v.pipe(v.array(statementSchema), v.maxLength(votersMax));
 
 export interface SignedMessage {
@@ -34,7 +34,7 @@ export interface SignedMessage {
   readonly saw: readonly Signed<BenOrStatement>[];
 }
 
-/** BO8: the sender is in this phase, or 0 without an input, and asks for what it may have missed. */
+/** The sender is in this phase, or 0 without an input, and asks for what it may have missed (BO8). */
 export interface Status {
   readonly type: 'STATUS';
   readonly instance: number;

@@ -1,4 +1,4 @@
-/** Ben-Or as the registry knows it. */
+/** Ben-Or as an entry of the protocol registry. */
 import { signedRequestSchema } from '#protocols/shared/contract/service/client.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';
 import type { SizeView, Terms } from '#protocols/shared/contract/display/terms.ts';

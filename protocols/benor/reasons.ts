@@ -1,4 +1,4 @@
-/** Why a Ben-Or replica does what it does. */
+/** The explanations that screens show for a Ben-Or replica's events. */
 const lesson = 'toss-for-it';
 
 export const reasons = {

@@ -46,9 +46,9 @@ import {
 
 export type BenOrReplica = Replica<BenOrMessage, BenOrState, BenOrNote>;
 
-/** BO8: the phases whose votes one STATUS brings back (K11). */
+/** One STATUS is answered with the votes of at most this many phases (BO8, K11). */
 const phasesResent = 4;
-/** BO8: how often a replica gets the same answer in one period. An honest one asks again after a restart or a sleep. */
+/** How often a replica gets the same answer in one period (BO8). An honest one asks again after a restart or a sleep. */
 const answersMax = 2;
 
 export function createReplica(context: ReplicaContext, rules: Rules = honestRules): BenOrReplica {
@@ -132,7 +132,7 @@ function onStart(benOr: BenOr, durable: DurableState): void {
   else setStatusTimer(benOr);
 }
 
-/** Begins phase 1 with the person's input (step 1; BO1), or flips the coin for them (step 3; BO4). */
+/** Begins phase 1 with the user's input (step 1; BO1), or flips the coin for them (step 3; BO4). */
 function onOperate(benOr: BenOr, operation: OperatorRequest): void {
   if (operation.type === 'toss') return toss(benOr);
   if (operation.type !== 'propose') return;

@@ -9,7 +9,7 @@
 import type { Bit } from '#protocols/shared/contract/instances.ts';
 import { crashesTolerated } from '#protocols/shared/contract/quorum.ts';
 
-/** The paper's protocol A tolerates crashes, and its protocol B lies. */
+/** The paper's protocol A tolerates crashes, and its protocol B Byzantine faults. */
 export type FaultModel = 'crash' | 'byzantine';
 
 /** n ≥ 2f + 1 for crashes, n ≥ 5f + 1 for lies. */
@@ -19,19 +19,19 @@ export function faultsOf(n: number, model: FaultModel): number {
 
 /** How many distinct replicas each rule needs. */
 export interface Thresholds {
-  /** BO1, BO3: reports or proposals to wait for. More may never come. */
+  /** Reports or proposals to wait for (BO1, BO3). More may never come. */
   readonly wait: number;
-  /** BO2: equal reports for a proposal. Two such sets share an honest replica, so only one value is proposed. */
+  /** Equal reports for a proposal (BO2). Two such sets share an honest replica, so only one value is proposed. */
   readonly propose: number;
-  /** BO3: equal proposals to adopt their value. One of them is honest. */
+  /** Equal proposals to adopt their value (BO3). One of them is honest. */
   readonly adopt: number;
-  /** BO3: equal proposals to decide. Every other replica then hears enough of them to adopt. */
+  /** Equal proposals to decide (BO3). Every other replica then hears enough of them to adopt. */
   readonly decide: number;
-  /** BO6: announcements to believe a decision. One of them is honest. */
+  /** Announcements to believe a decision (BO6). One of them is honest. */
   readonly believe: number;
-  /** BO6: announcements to leave the instance. Enough of them are honest to convince everybody. */
+  /** Announcements to leave the instance (BO6). Enough of them are honest to convince everybody. */
   readonly halt: number;
-  /** BO9: announcements to skip to a later instance. The same holds. */
+  /** Announcements to skip to a later instance (BO9). Enough of them are honest to make everybody skip. */
   readonly skip: number;
 }
 
@@ -88,12 +88,12 @@ export function outcomeOf(proposals: readonly (Bit | null)[], thresholds: Thresh
 }
 
 /**
- * BO6: the last phase of a replica that heard enough proposals to decide in `phase`. Every honest replica begins the
+ * The last phase of a replica that heard enough proposals to decide in `phase` (BO6). Every honest replica begins the
  * next phase with that value, and decides there, so nobody needs later votes.
  */
 export const lastPhaseAfter = (phase: number): number => phase + 1;
 
-/** BO4: where the next value comes from if the proposals give none. `reports` begins with the replica's own. */
+/** Where the next value comes from if the proposals give none (BO4). `reports` begins with the replica's own. */
 export const nextValue = (_reports: readonly Bit[]): Bit | 'flip' => 'flip';
 
 /**
@@ -102,14 +102,14 @@ export const nextValue = (_reports: readonly Bit[]): Bit | 'flip' => 'flip';
  */
 export const nextValueWithoutCoin: typeof nextValue = (reports) => reports.at(-1) ?? 0;
 
-/** BO5: a replica keeps messages of at most this many later phases. */
+/** A replica keeps messages of at most this many later phases (BO5). */
 export const phasesAhead = 64;
 
-/** BO5: the phase for which a message of `phase` counts at a replica in phase `own`; `null`: it is dropped. */
+/** The phase for which a message of `phase` counts at a replica in phase `ownPhase`; `null`: it is dropped (BO5). */
 export const phaseToCount = (phase: number, ownPhase: number): number | null =>
   phase >= ownPhase && phase <= ownPhase + phasesAhead ? phase : null;
 
-/** BO7: whether a vote is written to the disk before it is sent. */
+/** Whether a vote is written to the disk before it is sent (BO7). */
 export const isDurable = (_kind: 'REPORT' | 'PROPOSAL'): boolean => true;
 
 /** The rules that a replica calls. Planted bugs and variants replace some of them. */

@@ -10,7 +10,7 @@ import type { BenOrNote } from './events.ts';
 import type { BenOrMessage, Vote } from './messages.ts';
 import type { FaultModel, Rules, Thresholds } from './rules.ts';
 
-/** What a replica waits for: its person's input, n − f votes of a kind, its person's flip, or the host's. */
+/** What a replica waits for: the user's input, n − f votes of a kind, the user's coin toss, or the host's random bit. */
 export const steps = ['input', 'REPORT', 'PROPOSAL', 'toss', 'flip'] as const;
 
 /** The first vote of each sender, in the order of arrival. */
@@ -23,7 +23,7 @@ export type OwnVotes = readonly [report: Bit] | readonly [report: Bit, proposal:
 /** Decided instances that a replica remembers for the histogram. */
 export const resultsMax = 48;
 
-/** For screens only. */
+/** Phase counts for the histogram on the screens. The protocol never reads them. */
 export type Statistics = {
   /** The phases that the replica took part in, over all instances that it has left. */
   readonly phases: number;
@@ -34,15 +34,15 @@ export interface BenOrState {
   readonly series: Series;
   readonly model: FaultModel;
   readonly thresholds: Thresholds;
-  /** What it waits for. It is `input` exactly while `own` is empty. */
+  /** What it waits for. It is `input` exactly while `ownVotes` is empty. */
   step: (typeof steps)[number];
   /** On the disk: its votes in the open instance, by phase from 1. The last one is the phase that it is in. */
   ownVotes: OwnVotes[];
   /** On the disk: the phase after which it sends no more votes (BO6); `null` until proposals decide. */
   lastPhase: number | null;
-  /** By instance and phase: the open instance and the next, up to `phasesAhead` phases of each. */
+  /** Received votes by instance and phase: the open instance and the next, up to `phasesAhead` phases of each. */
   readonly tallies: Map<number, Map<number, Tallies>>;
-  /** Whether its present value came from its coin. */
+  /** Whether its current value came from its coin. */
   hasFlipped: boolean;
   /** On the disk. */
   statistics: Statistics;
@@ -50,7 +50,7 @@ export interface BenOrState {
   readonly answered: Answered;
 }
 
-/** What a handler works with. */
+/** The context that every handler receives. */
 export interface BenOr {
   readonly state: BenOrState;
   readonly rules: Rules;
@@ -58,7 +58,7 @@ export interface BenOr {
   effects: Effect<BenOrMessage, BenOrNote>[];
 }
 
-/** 0 until the replica has an input. */
+/** The current phase; 0 until the replica has an input. */
 export const phaseOf = ({ ownVotes }: Readonly<BenOrState>): number => ownVotes.length;
 
 export const positionOf = (state: Readonly<BenOrState>) => ({
@@ -66,7 +66,7 @@ export const positionOf = (state: Readonly<BenOrState>) => ({
   phase: phaseOf(state),
 });
 
-/** The votes of this kind that count in the present phase: the replica's own, and the first others up to n − f. */
+/** The votes of this kind that count in the current phase: the replica's own, and the first others up to n − f. */
 export function countedVotes(state: Readonly<BenOrState>, kind: Vote['kind']): Signed<Vote>[] {
   const { series, tallies, thresholds } = state;
   // Without an input, a replica collects the votes of phase 1.

@@ -30,7 +30,10 @@ export function summarize(state: Readonly<BenOrState>): ReplicaSummary {
   const tallies = (['REPORT', 'PROPOSAL'] as const).map((name) => ({
     name,
     needed: thresholds.wait,
-    votes: countedVotes(state, name).map(({ signer, body }) => ({ from: signer, value: body.value })),
+    votes: countedVotes(state, name).map(({ signer, body }) => ({
+      from: signer,
+      value: body.value,
+    })),
   }));
   const answered =
     decision === null

@@ -30,7 +30,8 @@ export const lastPhaseKey = 'last';
 /**
  * Signs and sends a statement.
  *
- * @param justification the votes that led to it. Against liars they travel with it, as possible evidence (BO10)
+ * @param justification the votes that led to it. Against Byzantine replicas they travel with it, as possible evidence
+ * (BO10)
  */
 export function send(
   benOr: BenOr,
@@ -53,7 +54,7 @@ export function otherVoters(benOr: BenOr): ReplicaId[] {
   return voters.filter((id) => id !== self);
 }
 
-/** BO8: a replica that waits for messages asks soon. One that waits for its person only looks for decisions that it missed. */
+/** A replica that waits for messages asks soon (BO8). One that waits for its user only looks for decisions that it missed. */
 export function setStatusTimer(benOr: BenOr): void {
   const { state, effects } = benOr;
   const { timing } = benOr.context;
@@ -62,8 +63,13 @@ export function setStatusTimer(benOr: BenOr): void {
   effects.push({ type: 'setTimer', timer: timers.status, ticksMin: ticks, ticksMax: ticks });
 }
 
-/** BO7: the vote is durable before it leaves. The replica counts it when it comes back (K4). */
-function castVote(benOr: BenOr, body: Vote, ownVotes: OwnVotes, justification: SignedMessage['saw']): void {
+/** The vote is durable before it leaves (BO7). The replica counts it when it comes back (K4). */
+function castVote(
+  benOr: BenOr,
+  body: Vote,
+  ownVotes: OwnVotes,
+  justification: SignedMessage['saw'],
+): void {
   const { state, rules, effects } = benOr;
   state.ownVotes[body.phase - 1] = ownVotes;
   state.step = body.kind;
@@ -171,13 +177,13 @@ function chooseByCoin(benOr: BenOr): void {
   setStatusTimer(benOr);
 }
 
-/** Starts the time that a person has to flip the coin by hand. */
+/** Starts the time that a user has to flip the coin by hand. */
 export function setTossTimer({ context, effects }: BenOr): void {
   const ticks = 3 * context.timing.electionTicksMax;
   effects.push({ type: 'setTimer', timer: timers.toss, ticksMin: ticks, ticksMax: ticks });
 }
 
-/** The person flips the coin, or has taken too long. */
+/** The user flips the coin, or has taken too long. */
 export function toss(benOr: BenOr): void {
   if (benOr.state.step !== 'toss') return;
   benOr.effects.push({ type: 'cancelTimer', timer: timers.toss });

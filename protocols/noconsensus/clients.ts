@@ -28,7 +28,7 @@ export function onRead(step: StoreStep, from: ReplicaId, read: MessageOf<'Read'>
   send(step, [from], { type: 'Found', client, seq, version });
 }
 
-/** Executes the command on the highest version among R answers, and writes nothing back (Dynamo §4.5; NC4, NC5). */
+/** Executes the command on the highest version among R answers, without read repair (Dynamo §4.5; NC4, NC5). */
 export function onFound(step: StoreStep, from: ReplicaId, found: MessageOf<'Found'>): void {
   const { state, rules } = step;
   const operation = state.operations.get(requestIdOf(found));
@@ -41,13 +41,13 @@ export function onFound(step: StoreStep, from: ReplicaId, found: MessageOf<'Foun
   execute(step, operation.request, operation.highest);
 }
 
-/** Takes the version if it is higher, and confirms it either way, after the disk (Dynamo §4.5; NC3). */
+/** Stores the version if it is newer, and acknowledges either way once the disk has written (Dynamo §4.5; NC3). */
 export function onWrite(step: StoreStep, from: ReplicaId, { version }: MessageOf<'Write'>): void {
   const { client, seq } = version;
   if (merge(step, version)) send(step, [from], { type: 'Written', client, seq });
 }
 
-/** Answers the client after W confirmations, its own included (Dynamo §4.5; NC4). */
+/** Answers the client after W acknowledgements, its own included (Dynamo §4.5; NC4). */
 export function onWritten(step: StoreStep, from: ReplicaId, written: MessageOf<'Written'>): void {
   const { state } = step;
   const operation = state.operations.get(requestIdOf(written));
@@ -57,7 +57,7 @@ export function onWritten(step: StoreStep, from: ReplicaId, written: MessageOf<'
   answer(step, operation.request, operation.result);
 }
 
-/** NC6: nothing holds the read that gave `found` and the write together. */
+/** Executes a command on the version that was read. The read and the write are not atomic (NC6). */
 function execute(step: StoreStep, request: StampedRequest, found: Version | undefined): void {
   const { time, client, seq, command } = request;
   // A retry that finds its own version must not compare with it, or append to it.
@@ -75,7 +75,7 @@ function execute(step: StoreStep, request: StampedRequest, found: Version | unde
   write(step, request, version, result);
 }
 
-/** The version travels while the own disk writes. The own confirmation comes back as a message (K4). */
+/** Sends the version while the local disk writes it. The local acknowledgement comes back as a message (K4). */
 function write(step: StoreStep, request: StampedRequest, version: Version, result: Result): void {
   const message = { type: 'Write', version } as const;
   addPending(step, { request, waitsFor: 'Written', responders: new Set(), version, result });
@@ -83,7 +83,7 @@ function write(step: StoreStep, request: StampedRequest, version: Version, resul
   onWrite(step, step.state.self, message);
 }
 
-/** A retry shows that messages may be lost. */
+/** On a client's retry, resends the operation to the replicas that have not responded. */
 function resendToSilent(step: StoreStep, operation: Operation): void {
   const { client, seq, command } = operation.request;
   const silent = step.state.others.filter((id) => !operation.responders.has(id));

@@ -15,7 +15,7 @@ export const versionWrite = (version: Version): Write => ({
   value: version,
 });
 
-/** The stamp of the values that the epoch began with. It is below all others. */
+/** The timestamp of the values that the epoch began with. It is below all others. */
 const initialStamp = {
   time: 0,
   client: clientId('0'.repeat(memberIdLength) as MemberId, '00000000'),
@@ -24,7 +24,7 @@ const initialStamp = {
 
 export const isInitial = ({ client }: Version): boolean => client === initialStamp.client;
 
-/** Loads the values that the epoch began with, and over them the disk. */
+/** Loads the values that the epoch began with, and then overwrites them with the versions on the disk. */
 export function recover({ state, service }: StoreStep, durable: DurableState): void {
   for (const [key, value] of service.store.entries()) {
     setVersion(state.versions, { key, value, ...initialStamp, ancestors: [] });

@@ -1,4 +1,4 @@
-/** What a replica without consensus tells the screens. */
+/** The events that a replica of this store reports to the screens. */
 import { writerSchema } from '#protocols/shared/contract/service/client.ts';
 import {
   commandsField,
@@ -12,7 +12,7 @@ import {
 } from '#protocols/shared/contract/display/events.ts';
 import { seconds } from '#protocols/shared/contract/display/words.ts';
 
-/** By how many ms one stamp is higher than another. */
+/** By how many ms one timestamp is higher than another. */
 const lead: Field<number> = {
   ...number,
   say: (ms) => (ms === 0 ? 'has the same time, and wins the tie' : `is ${seconds(ms)} later`),
@@ -21,7 +21,7 @@ const lead: Field<number> = {
 /** A `put`, or a `delete`. */
 const write = commandsField();
 
-/** NC9. The loser's stamp has `time`, and the winner's `time` plus `lead`. */
+/** Two conflicting writes (NC9). The loser's timestamp has `time`, and the winner's `time` plus `lead`. */
 const conflictFields = {
   losingWrite: write,
   loser: replica,

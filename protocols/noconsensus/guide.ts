@@ -1,4 +1,4 @@
-/** The prose of the page of the store without consensus. */
+/** The text of the page of the store without consensus. */
 import type { Guide } from '#protocols/shared/contract/display/guide.ts';
 
 export const noConsensusGuide: Guide = {

@@ -11,10 +11,10 @@ import { bytesOf, compareStamps, isConcurrent, mergedBytesMax } from './rules.ts
 import type { LostWrite, StoreStep } from './state.ts';
 import { setVersion } from './versions.ts';
 
-/** The losses that screens get. */
+/** How many recent lost writes a summary holds. */
 export const lostWritesMax = 4;
 
-/** The command that has the same effect. */
+/** The `put` or `delete` that would produce this version. */
 export const commandOf = ({ key, value }: Version): StoreCommand =>
   value === null ? { op: 'delete', key } : { op: 'put', key, value };
 
@@ -22,7 +22,7 @@ const summarizeWrite = (version: Version): CommandsSummary =>
   summarizeBatch([{ command: commandOf(version) }]);
 
 /**
- * NC3: takes `version` if it is higher than the one that the replica holds. Effects after this wait for the disk.
+ * Takes `version` if it is higher than the one that the replica holds (NC3). Effects after this wait for the disk.
  *
  * @returns whether the replica now holds it or a higher one
  */
@@ -30,7 +30,8 @@ export function merge(step: StoreStep, version: Version): boolean {
   const { state, rules, service, effects } = step;
   const stored = state.versions.byKey.get(version.key);
   if (!rules.replaces(version, stored)) {
-    if (stored && isConcurrent(version, stored)) reportOverwrite(step, { loser: version, winner: stored });
+    if (stored && isConcurrent(version, stored))
+      reportOverwrite(step, { loser: version, winner: stored });
     return true;
   }
   const growth = bytesOf(version) - bytesOf(stored);
@@ -52,7 +53,7 @@ export function merge(step: StoreStep, version: Version): boolean {
   return true;
 }
 
-/** NC9: tells the screens that a value was overwritten, and keeps it for them if nobody had seen it. */
+/** Tells the screens that a value was overwritten, and records a lost write if the two writes were concurrent (NC9). */
 function reportOverwrite({ state, effects }: StoreStep, { loser, winner }: LostWrite): void {
   const isSameRequest = compareStamps(loser, winner) === 0;
   if (isSameRequest || loser.value === winner.value || isInitial(loser)) return;

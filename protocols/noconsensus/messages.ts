@@ -5,12 +5,12 @@ import { keyField, valueField } from '#protocols/shared/contract/service/command
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Frozen } from '#protocols/shared/contract/display/summary.ts';
 
-/** The parts into which a repair divides the keys (NC7). */
+/** Anti-entropy repair divides the keys into this many buckets (NC7). */
 export const bucketCount = 16;
-/** The versions before it that a version names (NC9). */
+/** How many predecessors a version lists, to detect concurrent writes (NC9). */
 export const ancestorsMax = 8;
 
-/** A request is named by its client and its number, at every replica and in every life of one. */
+/** Client and sequence number identify a request, across replicas and restarts. */
 const request = { client: clientIdSchema, seq: integerSchema };
 
 /** `time` is the client's time of day, in ms. Two writes can have the same. */
@@ -21,7 +21,7 @@ export const versionSchema = v.strictObject({
   /** `null`: a tombstone. */
   value: v.nullable(valueField.schema),
   ...stamp,
-  /** The stamps of the last versions that it replaced where it was written, the newest first. Only screens use them. */
+  /** The timestamps of the last versions that it replaced where it was written, the newest first. Only screens use them. */
   ancestors: v.pipe(v.array(v.strictObject(stamp)), v.maxLength(ancestorsMax)),
 });
 export type Version = Frozen<v.InferOutput<typeof versionSchema>>;

@@ -1,4 +1,4 @@
-/** The store without consensus as the registry knows it. */
+/** The store without consensus as an entry of the protocol registry. */
 import { stampedRequestSchema } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';

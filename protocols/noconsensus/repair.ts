@@ -37,7 +37,7 @@ export function onHeartbeat(step: StoreStep): void {
 export function onDigests(step: StoreStep, from: ReplicaId, message: MessageOf<'Digests'>): void {
   const { versions, cursors, sentRepairs } = step.state;
   if (sentRepairs.has(from)) return;
-  // The search goes on where the last one ended, so a bucket that always differs holds up no other.
+  // The search continues where the last one ended, so a bucket that always differs holds up no other.
   const cursor = cursors.get(from) ?? { bucket: 0, after: '' };
   const bucketOrder = message.digests.map((_, i) => (cursor.bucket + i) % bucketCount);
   const bucket = bucketOrder.find((one) => message.digests[one] !== versions.digests[one]);
@@ -56,7 +56,7 @@ export function onDigests(step: StoreStep, from: ReplicaId, message: MessageOf<'
 export function onRepair(step: StoreStep, from: ReplicaId, repair: MessageOf<'Repair'>): void {
   const { state, rules } = step;
   const { bucket, after, upTo, versions } = repair;
-  // Only an answer to its digests draws a reply (K11).
+  // Reply only to a Repair that this replica's digests asked for, so that a peer cannot amplify traffic (K11).
   if (state.awaitedRepairs.delete(from)) {
     const peerVersions = new Map(versions.map((version) => [version.key, version]));
     const missing = versionsIn(state.versions, bucket, after).filter(

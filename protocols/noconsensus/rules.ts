@@ -14,19 +14,19 @@ export const majoritiesSwitch: Switch = {
   costs: 'The smaller side of a partition waits, and the answers are still not linearizable.',
 };
 
-/** NC5: W and R, the replicas that a write and a read wait for. */
+/** W and R, the replicas that a write and a read wait for (NC5). */
 export const quorumOf = (n: number, switches: readonly string[] = []): number =>
   switches.includes(majoritiesSwitch.name) ? majority(n) : 1;
 
 const compareTexts = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
-/** NC1: positive if `a` is the higher stamp, and 0 if both are of one request. */
+/** Positive if `a` is the higher timestamp, and 0 if both are of one request (NC1). */
 export const compareStamps = (a: Stamp, b: Stamp): number =>
   a.time - b.time || compareTexts(a.client, b.client) || a.seq - b.seq;
 
 /**
- * NC3: whether `version` replaces `held`. One stamp can have two values, if two replicas executed an `append` and its
- * retry on different values. Then the greater value wins, as in Cassandra.
+ * Whether `version` replaces `stored` (NC3). One timestamp can have two values, if two replicas executed an `append` and
+ * its retry on different values. Then the greater value wins, as in Cassandra.
  */
 export function replaces(version: Version, stored: Version | undefined): boolean {
   if (!stored) return true;
@@ -35,22 +35,22 @@ export function replaces(version: Version, stored: Version | undefined): boolean
   return version.value !== null && (stored.value === null || version.value > stored.value);
 }
 
-/** What a version counts besides its texts. So tombstones fill a store too. */
+/** The fixed size charged for each version, so that tombstones count towards the store's limit too. */
 const stampBytes = 128;
 
 export const bytesOf = (version: Version | undefined): number =>
   version ? stampBytes + textBytesOf(version.key) + textBytesOf(version.value ?? '') : 0;
 
-/** The bytes in a replica's store: all, and those with the stamps of one member. */
+/** The bytes in a replica's store: all, and those with the timestamps of one member. */
 interface UsedBytes {
   readonly all: number;
   readonly ofWriter: number;
 }
 
 /**
- * NC8: whether a replica accepts `version` from a client. All that a seat has accepted is in its own store, so its share
- * of the merged stores stays within the limit of one. Without a log there are no grants, so each writer has the share of
- * a member (T10). A delete always frees room.
+ * Whether a replica accepts `version` from a client (NC8). All that a seat has accepted is in its own store, so its
+ * share of the merged stores stays within the limit of one. Without a log there are no grants, so each writer has the
+ * share of a member (T10). A delete always frees room.
  */
 export function hasRoomForClient(used: UsedBytes, version: Version, stored?: Version): boolean {
   if (version.value === null && stored) return true;
@@ -60,10 +60,13 @@ export function hasRoomForClient(used: UsedBytes, version: Version, stored?: Ver
   return growth <= 0 || used.ofWriter + growth <= memberBytesMax(used.all - used.ofWriter);
 }
 
-/** NC8: twice the shares of `n` seats. Only a seat that breaks the rule above can fill a store so far (K11). */
+/**
+ * The hard limit of a merged store: twice what `n` replicas may accept from clients. Only a faulty replica can exceed
+ * its share (NC8, K11).
+ */
 export const mergedBytesMax = (n: number): number => 2 * n * limits.stateBytesMax;
 
-/** NC9: the ancestors of a new version that follows `found`. */
+/** The ancestors of a new version that follows `found` (NC9). */
 export function ancestorsAfter(found: Version | undefined): readonly Stamp[] {
   if (!found) return [];
   const { time, client, seq, ancestors } = found;
@@ -73,7 +76,7 @@ export function ancestorsAfter(found: Version | undefined): readonly Stamp[] {
 export const isAncestor = (stamp: Stamp, { ancestors }: Version): boolean =>
   ancestors.some((ancestor) => compareStamps(ancestor, stamp) === 0);
 
-/** NC9: whether `winner` was written without knowledge of `loser`. Beyond its last ancestors, nobody can tell. */
+/** Whether `winner` was written without knowledge of `loser` (NC9). Beyond its last ancestors, nobody can tell. */
 export function isConcurrent(loser: Version, winner: Version): boolean {
   if (isAncestor(loser, winner)) return false;
   const { ancestors } = winner;

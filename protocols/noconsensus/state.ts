@@ -27,7 +27,7 @@ export interface RepairCursor {
   readonly after: string;
 }
 
-/** A write that was overwritten unseen (NC9). */
+/** A write that a concurrent write has overwritten (NC9). */
 export interface LostWrite {
   readonly loser: Version;
   readonly winner: Version;
@@ -37,21 +37,21 @@ export interface StoreState {
   readonly self: ReplicaId;
   readonly voters: readonly ReplicaId[];
   readonly others: readonly ReplicaId[];
-  /** W and R. */
+  /** The write quorum W and the read quorum R, which are equal. */
   readonly quorum: number;
   /** The only part that is on the disk. */
   readonly versions: Versions;
   /** By {@link requestIdOf}, the oldest first. */
   readonly operations: Map<string, Operation>;
-  /** Heartbeats since the start. They say whose turn it is. */
+  /** Heartbeats since the start. The count selects the next peer for repair. */
   heartbeats: number;
   readonly cursors: Map<ReplicaId, RepairCursor>;
   /** The replicas whose `Repair` to its last digests has not come, and those that got one since the last heartbeat. */
   readonly awaitedRepairs: Set<ReplicaId>;
   readonly sentRepairs: Set<ReplicaId>;
-  /** Versions taken since the start. */
+  /** How many versions were stored since the start. */
   mergedCount: number;
-  /** The last ones that it has noticed since the start, the newest first. */
+  /** The last lost writes that the replica has noticed since the start, the newest first. */
   lostWrites: readonly LostWrite[];
 }
 

@@ -35,15 +35,15 @@ const versionSummarySchema = v.strictObject({
 export type ShownVersion = Frozen<v.InferOutput<typeof versionSummarySchema>>;
 
 export const detailSchema = v.strictObject({
-  /** The versions with the highest stamps, the highest first. */
+  /** The versions with the highest timestamps, the highest first. */
   newest: v.pipe(v.array(versionSummarySchema), v.maxLength(newestMax)),
-  /** The last writes that were overwritten unseen, the newest first. */
+  /** The last writes that concurrent writes have overwritten, the newest first. */
   losses: v.pipe(
     v.array(
       v.strictObject({
         loser: versionSummarySchema,
         winner: versionSummarySchema,
-        /** The loser was written with knowledge of the winner. So the stamps contradict the true order (NC2). */
+        /** The loser was written with knowledge of the winner. So the timestamps contradict the true order (NC2). */
         isWinnerOlder: v.boolean(),
       }),
     ),
@@ -51,7 +51,7 @@ export const detailSchema = v.strictObject({
   ),
   /** Equal on replicas with equal versions. */
   digest: integerSchema,
-  /** Versions taken since the replica started. */
+  /** How many versions were stored since the replica started. */
   taken: integerSchema,
 });
 export type StoreDetail = Frozen<v.InferOutput<typeof detailSchema>>;
@@ -66,7 +66,12 @@ const summarizeVersion = (version: Version): ShownVersion => ({
   seq: version.seq,
 });
 
-export function summarize({ voters, versions, lostWrites, mergedCount }: StoreState): ReplicaSummary {
+export function summarize({
+  voters,
+  versions,
+  lostWrites,
+  mergedCount,
+}: StoreState): ReplicaSummary {
   const detail: StoreDetail = {
     newest: versions.newest.map(summarizeVersion),
     losses: lostWrites.map(({ loser, winner }) => ({

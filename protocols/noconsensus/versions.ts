@@ -4,10 +4,10 @@ import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { bucketCount, type Version } from './messages.ts';
 import { bytesOf, compareStamps } from './rules.ts';
 
-/** The keys that screens get. */
+/** How many of the newest versions a summary holds. */
 export const newestMax = 8;
 
-/** A digest is a sum of hashes, so a write changes it without reading its bucket. That is safe only without liars. */
+/** A digest is a sum of hashes, so a write changes it without reading its bucket. That is safe only without Byzantine replicas. */
 const digestDigits = 12;
 const digestModulus = 16 ** digestDigits;
 
@@ -18,9 +18,9 @@ export interface Versions {
   readonly digests: number[];
   /** The sum of `bytesOf`. */
   bytes: number;
-  /** The same for each member whose stamp is on a version. */
+  /** The same for each member whose timestamp is on a version. */
   readonly bytesByWriter: Map<MemberId, number>;
-  /** Those with the highest stamps, the highest first. */
+  /** The versions with the highest timestamps, the highest first. */
   newest: readonly Version[];
 }
 
@@ -35,7 +35,7 @@ export const emptyVersions = (): Versions => ({
 
 const bucketOf = (key: string): number => parseInt(sha256Hex(key).slice(0, 2), 16) % bucketCount;
 
-/** Without the ancestors: two replicas that got the same request may have given it different ones. */
+/** The hash omits the ancestors: two replicas that got the same request may have given it different ones. */
 function hashOf({ key, value, time, client, seq }: Version): number {
   const hash = sha256Hex(JSON.stringify([key, value, time, client, seq]));
   return parseInt(hash.slice(0, digestDigits), 16);

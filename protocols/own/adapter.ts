@@ -1,4 +1,4 @@
-/** Makes a replica of a Raft file. It supplies what the file leaves out: clients, redirects, sessions and execution. */
+/** Wraps a student's Raft file as a replica. It supplies what the file leaves out: clients, redirects, sessions and execution. */
 import { type ClientRequest, isQuery } from '#protocols/shared/contract/service/client.ts';
 import { ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
@@ -17,9 +17,7 @@ const keyOf = ({ client, seq }: ClientRequest): string => `${client} ${seq}`;
 
 export interface FileOptions {
   readonly open: OpenFile;
-  /** Whether steps list the lines that ran; absent: they do not. */
-  readonly isTraced?: boolean;
-  /** Hears every call of the file, also one that fails. Prints go only here. */
+  /** Called after every call into the file, even a failed one. Console output goes only here. */
   onStep?(call: FileCall, step: FileStep): void;
 }
 
@@ -85,14 +83,14 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
     return this.#effects;
   }
 
-  /** A replica that nobody closes is collected with its sandbox. */
+  /** A replica that nobody closes is garbage-collected with its sandbox. */
   close(): void {
     this.#file?.close();
     this.#file = null;
     this.#timers.clear();
   }
 
-  /** 0 for a stranger. */
+  /** The replica's number in the student's API, from 1; 0 for a non-member. */
   #numberOf(id: ReplicaId): number {
     return this.state.voters.indexOf(id) + 1;
   }
@@ -110,7 +108,7 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
       },
       seed,
       records: this.state.records,
-      isTraced: this.#options.isTraced ?? false,
+      isTraced: false,
     });
     this.#call({ type: 'start' });
   }

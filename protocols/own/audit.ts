@@ -2,8 +2,8 @@
  * Compares what one replica sends and commits with what it has received and stored. It runs beside the file, outside the
  * sandbox, so a file cannot hide from it.
  *
- * Messages have no signatures. So nobody's word about another replica counts: each replica audits only itself. And no
- * check depends on the truth of a received message, so a peer that lies cannot make a right file break a rule.
+ * Messages have no signatures. So no claim about another replica can be trusted: each replica audits only itself. And no
+ * check depends on the truth of a received message, so a peer that lies cannot make a correct file break a rule.
  */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
@@ -21,33 +21,33 @@ const recordKey = '#audit';
 
 /** What the audit keeps on the disk, because a file that forgets its vote shows that only after a crash. */
 const recordSchema = v.strictObject({
-  /** The latest term in which the replica has stood, voted, led or accepted entries. */
+  /** The latest term in which the replica has campaigned, voted, led or accepted entries. */
   term: integerSchema,
-  /** The place that it has voted for in that term. A candidate has voted for itself. */
+  /** The roster index of the candidate that it voted for in that term. A candidate has voted for itself. */
   vote: v.nullable(integerSchema),
-  /** The places of the others that have voted for it in that term. */
+  /** The roster indices of the others that have voted for it in that term. */
   supporters: v.array(integerSchema),
   /** The messages so far allow it to commit up to this index. */
   committable: integerSchema,
 });
 type AuditRecord = v.InferOutput<typeof recordSchema>;
 
-/** The message of the present step. */
+/** The message of the current step. */
 interface ReceivedMessage {
   readonly from: number;
   readonly message: OwnMessage;
   /** For an `Append`: whether the log had the entry before its entries. */
   readonly logMatches: boolean;
-  /** Before the step. */
+  /** The commit index before the step. */
   readonly commitIndex: number;
 }
 
 export class Audit {
   readonly #state: Readonly<OwnState>;
   #record: AuditRecord = { term: 0, vote: null, supporters: [], committable: 0 };
-  /** The memory as the disk has it. */
+  /** The audit record as last written to the disk. */
   #storedRecord = this.#record;
-  /** By place: the highest index that it has confirmed in the term of the memory. */
+  /** By roster index: the highest log index that each follower has acknowledged in the record's term. */
   readonly #matchIndex = new Map<number, number>();
   /** The latest term of an `Append`, and how far the log is known to equal that leader's. */
   #leaderMatch = { term: 0, index: 0 };
@@ -101,7 +101,8 @@ export class Audit {
    */
   writesBefore(effects: readonly Effect<OwnMessage, unknown>[]): readonly Write[] {
     const record = this.#record;
-    const isPromise = record.term !== this.#storedRecord.term || record.vote !== this.#storedRecord.vote;
+    const isPromise =
+      record.term !== this.#storedRecord.term || record.vote !== this.#storedRecord.vote;
     const isDue = isPromise || effects.some(({ type }) => type === 'persist');
     if (!isDue || record === this.#storedRecord) return [];
     this.#storedRecord = record;
@@ -133,7 +134,10 @@ export class Audit {
   }
 
   /** Raft §5.3: a follower commits what the leader has committed, as far as their logs are known to be equal. */
-  #onAppend({ term, prevLogIndex, entries, leaderCommit }: MessageOf<'Append'>, logMatches: boolean): void {
+  #onAppend(
+    { term, prevLogIndex, entries, leaderCommit }: MessageOf<'Append'>,
+    logMatches: boolean,
+  ): void {
     if (term > this.#leaderMatch.term) this.#leaderMatch = { term, index: 0 };
     const matchedIndex = logMatches ? prevLogIndex + entries.length : 0;
     const last = logLengthIn(this.#state.records);
@@ -201,7 +205,8 @@ export class Audit {
     const request = this.#received?.from === candidate ? this.#received.message : null;
     if (request?.type !== 'RequestVote') return null;
     const last = logLengthIn(this.#state.records);
-    const comparison = (this.#termAt(last) ?? 0) - request.lastLogTerm || last - request.lastLogIndex;
+    const comparison =
+      (this.#termAt(last) ?? 0) - request.lastLogTerm || last - request.lastLogIndex;
     return comparison > 0 ? breach('outdated candidate', { term, candidates: [candidate] }) : null;
   }
 
@@ -213,11 +218,11 @@ export class Audit {
     return votes < majority(this.#state.voters.length) ? breach('no votes', { term }) : null;
   }
 
-  /** Raft §5.3: a follower confirms entries only if they follow its log, and once they are on its disk. */
+  /** Raft §5.3: a follower acknowledges entries only if they follow its log, and once they are on its disk. */
   #checkAck(to: number, { term, matchIndex: index }: MessageOf<'Appended'>): Breach | null {
     if (this.#received?.from !== to) return null;
     const { message: append, logMatches, commitIndex } = this.#received;
-    // A file may confirm its committed entries without a look at the message.
+    // A file may acknowledge its committed entries without a look at the message.
     if (append.type !== 'Append' || index <= commitIndex) return null;
     const { prevLogIndex, entries } = append;
     if (!logMatches && index >= prevLogIndex && prevLogIndex > commitIndex) {

@@ -3,19 +3,19 @@ import type { DurableState, Write } from '#protocols/shared/contract/replica.ts'
 import type { FileFailure, FileProbe } from '#protocols/shared/contract/sandbox.ts';
 import type { OwnEntry, OwnMessage } from './messages.ts';
 
-/** What a life of a file begins with. */
+/** The configuration with which an incarnation of a student's file starts. */
 export interface FileSetting {
   readonly me: number;
   readonly others: readonly number[];
-  /** In ms. */
+  /** The heartbeat interval and the election timeouts, in ms. */
   readonly timing: {
     readonly heartbeat: number;
     readonly electionMin: number;
     readonly electionMax: number;
   };
-  /** Of `Math.random`, below 2^32. */
+  /** The seed of `Math.random`, below 2^32. */
   readonly seed: number;
-  /** The `writes` of earlier lives; empty at the first start. `records.ts` reads and makes such records. */
+  /** The `writes` of earlier incarnations; empty at the first start. `records.ts` reads and makes such records. */
   readonly records: DurableState;
   /** Whether steps list the lines that ran. The file cannot tell, so this never changes what it does. */
   readonly isTraced: boolean;
@@ -52,33 +52,33 @@ export interface LogChange {
 
 /** All that one call did. */
 export interface FileStep {
-  /** After the call; after a failure, the last one before it. */
+  /** The status after the call; after a failure, the last one before it. */
   readonly status: FileStatus;
-  /** In the order of the calls. */
+  /** The file's API calls, in order. */
   readonly actions: readonly FileAction[];
   readonly logChanges: readonly LogChange[];
   /** All changes of the disk. They must be durable before a message of `actions` leaves. */
   readonly writes: readonly Write[];
-  /** The lines that ran, ascending, without those of `status()`. Empty unless the life is traced. */
+  /** The lines that ran, ascending, without those of `status()`. Empty unless the incarnation is traced. */
   readonly lines: readonly number[];
   /** The probes that ran, also those of `status()`. One that ran in both is there twice. */
   readonly probes: readonly FileProbe[];
   /** The length of all texts that went into the sandbox and came out of it. */
   readonly characters: number;
-  /** If set, the life has ended, and the step has only its prints and lines. */
+  /** If set, the incarnation has ended, and the step has only its prints and lines. */
   readonly failure: FileFailure | null;
 }
 
-/** One life of a Raft file: from a start to a crash. */
+/** One incarnation of a Raft file: from a start to a crash. */
 export interface RunningFile {
   /** The file's mistakes come as `failure`. No call may follow one. */
   call(call: FileCall): FileStep;
-  /** A function that starts copies of this life as it is now; `null` if the file uses too much memory for that. */
+  /** A function that starts copies of this incarnation as it is now; `null` if the file uses too much memory for that. */
   save(): (() => RunningFile) | null;
   close(): void;
 }
 
 export type OpenFile = (setting: FileSetting) => RunningFile;
 
-/** It opens lives of one file, and has all the probes of that file. */
+/** A compiled student's file: a function that starts an incarnation, with all probes of the file. */
 export type CompiledRaft = OpenFile & { readonly probes: readonly FileProbe[] };

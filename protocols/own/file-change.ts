@@ -1,7 +1,7 @@
 /**
  * Lets a file take over the disk of another file. Only the log means the same in all files. So the new file gets the log
  * and none of the other fields, and begins in a term above all that the seat has known. It has promised nothing in that
- * term, so it needs no old vote, and no leader still counts on what the old file has confirmed.
+ * term, so it needs no old vote, and no leader still counts on what the old file has acknowledged.
  */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
@@ -14,18 +14,18 @@ import { fieldsDeletion, logLengthIn, termIn, withoutFields } from './records.ts
 const recordKey = '#file';
 
 const recordSchema = v.strictObject({
-  /** Of the text that last ran on this disk. */
+  /** The digest of the source that last ran on this disk. */
   digest: v.string(),
-  /** The highest that any file has had or sent. */
+  /** The highest term that any file has had or sent. */
   term: integerSchema,
 });
 type FileRecord = v.InferOutput<typeof recordSchema>;
 
 export class FileChange {
-  /** The term that the file must be told at its start; `null` if it goes on in its own. */
+  /** The term that the file must be told at its start; `null` if it continues in its own. */
   firstTerm: number | null = null;
   readonly #digest: string;
-  /** As the disk has it; `null` on a new disk. */
+  /** The stored record; `null` on a new disk. */
   #record: FileRecord | null = null;
 
   constructor(source: string) {

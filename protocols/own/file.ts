@@ -5,7 +5,7 @@ import type { Json, Write } from '#protocols/shared/contract/replica.ts';
 import {
   type CompiledFile,
   FileError,
-  type FileLife,
+  type FileIncarnation,
   type FileProbe,
   type Sandbox,
 } from '#protocols/shared/contract/sandbox.ts';
@@ -43,7 +43,7 @@ const fileLimits = {
   printCharactersMax: 256,
   timersMax: 64,
   fieldsMax: 64,
-  /** One field as JSON. */
+  /** The size of one stored field as JSON. */
   fieldCharactersMax: 65_536,
   /** All commands in the log, and `entryCharacters` for each entry. */
   logCharactersMax: 8 * 2 ** 20,
@@ -65,7 +65,7 @@ function firstBatchOf(entries: OwnEntry[]): OwnEntry[] {
   return end < 0 ? entries : entries.slice(0, Math.max(1, end));
 }
 
-/** What the host knows of one life between two calls. */
+/** What the host knows of one incarnation between two calls. */
 interface FileState {
   readonly fields: Map<string, Json | undefined>;
   readonly log: OwnEntry[];
@@ -111,7 +111,7 @@ export function compileRaft(sandbox: Sandbox, source: string): CompiledRaft {
 class SandboxedFile implements RunningFile {
   readonly #compiled: CompiledFile;
   readonly #setting: FileSetting;
-  readonly #instance: FileLife;
+  readonly #instance: FileIncarnation;
   readonly #state: FileState;
 
   // What the current call has done.
@@ -125,7 +125,12 @@ class SandboxedFile implements RunningFile {
   #characters = 0;
   #prints = 0;
 
-  constructor(compiled: CompiledFile, setting: FileSetting, instance: FileLife, known: FileState) {
+  constructor(
+    compiled: CompiledFile,
+    setting: FileSetting,
+    instance: FileIncarnation,
+    known: FileState,
+  ) {
     this.#compiled = compiled;
     this.#setting = setting;
     this.#instance = instance;
@@ -186,7 +191,7 @@ class SandboxedFile implements RunningFile {
       lines: this.#setting.isTraced ? (this.#lines ?? this.#instance.lines()) : [],
       probes: [...this.#probes, ...this.#instance.probes()],
       characters: this.#characters,
-      // While no line of the file runs, the runtime reads the disk, or misses a function.
+      // A failure without a line arose while the runtime read the disk or looked for a missing function.
       failure: { text, line: line ?? this.#state.diskLine ?? 1 },
     };
   }
@@ -330,7 +335,9 @@ class SandboxedFile implements RunningFile {
     const fullText =
       this.#prints > printsPerCallMax ? '(further lines of this call are left out)' : text;
     const shortText =
-      fullText.length > printCharactersMax ? `${fullText.slice(0, printCharactersMax - 1)}…` : fullText;
+      fullText.length > printCharactersMax
+        ? `${fullText.slice(0, printCharactersMax - 1)}…`
+        : fullText;
     this.#actions.push({ type: 'print', text: shortText, line: this.#instance.line() });
   }
 

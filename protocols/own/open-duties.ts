@@ -49,7 +49,7 @@ const limitsFor = ({ electionTicksMin, electionTicksMax }: Timing): Record<Duty,
 });
 
 export class OpenDuties {
-  /** The number of the present call, from 1. */
+  /** The number of the current call, from 1. */
   call = 0;
   readonly #limits: Readonly<Record<Duty, Limit>>;
   readonly #timers = new Map<string, FileTimer>();
@@ -83,7 +83,7 @@ export class OpenDuties {
     return ended;
   }
 
-  /** The file has an occasion for `duty`. It counts as missed until {@link close}. `peer` is 0 if it concerns none. */
+  /** Records that `duty` is due. It counts as missed until {@link close}. `peer` is 0 if it concerns none. */
   open(duty: Duty, peer = 0): void {
     const key = `${duty} ${peer}`;
     const open = this.#open.get(key) ?? { duty, openedIn: this.call, misses: 0, waited: new Map() };
@@ -95,7 +95,7 @@ export class OpenDuties {
     this.#open.delete(`${duty} ${peer}`);
   }
 
-  /** Closes them towards all peers. */
+  /** Closes these duties for all peers. */
   closeAll(...closed: readonly Duty[]): void {
     for (const [key, { duty }] of this.#open) if (closed.includes(duty)) this.#open.delete(key);
   }

@@ -15,7 +15,7 @@ import { type OwnMessage, ownMessageSchema } from './messages.ts';
 import type { OwnState } from './state.ts';
 import { summarize, summarizeMessage } from './summary.ts';
 
-/** No note has a text of the file's choice, because notes reach the wall. */
+/** No event carries text from the student's file, because events are shown on the projector. */
 const kinds = {
   stands: event('election', { term: number }, '{who} stands for term {term}'),
   leads: event('election', { term: number }, '{who} leads term {term}'),

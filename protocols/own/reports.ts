@@ -1,4 +1,4 @@
-/** Reads what the runtime says from inside the sandbox. The file can forge all of it, so a schema checks every part. */
+/** Parses the untrusted reports of the runtime inside the sandbox. The file can forge all of it, so a schema checks every part. */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
@@ -45,7 +45,8 @@ export const statusSchema = v.object({
   leader: v.nullable(integerSchema),
 });
 
-export const tamperedText = 'The file has changed built-in objects, so that its calls cannot be read.';
+export const tamperedText =
+  'The file has changed built-in objects, so that its calls cannot be read.';
 
 const wholeNumber = 'a whole number from 0';
 const time = 'a time above 0 ms, and of at most an hour';

@@ -7,7 +7,7 @@ import type { OwnMessage } from './messages.ts';
 import { ownOutline, type OwnNote } from './protocol.ts';
 import type { OwnState } from './state.ts';
 
-/** It has no field for a culprit, so a false one can accuse only its sender. `audit.ts` explains the rules. */
+/** A safety violation, as `audit.ts` finds it. It names no culprit, so a false report can accuse only its sender. */
 const breachSchema = v.strictObject({
   rule: v.picklist([
     'two votes',
@@ -22,14 +22,14 @@ const breachSchema = v.strictObject({
   ]),
   /** The term of the message or of the commit. */
   term: integerSchema,
-  /** Of the entry; 0 if the rule is about none. */
+  /** The index of the entry; 0 if the rule is about none. */
   index: integerSchema,
   /** The candidates that got the votes, by their places in the roster. */
   candidates: placesSchema,
 });
 export type Breach = v.InferOutput<typeof breachSchema>;
 
-/** What a file must do for progress, the most important first. `duties.ts` explains them. */
+/** What a file must do for progress, the most important first. `liveness.ts` explains them. */
 export const duties = [
   'waits',
   'heartbeats',
@@ -51,16 +51,16 @@ export const duties = [
 export type Duty = (typeof duties)[number];
 
 const findingsSchema = v.strictObject({
-  /** The first in this life. */
+  /** The first safety violation of this incarnation. */
   breach: v.nullable(breachSchema),
-  /** As of now. */
+  /** The most important liveness duty that is overdue now. */
   missedDuty: v.nullable(v.picklist(duties)),
 });
 type Findings = v.InferOutput<typeof findingsSchema>;
 
 export interface AuditedState extends OwnState, Findings {}
 
-/** Only for a summary of this protocol. */
+/** The safety and liveness findings in a summary, which must be of the protocol `own`. */
 export const findingsIn = (summary: ReplicaSummary | null): Findings =>
   (summary?.detail as Findings | undefined) ?? { breach: null, missedDuty: null };
 

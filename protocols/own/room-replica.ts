@@ -1,6 +1,6 @@
 /**
- * A student's file as a room and a replay run it: under an audit and a watch of its duties, on a disk that another file
- * may have written, and with a `step` that never throws for the file.
+ * A student's file as a room and a replay run it: under safety and liveness monitors, on a disk that another file may
+ * have written, and with a `step` that never throws for the file.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
@@ -9,7 +9,7 @@ import { FileError, type FileFailure, type Sandbox } from '#protocols/shared/con
 import { OwnReplica } from './adapter.ts';
 import { Audit } from './audit.ts';
 import type { FileCall, FileStep } from './calls.ts';
-import { LivenessMonitor } from './duties.ts';
+import { LivenessMonitor } from './liveness.ts';
 import { compileRaft } from './file.ts';
 import { FileChange } from './file-change.ts';
 import type { OwnMessage } from './messages.ts';
@@ -19,7 +19,7 @@ import type { AuditedState } from './room-outline.ts';
 
 type Effects = readonly Effect<OwnMessage, OwnNote>[];
 
-/** Hears what only the file's own person may see. */
+/** Receives console output and failures, which only the file's author may see. */
 export interface FileWatcher {
   readonly printed?: (line: string) => void;
   /** The replica does nothing after this. */
@@ -27,8 +27,8 @@ export interface FileWatcher {
 }
 
 /**
- * No entry has the term 0, and index 0 has no other. Such an `Append` would make or remove a placeholder on the disk, and a
- * right file would then look wrong.
+ * No entry has the term 0, and index 0 has no other. Such an `Append` would make or remove a placeholder on the disk,
+ * and a correct file would then look wrong.
  */
 function isImpossibleAppend(event: Event<OwnMessage>): boolean {
   if (event.type !== 'receive' || event.message.type !== 'Append') return false;
@@ -36,7 +36,7 @@ function isImpossibleAppend(event: Event<OwnMessage>): boolean {
   return (prevLogIndex === 0 && prevLogTerm !== 0) || entries.some(({ term }) => term === 0);
 }
 
-/** No follower has more of a leader's log than the leader. Most right files would read beyond their log, and end. */
+/** No follower has more of a leader's log than the leader. Most correct files would read beyond their log, and end. */
 function isImpossibleAck(event: Event<OwnMessage>, state: AuditedState): boolean {
   if (event.type !== 'receive' || event.message.type !== 'Appended') return false;
   const { term, success, matchIndex } = event.message;
@@ -51,7 +51,7 @@ export class RoomReplica implements Replica<OwnMessage, AuditedState, OwnNote> {
   readonly #duties: LivenessMonitor;
   readonly #change: FileChange;
   readonly #watcher: FileWatcher;
-  /** The file's calls in the present step; none if it has failed. */
+  /** The file's calls in the current step; none if it has failed. */
   #calls: (readonly [FileCall, FileStep])[] = [];
 
   constructor(
@@ -92,7 +92,7 @@ export class RoomReplica implements Replica<OwnMessage, AuditedState, OwnNote> {
     return writes.length > 0 ? [{ type: 'persist', writes }, ...effects] : effects;
   }
 
-  /** Gives the memory of its sandbox to the next life. */
+  /** Gives the memory of its sandbox to the next incarnation. */
   close(): void {
     this.#replica.close();
   }
@@ -115,7 +115,10 @@ export class RoomReplica implements Replica<OwnMessage, AuditedState, OwnNote> {
     }
   }
 
-  /** Every Raft takes the term of a message (§5.1), whatever it calls its fields. A refused vote says nothing else. */
+  /**
+   * Raises the file's term by delivering a refused vote. Any Raft adopts a message's term (§5.1), and the refusal has no
+   * other effect.
+   */
   #injectTerm(term: number): Effects {
     const { voters, self } = this.state;
     const from = voters.find((id) => id !== self) as ReplicaId;

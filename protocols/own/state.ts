@@ -16,11 +16,11 @@ export interface OwnState {
   role: FileStatus['role'];
   term: number;
   leader: ReplicaId | null;
-  /** Whom this life has voted for in its term, by its messages and roles. */
+  /** Whom this incarnation has voted for in its term, by its messages and roles. */
   votedFor: ReplicaId | null;
   /** While it is a candidate: itself, and those whose votes have reached it. */
   votes: readonly ReplicaId[];
-  /** The commands that the file has committed in this life, from index 1. */
+  /** The commands that the file has committed in this incarnation, from index 1. */
   readonly committed: (string | null)[];
   /** The disk as it will be when all writes have ended; `records.ts` reads it. */
   records: Map<string, Json>;

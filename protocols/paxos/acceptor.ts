@@ -45,7 +45,7 @@ export function onAccept(paxos: Paxos, from: ReplicaId, request: Message<'Accept
   const promised = promisedIn(paxos, slot);
   if (!rules.mayAccept(promised, ballot)) return refuse(paxos, from, request);
 
-  // It may have missed the Prepare. Without this promise, a lower ballot could replace the vote.
+  // The acceptor may have missed the Prepare. Without this promise, a lower ballot could replace the vote.
   if (ballot > promised) {
     promise(paxos, slot, ballot);
     onHigherBallot(paxos, slot, ballot);

@@ -12,9 +12,9 @@ export function onRefused(paxos: Paxos, proposer: Proposer, refusal: Message<'Re
 }
 
 /**
- * §2.4: another proposer runs the ballot `by` in `slot`. Two proposers could outbid each other for ever, so this one
- * gives up and waits a random time. If it is waiting already, the wait begins again, but only once for each
- * proposer: one that hears nobody runs ballots without end (SP7).
+ * §2.4: another proposer runs the ballot `higher` in `slot`. Two proposers could outbid each other for ever, so this one
+ * gives up and waits a random time. If it is waiting already, the wait begins again, but only once for each proposer:
+ * one that hears nobody runs ballots without end (SP7).
  */
 export function onHigherBallot(paxos: Paxos, slot: number, higher: number): void {
   const { state, rules, context } = paxos;
@@ -45,7 +45,7 @@ function giveUpBallot(paxos: Paxos, proposer: Proposer, higher: number | null): 
   note(paxos, { note: 'ballotLost', slot: proposer.slot, ballot: proposer.ballot, by: higher });
 }
 
-/** Each phase has this long. The time grows with each lost ballot, so that slow links suffice in the end (SP7). */
+/** Starts the timeout of a phase. It grows with each lost ballot, so that slow links suffice in the end (SP7). */
 export function armPhaseTimeout(paxos: Paxos): void {
   const { state, rules, context } = paxos;
   const { electionTicksMin } = context.timing;

@@ -38,16 +38,19 @@ export function exchangeDecisions(paxos: Paxos, from: ReplicaId, slot: number): 
   else fetchUpTo(paxos, from, slot - 1);
 }
 
-/** SP12: answers a question about a decided slot. The decision is usually on its way, so it says only how far it is. */
+/** Answers a request about a decided slot with only `decidedUpTo`, since the decision is usually in flight already (SP12). */
 export function sendDecidedUpTo(paxos: Paxos, requester: ReplicaId): void {
   const { self, decidedUpTo } = paxos.state;
   if (requester !== self) send(paxos, [requester], { type: 'Decided', votes: [], decidedUpTo });
 }
 
-/** The fetch timer and two polls: at the Wi-Fi pace, a full message takes about that long at 30 kB/s. */
+/**
+ * Timeouts before a transfer changes its source: one fetch and two polls. With the Wi-Fi timing, a full message takes
+ * about that long at 30 kB/s.
+ */
 const timeoutsBeforePoll = 3;
 
-/** SP8: asks the next of the other replicas for decisions, and sets the timer for the poll after that. */
+/** Asks the next of the other replicas for decisions, and sets the timer for the poll after that (SP8). */
 export function pollNextReplica(paxos: Paxos): void {
   const { state } = paxos;
   const others = otherVoters(state);
@@ -64,7 +67,7 @@ export function pollNextReplica(paxos: Paxos): void {
 
 // ── Fetching them ───────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** `from` knows all slots up to `upTo`. Only one Fetch is on its way at a time. */
+/** Fetches the decisions up to `upTo`, which `from` knows. Only one Fetch is in flight at a time. */
 export function fetchUpTo(paxos: Paxos, from: ReplicaId, upTo: number): void {
   const { state, context } = paxos;
   if (upTo <= state.decidedUpTo || state.activeTimers.has(timers.fetch)) return;
@@ -126,7 +129,7 @@ export function onDecided(paxos: Paxos, from: ReplicaId, message: Message<'Decid
     else state.fetchWindow = initialWindow();
   }
   if (state.incoming && state.incoming.of <= state.decidedUpTo) state.incoming = null;
-  // A repeated answer leads to no new question, or questions would multiply (K24).
+  // A repeated answer leads to no new request, or requests would multiply (K24).
   const isRepeated = (message.votes.at(-1)?.slot ?? Infinity) <= before;
   if (!isRepeated) fetchUpTo(paxos, from, message.decidedUpTo);
 }
@@ -134,8 +137,8 @@ export function onDecided(paxos: Paxos, from: ReplicaId, message: Message<'Decid
 // ── Snapshots ───────────────────────────────────────────────────────────────────────────────────────────────────────
 
 /**
- * Collects the pieces of a snapshot, and loads it once it is whole. Snapshots of one slot are equal on all replicas,
- * so the pieces may come from several. Our addition.
+ * Collects the chunks of a snapshot, and loads it once it is whole. Snapshots of one slot are equal on all replicas, so
+ * the chunks may come from several. Our addition.
  */
 export function onSnapshot(paxos: Paxos, from: ReplicaId, chunk: Message<'Snapshot'>): void {
   const { state } = paxos;
@@ -169,7 +172,7 @@ export function restoreSnapshot(paxos: Paxos, slot: number, index: number, data:
   const { state } = paxos;
   if (index <= state.lastApplied) return false;
   if (!restoreService(paxos, snapshotOf(paxos, slot, index, data))) return false;
-  // MP8: a leader cannot tell whether these slots have the values that it proposed.
+  // A leader cannot tell whether these slots have the values that it proposed (MP8).
   if (asLeader(state)) stepDown(paxos, 'outbid');
   state.decidedUpTo = slot;
   const slots = [state.accepted, state.promises, state.tallies].flatMap((map) => [...map.keys()]);
@@ -192,15 +195,19 @@ export function compact(paxos: Paxos): void {
 
 // ── The quota for reported votes ────────────────────────────────────────────────────────────────────────────────────
 
-/** A vote up to this size may always be sent in answer to a short question. */
+/** Votes up to this total size are exempt from the rate limit. */
 const smallVotesBytes = 4_096;
 
-/** SP12, K11: whether `asker` gets these votes once more in this period. An honest one needs them once in a ballot. */
+/**
+ * Rate limit: whether `requester` may get these votes again in this period. A correct proposer needs them once per
+ * ballot (SP12, K11).
+ */
 export function mayReport(paxos: Paxos, requester: ReplicaId, votes: readonly Vote[]): boolean {
   const { state, context } = paxos;
   const bytes = votes.reduce((sum, { value }) => sum + valueBytes(value), 0);
   if (bytes <= smallVotesBytes) return true;
-  if (!state.activeTimers.has(timers.answers)) armTimer(paxos, timers.answers, periodOf(context.timing));
+  if (!state.activeTimers.has(timers.answers))
+    armTimer(paxos, timers.answers, periodOf(context.timing));
   return votes.every(({ slot }) =>
     mayGive(state.answered, requester, `vote ${slot}`, limits.votesReportedMax),
   );

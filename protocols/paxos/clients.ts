@@ -37,14 +37,14 @@ export function acceptRequests(paxos: Paxos, contact: ReplicaId, requests: Reque
   const { state } = paxos;
   if (requests.length === 0) return;
   if (state.stopped !== null) return refuseRequests(paxos, contact, requests, 'stopped-voting');
-  // A leader soon proposes all that waits. Elsewhere the retries of clients would pile up.
+  // Only non-leaders filter out client retries: a leader drains its queues before retries can pile up.
   const unseen = asLeader(state) ? requests : notYetQueued(state, contact, requests);
   const refused = enqueue(paxos, contact, unseen);
   refuseRequests(paxos, contact, refused, 'overloaded');
   if (contact === state.self) rememberUnanswered(state, requests, refused);
 }
 
-/** K11: above the limit it forgets the oldest requests. Their clients repeat them. */
+/** Tracks unanswered requests. Above the limit the oldest are dropped, and their clients retry (K11). */
 function rememberUnanswered(
   { unanswered }: PaxosState,
   requests: Requests,
@@ -102,7 +102,7 @@ export function notYetQueued(state: PaxosState, contact: ReplicaId, requests: Re
   return requests.filter((request) => !keys.has(requestKey(request)));
 }
 
-/** SP11: `request` has executed through another replica. A second slot for it would only delay the others. */
+/** Dequeues a request that has executed through another replica, so that it takes no second slot (SP11). */
 export function removeQueued({ state, context }: Paxos, request: ClientRequest): void {
   const key = queueKey(state.self, context.service.shareOf(request.client));
   const requests = state.queues.get(key)?.requests ?? [];
@@ -114,14 +114,17 @@ export function removeQueued({ state, context }: Paxos, request: ClientRequest):
   if (requests.length === 0) state.queues.delete(key);
 }
 
-/** Removes the next value from all that waits at this replica. Something must wait. */
+/** Removes and returns the next value to propose. At least one request must be pending. */
 export function dequeue(state: PaxosState): Value {
   const own = state.pendingValues.get(state.self);
   state.pendingValues.delete(state.self);
   return own ?? takeBatch(state);
 }
 
-/** SP11: the first queue fills a value, with other queues of its contact. Each of them then goes to the end. */
+/**
+ * Batches requests from the first queue and the other queues of its contact replica. Served queues move to the back:
+ * round robin (SP11).
+ */
 function takeBatch(state: PaxosState): Value {
   const [first] = state.queues.values();
   if (!first) throw new Error('no request waits');
@@ -145,17 +148,17 @@ function takeBatch(state: PaxosState): Value {
 
 // ── Values compete for slots (SP10) ─────────────────────────────────────────────────────────────────────────────────
 
-/** Fixes the value for which this replica competes next, unless it has one. Something must wait. */
+/** Batches queued requests into this replica's pending value, unless it has one. At least one request must be pending. */
 export function batchNextValue(state: PaxosState): void {
   if (!state.pendingValues.has(state.self)) state.pendingValues.set(state.self, takeBatch(state));
 }
 
-/** SP10: a replica proposes the value that it has known longest, whoever wants it. */
+/** The oldest pending value, this replica's or another's. Proposing it first prevents starvation (SP10). */
 export function oldestPending({ pendingValues }: PaxosState): Value | undefined {
   return pendingValues.values().next().value;
 }
 
-/** `value` has a slot, so nobody wants it any more. */
+/** Removes a decided `value` from the pending values. */
 export function removePending(paxos: Paxos, value: Value): void {
   const { state } = paxos;
   for (const [owner, pending] of state.pendingValues) {
@@ -165,7 +168,7 @@ export function removePending(paxos: Paxos, value: Value): void {
   }
 }
 
-/** SP10: its own `value` has lost `slot`. It asks again only when the first question may be lost. */
+/** Asks all others to propose `value`, which has lost `slot`; at most once per election timeout (SP10). */
 export function askForHelp(paxos: Paxos, slot: number, value: Value): void {
   const { state, context } = paxos;
   if (state.activeTimers.has(timers.help)) return;
@@ -176,8 +179,8 @@ export function askForHelp(paxos: Paxos, slot: number, value: Value): void {
 /**
  * Remembers a value that has lost a slot, to propose it before its own next one (SP10). Our addition.
  *
- * A replica without requests does not compete, which would only add duels. It does so if it is asked a second time:
- * then the asker may have no link to the replicas that win.
+ * A replica without requests does not compete, which would only add duels. It does so if it is asked a second time: then
+ * the requester may have no link to the replicas that win.
  */
 export function onHelp(paxos: Paxos, from: ReplicaId, help: Message<'Help'>): void {
   const { state } = paxos;
@@ -191,7 +194,10 @@ export function onHelp(paxos: Paxos, from: ReplicaId, help: Message<'Help'>): vo
   pendingValues.set(from, value);
 }
 
-/** It looks only at recent slots. If it misses one, the value wins twice, and executes once (SP9). */
+/**
+ * Whether `value` was decided in a recent slot after `slot`. A miss is harmless: a value that is chosen twice executes
+ * once (SP9).
+ */
 function isDecidedAfter({ decided, decidedUpTo }: PaxosState, slot: number, value: Value): boolean {
   const oldest = Math.max(slot, decidedUpTo - limits.slotsBehindSnapshot);
   for (let later = decidedUpTo; later > oldest; later--) {

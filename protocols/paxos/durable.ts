@@ -1,6 +1,6 @@
 /**
- * What Paxos keeps on the disk: `promise/<key>`, the last vote of each slot as `slot/<slot>`, and the snapshot in pieces.
- * Up to the slot in `decided`, the votes have the chosen values.
+ * What Paxos keeps on the disk: `promise/<key>`, the last vote of each slot as `slot/<slot>`, and the snapshot in
+ * chunks. Up to the slot in `decided`, the votes have the chosen values.
  */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
@@ -20,7 +20,7 @@ const prefixes = {
 export const keyOf = (kind: keyof typeof prefixes, n: number): string =>
   numbered(prefixes[kind], n);
 
-/** Writes should stay small. */
+/** A snapshot is stored in records of at most this size, to keep each write small. */
 const recordCharactersMax = 8_192;
 
 export const promiseWrite = (key: number, ballot: number): Write => ({
@@ -39,7 +39,8 @@ export const voteWrite = (vote: Vote): Write => ({
 export function persist({ state, effects }: Paxos, writes: Write[]): void {
   if (state.storedUpTo < state.decidedUpTo) {
     state.storedUpTo = state.decidedUpTo;
-    while (state.unsavedDecisions.length > 0) writes.push(voteWrite(state.unsavedDecisions.pop() as Vote));
+    while (state.unsavedDecisions.length > 0)
+      writes.push(voteWrite(state.unsavedDecisions.pop() as Vote));
     writes.push({ type: 'put', key: 'decided', value: state.decidedUpTo });
   }
   effects.push({ type: 'persist', writes });
@@ -62,7 +63,7 @@ export function persistSnapshot(paxos: Paxos): void {
 /** What is on the disk, checked against the schemas. */
 export interface StoredState {
   readonly ok: true;
-  /** By `promiseKey`, and by slot. */
+  /** Promises by `promiseKey`, and votes by slot. */
   readonly promises: Map<number, number>;
   readonly votes: Map<number, Vote>;
   /** The slot and the command index of the snapshot, if there is one. */

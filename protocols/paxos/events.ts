@@ -23,7 +23,7 @@ const logLayerEvents = logEvents('leader');
 
 const kinds = {
   ...logLayerEvents,
-  // Paxos never cuts a log short.
+  // Paxos never truncates a log, so this event has no text.
   truncated: { ...logLayerEvents.truncated, sentence: null },
   prepared: event(
     'election',

@@ -84,8 +84,8 @@ export function endProposals(paxos: Paxos, upTo: number): void {
 }
 
 /**
- * Executes the next slot. In mode `answer` this replica is the contact of its requests, and answers them all. In mode
- * `silent` it answers only those that their clients have sent here too.
+ * Executes the next slot. In mode `answer` this replica is the contact replica of its requests, and answers them all. In
+ * mode `silent` it answers only those that their clients have sent here too.
  */
 export function executeSlot(paxos: Paxos, { slot, value }: Vote, mode: 'answer' | 'silent'): void {
   const { state, effects } = paxos;
@@ -112,7 +112,7 @@ export function executeSlot(paxos: Paxos, { slot, value }: Vote, mode: 'answer' 
   }
 }
 
-/** SP9: a request may win two slots, and executes once. */
+/** A request may win two slots, and executes once (SP9). */
 function executeRequest(paxos: Paxos, request: ClientRequest): RequestOutcome {
   const { service } = paxos.context;
   const index = ++paxos.state.lastApplied;

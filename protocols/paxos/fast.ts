@@ -1,6 +1,6 @@
 /**
- * What "Fast Paxos" adds to Multi-Paxos: a value goes from its contact straight to the acceptors, and their votes go to
- * everybody. Sections are those of that paper. Its *round* is a step of a ballot here; the README says why.
+ * What "Fast Paxos" adds to Multi-Paxos: a value goes from its contact replica straight to the acceptors, and their
+ * votes go to everybody. Sections are those of that paper. Its *round* is a step of a ballot here; the README says why.
  */
 import type { ReasonOf } from '#protocols/shared/contract/display/events.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -26,7 +26,7 @@ import {
 
 // ── A fast step (§3.1) ──────────────────────────────────────────────────────────────────────────────────────────────
 
-/** FP9: the lowest slot in which this replica has seen no value of the promised ballot. */
+/** The lowest slot in which this replica has seen no value of the promised ballot (FP9). */
 export function freeSlot(paxos: Paxos): number {
   const { decidedUpTo, decided, accepted } = paxos.state;
   let slot = decidedUpTo + 1;
@@ -34,7 +34,7 @@ export function freeSlot(paxos: Paxos): number {
   return slot;
 }
 
-/** SP10: offers the oldest wanted value in the free `slot`, unless that value is on its way into a lower one. */
+/** Proposes in `slot` the oldest pending value that has no vote in a lower slot yet (SP10). */
 export function proposeNextFast(paxos: Paxos, slot: number): void {
   const { state, rules } = paxos;
   const below: Vote[] = [];
@@ -42,7 +42,9 @@ export function proposeNextFast(paxos: Paxos, slot: number): void {
     const vote = state.decided.get(lower) ?? state.accepted.get(lower);
     if (vote) below.push(vote);
   }
-  const value = [...state.pendingValues.values()].find((wanted) => rules.votesFor(wanted, below) === 0);
+  const value = [...state.pendingValues.values()].find(
+    (wanted) => rules.votesFor(wanted, below) === 0,
+  );
   if (value) proposeFast(paxos, voteFor(slot, promisedIn(paxos, slot), value));
 }
 
@@ -53,7 +55,7 @@ export function proposeFast(paxos: Paxos, vote: Vote): void {
   armRandomTimeout(paxos, timers.retry);
 }
 
-/** FP1: whether `vote` belongs to a fast step of the promised ballot. */
+/** Whether `vote` belongs to a fast step of the promised ballot (FP1). */
 function isFastVote(paxos: Paxos, vote: Vote): boolean {
   const { state, rules } = paxos;
   if (!isFastSlot(state, vote.slot)) return false;
@@ -126,17 +128,17 @@ function recoverFromCollision(paxos: Paxos, votes: readonly Vote[]): void {
   const { state, rules } = paxos;
   const next = voteOfNextStep(paxos, votes);
   if (next.step < state.setting.fastSteps) {
-    // FP6, uncoordinated recovery: the next step is fast too, so each acceptor votes by itself.
+    // Uncoordinated recovery: the next step is fast too, so each acceptor votes by itself (FP6).
     if (rules.mayVote(state.accepted.get(next.slot), next)) castVote(paxos, next);
     return;
   }
-  // FP5, coordinated recovery: the next step is classic, so the coordinator proposes, once.
+  // Coordinated recovery: the next step is classic, so the coordinator proposes, once (FP5).
   const coordinator = asLeader(state);
   if (!coordinator || coordinator.proposals.has(next.slot)) return;
   propose(paxos, coordinator, next.slot, [next.value]);
 }
 
-/** FP7: the `votes` of a classic quorum in one step stand for its promises in the very next step. */
+/** The `votes` of a classic quorum in one step stand for its promises in the very next step (FP7). */
 function voteOfNextStep({ state, rules }: Paxos, votes: readonly Vote[]): Vote {
   const n = state.voters.length;
   const picked = rules.pickVote(votes, votes.length, n, rules.fastQuorum(n)) as Vote;
@@ -159,14 +161,14 @@ export function repairSlot(paxos: Paxos, coordinator: MultiProposer, slot: numbe
   else propose(paxos, coordinator, slot, [vote.value]);
 }
 
-/** FP8: the fast step of `slot` has failed. Returns `often` if that of another slot did shortly before. */
+/** The fast step of `slot` has failed (FP8). Returns `often` if that of another slot did shortly before. */
 function recordFailure(paxos: Paxos, coordinator: MultiProposer, slot: number): 'often' | 'rare' {
   const before = coordinator.lastCollisionSlot;
   coordinator.lastCollisionSlot = slot;
   return before !== slot && paxos.rules.collidesOften(slot, before) ? 'often' : 'rare';
 }
 
-/** FP8: the coordinator orders the next slots itself. Only a new ballot can take back the *any* message. */
+/** The coordinator orders the next slots itself (FP8). Only a new ballot can take back the *any* message. */
 export function closeFastPath(paxos: Paxos, reason: ReasonOf<PaxosNote, 'fastPathClosed'>): void {
   const { classicSlots } = paxos.rules;
   note(paxos, { note: 'fastPathClosed', reason, slots: classicSlots });

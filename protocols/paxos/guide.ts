@@ -1,4 +1,4 @@
-/** The prose of the pages of the three forms of Paxos. */
+/** The text of the pages of the three variants of Paxos. */
 import type { Guide, Paper } from '#protocols/shared/contract/display/guide.ts';
 
 const paxosMadeSimple: Paper = {

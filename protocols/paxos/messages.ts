@@ -1,4 +1,4 @@
-/** The messages of all three forms. Each type follows from the schema that checks it. */
+/** The messages of all three variants. Each type follows from the schema that checks it. */
 import * as v from 'valibot';
 import {
   clientRequestSchema,
@@ -27,15 +27,15 @@ const listOf = <T>(item: v.GenericSchema<unknown, T>, countMax: number) =>
 
 const value = v.strictObject({
   /**
-   * The place in the roster of the requests' contact, which answers their clients once it has executed them.
-   * Read it with `contactOf`.
+   * The roster index of the contact replica, which received these requests and answers their clients once it has
+   * executed them. Read it with `contactOf`.
    */
   taker: v.pipe(int, v.maxValue(limits.votersMax)),
   requests: listOf(clientRequestSchema, limits.requestsPerMessageMax),
 });
 /** What one slot decides. */
 export type Value = Frozen<v.InferOutput<typeof value>>;
-/** Fills a gap (MP4). */
+/** The empty value with which a new leader fills a gap in the log (MP4). */
 export const noop: Value = { taker: 0, requests: [] };
 
 /** `step` is 0 unless the ballot has fast steps (FP1). */
@@ -54,7 +54,7 @@ export const requestsBytes = (requests: Value['requests']): number =>
 /** An upper bound for the bytes of a vote for this value. */
 export const valueBytes = ({ requests }: Value): number => 128 + requestsBytes(requests);
 
-/** K7: leaves room to count on. */
+/** An integer small enough that later increments cannot overflow (K7). */
 export const countSchema = v.pipe(int, v.maxValue(limits.integerMax / 2));
 
 const message = <const T extends string, F extends v.ObjectEntries>(type: T, fields: F) =>
@@ -89,16 +89,16 @@ export const messageSchema = v.variant('type', [
    * the snapshot of slot `of`.
    */
   message('Fetch', { slot: int, of: int, offset: int, size: int }),
-  /** A piece of the snapshot of slot `of` and command `index`. */
+  /** A chunk of the snapshot of slot `of` and command `index`. */
   message('Snapshot', { of: countSchema, index: countSchema, ...pieceFields }),
-  /** SP10: `value` has lost `slot`. Asks the receiver to propose it before its own next value. */
+  /** `value` has lost `slot` (SP10). Asks the receiver to propose it before its own next value. */
   message('Help', { slot: int, value }),
-  /** MP10: asks whether the receiver would promise, and its yes. */
+  /** A pre-vote asks whether the receiver would promise this ballot. Only a receiver that would do so responds (MP10). */
   message('PreVote', { ballot: int }),
   message('PreVoteResponse', { ballot: int, promised: int }),
-  /** MP8: news of a decision that no Accept carries. It needs no answer. */
+  /** A commit notification that no Accept carries (MP8). It needs no answer. */
   message('Commit', { ballot: int, decidedUpTo: int }),
-  /** FP2: asks for this vote, and casts it. */
+  /** In a fast step, `Propose` asks the acceptors for a vote, and `Vote` announces it to all (FP2). */
   message('Propose', { vote: voteSchema }),
   message('Vote', { vote: voteSchema }),
   ...forClientsSchemas,
@@ -113,13 +113,13 @@ export function acceptFor({ ballot, slot, value }: Vote, decidedUpTo: number): M
   return { type: 'Accept', ballot, slot, values: [value], decidedUpTo, round: 0, anyFrom: 0 };
 }
 
-/** The yes to such an Accept. */
+/** The response that acknowledges a single-slot Accept. */
 export function acceptedFor(accept: Message<'Accept'>, decidedUpTo: number): Message<'Accepted'> {
   const { ballot, slot, round } = accept;
   return { type: 'Accepted', ballot, slot, count: 1, round, last: decidedUpTo };
 }
 
-/** Whether `answer` can be the yes to such an Accept for `slot`. */
+/** Whether `answer` can acknowledge a single-slot Accept for `slot`. */
 export function isAnswerFor(answer: Message<'Accepted'>, slot: number): boolean {
   const count = Math.min(answer.count, limits.slotsUndecidedMax);
   return answer.round === 0 && answer.slot <= slot && slot < answer.slot + count;

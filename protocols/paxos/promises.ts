@@ -1,13 +1,13 @@
 /**
- * The promises that a proposer collects in phase 1. The paper's promise is one message that tells all. Ours leaves out
- * the slots that its acceptor knows to be decided (MP3), and comes in pieces if it is large (MP2).
+ * The promises that a proposer collects in phase 1. The paper's promise is a single complete message. Ours leaves out
+ * the slots that its acceptor knows to be decided (MP3), and comes in chunks if it is large (MP2).
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { fetchUpTo } from './catching-up.ts';
 import type { Message, Vote } from './messages.ts';
 import type { OwnBallot, Paxos, PromiseReport } from './state.ts';
 
-/** Adds a piece of the promise of `from`, and fetches the decisions that the promise leaves out. */
+/** Adds a chunk of the promise of `from`, and fetches the decisions that the promise leaves out. */
 export function addPromise(
   paxos: Paxos,
   proposer: OwnBallot,
@@ -15,7 +15,7 @@ export function addPromise(
   chunk: Message<'Promise'>,
 ): void {
   const { decidedUpTo, count } = chunk;
-  // The answer to a repeated Prepare lacks the slots that were decided meanwhile, so its pieces do not mix.
+  // The answer to a repeated Prepare lacks the slots that were decided meanwhile, so its chunks do not mix.
   let report = proposer.reports.get(from);
   if (report && report.decidedUpTo > decidedUpTo) return;
   if (!report || report.decidedUpTo < decidedUpTo) {
@@ -36,8 +36,12 @@ export function validPromises({ state, rules }: Paxos, proposer: OwnBallot): Pro
   });
 }
 
-/** SP4: the reported vote whose value must be proposed in `slot`; `null` if any value may be. */
-export function pickReported(paxos: Paxos, promises: readonly PromiseReport[], slot: number): Vote | null {
+/** The reported vote whose value must be proposed in `slot`; `null` if any value may be (SP4). */
+export function pickReported(
+  paxos: Paxos,
+  promises: readonly PromiseReport[],
+  slot: number,
+): Vote | null {
   const { state, rules } = paxos;
   const n = state.voters.length;
   const votes = promises.flatMap((report) => report.votes.get(slot) ?? []);

@@ -65,7 +65,7 @@ export function nextOwnBallot(paxos: Paxos, slot: number): number | null {
   return ballot <= limits.integerMax ? ballot : null;
 }
 
-/** §2.2, phase 1: keeps the promise of an acceptor, if it is for the present ballot (SP3). */
+/** §2.2, phase 1: keeps the promise of an acceptor, if it is for the current ballot (SP3). */
 export function onPromise(
   paxos: Paxos,
   proposer: OwnBallot,

@@ -1,4 +1,4 @@
-/** The three forms of Paxos as the registry knows them. */
+/** The three variants of Paxos as entries of the protocol registry. */
 import * as v from 'valibot';
 import {
   clientQuerySchema,
@@ -149,7 +149,7 @@ const fastTerms: Terms = {
 
 const uncoordinated = 'uncoordinated';
 
-/** The setting of the form with this name, under the switches of `context`. */
+/** The setting of the variant with this name, under the switches of `context`. */
 export function settingOf(name: string, context: ReplicaContext): Setting {
   if (name === 'paxos') return { hasLeader: false, fastSteps: 0 };
   if (name !== 'fastpaxos') return { hasLeader: true, fastSteps: 0 };

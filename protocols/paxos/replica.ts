@@ -1,4 +1,4 @@
-/** One replica of any form of Paxos: passes each event to its handler, or to its form, and returns the effects. */
+/** One replica of any variant of Paxos: passes each event to its handler, or to its variant, and returns the effects. */
 import {
   isQuery,
   type ClientMessage,
@@ -13,9 +13,9 @@ import { endQuotaPeriod, transfersTimer } from '#protocols/shared/log/transfers.
 import { compact, onDecided, onFetch, onSnapshot } from './catching-up.ts';
 import { acceptRequests, onHelp } from './clients.ts';
 import type { PaxosNote } from './events.ts';
-import { singleDecree, type PaxosVariant } from './form.ts';
+import { singleDecree, type PaxosVariant } from './variant.ts';
 import type { PaxosMessage } from './messages.ts';
-import { leaderBased } from './multi/form.ts';
+import { leaderBased } from './multi/variant.ts';
 import { stepDown } from './multi/leader-change.ts';
 import { leaderHooks } from './multi/leader.ts';
 import { recover } from './restart.ts';
@@ -33,7 +33,7 @@ import {
 
 const followerRole = { name: 'follower' };
 
-/** Replace `rules` only to see what happens without one of them. */
+/** Creates a replica. Tests and planted bugs pass other `rules`, to show what breaks without one. */
 export function createReplica(
   context: ReplicaContext,
   setting: honestRules.Setting,
@@ -41,7 +41,7 @@ export function createReplica(
 ): Replica<PaxosMessage, PaxosState, PaxosNote> {
   const state = initialState(context, setting);
   const variant = setting.hasLeader ? leaderBased : singleDecree;
-  // Copied, because in a bundle every read from a module's namespace calls a getter.
+  // The rules are copied, because in a bundle every read from a module's namespace calls a getter.
   const paxos: Paxos = { state, context, rules: { ...rules }, leaderHooks, effects: [] };
   return {
     state,
@@ -92,15 +92,20 @@ function onStart(paxos: Paxos, variant: PaxosVariant, durable: DurableState): vo
     state.role = { name: 'stopped' };
     return note(paxos, { note: 'assumptionBroken', text: state.stopped });
   }
-  // MP14: a leader may still rely on what this replica answered before the crash.
+  // A leader may still rely on what this replica answered before the crash (MP14).
   if (state.promises.has(honestRules.allSlots)) {
     armTimer(paxos, timers.leaderHeard, context.timing.electionTicksMin);
   }
   armRandomTimeout(paxos, variant.firstTimer);
 }
 
-/** Passes a voter's message to its handler. Learning (§2.3) and help are the same in all forms. */
-function onReceive(paxos: Paxos, variant: PaxosVariant, from: ReplicaId, message: PaxosMessage): void {
+/** Passes a voter's message to its handler. Learning (§2.3) and help are the same in all variants. */
+function onReceive(
+  paxos: Paxos,
+  variant: PaxosVariant,
+  from: ReplicaId,
+  message: PaxosMessage,
+): void {
   if (!paxos.state.voters.includes(from)) return;
   switch (message.type) {
     case 'Decided':

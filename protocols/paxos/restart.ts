@@ -8,7 +8,7 @@ import { noop, voteFor } from './messages.ts';
 import { allSlots } from './rules.ts';
 import { promisedIn, recordAction, note, type Paxos } from './state.ts';
 
-/** Reads the disk back, and executes what was decided. Returns what is damaged, or `null`. */
+/** Reads the disk back, and executes what was decided. Returns a description of any corruption, or `null`. */
 export function recover(paxos: Paxos, durable: DurableState): string | null {
   const { state } = paxos;
   const disk = readBack(() => readDisk(durable));
@@ -21,7 +21,7 @@ export function recover(paxos: Paxos, durable: DurableState): string | null {
   return null;
 }
 
-/** Loads the snapshot, and executes the decided slots after it. Returns what is damaged, or `null`. */
+/** Loads the snapshot, and executes the decided slots after it. Returns a description of any corruption, or `null`. */
 function recoverLearner(paxos: Paxos, disk: StoredState): string | null {
   const { state } = paxos;
   if (disk.header) {
@@ -39,7 +39,7 @@ function recoverLearner(paxos: Paxos, disk: StoredState): string | null {
   return null;
 }
 
-/** Loads the promises and votes of the undecided slots. Returns what is damaged, or `null`. */
+/** Loads the promises and votes of the undecided slots. Returns a description of any corruption, or `null`. */
 function recoverAcceptor(paxos: Paxos, disk: StoredState): string | null {
   const { state } = paxos;
   const next = disk.decidedUpTo + 1;

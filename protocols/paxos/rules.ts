@@ -10,17 +10,17 @@ import { isSame } from '#protocols/shared/kit/same.ts';
 import type { Value, Vote } from './messages.ts';
 export * from '#protocols/shared/log/rules.ts';
 
-/** What tells the three forms apart. */
+/** The parameters that distinguish single-decree Paxos, Multi-Paxos and Fast Paxos. */
 export interface Setting {
   /** Whether one ballot serves all slots. Otherwise each slot has its own ballots, and nobody leads. */
   readonly hasLeader: boolean;
-  /** FP1: in each slot, a ballot has this many fast steps, counted from 0, and then one classic step. */
+  /** In each slot, a ballot has this many fast steps, counted from 0, and then one classic step (FP1). */
   readonly fastSteps: number;
 }
 
 // ── One decree ("Paxos Made Simple", §2) ─────────────────────────────────────────────────────────────────────────────
 
-/** The least ballot above `above` that belongs to the voter at `place`. Its owner is the ballot modulo n; 0 is none. */
+/** The least ballot above `above` that belongs to the voter at `index`. Its owner is the ballot modulo n; 0 is none. */
 export function nextBallot(above: number, index: number, n: number): number {
   const ballot = above - (above % n) + index;
   return ballot > above ? ballot : ballot + n;
@@ -36,40 +36,41 @@ export function compareVotes(a: Pick<Vote, 'ballot' | 'step'>, b: typeof a): num
   return a.ballot - b.ballot || a.step - b.step;
 }
 
-/**
- * SP1, §2.2, phase 1b: an acceptor promises no ballot below its promise. The same ballot gets the same answer again.
- */
+/** §2.2, phase 1b: an acceptor promises no ballot below its promise (SP1). The same ballot gets the same answer again. */
 export function mayPromise(promised: number, ballot: number): boolean {
   return ballot >= promised;
 }
 
-/** SP1: a promise reports a vote as it was cast, with the ballot of that time. */
+/** A promise reports a vote as it was cast, with the ballot of that time (SP1). */
 export function voteToReport(vote: Vote, _promised: number): Vote {
   return vote;
 }
 
-/**
- * SP2, §2.2, phase 2b: an acceptor accepts unless it has promised a higher ballot. It need not have seen the Prepare.
- */
+/** §2.2, phase 2b: an acceptor accepts unless it has promised a higher ballot (SP2). It need not have seen the Prepare. */
 export function mayAccept(promised: number, ballot: number): boolean {
   return ballot >= promised;
 }
 
-/** SP6, §2.2: a majority, since any two majorities share an acceptor. */
+/** §2.2: a majority, since any two majorities share an acceptor (SP6). */
 export function classicQuorum(n: number): number {
   return majority(n);
 }
 
-/** SP3: a promise for another ballot says nothing about what its acceptor has accepted since. */
+/** A promise for another ballot says nothing about what its acceptor has accepted since (SP3). */
 export function mayCountPromise(ballot: number, promisedFor: number): boolean {
   return promisedFor === ballot;
 }
 
 /**
- * SP4, §2.2, phase 2a: the vote whose value must be proposed, given the last `votes` of `asked` acceptors in one slot.
- * It is the one of the highest ballot; `null` if there is none, and any value may be proposed.
+ * §2.2, phase 2a: the vote whose value must be proposed, given the last `votes` of `responders` acceptors in one slot
+ * (SP4). It is the one of the highest ballot; `null` if there is none, and any value may be proposed.
  */
-export function pickVote(votes: readonly Vote[], responders: number, n: number, fastSize: number): Vote | null {
+export function pickVote(
+  votes: readonly Vote[],
+  responders: number,
+  n: number,
+  fastSize: number,
+): Vote | null {
   const highest = highestVotes(votes);
   const [first] = highest;
   if (!first) return null;
@@ -78,7 +79,7 @@ export function pickVote(votes: readonly Vote[], responders: number, n: number, 
   return pickAmongValues(highest, responders, n, fastSize);
 }
 
-/** Those of `votes` that no other is later than. */
+/** The votes with the highest ballot and step. */
 export function highestVotes(votes: readonly Vote[]): Vote[] {
   return votes.filter((vote) => votes.every((other) => compareVotes(vote, other) >= 0));
 }
@@ -88,12 +89,12 @@ export function votesFor(value: Value, votes: readonly Vote[]): number {
   return votes.filter((vote) => isSame(vote.value, value)).length;
 }
 
-/** SP6, MP6: votes of different ballots do not add up. */
+/** Votes of different ballots do not add up (SP6, MP6). */
 export function mayCountAccepted(ballot: number, acceptedIn: number): boolean {
   return acceptedIn === ballot;
 }
 
-/** SP7, §2.4: the wait after `failures` lost ballots in one slot. It is random, and doubles until it is eight times `ticks`. */
+/** §2.4: the wait after `failures` lost ballots in one slot (SP7). It is random, and doubles until it is eight times `ticks`. */
 export function backOff(failures: number, ticks: Ticks): readonly [Ticks, Ticks] {
   const doublings = Math.min(3, Math.max(0, failures - 1));
   const ticksMin = ticks * 2 ** doublings;
@@ -102,45 +103,45 @@ export function backOff(failures: number, ticks: Ticks): readonly [Ticks, Ticks]
 
 // ── Many slots, and a leader ("Paxos Made Simple", §3) ───────────────────────────────────────────────────────────────
 
-/** MP1: the key of a promise that holds for all slots. Slots begin at 1. */
+/** The key of a promise that holds for all slots (MP1). Slots begin at 1. */
 export const allSlots = 0;
 
-/** MP1: the key of the promise that holds for `slot`. With a leader, one promise holds for all slots, also future ones. */
+/** The key of the promise that holds for `slot` (MP1). With a leader, one promise holds for all slots, also future ones. */
 export function promiseKey({ hasLeader }: Setting, slot: number): number {
   return hasLeader ? allSlots : slot;
 }
 
-/** MP3: an acceptor reports no votes for decided slots. Its promise counts once the proposer knows these slots too. */
+/** An acceptor reports no votes for decided slots (MP3). Its promise counts once the proposer knows these slots too. */
 export function isCaughtUp(decidedUpTo: number, promisersDecidedUpTo: number): boolean {
   return decidedUpTo >= promisersDecidedUpTo;
 }
 
-/** MP4: a new leader proposes every slot from this one to the highest that was reported. */
+/** A new leader proposes every slot from this one to the highest that was reported (MP4). */
 export function firstToRecover(decidedUpTo: number, _highest: number): number {
   return decidedUpTo + 1;
 }
 
-/** MP4: new commands go above all reported slots. */
+/** New commands go above all reported slots (MP4). */
 export function firstFreeSlot(decidedUpTo: number, highest: number): number {
   return Math.max(decidedUpTo, highest) + 1;
 }
 
-/** MP5: nobody proposes, accepts or learns a slot further ahead, so a new leader has few gaps to fill. */
+/** Nobody proposes, accepts or learns a slot further ahead, so a new leader has few gaps to fill (MP5). */
 export function isInWindow(decidedUpTo: number, slot: number): boolean {
   return slot > decidedUpTo && slot <= decidedUpTo + limits.slotsUndecidedMax;
 }
 
-/** MP10: a replica that leads, or has heard its leader recently, helps nobody else to a ballot. */
+/** A replica that leads, or has heard its leader recently, supports no other proposer's ballot (MP10). */
 export function mayElect(hearsLeader: boolean): boolean {
   return !hearsLeader;
 }
 
-/** MP8: the leader of `ballot` says that the slot is decided. Only its own proposal is then known to be the value. */
+/** The leader of `ballot` says that the slot is decided (MP8). Only its own proposal is then known to be the value. */
 export function isLeadersValue(vote: Vote, ballot: number, { fastSteps }: Setting): boolean {
   return vote.ballot === ballot && vote.step === fastSteps;
 }
 
-/** MP7: slots execute in order. A decided slot above a gap waits. */
+/** Slots execute in order (MP7). A decided slot above a gap waits. */
 export function nextToExecute(decided: NumberTable<Vote>, upTo: number): Vote | undefined {
   return decided.get(upTo + 1);
 }
@@ -150,19 +151,20 @@ export const slotsKept: number = limits.slotsBehindSnapshot;
 
 // ── Fast steps ("Fast Paxos", §3) ────────────────────────────────────────────────────────────────────────────────────
 
-/** FP3: any two fast quorums and a classic one share an acceptor. */
+/** Any two fast quorums and a classic one share an acceptor (FP3). */
 export function fastQuorum(n: number): number {
   return Math.ceil((3 * n) / 4);
 }
 
-/** FP2: one vote in each step. In a fast step several values arrive, so the promise alone is not enough. */
+/** One vote in each step (FP2). In a fast step several values arrive, so the promise alone is not enough. */
 export function mayVote(last: Vote | undefined, vote: Vote): boolean {
   return last === undefined || compareVotes(vote, last) > 0;
 }
 
 /**
- * FP4, §3.1 and Figure 2: the `votes` of one fast step have several values. At most one of them can reach `fast` votes
- * together with the acceptors that were not asked. If none can, all pick the same one: that of the lowest contact.
+ * §3.1 and Figure 2: the `votes` of one fast step have several values (FP4). At most one of them can reach `fastSize`
+ * votes together with the acceptors that were not asked. If none can, all pick the same one: that of the lowest contact
+ * replica.
  */
 function pickAmongValues(
   votes: readonly Vote[],
@@ -176,17 +178,17 @@ function pickAmongValues(
   return mayBeChosen ?? lowest ?? null;
 }
 
-/** FP5: no value of this step can get `fast` votes any more. */
+/** No value of this step can get `fastSize` votes any more (FP5). */
 export function isCollision(votes: readonly Vote[], n: number, fastSize: number): boolean {
   return votes.every(({ value }) => votesFor(value, votes) + n - votes.length < fastSize);
 }
 
-/** FP8: two failed fast steps within ten slots cost more than the fast path saves. */
+/** Two failed fast steps within ten slots cost more than the fast path saves (FP8). */
 export function collidesOften(slot: number, collidedBefore: number | null): boolean {
   return collidedBefore !== null && Math.abs(slot - collidedBefore) < 10;
 }
 
-/** FP8: the coordinator then orders this many slots itself. */
+/** After the fast path closes, the coordinator orders this many slots with classic steps (FP8). */
 export const classicSlots = 100;
 
 export type Rules = typeof import('./rules.ts');

@@ -39,11 +39,11 @@ export interface Proposal {
 export interface LeaderProposal extends Proposal {
   /** The newest round of heartbeats when it was first sent. */
   readonly sentInRound: number;
-  /** The same for the last repeat to each acceptor; absent before the first. */
+  /** By acceptor: the heartbeat round of the last retransmission; absent before the first. */
   repeatedInRound?: Map<ReplicaId, number>;
 }
 
-/** A ballot of this replica, in any form of Paxos. It is not on the disk, and ends with a crash. */
+/** A ballot of this replica, in any variant of Paxos. It is not on the disk, and ends with a crash. */
 export interface OwnBallot {
   /** `preparing` is phase 1, and `proposing` phase 2. With a leader, `asking` comes before both (MP10). */
   phase: 'asking' | 'preparing' | 'proposing';
@@ -63,15 +63,15 @@ export interface Proposer extends OwnBallot {
 
 /** A ballot for `slot` and all later slots. In phase 2, its replica is the leader. */
 export interface MultiProposer extends OwnBallot, Leading {
-  /** Who answered its PreVote; later, who answered since it last checked its quorum. */
+  /** The replicas that granted its pre-vote; once it leads, those that responded since the last quorum check. */
   readonly responders: Set<ReplicaId>;
   /** Its proposals in slots that it has not executed; at most `limits.slotsUndecidedMax`. */
   readonly proposals: NumberTable<LeaderProposal>;
   /** The highest slot that is in use, as far as it knows. New commands go above it. */
   lastSlot: number;
-  /** `last` when it began to lead. It serves reads once these slots are decided (MP13). */
+  /** `lastSlot` when it began to lead. It serves reads once these slots are decided (MP13). */
   recoveredUpTo: number;
-  /** `last` when it last looked for slots that take too long. */
+  /** `lastSlot` when it last looked for slots that take too long. */
   overdueUpTo: number;
   /** How often its heartbeat timer has expired. */
   heartbeats: number;
@@ -79,11 +79,11 @@ export interface MultiProposer extends OwnBallot, Leading {
   readonly ackedRounds: Map<ReplicaId, number>;
   /** The `decidedUpTo` that it last told all others. */
   announcedUpTo: number;
-  /** MP14: the round with which its lease timer began; 0 before the first lease. */
+  /** The round with which its lease timer began; 0 before the first lease (MP14). */
   leaseRound: number;
-  /** FP8: how many new slots it orders itself before the fast path opens. */
+  /** How many new slots it orders itself before the fast path opens (FP8). */
   readonly classicSlots: number;
-  /** FP8: the slot whose fast step failed last. */
+  /** The slot whose fast step failed last (FP8). */
   lastCollisionSlot: number | null;
 }
 
@@ -94,54 +94,54 @@ export interface Tally {
   hasCollided: boolean;
 }
 
-/** The waiting requests of one member at one contact, oldest first. Never empty. */
+/** The waiting requests of one member at one contact replica, oldest first. Never empty. */
 export interface Queue {
   readonly contact: ReplicaId;
   readonly requests: ClientRequest[];
 }
 
-/** It replaces all slots up to `slot`. */
+/** A snapshot that replaces all slots up to `slot`. */
 export interface Snapshot extends LogSnapshot {
   readonly slot: number;
 }
 
-/** Something that this replica did, for the picture. No rule reads it. */
+/** A promise, vote or proposal of this replica, kept only for the ballot diagram. */
 export interface BallotAction {
   readonly did: 'promise' | 'accept' | 'want';
   /** Of a promise, only slot and ballot count. */
   readonly vote: Vote;
 }
 
-/** The layer's indices count commands, and its `log` stays empty: slots have gaps, and hold several commands. */
+/** The shared log layer's indices count commands, and its `log` stays empty: slots have gaps, and hold several commands. */
 export interface PaxosState extends LogState {
   readonly voters: readonly ReplicaId[];
   readonly setting: Setting;
-  /** Why it has stopped, or `null`. */
+  /** Why the replica has stopped, or `null`. */
   stopped: string | null;
 
   // The acceptor.
 
-  /** On the disk: the highest ballot that it has promised, by `promiseKey`. A promise never falls. */
+  /** On the disk: the highest ballot that it has promised, by `promiseKey`. A promise never decreases. */
   readonly promises: Map<number, number>;
   /** On the disk: its last vote in each slot above `decidedUpTo`. No vote is above the promise. */
   readonly accepted: NumberTable<Vote>;
 
   // The proposer.
 
-  /** Its ballot in single-decree Paxos; `null` between ballots, and in the other forms. */
+  /** Its ballot in single-decree Paxos; `null` between ballots, and in the other variants. */
   proposer: Proposer | null;
-  /** The highest ballot that others have told it of; in single-decree Paxos, in the next slot. */
+  /** The highest ballot that other replicas have reported; in single-decree Paxos, for the next slot. */
   highestSeen: number;
-  /** Its ballots that were lost in the next slot. They lengthen its back-off (SP7). */
+  /** How many ballots it has lost in the next slot. They lengthen its back-off (SP7). */
   lostBallots: number;
-  /** The proposers for which its present back-off has begun again (SP7). */
+  /** The rival proposers that have already restarted the current back-off; each may do so once (SP7). */
   yieldedTo: ReplicaId[];
 
   // The learner.
 
   /** The vote that was chosen, by slot. It has gaps above `decidedUpTo`, and lacks slots far behind the snapshot. */
   readonly decided: NumberTable<Vote>;
-  /** All slots up to here are decided and executed. Never falls while the replica runs. */
+  /** All slots up to here are decided and executed. Never decreases while the replica runs. */
   decidedUpTo: number;
   /** `decidedUpTo` on the disk, which follows with the next write; `storedUpTo <= decidedUpTo`. */
   storedUpTo: number;
@@ -149,9 +149,9 @@ export interface PaxosState extends LogState {
   readonly unsavedDecisions: Vote[];
   /** `snapshot.slot <= decidedUpTo`. */
   snapshot: Snapshot | null;
-  /** The part that it has of another replica's snapshot of slot `of`. */
+  /** The partly received snapshot of slot `of`. */
   incoming: (Collected & { readonly of: number }) | null;
-  /** K24: it begins anew whenever this replica has fetched all that its source has. */
+  /** Flow control for fetching decisions. It is reset once the replica has caught up with its source (K24). */
   fetchWindow: FetchWindow;
   readonly receivers: Receivers;
   /** How often it has asked another replica for decisions (SP8). */
@@ -170,20 +170,20 @@ export interface PaxosState extends LogState {
 
   // Only in Multi-Paxos and Fast Paxos.
 
-  /** Its ballot; `null` at a follower. */
+  /** The state of this replica's ballot as a candidate or leader; `null` at a follower. */
   multiProposer: MultiProposer | null;
   /** The ballot whose leader got the unanswered requests; 0 while it knows no leader (MP16). */
   forwardedBallot: number;
-  /** An upper bound for the bytes of forwarded requests that may still be on their way. */
+  /** An upper bound for the bytes of forwarded requests that may still be in flight. */
   forwardedBytes: number;
 
   // Only in Fast Paxos.
 
-  /** FP1: the first fast slot of the promised ballot; `null`: none is known. */
+  /** The first fast slot of the promised ballot; `null`: none is known (FP1). */
   anyFrom: number | null;
   /** The fast vote that it has asked all acceptors for, until its slot or its value is decided. */
   fastProposal: Vote | null;
-  /** By slot, above `decidedUpTo`. */
+  /** The fast votes received for each slot above `decidedUpTo`. */
   readonly tallies: Map<number, Tally>;
 
   // Timers, quotas and the picture.
@@ -192,13 +192,13 @@ export interface PaxosState extends LogState {
   readonly activeTimers: Set<string>;
   /** The large answers that each replica has got in this period (K11). */
   readonly answered: Answered;
-  /** Oldest first; at most twice `deedsMax`. */
+  /** Recent actions for the ballot diagram, oldest first; at most twice `actionsMax`. */
   readonly actions: BallotAction[];
 }
 
 export type PaxosEffect = Effect<PaxosMessage, PaxosNote>;
 
-/** What every handler gets. */
+/** The context that every handler receives. */
 export interface Paxos extends LogCore {
   readonly state: PaxosState;
   readonly rules: Rules;
@@ -248,7 +248,7 @@ export const timers = {
   retry: 'retry',
   /** Without a leader: it asks another replica for decisions that it has missed. */
   poll: 'poll',
-  /** While it runs, a Fetch is on its way. */
+  /** While it runs, a Fetch is in flight. */
   fetch: 'fetch',
   /** While it runs, the replica does not ask for help again (SP10). */
   help: 'help',
@@ -288,7 +288,7 @@ export function note({ effects }: Paxos, event: PaxosNote): void {
   effects.push({ type: 'note', note: event });
 }
 
-/** Enough for the ballots of a duel that fit on a screen. */
+/** How many actions a summary holds: enough to fill the diagram with duelling proposers. */
 export const actionsMax = 24;
 
 export function recordAction({ state }: Paxos, did: BallotAction['did'], vote: Vote): void {
@@ -305,7 +305,7 @@ export function ownerOf({ voters }: PaxosState, ballot: number): ReplicaId {
   return voters[ballot % voters.length] as ReplicaId;
 }
 
-/** The replica at which the clients of `value` wait; `undefined` if a liar has named an empty seat. */
+/** The replica at which the clients of `value` wait; `undefined` if a Byzantine replica has named an empty seat. */
 export function contactOf({ voters }: PaxosState, value: Value): ReplicaId | undefined {
   return voters[value.taker];
 }
@@ -320,7 +320,7 @@ export function asLeader(state: PaxosState): MultiProposer | null {
   return state.leaderId === state.self ? state.multiProposer : null;
 }
 
-/** FP1: acceptors vote for any value from this slot on; `Infinity` while the fast path is closed. */
+/** Acceptors vote for any value from this slot on; `Infinity` while the fast path is closed (FP1). */
 export function firstFastSlot(state: PaxosState): number {
   return state.anyFrom ?? Infinity;
 }

@@ -19,7 +19,7 @@ import type { PaxosMessage, Value } from './messages.ts';
 import * as rules from './rules.ts';
 import { actionsMax, ownerOf, type BallotAction, type PaxosState } from './state.ts';
 
-/** For notes. */
+/** Summarizes a value's commands for an event on the screens. */
 export const summarizeValue = ({ requests }: Value): CommandsSummary => summarizeBatch(requests);
 
 export const detailSchema = v.strictObject({
@@ -27,7 +27,7 @@ export const detailSchema = v.strictObject({
   steps: integerSchema,
   quorum: integerSchema,
   fastQuorum: integerSchema,
-  /** What it did last, oldest first. `key` tells values apart; `key` and `batch` are empty for a promise. */
+  /** The replica's recent actions, oldest first. `key` tells values apart; `key` and `batch` are empty for a promise. */
   deeds: v.pipe(
     v.array(
       v.strictObject({
@@ -52,10 +52,10 @@ export type BallotSummary = Frozen<v.InferOutput<typeof detailSchema>>;
 
 export const detailOf = ({ detail }: ReplicaSummary) => detail as BallotSummary | undefined;
 
-/** A deed never changes, and stands in many summaries. */
+/** An action is immutable and appears in many summaries, so its summary is cached. */
 const summaryCache = new WeakMap<BallotAction, BallotSummary['deeds'][number]>();
 
-/** Short, and in practice different for different values: their contact, their first request and their length. */
+/** A short key that tells values apart in practice: their contact replica, first request and length. */
 function shortKeyOf(value: Value): string {
   const client = value.requests[0]?.client ?? '';
   const seq = value.requests[0]?.seq ?? 0;
@@ -110,12 +110,14 @@ function roleOf(state: Readonly<PaxosState>): 'leader' | 'candidate' | 'follower
   return state.proposer || state.multiProposer ? 'candidate' : 'follower';
 }
 
-/** The replicas that have said yes in the present phase of its ballot. */
+/** The replicas that have said yes in the current phase of its ballot. */
 function supportersOf({ proposer, multiProposer }: Readonly<PaxosState>): ReplicaId[] {
   if (proposer) return [...(proposer.proposal?.acceptors ?? proposer.reports.keys())];
   if (!multiProposer) return [];
   if (multiProposer.phase === 'preparing') return [...multiProposer.reports.keys()];
-  return [...(multiProposer.proposals.get(multiProposer.slot)?.acceptors ?? multiProposer.responders)];
+  return [
+    ...(multiProposer.proposals.get(multiProposer.slot)?.acceptors ?? multiProposer.responders),
+  ];
 }
 
 export function summarize(state: Readonly<PaxosState>): ReplicaSummary {
@@ -143,12 +145,23 @@ export function summarize(state: Readonly<PaxosState>): ReplicaSummary {
   };
 }
 
-const responseTypes = new Set(['Promise', 'Accepted', 'Vote', 'PreVoteResponse', 'ReadIndexResponse']);
+const responseTypes = new Set([
+  'Promise',
+  'Accepted',
+  'Vote',
+  'PreVoteResponse',
+  'ReadIndexResponse',
+]);
 const lightweightTypes = new Set(['Heartbeat', 'HeartbeatResponse', 'Fetch', 'Commit']);
 
 export function summarizeMessage(message: PaxosMessage): MessageSummary {
   const name = nameOf(message);
-  return { name, term: ballotOf(message), shape: shapeOf(message), heavy: !lightweightTypes.has(name) };
+  return {
+    name,
+    term: ballotOf(message),
+    shape: shapeOf(message),
+    heavy: !lightweightTypes.has(name),
+  };
 }
 
 function nameOf(message: PaxosMessage): string {

@@ -17,7 +17,7 @@ export function hardStateWrites(currentTerm: number, votedFor: ReplicaId | null)
   ];
 }
 
-/** Reads back term, vote, snapshot and log. Returns what is damaged, or `null`. */
+/** Reads back term, vote, snapshot and log. Returns a description of any corruption, or `null`. */
 export function recover(raft: Raft, durable: DurableState): string | null {
   const currentTerm = durable.get('term') ?? 0;
   const votedFor = durable.get('vote') ?? null;

@@ -17,7 +17,7 @@ import {
 } from './state.ts';
 import { isVoter } from './voters.ts';
 
-/** `preVote` only asks (R23); `transfer` stands for election because the leader asked it to. */
+/** `preVote` polls the voters without raising the term (R23). `transfer` is an election that the leader requested. */
 type Campaign = 'preVote' | 'vote' | 'transfer';
 
 /** §5.2: a follower that hears no leader for its whole timeout calls an election, beginning with a pre-vote (R23). */
@@ -88,11 +88,11 @@ export function onRequestVote(raft: Raft, from: ReplicaId, request: RequestVote)
   const { preVote } = request;
   if (rules.mustKeepLeader(request, state)) {
     noteRefusal(raft, from, request, 'leader-heard');
-    // R24: the request is ignored with its term, which would depose the leader.
+    // Leader stickiness: ignore the request, since adopting its term would depose a live leader (R24).
     if (preVote) answerRequestVote(raft, from, request, 'refused');
     return;
   }
-  // R1: a pre-vote never changes the term.
+  // A pre-vote never changes the term (R1).
   if (!preVote) adoptTerm(raft, request.term);
   const isGranted = rules.mayGrantVote(from, request, state);
   if (isGranted && !preVote && state.votedFor !== from) {
@@ -110,7 +110,7 @@ export function onRequestVote(raft: Raft, from: ReplicaId, request: RequestVote)
   answerRequestVote(raft, from, request, 'granted');
 }
 
-/** R1: a granted pre-vote carries the term asked for; every other answer carries the voter's own term. */
+/** A granted pre-vote carries the term asked for; every other answer carries the voter's own term (R1). */
 function answerRequestVote(
   raft: Raft,
   to: ReplicaId,
@@ -154,7 +154,7 @@ export function onRequestVoteResponse(
   from: ReplicaId,
   response: RequestVoteResponse,
 ): void {
-  // R1: a granted pre-vote carries the term asked for, which has not begun yet.
+  // A granted pre-vote carries the term asked for, which has not begun yet (R1).
   if (!response.preVote || !response.voteGranted) adoptTerm(raft, response.term);
   const { state, rules, effects } = raft;
   if (!rules.mayCountVote(response, state)) return;
@@ -168,7 +168,7 @@ export function onRequestVoteResponse(
   countVotes(raft, candidate);
 }
 
-/** R8: won, lost, or still open. After a lost election the timer keeps running (R6). */
+/** Ends the election if a majority has granted or refused its vote (R8). A loss does not reset the election timer (R6). */
 function countVotes(raft: Raft, { name, granted, refused }: Candidate): void {
   const { state, rules, effects } = raft;
   const configuration = rules.electionConfig(state);

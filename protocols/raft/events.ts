@@ -1,4 +1,4 @@
-/** What a Raft replica tells the screens: what it did, and above all why it refused. */
+/** The events that a Raft replica reports to the screens: its actions, and the reasons for its refusals. */
 import {
   countField,
   event,
@@ -105,7 +105,7 @@ const events = {
     '{who} votes for {to} in term {term}',
     { rule: 'R4', stepOf: election },
   ),
-  /** `term`: the voter's own. */
+  /** `term` is the voter's current term. */
   voteRefused: event(
     'election',
     {
@@ -291,13 +291,13 @@ export type VoteRefusal = ReasonOf<RaftNote, 'voteRefused'>;
 export type TransferFailure = ReasonOf<RaftNote, 'transferAborted'>;
 export type OperationRefusal = ReasonOf<RaftNote, 'operationRefused'>;
 
-// Which Raft notes report the progress of a request to the leader.
+// For each operator request, the notes that report its progress or its end.
 
 type StatusByNote = Readonly<
   Partial<Record<OperatorRequest['type'], Partial<Record<RaftNote['note'], RequestTurn>>>>
 >;
 
-/** The leader notes this. */
+/** How a note of any leader changes the status of an operator's request. */
 const statusByLeaderNote: StatusByNote = {
   changeMembership: {
     becameLeader: 'goes on',
@@ -309,10 +309,10 @@ const statusByLeaderNote: StatusByNote = {
   transferLeadership: { becameLeader: 'over' },
 };
 
-/** Noted by the replica that was asked. The same notes of other replicas are about earlier requests. */
+/** The same for notes of the replica that got the request. From other replicas, these notes concern earlier requests. */
 const statusByTargetNote: StatusByNote = {
   changeMembership: {
-    // The usual reason is another change in progress: the person still wants to know when it ends.
+    // The usual reason is another change in progress: the user still wants to know when it ends.
     operationRefused: 'goes on',
     steppedDown: 'goes on',
     changeOverwritten: 'over',

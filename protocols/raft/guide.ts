@@ -1,4 +1,4 @@
-/** The prose of Raft’s page. */
+/** The text of Raft’s page. */
 import type { Guide } from '#protocols/shared/contract/display/guide.ts';
 
 export const raftGuide: Guide = {

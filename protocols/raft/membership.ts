@@ -1,4 +1,4 @@
-/** What a person can ask of a leader: change who votes, or transfer leadership (dissertation, chapters 3 and 4). */
+/** Operator requests to a leader: membership changes and leadership transfer (dissertation, chapters 3 and 4). */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
@@ -35,7 +35,7 @@ const catchUpRoundsMax = 10;
 /** A newcomer counts as gone after this many longest election timeouts without an answer. */
 const silentTimeoutsMax = 4;
 
-/** Begins the change that a person asked for. Returns the reason if it cannot, otherwise `null`. */
+/** Begins the change that the operator requested. Returns the reason if it cannot, otherwise `null`. */
 function changeMembership(raft: Raft, target: Membership): OperationRefusal | null {
   const { state, rules } = raft;
   const leader = state.role;
@@ -53,23 +53,35 @@ function changeMembership(raft: Raft, target: Membership): OperationRefusal | nu
   const next = { voters, learners, added };
   const lastIndex = lastIndexOf(state.log);
   if (newcomers.some((id) => leader.progress.get(id)?.matchIndex !== lastIndex)) {
-    // R32: a voter with an empty log would count towards the majority before it can help to commit.
-    appendConfiguration(raft, leader, { ...current, learners: [...current.learners, ...added], next });
+    // A voter with an empty log would count towards the majority before it can help to commit (R32).
+    appendConfiguration(raft, leader, {
+      ...current,
+      learners: [...current.learners, ...added],
+      next,
+    });
   } else {
     leader.change = newChange(next, current, raft, leader);
   }
   return null;
 }
 
-/** Begins the first round of each newcomer. */
-function newChange(next: NextMembers, current: Configuration, { state }: Raft, leader: Leader): MembershipChange {
+/** Creates a membership change, and starts the first catch-up round of each new voter. */
+function newChange(
+  next: NextMembers,
+  current: Configuration,
+  { state }: Raft,
+  leader: Leader,
+): MembershipChange {
   const targetIndex = lastIndexOf(state.log);
   const round = (): CatchUp => ({ round: 1, targetIndex, startRound: leader.round, done: false });
   const newcomers = next.voters.filter((id) => !current.voters.includes(id));
   return { ...next, newcomers: new Map(newcomers.map((id) => [id, round()])) };
 }
 
-function validateChange({ voters, learners }: Membership, current: Configuration): OperationRefusal | null {
+function validateChange(
+  { voters, learners }: Membership,
+  current: Configuration,
+): OperationRefusal | null {
   const members = [...voters, ...learners];
   if (voters.length === 0) return 'no-voters';
   if (new Set(members).size < members.length) return 'named-twice';
@@ -87,7 +99,7 @@ export function updateMembership(raft: Raft, leader: Leader): void {
   const { state, rules } = raft;
   const { index, configuration } = latestConfiguration(state.log);
   const { next } = configuration;
-  // An earlier leader may have begun it.
+  // Resume a change that an earlier leader began.
   if (next && !leader.change) {
     leader.change = newChange(next, configuration, raft, leader);
     const learners = [...leader.change.newcomers.keys()];
@@ -100,7 +112,7 @@ export function updateMembership(raft: Raft, leader: Leader): void {
   if (isJoint(configuration)) {
     appendConfiguration(raft, leader, { ...configuration, votersOld: [] });
   } else if (!isVoter(state.self, configuration)) {
-    // R33: the followers must learn of the commit before their leader steps down.
+    // The followers must learn of the commit before their leader steps down (R33).
     broadcastCommit(raft, leader);
     becomeFollower(raft, state.currentTerm, 'removed');
   } else if (leader.change && [...leader.change.newcomers.values()].every(({ done }) => done)) {
@@ -109,14 +121,22 @@ export function updateMembership(raft: Raft, leader: Leader): void {
 }
 
 /** All newcomers have caught up: makes the change, in one entry or through the joint configuration (R31). */
-function completeChange(raft: Raft, leader: Leader, change: MembershipChange, current: Configuration): void {
+function completeChange(
+  raft: Raft,
+  leader: Leader,
+  change: MembershipChange,
+  current: Configuration,
+): void {
   const { voters, learners } = change;
   leader.change = null;
   const votersOld = raft.rules.mustBeJoint(current.voters, voters) ? current.voters : [];
   appendConfiguration(raft, leader, { voters, votersOld, learners });
 }
 
-/** R27: in force once appended. New members get entries at once; removed ones, until the change is committed. */
+/**
+ * A configuration takes effect as soon as it is appended (R27). New members get entries at once; removed ones, until the
+ * change is committed.
+ */
 function appendConfiguration(raft: Raft, leader: Leader, configuration: Configuration): void {
   const { state } = raft;
   const lastIndex = lastIndexOf(state.log);
@@ -127,7 +147,7 @@ function appendConfiguration(raft: Raft, leader: Leader, configuration: Configur
   appendAsLeader(raft, leader, [{ kind: 'config', term, configuration }]);
 }
 
-/** R32: ends and begins catch-up rounds. Abandons the change if a newcomer does not answer or never catches up. */
+/** Ends and begins catch-up rounds (R32). Abandons the change if a newcomer does not answer or never catches up. */
 function catchUp(raft: Raft, leader: Leader, change: MembershipChange): void {
   const { state, rules, context, effects } = raft;
   const { heartbeatTicks, electionTicksMin, electionTicksMax } = context.timing;
@@ -249,7 +269,7 @@ export function abortTransfer(raft: Raft, reason: TransferFailure): void {
   effects.push({ type: 'note', note: { note: 'transferAborted', to, term, reason } });
 }
 
-// Operations that the person at a replica asks for.
+// Operator requests.
 
 /** Begins a membership change (dissertation §4.1) or a leadership transfer (§3.10), or notes why it cannot. */
 export function onOperate(raft: Raft, operation: OperatorRequest): void {

@@ -117,7 +117,7 @@ export type AppendEntriesResponse =
     };
 
 /**
- * The leader sends a snapshot in pieces to a follower that is too far behind (§7).
+ * The leader sends a snapshot in chunks to a follower that is too far behind (§7).
  *
  * | paper | here | meaning |
  * |---|---|---|
@@ -125,10 +125,10 @@ export type AppendEntriesResponse =
  * | leaderId | the sender | followers forward requests to it |
  * | lastIncludedIndex | `lastIncludedIndex` | the last index that the snapshot covers |
  * | lastIncludedTerm | `lastIncludedTerm` | term of `lastIncludedIndex` |
- * | lastConfig | `configuration` | in force at `lastIncludedIndex` (dissertation, Fig. 5.3) |
- * | offset | `offset` | where the piece begins in the snapshot, in characters |
- * | data[] | `data` | the piece |
- * | done | `done` | true if this is the last piece |
+ * | lastConfig | `configuration` | in effect at `lastIncludedIndex` (dissertation, Fig. 5.3) |
+ * | offset | `offset` | where the chunk begins in the snapshot, in characters |
+ * | data[] | `data` | the chunk |
+ * | done | `done` | true if this is the last chunk |
  */
 export interface InstallSnapshot {
   readonly type: 'InstallSnapshot';
@@ -164,7 +164,7 @@ export interface TimeoutNow {
 }
 
 /**
- * R2: the refusal of any request whose sender is in an older term. It repeats nothing of the request. Its receiver may
+ * The refusal of any request whose sender is in an older term (R2). It repeats nothing of the request. Its receiver may
  * lead or stand in `term` by now, and would take a round, an offset or a refusal for an answer of that term.
  */
 export interface StaleTerm {

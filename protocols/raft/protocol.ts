@@ -1,4 +1,4 @@
-/** Raft as the registry knows it. */
+/** Raft as an entry of the protocol registry. */
 import * as v from 'valibot';
 import {
   clientQuerySchema,
@@ -52,7 +52,7 @@ export const raft: Protocol<RaftMessage, RaftState, RaftNote> = {
   clientMessage: v.union([clientRequestSchema, clientQuerySchema(logReads)]),
   events: raftEvents,
   turnOf,
-  // The links prove who the sender is. Without signatures there is no evidence against a liar.
+  // The links prove who the sender is. Without signatures there is no evidence against a Byzantine replica.
   signed: false,
   accountability: null,
   votersMin: 1,

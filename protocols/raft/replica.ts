@@ -47,13 +47,13 @@ import {
 import { isSameChange } from './voters.ts';
 import * as honestRules from './rules.ts';
 
-/** Replace `rules` only to see what happens without one of them. */
+/** Creates a replica. Tests and planted bugs pass other `rules`, to show what breaks without one. */
 export function createReplica(
   context: ReplicaContext,
   rules: honestRules.Rules = honestRules,
 ): Replica<RaftMessage, RaftState, RaftNote> {
   const state = initialState(context);
-  // Copied, because in a bundle every read from a module's namespace calls a getter.
+  // The rules are copied, because in a bundle every read from a module's namespace calls a getter.
   const raft: Raft = { state, context, rules: { ...rules }, leaderHooks, effects: [] };
   let started = false;
   return {
@@ -79,13 +79,13 @@ export function createReplica(
   };
 }
 
-/** R27: notes a new configuration, whether an entry, a truncation or a snapshot put it in force. */
+/** Notes a new configuration, whether an entry, a truncation or a snapshot put it in effect (R27). */
 function noteConfiguration({ state, effects }: Raft, before: PlacedConfiguration): void {
   const { log } = state;
   const { index, configuration } = latestConfiguration(log);
   if (configuration === before.configuration) return;
   if (JSON.stringify(configuration) === JSON.stringify(before.configuration)) return;
-  // If a snapshot replaced it, its outcome is unknown.
+  // If a snapshot replaced the previous configuration entry, we cannot tell whether it was committed.
   const isOverwritten = before.index > log.baseIndex && !log.configurations.includes(before);
   if (isOverwritten && !isSameChange(before.configuration, configuration)) {
     effects.push({ type: 'note', note: { note: 'changeOverwritten', index: before.index } });
@@ -156,15 +156,16 @@ function onStart(raft: Raft, durable: DurableState): void {
   const stopped = stoppedIn(durable);
   if (stopped !== null) return stopVoting(raft, stopped);
   armElection(raft);
-  // R24, R39: a leader may still rely on what this replica promised before the crash.
+  // Refuse votes for one election timeout: a leader's lease may rest on a heartbeat acknowledged before the crash (R24,
+  // R39).
   if (durable.has('term')) stickToLeader(raft);
 }
 
 /** Passes a message of another replica to its handler (Figure 2). A stopped replica only refuses clients. */
 function onReceive(raft: Raft, from: ReplicaId, message: RaftMessage): void {
   const { state } = raft;
-  // R28: every request is answered, from members or not; the configuration matters only when answers are counted.
-  // A replica sends itself only one message: that its write is durable (K4).
+  // Every request is answered, from members or not; the configuration matters only when answers are counted (R28). A
+  // replica sends itself only one message: that its write is durable (K4).
   if (from === state.self && message.type !== 'AppendEntriesResponse') return;
   const isForClient = message.type === 'ForwardRequests' || message.type === 'ReadIndex';
   if (state.role.name === 'stopped' && !isForClient) return;
@@ -207,7 +208,7 @@ function onWake(raft: Raft, elapsedTicks: Ticks): void {
   if (!isShort) return becomeFollower(raft, state.currentTerm, 'slept');
   onHeartbeatTimeout(raft);
   armCheckQuorum(raft);
-  // How much time these two have left is unknown.
+  // After a sleep, the remaining time of a transfer or a lease is unknown, so both end.
   abortTransfer(raft, 'slept');
   endLease(raft);
 }

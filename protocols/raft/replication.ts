@@ -18,7 +18,12 @@ import { mayGiveEntries } from '#protocols/shared/log/quota.ts';
 import { initialLeading, type LeaderHooks } from '#protocols/shared/log/state.ts';
 import type { RaftNote } from './events.ts';
 import type { AppendEntries, AppendEntriesResponse, InstallSnapshotResponse } from './messages.ts';
-import { switchToSnapshot, onRefusalDuringTransfer, recordChunkAck, sendChunks } from './snapshots.ts';
+import {
+  switchToSnapshot,
+  onRefusalDuringTransfer,
+  recordChunkAck,
+  sendChunks,
+} from './snapshots.ts';
 import {
   armCheckQuorum,
   armCommitNotice,
@@ -44,7 +49,7 @@ import {
 } from './state.ts';
 import { membersOf } from './voters.ts';
 
-// The leader appends entries, tracks what its followers hold, commits, and sends news of commits (§5.3, §5.4.2).
+// The leader appends entries, tracks what its followers hold, commits, and sends commit notifications (§5.3, §5.4.2).
 
 /** §5.2, §8: becomes leader and at once appends a no-op of its own term (R11). */
 export function becomeLeader(raft: Raft, votes: readonly ReplicaId[]): void {
@@ -173,8 +178,8 @@ export function onAppendEntriesResponse(
 }
 
 /**
- * §5.3: the follower's log does not match, so the leader probes further back (R16). A follower that has lost entries
- * begins again, but they stay committed (R42).
+ * §5.3: the follower's log does not match, so the leader probes further back (R16). If the follower has lost
+ * acknowledged entries, its match index is reset; the commit index stays (R42).
  */
 function onRefusal(
   raft: Raft,
@@ -231,7 +236,7 @@ export function onCommitNoticeTimeout(raft: Raft): void {
   if (leader.name === 'leader') broadcastCommit(raft, leader);
 }
 
-/** R17, R31: commits by the configuration in force. Returns whether anything was committed. */
+/** Commits what a quorum of the current configuration holds (R17, R31). Returns whether anything was committed. */
 function advanceCommitIndex(raft: Raft, leader: Leader): boolean {
   const { state, rules } = raft;
   const { progress } = leader;
@@ -245,9 +250,9 @@ function advanceCommitIndex(raft: Raft, leader: Leader): boolean {
   return true;
 }
 
-// What a leader sends its followers: entries, news of commits, heartbeats (§5.2, §5.3).
+// What a leader sends its followers: entries, commit notifications, heartbeats (§5.2, §5.3).
 
-/** Sends each of `targets` the entries it lacks, or the snapshot, as far as window (R21) and quota (K11) allow. */
+/** Sends each of `targets` the entries it lacks, or the snapshot, within the in-flight window (R21) and the rate limit (K11). */
 function sendEntries(raft: Raft, leader: Leader, targets: readonly ReplicaId[]): void {
   const { state, rules } = raft;
   const lastIndex = lastIndexOf(state.log);
@@ -276,8 +281,8 @@ function sendEntries(raft: Raft, leader: Leader, targets: readonly ReplicaId[]):
 }
 
 /**
- * R20: if nothing is uncommitted, no append carries the news of the commit, so it gets its own message. Otherwise it
- * goes with the next append. So a single command costs 4(n-1) messages, and one of a stream 2(n-1).
+ * Sends the commit index in an empty append, when no further entries are there to piggyback it on (R20). So a single
+ * command costs 4(n-1) messages, and a pipelined one 2(n-1).
  */
 export function broadcastCommit(raft: Raft, leader: Leader): void {
   const { commitIndex, log } = raft.state;
@@ -291,7 +296,7 @@ export function broadcastCommit(raft: Raft, leader: Leader): void {
   }
 }
 
-/** R33: the last message to `targets`, which are no longer members: their removal is committed. */
+/** Tells `targets`, which are no longer members, that their removal is committed (R33). */
 export function notifyRemoved(raft: Raft, leader: Leader, targets: readonly ReplicaId[]): void {
   const { commitIndex: leaderCommit, log } = raft.state;
   const outbox: Outbox = [];
@@ -311,7 +316,10 @@ function needsCommitNotice({ state }: Raft, { progress }: Leader, target: Replic
   return follower.commitSent < state.commitIndex;
 }
 
-/** If a follower needs compacted entries, the heartbeat asks about the snapshot. Only its answer starts the pieces. */
+/**
+ * Sends all heartbeats. For a follower that needs a snapshot, it probes the snapshot's last entry; the response starts
+ * the transfer.
+ */
 function sendHeartbeats(raft: Raft, leader: Leader): void {
   const { state, rules } = raft;
   const outboxes = new Map<number, Outbox>();
@@ -393,7 +401,7 @@ export function onAppendEntries(raft: Raft, from: ReplicaId, append: AppendEntri
     noteRefusal(raft, from, 'stale-term', null);
     return refuseStale(raft, from, append);
   }
-  // Election Safety (Fig. 3) rules this out. Its entries must not enter the log.
+  // Election Safety (Fig. 3) rules out a second leader in this term, so its entries must not enter the log.
   if (state.leaderId !== null && state.leaderId !== from) {
     return noteInvalidAppend(raft, from, 'second-leader');
   }
@@ -409,7 +417,8 @@ export function onAppendEntries(raft: Raft, from: ReplicaId, append: AppendEntri
   }
   const matchCount = rules.countMatching(state.log, prevLogIndex, entries);
   const newEntries = matchCount === 0 ? entries : entries.slice(matchCount);
-  if (newEntries.length > 0 && !storeEntries(raft, from, prevLogIndex + 1 + matchCount, newEntries)) return;
+  if (newEntries.length > 0 && !storeEntries(raft, from, prevLogIndex + 1 + matchCount, newEntries))
+    return;
   const message: AppendEntriesResponse = {
     type: 'AppendEntriesResponse',
     success: true,
@@ -422,7 +431,7 @@ export function onAppendEntries(raft: Raft, from: ReplicaId, append: AppendEntri
   applyCommitted(raft);
 }
 
-/** R13: writes `entries` from index `first` on, replacing any there. `false` if that would remove a committed entry. */
+/** Writes `entries` from index `first` on, replacing any there (R13). `false` if that would remove a committed entry. */
 function storeEntries(
   raft: Raft,
   leader: ReplicaId,
@@ -474,7 +483,7 @@ function noteInvalidAppend(
   effects.push({ type: 'note', note: { note: 'appendRuledOut', from, term, reason } });
 }
 
-// What the log layer asks of a leader: to order requests, and to confirm reads (dissertation §6.4).
+// The hooks that the shared log layer calls on a leader: to order requests, and to confirm reads (dissertation §6.4).
 
 export const leaderHooks: LeaderHooks<Raft, Leader> = {
   // Dissertation §3.10: the successor could never catch up with a log that keeps growing.
@@ -494,7 +503,7 @@ export const leaderHooks: LeaderHooks<Raft, Leader> = {
   holdsLease: ({ rules }, leader, confirmed) => rules.holdsLease(leader, confirmed),
 };
 
-/** R39: the timer ran out, or the leader must no longer rely on the lease. */
+/** Ends the leader's read lease, because it has expired or is no longer safe (R39). */
 export function endLease(raft: Raft): void {
   const leader = raft.state.role;
   if (leader.name !== 'leader' || leader.leaseRound === null) return;

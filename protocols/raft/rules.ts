@@ -39,13 +39,13 @@ type Refusal = Extract<AppendEntriesResponse, { success: false }>;
 
 // ── Terms and votes (§5.1, §5.2, §5.4.1) ────────────────────────────────────────────────────────────────────────────
 
-/** R1, Fig. 2 (all servers): a newer term in any message is adopted. */
+/** Fig. 2 (all servers): a newer term in any message is adopted (R1). */
 export function mustAdoptTerm(term: number, currentTerm: number): boolean {
   return term > currentTerm;
 }
 
 /**
- * R2, §5.1: a request of an older term is refused with the current term, and with nothing else. The numbers of the
+ * §5.1: a request of an older term is refused with the current term, and with nothing else (R2). The numbers of the
  * request belong to its own term: paired with the current one, an old round would confirm a new read (R36).
  */
 export function staleTermResponse(
@@ -55,7 +55,7 @@ export function staleTermResponse(
   return { type: 'StaleTerm', term: currentTerm };
 }
 
-/** R3: a replica that becomes a follower keeps its vote unless the term is new. So it votes only once per term. */
+/** A replica that becomes a follower keeps its vote unless the term is new (R3). So it votes only once per term. */
 export function votedForAfter(
   votedFor: ReplicaId | null,
   currentTerm: number,
@@ -71,14 +71,14 @@ export function isUpToDate(candidate: LogPosition, voterLast: LogPosition): bool
 }
 
 /**
- * R4, Fig. 2 "RequestVote RPC": a replica gives one vote per term, and only to a candidate whose log is not behind its
- * own. Once the term has a leader, a vote not yet given can only do harm.
+ * Fig. 2 "RequestVote RPC": a replica gives one vote per term, and only to a candidate whose log is not behind its own
+ * (R4). Once the term has a leader, a vote not yet given can only do harm.
  */
 export function mayGrantVote(from: ReplicaId, request: RequestVote, voter: RaftState): boolean {
   return reasonToRefuseVote(from, request, voter) === null;
 }
 
-/** The first condition of R4 that does not hold, or `null`. */
+/** The reason to refuse this vote request, or `null` if the vote may be granted (R4). */
 export function reasonToRefuseVote(
   from: ReplicaId,
   { term, lastLogIndex, lastLogTerm }: RequestVote,
@@ -96,8 +96,8 @@ export function reasonToRefuseVote(
 }
 
 /**
- * R23, R24, dissertation §4.2.3 and §9.6: a replica that heard its leader less than the shortest election timeout ago
- * ignores a RequestVote, and keeps its term. The same holds for a leader. `transfer` means that the leader itself asked
+ * Dissertation §4.2.3 and §9.6: a replica that heard its leader less than the shortest election timeout ago ignores a
+ * RequestVote, and keeps its term (R23, R24). The same holds for a leader. `transfer` means that the leader itself asked
  * the candidate to stand.
  */
 export function mustKeepLeader(
@@ -109,14 +109,14 @@ export function mustKeepLeader(
 }
 
 /**
- * R6: only a granted vote restarts the voter's own timer. If a refusal or a pre-vote did, a candidate that cannot win
+ * Only a granted vote restarts the voter's own timer (R6). If a refusal or a pre-vote did, a candidate that cannot win
  * would keep others from standing.
  */
 export function restartsElectionTimer({ preVote }: RequestVote, voteGranted: boolean): boolean {
   return voteGranted && !preVote;
 }
 
-/** R9: an answer of another term or kind belongs to another request. A granted pre-vote names the next term. */
+/** An answer of another term or kind belongs to another request (R9). A granted pre-vote names the next term. */
 export function mayCountVote(
   { term, voteGranted, preVote }: RequestVoteResponse,
   { role, currentTerm }: RaftState,
@@ -125,7 +125,7 @@ export function mayCountVote(
   return term === (preVote && voteGranted ? currentTerm + 1 : currentTerm);
 }
 
-/** R8, K10: counts voters, not messages, so a repeated answer counts once. */
+/** Counts voters, not messages, so a repeated answer counts once (R8, K10). */
 export function addVote(tally: Set<ReplicaId>, from: ReplicaId): void {
   tally.add(from);
 }
@@ -136,7 +136,12 @@ export function addVote(tally: Set<ReplicaId>, from: ReplicaId): void {
  * Whether a leader can have sent this: terms never decrease along a log, and none is above the term of the message.
  * Every other rule relies on this order.
  */
-export function isValidAppend({ term, prevLogIndex, prevLogTerm, entries }: AppendEntries): boolean {
+export function isValidAppend({
+  term,
+  prevLogIndex,
+  prevLogTerm,
+  entries,
+}: AppendEntries): boolean {
   if (prevLogIndex === 0 && prevLogTerm !== 0) return false;
   let last = prevLogTerm;
   for (const entry of entries) {
@@ -146,14 +151,14 @@ export function isValidAppend({ term, prevLogIndex, prevLogTerm, entries }: Appe
   return last <= term;
 }
 
-/** R2, Fig. 2 (AppendEntries, 1): a leader of an older term is refused. */
+/** Fig. 2 (AppendEntries, 1): a leader of an older term is refused (R2). */
 export function isStale(term: number, currentTerm: number): boolean {
   return term < currentTerm;
 }
 
 /**
- * R12, Fig. 2 "AppendEntries RPC" 2: a follower accepts entries only if its log has the entry before them, with the
- * same term. Below the base everything is committed, and so the same everywhere.
+ * Fig. 2 "AppendEntries RPC" 2: a follower accepts entries only if its log has the entry before them, with the same term
+ * (R12). Below the base everything is committed, and so the same everywhere.
  */
 export function logMatches(log: Log, prevLogIndex: number, prevLogTerm: number): boolean {
   if (prevLogIndex < log.baseIndex) return true;
@@ -161,10 +166,14 @@ export function logMatches(log: Log, prevLogIndex: number, prevLogTerm: number):
 }
 
 /**
- * R13, Fig. 2 "AppendEntries RPC" 3 and 4: how many of `entries` the log already holds. Only the rest is written. The
+ * Fig. 2 "AppendEntries RPC" 3 and 4: how many of `entries` the log already holds (R13). Only the rest is written. The
  * log is truncated only if it has another entry at the index of the first new one.
  */
-export function countMatching(log: Log, prevLogIndex: number, entries: readonly LogEntry[]): number {
+export function countMatching(
+  log: Log,
+  prevLogIndex: number,
+  entries: readonly LogEntry[],
+): number {
   let count = 0;
   for (const entry of entries) {
     const index = prevLogIndex + 1 + count;
@@ -174,14 +183,14 @@ export function countMatching(log: Log, prevLogIndex: number, entries: readonly 
   return count;
 }
 
-/** R13: committed entries are never removed (§5.4). No correct leader asks for it. */
+/** Committed entries are never removed (§5.4) (R13). No correct leader asks for it. */
 export function mayTruncate(index: number, commitIndex: number): boolean {
   return index > commitIndex;
 }
 
 /**
- * R14, Fig. 2 (AppendEntries, 5): the leader's commit index, but at most the last entry that the message proved equal,
- * however long the log is.
+ * Fig. 2 (AppendEntries, 5): the leader's commit index, but at most the last entry that the message proved equal,
+ * however long the log is (R14).
  */
 export function commitIndexOfFollower(
   { leaderCommit, prevLogIndex, entries }: AppendEntries,
@@ -190,13 +199,13 @@ export function commitIndexOfFollower(
   return Math.max(commitIndex, Math.min(leaderCommit, prevLogIndex + entries.length));
 }
 
-/** R14: the message proves the logs equal up to its own last entry. Later entries may come from another leader. */
+/** The message proves the logs equal up to its own last entry (R14). Later entries may come from another leader. */
 export function indexToAcknowledge({ prevLogIndex, entries }: AppendEntries, _log: Log): number {
   return prevLogIndex + entries.length;
 }
 
 /**
- * R16, §5.3, follower's side: the last position that may match. Entries with a term above `prevLogTerm` cannot be the
+ * §5.3, follower's side: the last position that may match (R16). Entries with a term above `prevLogTerm` cannot be the
  * leader's: its log has none there.
  */
 export function rejectHint(log: Log, prevLogIndex: number, prevLogTerm: number): LogPosition {
@@ -205,12 +214,12 @@ export function rejectHint(log: Log, prevLogIndex: number, prevLogTerm: number):
 
 // ── Log replication, leader (§5.3, §5.4.2) ──────────────────────────────────────────────────────────────────────────
 
-/** R11, §8: a leader begins its term with an entry that carries no command. */
+/** §8: a leader begins its term with an entry that carries no command (R11). */
 export function leaderNoop(term: number): readonly LogEntry[] {
   return [{ kind: 'noop', term }];
 }
 
-/** R9, K3: an acknowledgement counts only in its own term, and only for entries that this leader has. */
+/** An acknowledgement counts only in its own term, and only for entries that this leader has (R9, K3). */
 export function mayCountAcknowledgement(
   response: AppendEntriesResponse,
   leader: RaftState,
@@ -219,30 +228,32 @@ export function mayCountAcknowledgement(
   return !response.success || response.matchIndex <= lastIndexOf(leader.log);
 }
 
-/** R15: answers may arrive out of order, so an acknowledgement never lowers the match index. */
+/** Answers may arrive out of order, so an acknowledgement never lowers the match index (R15). */
 export function matchIndexAfter(matchIndex: number, acknowledged: number): number {
   return Math.max(matchIndex, acknowledged);
 }
 
-/** R15, §5.3: the leader never sends again what was acknowledged, so `nextIndex > matchIndex`. */
+/** §5.3: the leader never sends again what was acknowledged, so `nextIndex > matchIndex` (R15). */
 export function nextIndexAfter(nextIndex: number, acknowledged: number): number {
   return Math.max(nextIndex, acknowledged + 1);
 }
 
 /**
- * R42: the follower lacks an entry that it has acknowledged, so its disk broke a promise. Only the refusal of a round
- * that began after the last acknowledgement proves this: any other may be older than the acknowledgement.
+ * The follower lacks an entry that it has acknowledged, so its disk lost a write (R42). Only the refusal of a round that
+ * began after the last acknowledgement proves this: any other may be older than the acknowledgement.
  */
 export function hasLostEntries(
   { matchIndex, matchRound }: Progress,
   { prevLogIndex, round }: Refusal,
   leaderRound: number,
 ): boolean {
-  return prevLogIndex > 0 && prevLogIndex <= matchIndex && round > matchRound && round <= leaderRound;
+  return (
+    prevLogIndex > 0 && prevLogIndex <= matchIndex && round > matchRound && round <= leaderRound
+  );
 }
 
 /**
- * R16, §5.3, leader's side: where to probe next, or `null` if the refusal is outdated. The leader skips all of its own
+ * §5.3, leader's side: where to probe next, or `null` if the refusal is outdated (R16). The leader skips all of its own
  * terms above the hint's. The result is always above the match index. It is at or below the base of the log if the
  * entries to send are compacted.
  */
@@ -260,7 +271,7 @@ export function nextIndexAfterReject(
 }
 
 /**
- * R17, Fig. 2 (leaders) and §5.4.2 (Figure 8): `quorumReached` finds the last entry that a majority holds. It may be
+ * Fig. 2 (leaders) and §5.4.2 (Figure 8): `quorumIndex` finds the last entry that a majority holds (R17). It may be
  * committed only if it is of the leader's own term. An older entry may be on a majority and still be overwritten; it is
  * committed with the first entry of this term.
  */
@@ -268,22 +279,25 @@ export function mayCommit(index: number, { log, currentTerm, commitIndex }: Raft
   return index > commitIndex && termAt(log, index) === currentTerm;
 }
 
-/** R19: a heartbeat proves nothing about entries that the follower has not acknowledged. */
+/** A heartbeat's commit index is capped at the follower's match index, since later entries may differ from the leader's (R19). */
 export function commitIndexToSend(matchIndex: number, commitIndex: number): number {
   return Math.min(matchIndex, commitIndex);
 }
 
-/** R21: every follower gets every heartbeat, even with appends in flight: only heartbeats detect lost messages. */
+/** Every follower gets every heartbeat, even with appends in flight: only heartbeats detect lost messages (R21). */
 export function needsHeartbeat(_progress: Progress): boolean {
   return true;
 }
 
-/** R25, dissertation §6.2: a leader steps down if no majority answers it for an election timeout. */
-export function isQuorumActive(active: ReadonlySet<ReplicaId>, configuration: Configuration): boolean {
+/** Dissertation §6.2: a leader steps down if no majority answers it for an election timeout (R25). */
+export function isQuorumActive(
+  active: ReadonlySet<ReplicaId>,
+  configuration: Configuration,
+): boolean {
   return isQuorum(active, configuration);
 }
 
-/** K13: a leader that slept as long as the shortest election timeout may have a successor. */
+/** A leader that slept as long as the shortest election timeout may have a successor (K13). */
 export function mayLeadAfterSleep(elapsedTicks: number, electionTicksMin: number): boolean {
   return elapsedTicks < electionTicksMin;
 }
@@ -291,14 +305,14 @@ export function mayLeadAfterSleep(elapsedTicks: number, electionTicksMin: number
 // Membership changes (dissertation, chapter 4).
 
 /**
- * R8, R31, §5.2: a candidate needs the votes of a majority of all voters. In a joint configuration, it needs a majority
- * of each half (dissertation §4.3).
+ * §5.2: a candidate needs the votes of a majority of all voters (R8, R31). In a joint configuration, it needs a majority
+ * of each voter set (dissertation §4.3).
  */
 export function hasWon(granted: ReadonlySet<ReplicaId>, configuration: Configuration): boolean {
   return isQuorum(granted, configuration);
 }
 
-/** R8: so many refused that in one half no majority is left to win. */
+/** Whether so many voters refused that a majority is out of reach in the old or the new voter set (R8). */
 export function hasLost(refused: ReadonlySet<ReplicaId>, configuration: Configuration): boolean {
   return voterSetsOf(configuration).some((voterSet) => {
     const remaining = voterSet.filter((voter) => !refused.has(voter)).length;
@@ -307,8 +321,8 @@ export function hasLost(refused: ReadonlySet<ReplicaId>, configuration: Configur
 }
 
 /**
- * R17, R31: the highest index that a majority holds; in a joint configuration, a majority of each half. A leader that
- * is no voter is in neither, and so does not count itself (R33).
+ * The highest index that a majority holds; in a joint configuration, a majority of each voter set (R17, R31). A leader
+ * that is no voter is in neither, and so does not count itself (R33).
  */
 export function quorumIndex(
   matchIndexOf: (id: ReplicaId) => number,
@@ -321,7 +335,7 @@ export function quorumIndex(
 }
 
 /**
- * R33, dissertation §4.2.2: only a voter of a configuration that may be in force stands for election. While the entry
+ * Dissertation §4.2.2: only a voter of a configuration that may be in effect stands for election (R33). While the entry
  * that removes a replica is not known to be committed, that replica may have to stand: it can be the only one with the
  * entry.
  */
@@ -332,19 +346,19 @@ export function mayCampaign({ self, log, commitIndex }: RaftState): boolean {
   );
 }
 
-/** R8, R27: a candidate counts votes by the latest configuration in its log, committed or not. */
+/** A candidate counts votes by the latest configuration in its log, committed or not (R8, R27). */
 export function electionConfig({ log }: RaftState): Configuration {
   return latestConfiguration(log).configuration;
 }
 
-/** R29: one change at a time. A joint change ends only with `C_new`. */
+/** One change at a time (R29). A joint change ends only with `C_new`. */
 export function isChangeUnderWay({ log, commitIndex }: RaftState): boolean {
   const { index, configuration } = latestConfiguration(log);
   return index > commitIndex || isJoint(configuration);
 }
 
 /**
- * R30: a leader changes the configuration only after it has committed an entry of its own term. Otherwise two leaders
+ * A leader changes the configuration only after it has committed an entry of its own term (R30). Otherwise two leaders
  * may each change the same configuration, and quorums of their two results need not meet (Ongaro, raft-dev, 2015).
  */
 export function hasCommittedInTerm({ log, commitIndex, currentTerm }: RaftState): boolean {
@@ -352,8 +366,8 @@ export function hasCommittedInTerm({ log, commitIndex, currentTerm }: RaftState)
 }
 
 /**
- * R31: if at most one voter changes, every majority of the old voters shares a member with every majority of the new
- * ones (dissertation §4.1). Every other change goes through the joint configuration (dissertation §4.3).
+ * If at most one voter changes, every majority of the old voters shares a member with every majority of the new ones
+ * (dissertation §4.1) (R31). Every other change goes through the joint configuration (dissertation §4.3).
  */
 export function mustBeJoint(before: readonly ReplicaId[], after: readonly ReplicaId[]): boolean {
   const added = after.filter((id) => !before.includes(id)).length;
@@ -361,19 +375,19 @@ export function mustBeJoint(before: readonly ReplicaId[], after: readonly Replic
   return added + removed > 1;
 }
 
-/** R32, dissertation §4.2.1: a newcomer may vote after a round shorter than an election timeout: it lacks little. */
+/** Dissertation §4.2.1: a learner has caught up once a catch-up round takes less than an election timeout (R32). */
 export function isCaughtUp(roundTicks: number, electionTicksMin: number): boolean {
   return roundTicks < electionTicksMin;
 }
 
 // Reads outside the log (dissertation §6.4).
 
-/** R36 (1): a leader does not know what is committed until an entry of its own term is. */
+/** A leader serves reads only after committing an entry of its own term: until then its commit index may be stale (R36). */
 export function mayGiveReadIndex({ log, currentTerm, commitIndex }: RaftState): boolean {
   return termAt(log, commitIndex) === currentTerm;
 }
 
-/** R36 (3), R37: the latest round that a quorum of the current voters has answered. */
+/** The latest heartbeat round that a quorum of the current voters has answered (R36, R37). */
 export function roundConfirmed(
   { progress, round }: Leader,
   self: ReplicaId,
@@ -384,7 +398,7 @@ export function roundConfirmed(
   return quorumIndex(roundOf, configuration);
 }
 
-/** R36: the latest round that a follower answered. An answer to a round that has not begun is a lie, and ignored. */
+/** The latest round that a follower answered (R36). An answer to a round that has not begun is a lie, and ignored. */
 export function ackedRoundAfter(
   ackedRound: number,
   { round }: AppendEntriesResponse,
@@ -393,17 +407,17 @@ export function ackedRoundAfter(
   return round > leaderRound ? ackedRound : Math.max(ackedRound, round);
 }
 
-/** R39: a lease starts when its round is sent. The factor allows clocks to drift apart by a quarter. */
+/** A lease starts when its round is sent (R39). The factor allows clocks to drift apart by a quarter. */
 export function leaseTicks(electionTicksMin: number): number {
   return Math.floor((electionTicksMin * 4) / 5);
 }
 
-/** R39, dissertation §6.4.1: no lease once the leader has allowed another replica to depose it. */
+/** Dissertation §6.4.1: no lease once the leader has allowed another replica to depose it (R39). */
 export function mayTakeLease({ transfer, hasSentTimeoutNow }: Leader): boolean {
   return transfer === null && !hasSentTimeoutNow;
 }
 
-/** R39: the round of the lease is confirmed, and its timer is still running. */
+/** The round of the lease is confirmed, and its timer is still running (R39). */
 export function holdsLease({ leaseRound }: Leader, confirmed: number): boolean {
   return leaseRound !== null && confirmed >= leaseRound;
 }
@@ -425,12 +439,12 @@ export function isValidSnapshot(message: InstallSnapshot): boolean {
   return lastIncludedTerm <= term;
 }
 
-/** Whether this replica has already committed everything in the snapshot: installing it would go back. */
+/** Whether this replica has already committed everything in the snapshot: installing it would roll its state back. */
 export function coversSnapshot({ commitIndex }: RaftState, lastIncludedIndex: number): boolean {
   return commitIndex >= lastIncludedIndex;
 }
 
-/** R1: a term never decreases, and the term of a snapshot may be older than that of the leader that sends it. */
+/** A term never decreases, and the term of a snapshot may be older than that of the leader that sends it (R1). */
 export function termAfterSnapshot(currentTerm: number, lastIncludedTerm: number): number {
   return Math.max(currentTerm, lastIncludedTerm);
 }

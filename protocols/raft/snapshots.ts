@@ -24,7 +24,7 @@ import {
   startSnapshot,
 } from './state.ts';
 
-/** A snapshot that has arrived in part, in order. */
+/** A partly received snapshot, assembled from chunks in order. */
 export interface IncomingSnapshot extends Collected {
   readonly from: ReplicaId;
   readonly term: number;
@@ -50,13 +50,17 @@ export function compactionIndex(raft: Raft): number {
   return Math.max(lowest, Math.min(base, ...neededIndices));
 }
 
-// The leader's half of InstallSnapshot: a bounded number of pieces in flight, sent again when there is no progress.
+// The leader's half of InstallSnapshot: a bounded number of chunks in flight, sent again when there is no progress.
 
-/** Pieces count as lost after this many heartbeat answers without progress: one may have overtaken the last piece. */
+/** Chunks count as lost after this many heartbeat answers without progress: one may have overtaken the last chunk. */
 const stalledRoundsMax = 2;
 
 /** The entry at `nextIndex` is compacted: from now on `progress` tracks the leader's newest snapshot. */
-export function switchToSnapshot({ state, effects }: Raft, to: ReplicaId, progress: Progress): void {
+export function switchToSnapshot(
+  { state, effects }: Raft,
+  to: ReplicaId,
+  progress: Progress,
+): void {
   const { snapshot } = state;
   if (!snapshot) throw new Error('a log that begins above 0 without a snapshot');
   startSnapshot(progress, snapshot);
@@ -64,7 +68,7 @@ export function switchToSnapshot({ state, effects }: Raft, to: ReplicaId, progre
   effects.push({ type: 'note', note: { note: 'snapshotNeeded', to, lastIncludedIndex } });
 }
 
-/** Sends as many pieces as window (R21) and quota (K11) allow. */
+/** Sends as many chunks as the in-flight window (R21) and the rate limit (K11) allow. */
 export function sendChunks({ state, effects }: Raft, to: ReplicaId, progress: Progress): void {
   const { transfer, quota } = progress;
   if (!transfer) return;
@@ -89,9 +93,9 @@ export function sendChunks({ state, effects }: Raft, to: ReplicaId, progress: Pr
 }
 
 /**
- * A follower in the middle of a snapshot refused a heartbeat: it is alive, but does not have the whole snapshot yet.
- * If there is no progress, pieces were lost or the follower restarted. They are sent again from what it last said it
- * holds. Our addition to §7.
+ * A follower in the middle of a snapshot refused a heartbeat: it is alive, but does not have the whole snapshot yet. If
+ * there is no progress, chunks were lost or the follower restarted. They are sent again from what it last said it holds.
+ * Our addition to §7.
  */
 export function onRefusalDuringTransfer(
   raft: Raft,
@@ -100,7 +104,7 @@ export function onRefusalDuringTransfer(
   response: Extract<AppendEntriesResponse, { success: false }>,
 ): void {
   if (response.prevLogIndex !== progress.transfer?.snapshot.lastIncludedIndex) return;
-  // No piece was sent while the follower was silent, so a newer snapshot may be sent instead.
+  // No chunk was sent while the follower was silent, so a newer snapshot may be sent instead.
   const isNewer = progress.transfer.snapshot !== raft.state.snapshot;
   if (progress.transfer.sentOffset === 0 && isNewer) switchToSnapshot(raft, from, progress);
   const { transfer } = progress;
@@ -127,7 +131,7 @@ export function recordChunkAck(
   if (transfer?.snapshot.lastIncludedIndex !== lastIncludedIndex) return;
   if (installed) {
     startProbe(progress, progress.matchIndex + 1);
-    // K24: the logs match here. A probe would be sent again for the answer to an earlier heartbeat.
+    // The logs match, so leave probe mode at once: a late heartbeat response would resend the probe (K24).
     return recordNext(progress, progress.nextIndex);
   }
   if (offset > transfer.snapshot.data.length) return;
@@ -142,9 +146,9 @@ export function recordChunkAck(
 type Reason = Extract<RaftNote, { note: 'snapshotRefused' }>['reason'];
 
 /**
- * §7: a follower collects the pieces of a snapshot and installs it, by the receiver's steps in Figure 13. Pieces are
- * accepted in order, and a repeated one is answered again.
- * Only one snapshot is assembled at a time, and its text is bounded (K11).
+ * §7: a follower collects the chunks of a snapshot and installs it, by the receiver's steps in Figure 13. Chunks are
+ * accepted in order, and a repeated one is answered again. Only one snapshot is assembled at a time, and its text is
+ * bounded (K11).
  */
 export function onInstallSnapshot(raft: Raft, from: ReplicaId, message: InstallSnapshot): void {
   const { state, rules } = raft;
@@ -179,7 +183,7 @@ export function onInstallSnapshot(raft: Raft, from: ReplicaId, message: InstallS
   installSnapshot(raft, from, message, incoming);
 }
 
-/** Adds the piece if it is the next one. Returns what has arrived of this snapshot, or `null` if it is not accepted. */
+/** Adds the chunk if it is the next one. Returns what has arrived of this snapshot, or `null` if it is not accepted. */
 function addChunk(
   { state }: Raft,
   from: ReplicaId,
@@ -199,7 +203,7 @@ function addChunk(
   return incoming;
 }
 
-/** Whether `message` belongs to the snapshot that has arrived in part. Pieces of different leaders never mix. */
+/** Whether `message` belongs to the snapshot that has arrived in part. Chunks of different leaders never mix. */
 function isChunkOf(
   incoming: IncomingSnapshot | null,
   from: ReplicaId,
@@ -214,7 +218,7 @@ function isChunkOf(
 }
 
 /**
- * The snapshot replaces the whole log, the state and the configuration. It is durable, and its configuration in force
+ * The snapshot replaces the whole log, the state and the configuration. It is durable, and its configuration in effect
  * (R35), before the answer is sent.
  */
 function installSnapshot(

@@ -30,8 +30,8 @@ interface Follower {
 }
 
 /**
- * Stands for election, or (`preCandidate`) first asks whether it could win, which changes nothing yet (R23). The
- * answers are sets of voters, so a repeated answer counts once (K10).
+ * A replica that stands for election, or (`preCandidate`) first asks whether it could win, which changes nothing yet
+ * (R23). The answers are sets of voters, so a repeated answer counts once (K10).
  */
 export interface Candidate {
   readonly name: 'preCandidate' | 'candidate';
@@ -42,7 +42,7 @@ export interface Candidate {
 
 /** A newcomer catches up in rounds: each ends when it has all that the leader's log held at its beginning (R32). */
 export interface CatchUp {
-  /** From 1. */
+  /** The number of this catch-up round, from 1. */
   round: number;
   /** The round ends when the newcomer matches up to here. */
   targetIndex: number;
@@ -56,7 +56,7 @@ export interface MembershipChange extends NextMembers {
 }
 
 export interface Leader extends Leading {
-  /** One for each member. Of the leader's own, only `matchIndex` matters: it counts what is on its disk (K4). */
+  /** Each member's replication progress. Of the leader's own, only `matchIndex` matters: it counts what is on its disk (K4). */
   readonly progress: Map<ReplicaId, Progress>;
   /** The membership change that waits for newcomers to catch up (R32). */
   change: MembershipChange | null;
@@ -72,7 +72,7 @@ export interface Leader extends Leading {
   hasSentTimeoutNow: boolean;
 }
 
-/** Saw something that the fault model rules out: it no longer votes, acknowledges or leads. */
+/** The role of a replica that saw a fault other than a crash: it no longer votes, acknowledges or leads. */
 interface Stopped {
   readonly name: 'stopped';
   readonly reason: string;
@@ -103,7 +103,7 @@ export function initialState(context: ReplicaContext): RaftState {
   return { role, votedFor: null, incoming: null, heardLeader: false, ...initialLogState(context) };
 }
 
-/** The configuration in force, from the log (R27). Always use this function to find it. */
+/** The configuration in effect, from the log (R27). Always use this function to find it. */
 export function configurationOf({ log }: Readonly<RaftState>): Configuration {
   return latestConfiguration(log).configuration;
 }
@@ -134,7 +134,7 @@ export interface SnapshotTransfer {
   /** Characters sent, and how many of them the follower last said it holds. */
   sentOffset: number;
   ackedOffset: number;
-  /** The latest round when pieces were last sent: answers to heartbeats up to this round say nothing about them. */
+  /** The latest round when chunks were last sent: answers to heartbeats up to this round say nothing about them. */
   sentRound: number;
   /** How many later heartbeats were answered without progress. */
   stalledRounds: number;
@@ -142,7 +142,10 @@ export interface SnapshotTransfer {
 
 export interface Progress {
   mode: 'probe' | 'replicate' | 'snapshot';
-  /** Up to this index the follower's log is known to be equal and durable. Only R42 lowers it within a term. */
+  /**
+   * Up to this index the follower's log is known to be equal and durable. Within a term it decreases only if the
+   * follower turns out to have lost acknowledged entries (R42).
+   */
   matchIndex: number;
   /** `Leader.round` when `matchIndex` last rose. */
   matchRound: number;
@@ -189,13 +192,13 @@ export function recordSent(progress: Progress, last: number): void {
   if (progress.mode === 'replicate') progress.nextIndex = last + 1;
 }
 
-/** Stores the match index computed by R15 in the leader's `round`. */
+/** Stores a follower's match index, and the heartbeat `round` if the index has grown. */
 export function recordMatch(progress: Progress, matchIndex: number, round: number): void {
   if (matchIndex > progress.matchIndex) progress.matchRound = round;
   progress.matchIndex = matchIndex;
 }
 
-/** Stores the next index computed by R15, drops acknowledged appends, and ends a probe that found a match. */
+/** Stores the next index, drops acknowledged appends, and ends a probe that found a match. */
 export function recordNext(progress: Progress, nextIndex: number): void {
   const { matchIndex } = progress;
   if (progress.mode === 'probe' && matchIndex >= progress.nextIndex - 1) {
@@ -241,8 +244,9 @@ export const timers = {
 } as const;
 
 /**
- * R6: called only on an append of the current leader, a granted vote, and the replica's own election or pre-vote. A
- * candidate that cannot win must not keep others from standing. R7: the host draws a new timeout each time.
+ * Resets the election timer, only on an append of the current leader, a granted vote, and the replica's own election or
+ * pre-vote (R6). A candidate that cannot win must not keep others from standing. The host draws a new timeout each time
+ * (R7).
  */
 export function armElection(raft: Raft): void {
   const { electionTicksMin, electionTicksMax } = raft.context.timing;
@@ -258,7 +262,7 @@ export function armCommitNotice(raft: Raft): void {
   armTimer(raft, timers.commitNews, commitNewsTicks);
 }
 
-/** R24: stickiness needs no clock, only a timer that every message of the leader restarts. */
+/** Stickiness needs no clock, only a timer that every message of the leader restarts (R24). */
 export function armLeaderHeard(raft: Raft): void {
   armElectionTimeout(raft, 'leaderHeard');
 }
@@ -272,7 +276,7 @@ export function armTransfer(raft: Raft): void {
   armElectionTimeout(raft, 'transfer');
 }
 
-/** R39: set when the round that begins the lease is sent. */
+/** Starts the lease timer, when the heartbeat round that begins the lease is sent (R39). */
 export function armLease(raft: Raft): void {
   armTimer(raft, timers.lease, raft.rules.leaseTicks(raft.context.timing.electionTicksMin));
 }
@@ -288,20 +292,20 @@ export function cancelTimer({ effects }: Raft, timer: keyof typeof timers): void
 // Changes of role and term, other than winning an election.
 type StepDownReason = Extract<RaftNote, { note: 'steppedDown' }>['reason'];
 
-/** R5, K2: term and vote are durable before any message that depends on them is sent. */
+/** Term and vote are durable before any message that depends on them is sent (R5, K2). */
 export function persistHardState({ state, rules, effects }: Raft): void {
   const writes = rules.hardStateWrites(state.currentTerm, state.votedFor);
   if (writes.length > 0) effects.push({ type: 'persist', writes });
 }
 
-/** R1: adopts a newer term from any message. */
+/** Adopts a newer term from any message (R1). */
 export function adoptTerm(raft: Raft, term: number): void {
   if (raft.rules.mustAdoptTerm(term, raft.state.currentTerm)) {
     becomeFollower(raft, term, 'higher-term');
   }
 }
 
-/** R2: tells the sender of a request of an older term the current one, which makes it step down. */
+/** Tells the sender of a request of an older term the current one, which makes it step down (R2). */
 export function refuseStale(
   { state, rules, effects }: Raft,
   from: ReplicaId,
@@ -348,7 +352,7 @@ function endLeadership(raft: Raft, { transfer }: Leader, reason: StepDownReason 
   effects.push({ type: 'note', note });
 }
 
-/** A message of the current term's leader arrived: R3 for a candidate, R6 and R24 for all. */
+/** On a message of the current leader, a candidate steps down (R3), and the election and stickiness timers restart (R6, R24). */
 export function followLeader(raft: Raft, leader: ReplicaId): void {
   const { state, effects } = raft;
   if (state.role.name !== 'follower') becomeFollower(raft, state.currentTerm, 'leader-heard');
@@ -362,7 +366,7 @@ export function followLeader(raft: Raft, leader: ReplicaId): void {
   armLeaderHeard(raft);
 }
 
-/** A replica lies or a disk is damaged: stops voting, reports it, and remembers it across restarts. */
+/** On detecting a Byzantine peer or a corrupt disk, the replica stops voting, reports it, and remembers it across restarts. */
 export function stopVoting(raft: Raft, reason: string): void {
   const { state, effects } = raft;
   if (state.role.name === 'leader') endLeadership(raft, state.role, null);

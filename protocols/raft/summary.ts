@@ -61,16 +61,16 @@ export function summarizeMessage(message: RaftMessage): MessageSummary {
 // What fault-free Raft sends in theory: messages between distinct replicas, by kind. Heartbeats and clients' messages
 // are counted separately, and nothing is sent twice. Measured figures must equal these exactly.
 
-/** The occasions for which messages are counted. */
+/** The workloads for which messages are counted. */
 type Workload =
-  /** One command of a stream: the next append carries the news of its commit (§5.3). */
+  /** One command of a stream: the next append carries the commit notification (§5.3). */
   | 'streamed command'
-  /** A command that no other follows: the news of its commit needs its own message (R20). */
+  /** A command that no other follows: the commit notification needs its own message (R20). */
   | 'lone command'
   /** An election that the first candidate wins, with its pre-vote (R23), up to the first append (§5.2). */
   | 'election';
 
-/** For `n` voters, all of them up. */
+/** The expected message counts for `n` voters without faults. */
 export function messagesPer(workload: Workload, n: number): MessageCounts<RaftMessage> {
   const others = n - 1;
   switch (workload) {
@@ -84,7 +84,7 @@ export function messagesPer(workload: Workload, n: number): MessageCounts<RaftMe
 }
 
 // The purpose of each message in a running cluster. The entries and the round of an append show whether it carries
-// commands, news of a commit, or only a heartbeat. An answer has the purpose of the message that it answers.
+// commands, the commit notification, or only a heartbeat. An answer has the purpose of the message that it answers.
 
 type AppendKind = 'append' | 'news' | 'heartbeat' | 'again';
 
@@ -159,7 +159,7 @@ function streamOf(streams: Map<ReplicaId, AppendStream>, id: ReplicaId): AppendS
   return stream;
 }
 
-/** One command of a stream, by the kinds of `counts`. */
+/** The messages of one pipelined command, keyed by the kinds in `counts`. */
 function pipelinedCounts(n: number) {
   const { AppendEntries: append = 0, AppendEntriesResponse: answer = 0 } = messagesPer(
     'streamed command',
@@ -189,7 +189,7 @@ export const counts: Counts<RaftMessage> = {
       perDecision: (n) => {
         const { AppendEntries = 0, AppendEntriesResponse = 0 } = messagesPer('lone command', n);
         const { append, answer } = pipelinedCounts(n);
-        // A single command needs extra messages for the news of its commit (R20).
+        // A single command needs extra messages for the commit notification (R20).
         const news = AppendEntries - append;
         const newsAnswer = AppendEntriesResponse - answer;
         return { append, answer, news, newsAnswer };

@@ -12,12 +12,12 @@ export function isJoint({ votersOld }: Configuration): boolean {
   return votersOld.length > 0;
 }
 
-/** Everyone whose vote counts, once. */
+/** All voters of the old and the new set, without duplicates. */
 export function votersIn({ voters, votersOld }: Configuration): ReplicaId[] {
   return [...new Set([...votersOld, ...voters])];
 }
 
-/** Everyone who gets entries, once. */
+/** All voters and learners, without duplicates. */
 export function membersOf(configuration: Configuration): ReplicaId[] {
   return [...new Set([...votersIn(configuration), ...configuration.learners])];
 }
@@ -33,12 +33,12 @@ export function isSameChange(a: Configuration, b: Configuration): boolean {
   return endOf(a) === endOf(b);
 }
 
-/** Whether `tally` holds a majority of each half, as an election needs (R8, R31). */
+/** Whether `tally` holds a majority of each voter set, as an election needs (R8, R31). */
 export function isQuorum(tally: ReadonlySet<ReplicaId>, configuration: Configuration): boolean {
   return voterSetsOf(configuration).every((voterSet) => isMajority(tally, voterSet));
 }
 
-/** Whether any two quorums of `a` and `b` share a voter, because of one half of `a` and one half of `b`. */
+/** Whether every quorum of `a` intersects every quorum of `b`. One pair of voter sets whose majorities intersect is enough. */
 export function quorumsIntersect(a: Configuration, b: Configuration): boolean {
   return voterSetsOf(a).some((x) =>
     voterSetsOf(b).some((y) => {

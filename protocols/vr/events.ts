@@ -1,4 +1,4 @@
-/** What a VR replica tells the screens. */
+/** The events that a VR replica reports to the screens. */
 import {
   countField,
   event,
@@ -98,6 +98,7 @@ const events = {
     '{who} has recovered: it has the log of {primary}, and is a backup in view {view}',
     { rule: 'VR18' },
   ),
+  /** A message of an earlier incarnation was dropped. Saved runs hold this name. */
   formerLifeIgnored: event(
     'plain',
     { of: replica },

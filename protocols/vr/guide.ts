@@ -1,4 +1,4 @@
-/** The prose of the page of Viewstamped Replication. */
+/** The text of the page of Viewstamped Replication. */
 import type { Guide } from '#protocols/shared/contract/display/guide.ts';
 
 export const vrGuide: Guide = {

@@ -24,7 +24,7 @@ const op = integerSchema;
 const commit = integerSchema;
 /** Counts the primary's heartbeats in its view; the answer returns it. 0 in other messages. */
 const round = integerSchema;
-/** The highest incarnation that the sender knows of each replica, in the order of the roster (VR19). */
+/** The wire field for the highest incarnation of each replica that the sender knows, in roster order (VR19). */
 const lives = v.pipe(v.array(integerSchema), v.maxLength(limits.votersMax));
 
 const messageOf = <T extends string, E extends v.ObjectEntries>(type: T, entries: E) =>

@@ -24,14 +24,14 @@ export function startView(vr: Vr, rankedOffers: readonly LogOffer[], winner: Rep
   becomePrimary(vr, rankedOffers);
   const offered = rankedOffers.map(({ from }) => from);
   note(vr, { note: 'viewStarted', view, offered, winner, op: lastIndexOf(log) });
-  // Every replica that has offered its log holds all up to here. The others ask for more.
+  // Every sender of a DoViewChange has the log up to here. Other replicas fetch what they lack.
   const after = Math.max(log.baseIndex, Math.min(state.commitIndex, ...commits));
   send(vr, vr.others, { type: 'StartView', view, log: partAfter(state, after) });
   acknowledge(vr, state.self);
 }
 
 /**
- * Begins to lead the present view, and rebuilds the client table from the log (VR6).
+ * Begins to lead the current view, and rebuilds the client table from the log (VR6).
  *
  * @param rankedOffers the logs of the view change that ends here
  */

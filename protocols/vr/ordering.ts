@@ -63,8 +63,9 @@ export function onPrepareOk(vr: Vr, from: ReplicaId, message: Message<'PrepareOk
   const index = voters.indexOf(from);
   primary.recentActive.add(from);
   ackedOps[index] = Math.max(ackedOps[index] ?? 0, message.op);
-  // Only a liar answers a round that has not begun.
-  if (message.round <= primary.round) ackedRounds[index] = Math.max(ackedRounds[index] ?? 0, message.round);
+  // Only a Byzantine replica acknowledges a heartbeat round that has not begun.
+  if (message.round <= primary.round)
+    ackedRounds[index] = Math.max(ackedRounds[index] ?? 0, message.round);
   const ownOp = ackedOps[voters.indexOf(state.self)] ?? 0;
   const commit = rules.commitNumberOf(ackedOps, ownOp);
   if (commit <= state.commitIndex) return;
@@ -112,7 +113,7 @@ function sendCommit(vr: Vr, primary: Primary, round: number): void {
   send(vr, vr.others, { type: 'Commit', view, op: lastIndexOf(log), commit, round });
 }
 
-/** What the log layer asks of the primary: to order requests, and to confirm reads. */
+/** The hooks that the shared log layer calls on the primary: to order requests, and to confirm reads. */
 export const leaderHooks: LeaderHooks<Vr, Primary> = {
   admit: admitRequests,
   order: prepareEntries,
@@ -169,7 +170,7 @@ export function onStartView(vr: Vr, from: ReplicaId, message: Message<'StartView
   addFirstPart(vr, state.transfer, message.log);
 }
 
-/** VR1: whether `from` is the primary of `view`, and the replica has not left that view. */
+/** Whether `from` is the primary of `view`, and the replica has not left that view (VR1). */
 function isFromPrimary({ state, rules }: Vr, from: ReplicaId, view: number): boolean {
   return view >= state.currentTerm && from === rules.primaryOf(view, state.voters);
 }

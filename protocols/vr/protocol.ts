@@ -1,4 +1,4 @@
-/** Viewstamped Replication as the registry knows it. */
+/** Viewstamped Replication as an entry of the protocol registry. */
 import * as v from 'valibot';
 import {
   clientQuerySchema,
@@ -86,7 +86,7 @@ const terms: Terms = {
   },
 };
 
-/** VR11: the backups wait the full timeout for their primary, and the shortest for each absent one after it. */
+/** The backups wait the full timeout for their primary, and the shortest for each absent one after it (VR11). */
 function waitTicks(outage: Outage): Ticks {
   const { electionTicksMin, electionTicksMax } = outage.timing;
   const absent = absentInARow(outage, outage.leader);

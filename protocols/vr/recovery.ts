@@ -5,7 +5,7 @@ import type { Message } from './messages.ts';
 import { addFirstPart } from './state-transfer.ts';
 import { armResend, changeRole, note, send, type Vr, type VrState } from './state.ts';
 
-/** §4.3, step 1: takes part in nothing from now on, and asks all others (VR16). */
+/** §4.3, step 1: stops taking part in the protocol, and sends Recovery to all others (VR16). */
 export function startRecovery(vr: Vr): void {
   const { transfer } = vr.state;
   changeRole(vr, { name: 'recovering', answers: new Map() });
@@ -13,7 +13,7 @@ export function startRecovery(vr: Vr): void {
   sendRecovery(vr);
 }
 
-/** Its incarnation is the paper's nonce: no earlier life has used it. The timer repeats the question. */
+/** The incarnation number is the paper's nonce, since it differs after every restart. A timer retransmits the request. */
 export function sendRecovery(vr: Vr): void {
   const { incarnation: nonce, incarnations } = vr.state;
   armResend(vr);
@@ -25,7 +25,13 @@ export function onRecovery(vr: Vr, from: ReplicaId, message: Message<'Recovery'>
   const { role, currentTerm: view, incarnations } = vr.state;
   if (role.name !== 'leader' && role.name !== 'backup') return;
   const log = role.name === 'leader' ? partFor(vr, from, firstWanted(0)) : null;
-  send(vr, [from], { type: 'RecoveryResponse', view, nonce: message.nonce, log, lives: incarnations });
+  send(vr, [from], {
+    type: 'RecoveryResponse',
+    view,
+    nonce: message.nonce,
+    log,
+    lives: incarnations,
+  });
 }
 
 /** §4.3, step 3: after a majority of answers, fetches the log of the primary of their highest view (VR18). */
@@ -51,8 +57,8 @@ export function onRecoveryResponse(
 }
 
 /**
- * VR19, not in the paper: learns from the `lives` in a message who has restarted, and drops what these replicas said
- * before. Returns whether the message itself counts.
+ * Merges a message's incarnation numbers, and drops earlier responses of replicas that have since restarted. Returns
+ * whether the message itself is from its sender's current incarnation (VR19; not in the paper).
  */
 export function mergeIncarnations(vr: Vr, from: ReplicaId, received: readonly number[]): boolean {
   const { state, rules } = vr;
@@ -73,7 +79,10 @@ export function mergeIncarnations(vr: Vr, from: ReplicaId, received: readonly nu
   return false;
 }
 
-/** Returns whether there was one. A log that is chosen already stays chosen: the majority that led to it stands. */
+/**
+ * Drops the DoViewChange or RecoveryResponse of `id`, and returns whether there was one. A log that is already chosen
+ * stays chosen.
+ */
 function dropAnswerOf(id: ReplicaId, role: VrState['role']): boolean {
   if (role.name === 'changing') return role.offers.delete(id);
   if (role.name === 'recovering') return role.answers.delete(id);

@@ -58,14 +58,14 @@ import {
   resendViewChange,
 } from './view-change.ts';
 
-/** Replace `rules` only to see what happens without one of them. */
+/** Creates a replica. Tests and planted bugs pass other `rules`, to show what breaks without one. */
 export function createReplica(
   context: ReplicaContext,
   rules: honestRules.Rules = honestRules,
 ): Replica<VrMessage, VrState, VrNote> {
   const state = initialState(context);
   const others = context.voters.filter((id) => id !== context.self);
-  // Copied, because in a bundle every read from a module's namespace calls a getter.
+  // The rules are copied, because in a bundle every read from a module's namespace calls a getter.
   const vr: Vr = { state, context, rules: { ...rules }, leaderHooks, others, effects: [] };
   return {
     state,
@@ -103,7 +103,7 @@ function handle(vr: Vr, event: Event<VrMessage>): void {
 
 /**
  * At its first start, a replica is normal in view 0. After a crash it recovers from the others, as in §4.3 (VR16), or
- * goes on from its disk if it has one.
+ * continues from its disk if it has one.
  */
 function onStart(vr: Vr, durable: DurableState, incarnation: number): void {
   const { state, rules } = vr;
@@ -127,7 +127,7 @@ const viewsSchema = v.pipe(
   v.check(([view, lastNormal]) => lastNormal <= view),
 );
 
-/** A backup goes on in its view, and a primary changes to the next (VR20). A view change goes on too (VR21). */
+/** A backup continues in its view, and a primary changes to the next (VR20). A view change goes on too (VR21). */
 function restartFromDisk(vr: Vr, durable: DurableState): void {
   const { state, rules } = vr;
   const views = durable.get('view');
@@ -218,7 +218,7 @@ function onTimeout(vr: Vr, timer: string): void {
   }
 }
 
-/** Sends again what has got no answer. The paper assumes this in §4, and does not describe it. */
+/** Retransmits every message that is still unanswered. The paper assumes this in §4, and does not describe it. */
 function onResendTimeout(vr: Vr): void {
   const { role, transfer } = vr.state;
   if (transfer) transfer.window.timeouts++;

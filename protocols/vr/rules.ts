@@ -20,20 +20,20 @@ export function primaryOf(view: number, voters: readonly ReplicaId[]): ReplicaId
 
 // The normal case (§4.1).
 
-/** VR1, VR4: an acknowledgement counts only in its own view. In another view, its number names another operation. */
+/** An acknowledgement counts only in its own view (VR1, VR4). In another view, its number names another operation. */
 export function mayCountAck({ view, op }: Message<'PrepareOk'>, state: VrState): boolean {
   return view === state.currentTerm && op <= lastIndexOf(state.log);
 }
 
 /**
- * VR4, §4.1, step 5: an operation is committed once a majority holds it in this view, even if an earlier view ordered
- * it. The primary must be in that majority.
+ * §4.1, step 5: an operation is committed once a majority holds it in this view, even if an earlier view ordered it
+ * (VR4). The primary must be in that majority.
  */
 export function commitNumberOf(ackedOps: readonly number[], ownOp: number): number {
   return Math.min(majorityReached(ackedOps), ownOp);
 }
 
-/** VR6: a new primary enters the requests after this operation into its client table. */
+/** A new primary enters the requests after this operation into its client table (VR6). */
 export function clientTableStart({ lastApplied }: VrState): number {
   return lastApplied;
 }
@@ -45,19 +45,19 @@ export function mayGiveReadIndex({ commitIndex }: VrState, { firstOp }: Primary)
 
 // The view change (§4.2).
 
-/** VR12: a replica leaves its view only if a majority wants that, itself included. */
+/** A replica leaves its view only if a majority wants that, itself included (VR12). */
 export function mayLeaveView({ self, nextViewVotes, voters }: VrState): boolean {
   return nextViewVotes.has(self) && isMajority(nextViewVotes, voters);
 }
 
-/** VR12: a primary that no majority answers leaves its view. Its heartbeats would keep the backups waiting. */
+/** A primary that no majority answers leaves its view (VR12). Its heartbeats would keep the backups waiting. */
 export function isQuorumActive({ recentActive }: Primary, voters: readonly ReplicaId[]): boolean {
   return isMajority(recentActive, voters);
 }
 
 /**
- * VR11: a primary that is silent in its view change gets the shortest timeout: more time would not help it. Each view
- * whose primary was heard, and that still did not start, doubles the patience, at most twice.
+ * A primary that is silent in its view change gets the shortest timeout: more time would not help it (VR11). Each view
+ * whose primary was heard, and that still did not start, doubles the timeout, at most twice.
  */
 export function viewTimeoutOf(
   { role, timedOutViews }: VrState,
@@ -70,18 +70,18 @@ export function viewTimeoutOf(
   return { ticksMin: factor * electionTicksMin, ticksMax: factor * electionTicksMax };
 }
 
-/** VR8: a log is offered with the last view in which its replica was normal, whatever the views of its operations. */
+/** A log is offered with the last view in which its replica was normal, whatever the views of its operations (VR8). */
 export function lastNormalOf({ lastNormal }: VrState): number {
   return lastNormal;
 }
 
-/** VR9, §4.2, step 3: the newest label wins. Only among equal labels, the longest log wins. */
+/** §4.2, step 3: the log with the highest last normal view wins; on a tie, the longest (VR9). */
 export function isMoreRecent(a: LogOffer, b: LogOffer): boolean {
   if (a.lastNormal !== b.lastNormal) return a.lastNormal > b.lastNormal;
   return a.log.last > b.log.last;
 }
 
-/** VR9: the logs to choose from, once a majority has offered them; else none. The primary's own is the first. */
+/** The logs to choose from, once a majority has offered them; else none (VR9). The primary's own is the first. */
 export function logsToCompare({ offers }: ViewChanging, voters: readonly ReplicaId[]): LogOffer[] {
   return offers.size >= majority(voters.length) ? [...offers.values()] : [];
 }
@@ -89,14 +89,17 @@ export function logsToCompare({ offers }: ViewChanging, voters: readonly Replica
 // State transfer (§5.2).
 
 /**
- * VR13, VR14: up to here the log is known to equal a log with `label`. A log with an older label shares only what is
- * committed. The rest stays in it until the whole new log has arrived.
+ * The op number up to which this log is known to equal one whose last normal view is `otherLastNormal`. Logs of
+ * different views share only the committed prefix. The rest is kept until the whole new log has arrived (VR13, VR14).
  */
-export function commonPrefixEnd(otherLastNormal: number, { lastNormal, log, commitIndex }: VrState): number {
+export function commonPrefixEnd(
+  otherLastNormal: number,
+  { lastNormal, log, commitIndex }: VrState,
+): number {
   return otherLastNormal === lastNormal ? lastIndexOf(log) : commitIndex;
 }
 
-/** VR15: a replica gives its log only in the view asked for: if it is normal, or to the new primary that chose it. */
+/** A replica gives its log only in the view asked for: if it is normal, or to the new primary that chose it (VR15). */
 export function maySendState(from: ReplicaId, view: number, state: VrState): boolean {
   if (view !== state.currentTerm) return false;
   return state.role.name !== 'changing' || from === primaryOf(view, state.voters);
@@ -104,7 +107,7 @@ export function maySendState(from: ReplicaId, view: number, state: VrState): boo
 
 // After a crash (§4.3).
 
-/** VR18: whose log a recovering replica takes: after a majority of answers, that of the primary of their highest view. */
+/** Whose log a recovering replica takes: after a majority of answers, that of the primary of their highest view (VR18). */
 export function recoverySource(
   { answers }: Recovering,
   voters: readonly ReplicaId[],
@@ -115,12 +118,12 @@ export function recoverySource(
   return answers.get(primary)?.view === view ? primary : null;
 }
 
-/** VR19: a replica may have forgotten what it said in an earlier life, so that no longer counts. */
+/** A restarted replica may have forgotten its messages, so those of an earlier incarnation no longer count (VR19). */
 export function isOldIncarnation(incarnation: number, newestKnown: number): boolean {
   return incarnation < newestKnown;
 }
 
-/** VR20: a primary may have sent operations that are not on its disk. It would give their numbers away again. */
+/** A primary may have sent operations that are not on its disk (VR20). After a restart it would reuse their op numbers. */
 export function mayLeadAfterRestart(): boolean {
   return false;
 }

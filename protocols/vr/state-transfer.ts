@@ -1,6 +1,6 @@
 /**
  * State transfer (§5.2): a replica fetches a copy of another one's log, part by part. A view change and a recovery get
- * their logs in the same way. All end in `adoptLog`, the only place where the label of the log changes.
+ * their logs in the same way. All end in `adoptLog`, the only place where the last normal view of the log changes.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import {
@@ -49,9 +49,13 @@ export function catchUp(vr: Vr, primary: ReplicaId, message: Message<'Prepare' |
   requestNextPart(vr, state.transfer);
 }
 
-/** Asks for the next part of `copy`. The timer repeats the question. */
+/** Asks for the next part of `transfer`. The timer repeats the request. */
 export function requestNextPart(vr: Vr, transfer: Copy): void {
-  send(vr, [transfer.from], { type: 'GetState', view: vr.state.currentTerm, wanted: wantedBy(transfer) });
+  send(vr, [transfer.from], {
+    type: 'GetState',
+    view: vr.state.currentTerm,
+    wanted: wantedBy(transfer),
+  });
   armResend(vr);
 }
 
@@ -76,13 +80,13 @@ export function onNewState(vr: Vr, from: ReplicaId, message: Message<'NewState'>
   continueTransfer(vr, transfer);
 }
 
-/** Nothing was asked yet, so the replica goes on even if it cannot use `part`. */
+/** Adds the unsolicited first part of a log. No request is in flight, so the transfer continues even if `part` is useless. */
 export function addFirstPart(vr: Vr, transfer: Copy, part: CatchUpPart): void {
   addPart(transfer, part);
   continueTransfer(vr, transfer);
 }
 
-/** A repeated or early part leads to no new question, or questions would multiply. */
+/** A duplicate or out-of-order part triggers no new request, or requests would multiply. */
 export function addLaterPart(vr: Vr, transfer: Copy, part: CatchUpPart): void {
   const isUseful = addPart(transfer, part);
   if (isUseful) continueTransfer(vr, transfer);
@@ -94,7 +98,7 @@ function continueTransfer(vr: Vr, transfer: Copy): void {
   requestNextPart(vr, transfer);
 }
 
-/** VR10, VR14: the copy is complete. The log and its label change in one step and in one write. */
+/** The copy is complete (VR10, VR14). The log and its last normal view change in one step and in one write. */
 function adoptLog(vr: Vr, transfer: Copy): void {
   const { state } = vr;
   const { role, currentTerm: view } = state;
@@ -102,7 +106,7 @@ function adoptLog(vr: Vr, transfer: Copy): void {
   if (!wasNormal && (transfer.last ?? 0) < state.commitIndex) {
     return stopVoting(vr, `the log of view ${view} lacks a committed operation`);
   }
-  // VR13: Prepares may have filled the gap meanwhile, and the backup has acknowledged them.
+  // Prepares may have filled the gap meanwhile, and the backup has acknowledged them (VR13).
   const isOutdated = wasNormal && endOfCopy(transfer) <= lastIndexOf(state.log);
   const writes = isOutdated ? [] : adoptCopy(vr, transfer);
   if (!writes) return stopVoting(vr, `the snapshot of view ${view} is damaged`);

@@ -1,4 +1,7 @@
-/** The state of one VR replica (Fig. 2 of the paper), its timers, its label on the disk, and the steps that all parts share. */
+/**
+ * The state of one VR replica (Fig. 2 of the paper), its timers, its last normal view on the disk, and the steps that
+ * all parts share.
+ */
 import type { ClientRequest } from '#protocols/shared/contract/service/client.ts';
 import type { ClientId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
@@ -22,11 +25,11 @@ import type { Rules } from './rules.ts';
 
 /** Status normal, at the primary. */
 export interface Primary extends Leading {
-  /** For each replica, in the order of the roster: the last operation that it acknowledged in this view. Never falls. */
+  /** For each replica, in the order of the roster: the last operation that it acknowledged in this view. Never decreases. */
   readonly ackedOps: number[];
   /** In the same order: the last round that it answered; at most `round`. */
   readonly ackedRounds: number[];
-  /** Who answered since the last check of the quorum. */
+  /** The replicas that responded since the last quorum check. */
   readonly recentActive: Set<ReplicaId>;
   /** The client table's part for requests that are in the log and not executed: the `seq` of each, by client. */
   readonly clientTable: Map<ClientId, Set<number>>;
@@ -46,7 +49,7 @@ export interface LogOffer extends Omit<Message<'DoViewChange'>, 'type' | 'view' 
 /** Status view-change: it is in `currentTerm`, but its log is still that of an earlier view. */
 export interface ViewChanging {
   readonly name: 'changing';
-  /** Only the new primary gets offers. */
+  /** The DoViewChange messages by sender; empty except at the new primary. */
   readonly offers: Map<ReplicaId, LogOffer>;
   /** The logs among which the new primary chose, the chosen one first; none before its choice. */
   rankedOffers: readonly LogOffer[];
@@ -59,7 +62,7 @@ export interface ViewChanging {
 /** Status recovering: it has lost its memory, and takes part in nothing (VR16). */
 export interface Recovering {
   readonly name: 'recovering';
-  /** Only answers to the nonce of this life. */
+  /** The recovery responses that carry this incarnation's nonce. */
   readonly answers: Map<ReplicaId, Message<'RecoveryResponse'>>;
 }
 
@@ -74,8 +77,8 @@ export interface VrState extends LogState {
     | { readonly name: 'backup' }
     | { readonly name: 'stopped'; readonly reason: string };
   /**
-   * The label of the log: the last view in which its status was normal; `lastNormal <= currentTerm`. It never falls,
-   * and is durable in one write with the log.
+   * The last view in which its status was normal; `lastNormal <= currentTerm`. It never decreases, and is durable in one
+   * write with the log.
    */
   lastNormal: number;
   /** The replicas that have asked for the next view since this replica last heard its primary (VR12). */
@@ -84,7 +87,7 @@ export interface VrState extends LogState {
   timedOutViews: number;
   /** The log of `currentTerm` that it is fetching. Its own log stays as it is until the copy is complete. */
   transfer: Copy | null;
-  /** K24: the copy that it left in this role and view, because the primary seemed silent. A late part resumes it. */
+  /** A state transfer that was paused because the primary seemed silent. A late part resumes it (K24). */
   pausedTransfer: Copy | null;
   /** The highest incarnation that it knows of each replica (VR19). Replaced, never changed. */
   incarnations: readonly number[];
@@ -133,7 +136,7 @@ export function note({ effects }: Vr, event: VrNote): void {
   effects.push({ type: 'note', note: event });
 }
 
-/** View and label go to the disk in one write with the changes of the log that they label. */
+/** Writes the view and the last normal view atomically with the log changes in `writes`. */
 export function persistViews({ state, effects }: Vr, writes: readonly Write[] = []): void {
   const value = [state.currentTerm, state.lastNormal];
   effects.push({ type: 'persist', writes: [...writes, { type: 'put', key: 'view', value }] });
@@ -145,14 +148,14 @@ export function acknowledge(vr: Vr, primary: ReplicaId, round = 0): void {
   send(vr, [primary], { type: 'PrepareOk', view, op: lastIndexOf(log), round });
 }
 
-/** VR5: executes up to `commit`. The commit number never falls, and ends with the log. */
+/** Executes up to `commit` (VR5). The commit number never decreases, and ends with the log. */
 export function commitUpTo(vr: Vr, commit: number): void {
   const { state } = vr;
   state.commitIndex = Math.max(state.commitIndex, Math.min(commit, lastIndexOf(state.log)));
   applyCommitted(vr);
 }
 
-/** The request is in the log, and has not executed. */
+/** Records a request that is in the log but not yet executed, so that a retry is not ordered again. */
 export function addToClientTable({ clientTable }: Primary, { client, seq }: ClientRequest): void {
   const seqs = clientTable.get(client) ?? new Set<number>();
   seqs.add(seq);
@@ -160,7 +163,10 @@ export function addToClientTable({ clientTable }: Primary, { client, seq }: Clie
 }
 
 /** The request executes now, so the service remembers it instead. */
-export function removeFromClientTable({ clientTable }: Primary, { client, seq }: ClientRequest): void {
+export function removeFromClientTable(
+  { clientTable }: Primary,
+  { client, seq }: ClientRequest,
+): void {
   const seqs = clientTable.get(client);
   if (!seqs) return;
   seqs.delete(seq);
@@ -168,9 +174,9 @@ export function removeFromClientTable({ clientTable }: Primary, { client, seq }:
 }
 
 export const timers = {
-  /** It waits for its primary. */
+  /** The view-change timeout: it expires when the primary has been silent for too long. */
   patience: 'patience',
-  /** It sends again what got no answer. */
+  /** Retransmits unanswered messages. */
   repeat: 'repeat',
   heartbeat: 'heartbeat',
   commitNews: 'commit news',
@@ -186,7 +192,7 @@ export function armResend(vr: Vr): void {
   armTimer(vr, timers.repeat, Math.ceil(vr.context.timing.electionTicksMin / 2));
 }
 
-/** Takes on `role` in the present view, with its timers and no others. */
+/** Switches to `role` in the current view: cancels all timers, and starts those of the new role. */
 export function changeRole(vr: Vr, role: VrState['role']): void {
   const { state, effects, rules, context } = vr;
   const isNormal = role.name === 'leader' || role.name === 'backup';
@@ -215,7 +221,7 @@ export function changeRole(vr: Vr, role: VrState['role']): void {
   }
 }
 
-/** A replica lies or a disk is damaged: stops taking part, reports it, and remembers it across restarts. */
+/** On detecting a Byzantine peer or a corrupt disk, the replica stops taking part, reports it, and remembers it across restarts. */
 export function stopVoting(vr: Vr, reason: string): void {
   changeRole(vr, { name: 'stopped', reason });
   vr.effects.push({ type: 'persist', writes: [stoppedWrite(reason)] });

@@ -127,7 +127,11 @@ export const counts: Counts<VrMessage> = {
     { id: 'client', title: 'forwarded for clients' },
   ],
   formulas: [
-    { title: 'by itself', text: '3(n − 1)', perDecision: (n) => ({ ...pipelinedCounts(n), news: n - 1 }) },
+    {
+      title: 'by itself',
+      text: '3(n − 1)',
+      perDecision: (n) => ({ ...pipelinedCounts(n), news: n - 1 }),
+    },
     { title: 'in a stream', text: '2(n − 1)', perDecision: pipelinedCounts },
   ],
   decided: ({ commitIndex }) => commitIndex,

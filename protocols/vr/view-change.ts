@@ -36,7 +36,7 @@ export function onViewTimeout(vr: Vr): void {
 
   if (!state.nextViewVotes.has(state.self)) note(vr, { note: 'viewWanted', view });
   state.leaderId = null;
-  // Its questions would tell a primary that it no longer hears that a majority still follows it.
+  // Pause the state transfer: the silent primary would count its requests as support in the quorum check.
   if (state.transfer?.from === rules.primaryOf(state.currentTerm, state.voters)) {
     state.pausedTransfer = state.transfer;
     state.transfer = null;
@@ -60,7 +60,7 @@ export function onStartViewChange(
   else if (viewOfSender === state.currentTerm) addVoteForNextView(vr, from);
 }
 
-/** VR11: `from` takes part in the change to the present view. If it is the new primary, it gets the full patience. */
+/** `from` takes part in the change to the current view (VR11). If it is the new primary, it gets the full timeout. */
 function markIfPrimaryHeard(vr: Vr, from: ReplicaId): void {
   const { role, currentTerm: view, voters } = vr.state;
   if (role.name !== 'changing' || role.isPrimaryHeard) return;
@@ -75,7 +75,7 @@ function addVoteForNextView(vr: Vr, from: ReplicaId): void {
   if (rules.mayLeaveView(state)) changeView(vr, state.currentTerm + 1, 'majority');
 }
 
-/** VR7: from now on it acknowledges nothing of earlier views. Its log and its label stay as they are. */
+/** From now on it acknowledges nothing of earlier views (VR7). Its log and its last normal view stay as they are. */
 export function enterView(vr: Vr, view: number): void {
   const { state, rules } = vr;
   const primary = rules.primaryOf(view, state.voters);
@@ -112,7 +112,7 @@ export function changeView(
 
 // ── Steps 2 to 4: choosing a log ────────────────────────────────────────────────────────────────────────────────────
 
-/** §4.2, step 2: sends the new primary its label and the first part of what it has not committed (VR8). */
+/** §4.2, step 2: sends the new primary its last normal view and the first part of what it has not committed (VR8). */
 function sendDoViewChange(vr: Vr): void {
   const { state, rules } = vr;
   const { self, currentTerm: view } = state;
@@ -143,7 +143,7 @@ export function onDoViewChange(vr: Vr, from: ReplicaId, message: Message<'DoView
   if (!state.transfer) chooseLog(vr, role);
 }
 
-/** VR9: once a majority has offered its logs, the new primary begins to fetch the best. */
+/** Once a majority has offered its logs, the new primary begins to fetch the best (VR9). */
 function chooseLog(vr: Vr, role: ViewChanging): void {
   const { state, rules } = vr;
   const bestFirst = (a: LogOffer, b: LogOffer): number => {
@@ -158,7 +158,7 @@ function chooseLog(vr: Vr, role: ViewChanging): void {
 }
 
 /**
- * VR9: the sender of the chosen log does not answer. Any majority will do, so the others' logs may be enough. Returns
+ * The sender of the chosen log does not answer (VR9). Any majority will do, so the others' logs may be enough. Returns
  * whether they are.
  */
 function chooseLogWithout(vr: Vr, role: ViewChanging, silent: ReplicaId): boolean {

@@ -24,14 +24,15 @@ import {
   type ZabState,
 } from './state.ts';
 
-/** ZB8: begins a new round with a vote for itself. */
+/** Begins a new round with a vote for itself (ZB8). */
 export function startElection(zab: Zab, reason: ReasonOf<ZabNote, 'looking'>): void {
   const { state } = zab;
   const looking = initialLooking();
-  // ZB10: its last election did not lead to a broadcast.
+  // If its last election produced no established leader, it now votes for others only by invitation (ZB10).
   looking.needsInvitation = state.phase !== 'broadcast' && reason !== 'started';
   const { role } = state;
-  if (reason === 'no-leader' && role.name === 'follower' && role.transfer) looking.pausedFollower = role;
+  if (reason === 'no-leader' && role.name === 'follower' && role.transfer)
+    looking.pausedFollower = role;
   changeRole(zab, looking);
   note(zab, { note: 'looking', reason });
   const round = Math.min(limits.integerMax, state.vote.round + 1);
@@ -83,12 +84,12 @@ export function onVote(zab: Zab, from: ReplicaId, peerVote: Message<'Vote'>): vo
   else countVote(zab, role, from, peerVote);
 }
 
-/** An answer gets no answer, or two replicas would never stop. */
+/** Replies with its own vote, unless the message is itself a reply: two replicas would reply to each other for ever. */
 function answerVote(zab: Zab, to: ReplicaId, peerVote: Message<'Vote'>): void {
   if (!peerVote.isAnswer) send(zab, [to], { type: 'Vote', ...zab.state.vote, isAnswer: true });
 }
 
-/** ZB0: a replica joins the newest round, and repeats the best vote that it has heard in it. */
+/** A replica joins the newest round, and repeats the best vote that it has heard in it (ZB0). */
 function countVote(zab: Zab, looking: Looking, from: ReplicaId, peerVote: Message<'Vote'>): void {
   const { state } = zab;
   const { round, candidate } = peerVote;
@@ -96,7 +97,7 @@ function countVote(zab: Zab, looking: Looking, from: ReplicaId, peerVote: Messag
   if (isNewRound) {
     looking.votes.clear();
     looking.wouldFollow.clear();
-    // ZB10: the candidate that it voted for has not won.
+    // The candidate that it voted for has not won (ZB10).
     if (state.vote.candidate !== state.self) looking.needsInvitation = true;
   }
   const selfVote = voteForItself(state, round);

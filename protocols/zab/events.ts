@@ -1,4 +1,4 @@
-/** What a Zab replica tells the screens. */
+/** The events that a Zab replica reports to the screens. */
 import {
   countField,
   event,

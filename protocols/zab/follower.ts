@@ -44,13 +44,13 @@ function requestFromLeader(zab: Zab, { leader, transfer }: Follower): void {
   armTimer(zab, 'retry');
 }
 
-/** Repeats the question that has got no answer. Our addition, since messages get lost. */
+/** Repeats the request that has got no answer. Our addition, since messages get lost. */
 export function onRetryTimeout(zab: Zab, follower: Follower): void {
   if (follower.transfer) follower.transfer.window.timeouts++;
   requestFromLeader(zab, follower);
 }
 
-/** §IV, step f.1.2: promises a higher epoch to its leader, and answers with its label and its last zxid (ZB2). */
+/** §IV, step f.1.2: promises a higher epoch to its leader, and answers with its `currentEpoch` and its last zxid (ZB2). */
 export function onNewEpoch(zab: Zab, follower: Follower, message: Message<'NewEpoch'>): void {
   const { state, rules } = zab;
   const { leader } = follower;
@@ -70,7 +70,7 @@ export function onNewEpoch(zab: Zab, follower: Follower, message: Message<'NewEp
 
 // ── Phase 2: synchronisation ────────────────────────────────────────────────────────────────────────────────────────
 
-/** §IV, step f.2.1: collects the leader's history. Once it has all, it writes that with the new label (ZB4). */
+/** §IV, step f.2.1: collects the leader's history. Once it has all, it writes that with the new `currentEpoch` (ZB4). */
 export function onNewLeader(zab: Zab, follower: Follower, message: Message<'NewLeader'>): void {
   const { state } = zab;
   const { epoch, part } = message;
@@ -82,7 +82,7 @@ export function onNewLeader(zab: Zab, follower: Follower, message: Message<'NewL
   const transfer = follower.transfer ?? beginCopy(follower.leader, lastSharedIndex(state, message));
   follower.transfer = transfer;
   const isUseful = addPart(transfer, part);
-  // A repeated or early part leads to no new question, or questions would multiply.
+  // A duplicate or out-of-order part triggers no new request, or requests would multiply.
   if (!isUseful && hasAsked) return;
   if (!isComplete(transfer)) return requestFromLeader(zab, follower);
 
@@ -95,7 +95,10 @@ export function onNewLeader(zab: Zab, follower: Follower, message: Message<'NewL
   if (isNewEpoch) note(zab, { note: 'synchronised', epoch, last: lastIndexOf(state.log) });
 }
 
-/** K24: the leader was not silent: its pings waited behind this part. The replica has promised nothing since. */
+/**
+ * Resumes a paused state transfer: the leader's pings were only queued behind this part. That is safe, since the replica
+ * has promised no other epoch meanwhile (K24).
+ */
 export function resumeTransfer(zab: Zab, follower: Follower, message: Message<'NewLeader'>): void {
   if (message.epoch !== zab.state.currentTerm) return;
   changeRole(zab, follower);
@@ -106,7 +109,7 @@ export function resumeTransfer(zab: Zab, follower: Follower, message: Message<'N
 
 /** Up to this index, its log is known to equal the history of the leader that sent `message`. */
 function lastSharedIndex(state: ZabState, message: Message<'NewLeader'>): number {
-  // A log with this label is a prefix of the leader's, and was acknowledged: a late message must not shorten it.
+  // A log with this `currentEpoch` is a prefix of the leader's, and was acknowledged: a late message must not shorten it.
   if (state.currentEpoch === message.epoch) return lastIndexOf(state.log);
   const { after } = message.part;
   return termAt(state.log, after) === message.afterEpoch ? after : state.commitIndex;
@@ -157,7 +160,7 @@ function onPropose(zab: Zab, follower: Follower, message: Message<'Propose'>): v
   const newEntries = message.entries.slice(last - message.after);
   if (newEntries.length === 0) return;
 
-  // A copy that began before these entries would end before them.
+  // Abandon any state transfer in progress: its result would lack these entries.
   follower.transfer = null;
   appendTo(log, newEntries);
   effects.push({ type: 'persist', writes: rules.entryWrites(last + 1, newEntries) });
@@ -172,14 +175,14 @@ function onPing(zab: Zab, follower: Follower, ping: Message<'Ping'>): void {
   send(zab, [follower.leader], { type: 'Ack', epoch: ping.epoch, index: last, round: ping.round });
 }
 
-/** Asks for all that follows its log, unless it is doing so already. */
+/** Starts a state transfer for everything after the end of its log, unless one is running. */
 function fetchMissing(zab: Zab, follower: Follower): void {
   if (follower.transfer) return;
   follower.transfer = beginCopy(follower.leader, lastIndexOf(zab.state.log));
   requestFromLeader(zab, follower);
 }
 
-/** A proposal that does not follow its history yet will follow the copy. */
+/** Buffers a proposal that is ahead of the log, to be appended when the state transfer completes. */
 function bufferProposal({ transfer }: Follower, message: Message<'Propose'>): void {
   if (transfer) keepAhead(transfer, message.after, message.entries);
 }

@@ -1,4 +1,4 @@
-/** The prose of Zab’s page. */
+/** The text of Zab’s page. */
 import type { Guide } from '#protocols/shared/contract/display/guide.ts';
 
 export const zabGuide: Guide = {

@@ -33,7 +33,7 @@ import {
 
 // ── Phase 1: discovery ──────────────────────────────────────────────────────────────────────────────────────────────
 
-/** It is elected, and begins discovery as its own first follower. */
+/** The elected replica becomes the prospective leader, and counts as its own first follower. */
 export function beginDiscovery(zab: Zab): void {
   const { state } = zab;
   const prospect: ProspectiveLeader = {
@@ -51,7 +51,7 @@ export function beginDiscovery(zab: Zab): void {
   onFollowerInfo(zab, prospect, state.self, info);
 }
 
-/** It chooses its epoch once it knows the accepted epochs of a majority. */
+/** A leader chooses its epoch once it knows the accepted epochs of a majority. */
 function hasChosenEpoch({ context }: Zab, leader: ProspectiveLeader | Leader): boolean {
   return isMajority(new Set(leader.acceptedEpochs.keys()), context.voters);
 }
@@ -80,7 +80,7 @@ export function onFollowerInfo(
 function answerLateFollower(zab: Zab, from: ReplicaId, acceptedEpoch: number): void {
   const epoch = zab.state.currentTerm;
   if (acceptedEpoch <= epoch) return send(zab, [from], { type: 'NewEpoch', epoch });
-  // So the next epoch will be above that of the follower.
+  // Accept the follower's epoch, so that the next election yields a higher one.
   acceptEpoch(zab, acceptedEpoch, null);
   startElection(zab, 'higher-epoch');
 }
@@ -123,7 +123,7 @@ function synchronise(zab: Zab, to: ReplicaId, lastZxid: LogPosition): void {
   sendHistory(zab, to, firstWanted(after));
 }
 
-/** Sends one part of its history, unless the follower has used up its quota. */
+/** Sends one part of its history, unless the follower has used up its rate limit. */
 function sendHistory(zab: Zab, to: ReplicaId, wanted: Wanted): void {
   const { currentTerm: epoch, log } = zab.state;
   const part = partFor(zab, to, wanted);
@@ -192,7 +192,7 @@ export function onAck(
 ): void {
   const { state, rules, context } = zab;
   if (!rules.mayCountAck(ack.epoch, state) || state.phase === 'discovery') return;
-  // Only a liar acknowledges a transaction or a ping that the leader has not sent.
+  // Only a Byzantine replica acknowledges a transaction or a ping that the leader has not sent.
   const round = ack.type === 'Ack' ? ack.round : 0;
   const roundsBegun = leader.name === 'leader' ? leader.round : 0;
   if (ack.index > lastIndexOf(state.log) || round > roundsBegun) return;
@@ -249,7 +249,7 @@ export function sendPing(zab: Zab, leader: Leader): void {
   armTimer(zab, 'heartbeat');
 }
 
-/** What the log layer asks of a leader: to order requests, and to confirm reads. */
+/** The hooks that the shared log layer calls on a leader: to order requests, and to confirm reads. */
 export const leaderHooks: LeaderHooks<Zab, Leader> = {
   order: proposeEntries,
   // An established leader has committed its whole history.

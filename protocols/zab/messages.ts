@@ -21,7 +21,7 @@ import {
   logPositionSchema,
 } from '#protocols/shared/log/messages.ts';
 
-/** Enough to compare two histories. `currentEpoch` is the label: the last epoch whose leader supplied the history. */
+/** Enough to compare two histories. `currentEpoch` is the last epoch whose leader supplied the history. */
 const history = v.strictObject({ currentEpoch: count, lastZxid: logPositionSchema });
 export type History = Frozen<v.InferOutput<typeof history>>;
 
@@ -31,7 +31,7 @@ const message = <const T extends string, F extends v.ObjectEntries>(type: T, fie
 export const messageSchema = v.variant('type', [
   // The best candidate that the sender knows in this round: told to all, or as the answer to a vote.
   message('Vote', { round: count, candidate: replicaIdSchema, history, isAnswer: v.boolean() }),
-  // ZB10: the answer to a better candidate's vote for itself, and the candidate's answer once a majority has said so.
+  // The answer to a better candidate's vote for itself, and the candidate's answer once a majority has said so (ZB10).
   message('WouldFollow', { round: count }),
   message('Invitation', { round: count, history }),
 

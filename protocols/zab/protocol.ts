@@ -1,4 +1,4 @@
-/** Zab as the registry knows it. */
+/** Zab as an entry of the protocol registry. */
 import * as v from 'valibot';
 import {
   clientQuerySchema,

@@ -40,14 +40,14 @@ import type { Message, ZabMessage } from './messages.ts';
 import * as honestRules from './rules.ts';
 import { changeRole, initialState, note, type Looking, type Zab, type ZabState } from './state.ts';
 
-/** Replace `rules` only to see what happens without one of them. */
+/** Creates a replica. Tests and planted bugs pass other `rules`, to show what breaks without one. */
 export function createReplica(
   context: ReplicaContext,
   rules: honestRules.Rules = honestRules,
 ): Replica<ZabMessage, ZabState, ZabNote> {
   const state = initialState(context);
   const others = context.voters.filter((id) => id !== context.self);
-  // Copied, because in a bundle every read from a module's namespace calls a getter.
+  // The rules are copied, because in a bundle every read from a module's namespace calls a getter.
   const zab: Zab = { state, context, rules: { ...rules }, leaderHooks, others, effects: [] };
   return {
     state,
@@ -87,7 +87,7 @@ function onStart(zab: Zab, durable: DurableState): void {
   note(zab, { note: 'assumptionBroken', text: reason });
 }
 
-/** Reads back both epochs, the promise and the history. Returns what is damaged, or `null`. */
+/** Reads back both epochs, the promise and the history. Returns a description of any corruption, or `null`. */
 function recover(zab: Zab, durable: DurableState): string | null {
   const { state } = zab;
   const acceptedEpoch = durable.get('acceptedEpoch') ?? 0;
@@ -102,7 +102,7 @@ function recover(zab: Zab, durable: DurableState): string | null {
   return loadLog(zab, durable, acceptedEpoch);
 }
 
-/** Passes an expired timer to the handler of the present role. Timeouts detect failures, as in §V (ZB8, ZB10). */
+/** Passes an expired timer to the handler of the current role. Timeouts detect failures, as in §V (ZB8, ZB10). */
 function onTimeout(zab: Zab, timer: string): void {
   const { role, vote, self } = zab.state;
   if (timer === transfersTimer) return endQuotaPeriod(zab);
@@ -167,7 +167,7 @@ function onReceive(zab: Zab, from: ReplicaId, message: ZabMessage): void {
 type ToLeader = Message<'FollowerInfo' | 'AckEpoch' | 'GetHistory' | 'AckNewLeader' | 'Ack'>;
 
 function receiveAsLeader(zab: Zab, from: ReplicaId, message: ToLeader): void {
-  // The sender's quiet moment has ended before that of its candidate.
+  // The sender may have finalized the election before this replica, its candidate, did.
   if (message.type === 'FollowerInfo' && isWinning(zab)) beginDiscovery(zab);
   const { role } = zab.state;
   if (role.name !== 'prospect' && role.name !== 'leader') return;

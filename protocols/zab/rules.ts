@@ -6,47 +6,51 @@ import type { Write } from '#protocols/shared/contract/replica.ts';
 import type { History } from './messages.ts';
 import type { ZabEffect, ZabState } from './state.ts';
 export * from '#protocols/shared/log/rules.ts';
-/** ZB7: a proposal gets the next zxid: the epoch of its leader, and the next index. */
+/** A proposal gets the next zxid: the epoch of its leader, and the next index (ZB7). */
 export { appendTo as propose } from '#protocols/shared/log/log.ts';
 
 export type Rules = typeof import('./rules.ts');
 
-/** ZB3: the label decides first, and the last zxid only between equal labels. Positive if `a` is better. */
+/** Compares by `currentEpoch`, and on a tie by last zxid (ZB3). Positive if `a` is better. */
 export function compareHistories(a: History, b: History): number {
   if (a.currentEpoch !== b.currentEpoch) return a.currentEpoch - b.currentEpoch;
   if (a.lastZxid.term !== b.lastZxid.term) return a.lastZxid.term - b.lastZxid.term;
   return a.lastZxid.index - b.lastZxid.index;
 }
 
-/** ZB1, step ℓ.1.1: above every epoch that a majority has accepted. Only a liar names the largest integer. */
+/** Step ℓ.1.1: above every epoch that a majority has accepted (ZB1). Only a Byzantine replica names the largest integer. */
 export function newEpoch(accepted: Iterable<number>): number {
   return Math.min(limits.integerMax, 1 + Math.max(...accepted));
 }
 
-/** ZB2: a replica promises each epoch to one leader. It may repeat that promise, since messages get lost. */
+/** A replica promises each epoch to one leader (ZB2). It may repeat that promise, since messages get lost. */
 export function hasPromised({ promisedTo }: ZabState, leader: ReplicaId): boolean {
   return promisedTo === leader;
 }
 
-/** ZB3: a better history may hold a committed transaction that the prospective leader lacks. */
+/** A better history may hold a committed transaction that the prospective leader lacks (ZB3). */
 export function mustStepDown(comparison: number): boolean {
   return comparison > 0;
 }
 
-/** ZB4: history and label reach the disk in one write, and the acknowledgement leaves after it. */
-export function persistThenAck(history: Write[], epochWrite: Write, acknowledgement: ZabEffect): ZabEffect[] {
+/** History and `currentEpoch` reach the disk in one write, and the acknowledgement leaves after it (ZB4). */
+export function persistThenAck(
+  history: Write[],
+  epochWrite: Write,
+  acknowledgement: ZabEffect,
+): ZabEffect[] {
   return [{ type: 'persist', writes: [...history, epochWrite] }, acknowledgement];
 }
 
-/** ZB5: the leader's history is committed once a majority holds it under the new label. */
+/** The leader's history is committed once a majority holds it under the new `currentEpoch` (ZB5). */
 export function isEstablished(ackCount: number, n: number): boolean {
   return ackCount >= majority(n);
 }
 
-/** ZB7: only an acknowledgement of the leader's epoch speaks of the leader's history. */
+/** Only an acknowledgement of the leader's epoch refers to the leader's history (ZB7). */
 export function mayCountAck(epoch: number, { currentTerm }: ZabState): boolean {
   return epoch === currentTerm;
 }
 
-/** ZB7: what a majority has acknowledged is committed, in whichever epoch it was proposed. */
+/** What a majority has acknowledged is committed, in whichever epoch it was proposed (ZB7). */
 export const quorumIndex = majorityReached;

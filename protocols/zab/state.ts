@@ -27,13 +27,13 @@ export interface Looking {
   readonly name: 'looking';
   /** The candidate of each replica in this round, its own included. */
   readonly votes: Map<ReplicaId, ReplicaId>;
-  /** ZB10: its last attempt failed, so it votes for another candidate only if that invites it. */
+  /** Its last attempt failed, so it votes for another candidate only if that invites it (ZB10). */
   needsInvitation: boolean;
   /** The replicas that would follow it in this round if it invited them. */
   readonly wouldFollow: Set<ReplicaId>;
   /** Whether its candidate, which may be itself, knows that a majority would follow it. Ends with its vote. */
   isMajorityConfirmed: boolean;
-  /** K24: its last role, if the leader seemed silent in the middle of a copy. A late part resumes that role. */
+  /** Its follower state, if it timed out during a state transfer. A late part resumes that transfer (K24). */
   pausedFollower: Follower | null;
 }
 
@@ -51,9 +51,9 @@ interface FollowerProgress {
   /** The last zxid of each that has answered `NewEpoch`, and those whose answer was a promise. */
   readonly lastZxids: Map<ReplicaId, LogPosition>;
   readonly promisers: Set<ReplicaId>;
-  /** Of each that holds the leader's history: up to which index, and the latest round that it has answered. */
+  /** For each synchronised replica: its highest acknowledged index and heartbeat round. */
   readonly acks: Map<ReplicaId, { index: number; round: number }>;
-  /** Those heard since the last check (ZB8). */
+  /** The replicas that responded since the last quorum check (ZB8). */
   readonly recentActive: Set<ReplicaId>;
 }
 
@@ -73,9 +73,9 @@ export interface ZabState extends LogState {
   phase: (typeof phases)[number];
   /** Durable. The replica that was promised `currentTerm`, if any. Changes only when `currentTerm` rises (ZB2). */
   promisedTo: ReplicaId | null;
-  /** Durable. The label of the log; `currentEpoch <= currentTerm`. */
+  /** Durable. The last epoch whose leader supplied this log; `currentEpoch <= currentTerm`. */
   currentEpoch: number;
-  /** Its vote in the latest election. The round never falls while the replica runs. */
+  /** Its vote in the latest election. The round never decreases while the replica runs. */
   vote: Vote;
   readonly receivers: Receivers;
 }
@@ -119,7 +119,7 @@ const timers = [
   'election',
   // Its candidate has a majority, and no better vote has come.
   'quiet',
-  // It sends again what got no answer.
+  // Retransmits unanswered messages.
   'retry',
   'heartbeat',
   // A leader checks whether a majority follows it.
@@ -163,12 +163,12 @@ export function note({ effects }: Zab, event: ZabNote): void {
   effects.push({ type: 'note', note: event });
 }
 
-/** What an election and discovery compare of its log. */
+/** The summary of a log by which the election and discovery compare histories. */
 export function historyOf({ currentEpoch, log }: ZabState): History {
   return { currentEpoch, lastZxid: lastPositionOf(log) };
 }
 
-/** ZB2: from now on, the replica takes nothing from the leader of an older epoch. */
+/** From now on, the replica takes nothing from the leader of an older epoch (ZB2). */
 export function acceptEpoch({ state, effects }: Zab, epoch: number, to: ReplicaId | null): void {
   state.currentTerm = epoch;
   state.promisedTo = to;
@@ -179,19 +179,19 @@ export function acceptEpoch({ state, effects }: Zab, epoch: number, to: ReplicaI
   effects.push({ type: 'persist', writes });
 }
 
-/**
- * ZB4: the log now is the history of `leader`. Writes its changes, `history`, with the new label, and acknowledges.
- */
+/** The log now is the history of `leader` (ZB4). Writes its changes, `history`, with the new `currentEpoch`, and acknowledges. */
 export function adoptHistory(zab: Zab, leader: ReplicaId, history: Write[]): void {
   const { state, rules, effects } = zab;
   const epoch = state.currentTerm;
   state.currentEpoch = epoch;
   const message = { type: 'AckNewLeader', epoch, index: lastIndexOf(state.log) } as const;
   const epochWrite = { type: 'put', key: 'currentEpoch', value: epoch } as const;
-  effects.push(...rules.persistThenAck(history, epochWrite, { type: 'send', to: [leader], message }));
+  effects.push(
+    ...rules.persistThenAck(history, epochWrite, { type: 'send', to: [leader], message }),
+  );
 }
 
-/** Commits and executes up to `index`, as far as the log reaches. The commit index never falls. */
+/** Commits and executes up to `index`, as far as the log reaches. The commit index never decreases. */
 export function commitUpTo(zab: Zab, index: number): void {
   const { state } = zab;
   const commitIndex = Math.min(index, lastIndexOf(state.log));

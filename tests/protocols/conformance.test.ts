@@ -88,7 +88,7 @@ function eventsOf({ message, request, timers }: ArbitraryInputs): fc.Arbitrary<E
 const numRuns = bySuiteSize({ quick: 15, full: 100 });
 const messagesDrawn = bySuiteSize({ quick: 50, full: 500 });
 /** Each gives a run of four replicas, whose messages the other tests draw from. */
-const lifeSeeds = bySuiteSize({ quick: [1], full: [1, 2, 3] });
+const incarnationSeeds = bySuiteSize({ quick: [1], full: [1, 2, 3] });
 const eventsMax = bySuiteSize({ quick: 1_000, full: 3_000 });
 const seedMsMax = 120_000;
 
@@ -153,7 +153,9 @@ describe.each(protocolNames)('%s', (name) => {
   let events: fc.Arbitrary<Event<unknown>[]>;
 
   beforeAll(() => {
-    incarnations = lifeSeeds.flatMap((seed) => recordIncarnations(harness, seed, { eventsMax }));
+    incarnations = incarnationSeeds.flatMap((seed) =>
+      recordIncarnations(harness, seed, { eventsMax }),
+    );
     inputs = arbitraryInputsOf(harness, incarnations);
     events = eventsOf(inputs);
   });
@@ -186,7 +188,7 @@ describe.each(protocolNames)('%s', (name) => {
   });
 
   test('[K1] recorded events give the same effects again', () => {
-    expect(incarnations.length).toBeGreaterThan(4 * lifeSeeds.length);
+    expect(incarnations.length).toBeGreaterThan(4 * incarnationSeeds.length);
     for (const incarnation of nonEmpty(incarnations))
       expect(firstDivergenceIn(harness, incarnation)).toBeNull();
   });

@@ -1,4 +1,4 @@
-/** The classic mistakes. Each is the honest protocol with a rule replaced: the checkers must notice. */
+/** Planted bugs. Each is the honest protocol with a rule replaced: the checkers must notice. */
 import type { Bug, Variant } from '#protocols/shared/checking/harness.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
 import type { BenOrNote } from '../events.ts';
@@ -17,7 +17,10 @@ function withRules(overrides: Partial<Rules>): Pick<BenOrBug, 'create'> {
 
 const thresholds = (overrides: (n: number, f: number) => Partial<Thresholds>) =>
   withRules({
-    thresholdsOf: (n, f, model) => ({ ...honestRules.thresholdsOf(n, f, model), ...overrides(n, f) }),
+    thresholdsOf: (n, f, model) => ({
+      ...honestRules.thresholdsOf(n, f, model),
+      ...overrides(n, f),
+    }),
   });
 
 const safety = { breaks: 'safety', scripts: [] } as const;
@@ -72,7 +75,9 @@ export const bugs: readonly BenOrBug[] = [
     title: 'Votes of earlier phases count for the present one',
     seenIn: 'BO5',
     ...safety,
-    ...withRules({ phaseToCount: (phase, own) => honestRules.phaseToCount(Math.max(phase, own), own) }),
+    ...withRules({
+      phaseToCount: (phase, own) => honestRules.phaseToCount(Math.max(phase, own), own),
+    }),
   },
   {
     name: 'proposal-not-persisted',

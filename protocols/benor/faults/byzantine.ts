@@ -1,4 +1,4 @@
-/** The lies OL1 to OL5, and the general lies that make sense without a leader and without clients. */
+/** Byzantine behaviours (lies) for Ben-Or, and the generic ones that make sense without a leader and without clients. */
 import { editSends, halfOf, send, split, victimsOf } from '#protocols/shared/byzantine/edits.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
 import { forge, type Mutator } from '#protocols/shared/byzantine/mutator.ts';
@@ -10,6 +10,7 @@ import { notYetSigned, toBeSigned } from '#protocols/shared/kit/signatures/signe
 import type { BenOrNote } from '../events.ts';
 import type { BenOrMessage, BenOrStatement, SignedMessage } from '../messages.ts';
 import type { BenOrState } from '../state.ts';
+import { benOrLie } from './lie-ids.ts';
 
 type LieKind = BehaviourKind<BenOrMessage, BenOrState, BenOrNote>;
 
@@ -19,7 +20,7 @@ function withFields(
   fields: Partial<Record<'instance' | 'phase', number>> & { value?: Bit },
 ): SignedMessage {
   const { signer, body, signature } = message.statement;
-  // Another lie has forged it, and the liar cannot sign in that name.
+  // Another lie has forged it, and the Byzantine replica cannot sign in that name.
   if (signature !== notYetSigned) return message;
   return { ...message, statement: toBeSigned(signer, { ...body, ...fields } as BenOrStatement) };
 }
@@ -29,7 +30,7 @@ const forecast = (ifTolerated: string, ifTooMany: string) => (room: LiarsRoom) =
     ? ifTolerated
     : `${ifTooMany} These thresholds tolerate ${['no liar', 'one liar', 'two liars'][room.f]}.`;
 
-/** Tells one half of the others 0, and the other half 1. */
+/** Equivocation: sends 0 to one half of the other replicas, and 1 to the other half. */
 const equivocate =
   (type: SignedMessage['type']): LieKind['begin'] =>
   (behaviour, liar) => {
@@ -47,7 +48,7 @@ const equivocate =
 
 const lies: readonly LieKind[] = [
   {
-    id: 'OL1',
+    id: benOrLie.equivocateReport,
     title: 'Report tea to some, and soup to the others',
     waitsFor: 'command',
     forecast: forecast(
@@ -58,7 +59,7 @@ const lies: readonly LieKind[] = [
     begin: equivocate('REPORT'),
   },
   {
-    id: 'OL2',
+    id: benOrLie.equivocateProposal,
     title: 'Propose tea to some, and soup to the others',
     waitsFor: 'command',
     forecast: forecast(
@@ -69,7 +70,7 @@ const lies: readonly LieKind[] = [
     begin: equivocate('PROPOSAL'),
   },
   {
-    id: 'OL3',
+    id: benOrLie.proposeWithoutQuorum,
     title: 'Propose your own input without a majority',
     waitsFor: 'command',
     forecast: forecast(
@@ -85,7 +86,7 @@ const lies: readonly LieKind[] = [
       }),
   },
   {
-    id: 'OL4',
+    id: benOrLie.biasCoin,
     title: 'Load your coin: it always shows your input',
     waitsFor: 'nothing',
     forecast: () => 'Nothing false is decided, but it may take longer. Nobody can prove it.',
@@ -97,7 +98,7 @@ const lies: readonly LieKind[] = [
     },
   },
   {
-    id: 'OL5',
+    id: benOrLie.forgeDecision,
     title: 'Announce your own input as the decision',
     waitsFor: 'command',
     forecast: forecast(

@@ -1,4 +1,4 @@
-/** The deep states of Ben-Or. */
+/** Hard-to-reach states of Ben-Or, which random runs must cover. */
 import type { DeepState } from '#protocols/shared/checking/harness.ts';
 import type { BenOrNote } from '../events.ts';
 import type { BenOrState } from '../state.ts';

@@ -1,4 +1,4 @@
-/** What tests, the simulator and liars need from Ben-Or. */
+/** The fault-injection harness (invariants, planted bugs, scenarios and lies) of Ben-Or. */
 import { harnessOf } from '#protocols/shared/checking/harness.ts';
 import { quietWorld } from '#protocols/shared/checking/schedule.ts';
 import { milestoneOf } from '#protocols/shared/instances/faults.ts';
@@ -13,6 +13,7 @@ import { behaviours } from './byzantine.ts';
 import { deepStates } from './deep-states.ts';
 import { BenOrInvariants } from './invariants.ts';
 import { findLivelock } from './livelock.ts';
+import { benOrLie } from './lie-ids.ts';
 import { scenarios } from './scenarios.ts';
 
 export const benOrHarness = harnessOf<BenOrMessage, BenOrState, BenOrNote>(benOr, {
@@ -22,11 +23,21 @@ export const benOrHarness = harnessOf<BenOrMessage, BenOrState, BenOrNote>(benOr
   variants,
   scenarios,
   behaviours,
-  cards: ['OL1', 'OL2', 'OL3', 'OL4', 'OL5', 'G1', 'G3', 'G9', 'G10'],
+  cards: [
+    benOrLie.equivocateReport,
+    benOrLie.equivocateProposal,
+    benOrLie.proposeWithoutQuorum,
+    benOrLie.biasCoin,
+    benOrLie.forgeDecision,
+    'G1',
+    'G3',
+    'G9',
+    'G10',
+  ],
   plots: [
-    ['OL1', 'OL2'],
-    ['OL1', 'OL2', 'OL5'],
-    ['OL3', 'OL4'],
+    [benOrLie.equivocateReport, benOrLie.equivocateProposal],
+    [benOrLie.equivocateReport, benOrLie.equivocateProposal, benOrLie.forgeDecision],
+    [benOrLie.proposeWithoutQuorum, benOrLie.biasCoin],
   ],
   liarsTolerated: (n, switches) => (modelOf(switches) === 'crash' ? 0 : faultsOf(n, 'byzantine')),
   // If the network does not look at flips, then with a chance of 2^-n or more all flips of a phase show the one value

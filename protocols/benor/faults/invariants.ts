@@ -1,4 +1,4 @@
-/** BOI1 to BOI7, checked from outside after every step of every honest replica. */
+/** The invariants of Ben-Or, checked from outside after every step of every honest replica. */
 import type { Checker, DiskOf, Violation } from '#protocols/shared/checking/checker.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
@@ -23,7 +23,7 @@ export class BenOrInvariants implements Checker<BenOrMessage, BenOrState, BenOrN
   readonly #shared = new InstanceInvariants({ agreement: 'BOI1', validity: 'BOI2' });
   readonly #diskOf: DiskOf;
   readonly #instances = new Map<number, Instance>();
-  /** By sender, instance, phase and kind. */
+  /** The value of every message sent, by sender, instance, phase and kind. */
   readonly #sent = new Map<string, Bit | null>();
   /** By replica: the last phase of an instance in which it asked for a flip since its start. */
   readonly #flipped = new Map<ReplicaId, string>();
@@ -77,7 +77,7 @@ export class BenOrInvariants implements Checker<BenOrMessage, BenOrState, BenOrN
   }
 
   markByzantine(): void {
-    // What it said before was honest.
+    // Messages that the replica sent before it turned Byzantine remain valid.
   }
 
   #instance(number: number): Instance {
@@ -106,7 +106,7 @@ export class BenOrInvariants implements Checker<BenOrMessage, BenOrState, BenOrN
       violations.push({ id: 'BOI3', text: `both values were proposed ${where}` });
     }
     checkAfterDecision(instance, number, violations);
-    // BOI7: all hear enough proposals in the phase after the first decision, and then vote in one more.
+    // All hear enough proposals in the phase after the first decision, and then vote in one more (BOI7).
     if (instance.decided && phase > instance.decided.phase + 2) {
       const text = `a replica still votes ${where}, after a decision in phase ${instance.decided.phase}`;
       violations.push({ id: 'BOI7', text });
@@ -114,10 +114,14 @@ export class BenOrInvariants implements Checker<BenOrMessage, BenOrState, BenOrN
     return violations;
   }
 
-  #checkFlip({ series, ownVotes, tallies, thresholds }: Readonly<BenOrState>, violations: Violation[]): void {
+  #checkFlip(
+    { series, ownVotes, tallies, thresholds }: Readonly<BenOrState>,
+    violations: Violation[],
+  ): void {
     const { self, open } = series;
     const where = `in phase ${ownVotes.length} of instance ${open.instance}`;
-    const tally = tallies.get(open.instance)?.get(ownVotes.length)?.PROPOSAL ?? new Map<never, never>();
+    const tally =
+      tallies.get(open.instance)?.get(ownVotes.length)?.PROPOSAL ?? new Map<never, never>();
     const others = [...tally].filter(([id]) => id !== self).slice(0, thresholds.wait - 1);
     const values = [ownVotes.at(-1)?.[1], ...others.map(([, { body }]) => body.value)];
     const topCount = Math.max(...[0, 1].map((bit) => values.filter((one) => one === bit).length));
@@ -132,7 +136,7 @@ export class BenOrInvariants implements Checker<BenOrMessage, BenOrState, BenOrN
   }
 }
 
-/** BOI4: in the phase after a decision, everybody reports and proposes its value. */
+/** In the phase after a decision, everybody reports and proposes its value (BOI4). */
 function checkAfterDecision(instance: Instance, number: number, violations: Violation[]): void {
   if (!instance.decided) return;
   const { phase, value } = instance.decided;

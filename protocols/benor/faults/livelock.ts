@@ -1,4 +1,4 @@
-/** Tells "stuck" from "unlucky": searches for a loop of phases that no flip can end. */
+/** Distinguishes a livelock from bad luck: searches for a loop of phases that no flip can end. */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import { findLasso } from '#protocols/shared/checking/lasso.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';

@@ -8,7 +8,7 @@ import { profiles } from '#protocols/shared/contract/timing.ts';
 import type { BenOrMessage, SignedMessage } from '../messages.ts';
 import type { BenOrReplica } from '../replica.ts';
 
-/** The order in which the replica at `place` hears the others. `votes` are those of this step, by place. */
+/** The order in which the replica at `index` hears the others. `votes` are those of this step, by replica index. */
 export type DeliveryOrder = (index: number, votes: readonly (Bit | null)[]) => readonly number[];
 
 /** Everybody first hears the replicas that disagree with it most. */
@@ -19,12 +19,12 @@ export const splitter: DeliveryOrder = (index, votes) => {
 };
 
 export class Lockstep {
-  /** By place: the decision of each replica that has made one. */
+  /** By replica index: the decision of each replica that has made one. */
   readonly decisions = new Map<number, { readonly value: Bit; readonly phase: number }>();
   readonly #voters: readonly ReplicaId[];
   readonly #replicas: readonly BenOrReplica[];
   readonly #flip: (index: number) => number;
-  /** By place: the messages of each replica, one for each step. */
+  /** By replica index: the messages of each replica, one for each step. */
   readonly #sent: readonly SignedMessage[][];
 
   constructor(
@@ -44,7 +44,7 @@ export class Lockstep {
     });
   }
 
-  /** The votes of the coming step, by place. */
+  /** The votes of the coming step, by replica index. */
   get votes(): (Bit | null)[] {
     return this.#sent.map((sent) => (sent.at(-1) as SignedMessage).statement.body.value);
   }

@@ -1,4 +1,4 @@
-/** What Ben-Or is known for. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
+/** Captioned scenarios of Ben-Or. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
 import type { Scenario } from '#protocols/shared/checking/scenario.ts';
 import { manualScript, flips, inputs, oneLiarOfSix, splitPhase } from './schedules.ts';
 

@@ -8,8 +8,9 @@ import {
 import type { Bit } from '#protocols/shared/contract/instances.ts';
 import type { Vote } from '../messages.ts';
 import { byzantineSwitch } from '../setting.ts';
+import { benOrLie } from './lie-ids.ts';
 
-/** What happens at one tick. */
+/** The script actions of one tick. */
 export type Move = ScriptAction | readonly ScriptAction[];
 
 /** One move every 100 ticks, from tick 100 on. */
@@ -62,8 +63,8 @@ export const oneLiarOfSix = manualScript(
   { nodes: 6, switches: [byzantineSwitch] },
   [
     [
-      lie('OL1'),
-      lie('OL2'),
+      lie(benOrLie.equivocateReport),
+      lie(benOrLie.equivocateProposal),
       ...flips([1], [1], [1], [1], [1], [1]),
       { type: 'cut', from: [0], to: [1, 2, 3, 4, 5], bothWays: false },
       { type: 'cut', from: [4], to: [0], bothWays: false },

@@ -116,7 +116,8 @@ export class ClusterInvariants implements Checker<HotStuffMessage, HotStuffState
   #checkHigh(incarnation: Incarnation): void {
     const { highQC, decided } = incarnation.state;
     if (highQC !== incarnation.highQC) this.#checkCertificate(incarnation.state, highQC);
-    if (decided && decided !== incarnation.decided) this.#checkCertificate(incarnation.state, decided);
+    if (decided && decided !== incarnation.decided)
+      this.#checkCertificate(incarnation.state, decided);
     incarnation.highQC = highQC;
     incarnation.decided = decided;
   }

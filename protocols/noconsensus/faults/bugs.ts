@@ -1,4 +1,4 @@
-/** The classic mistakes. Each is the honest protocol with a rule replaced, or with its steps changed. */
+/** Planted bugs. Each is the honest protocol with a rule replaced, or with its steps changed. */
 import type { Bug } from '#protocols/shared/checking/harness.ts';
 import { isStamped } from '#protocols/shared/contract/service/client.ts';
 import type { Event } from '#protocols/shared/contract/replica.ts';
@@ -13,7 +13,7 @@ import { sameMillisecond } from './schedules.ts';
 
 type StoreBug = Bug<StoreMessage, StoreState, StoreNote>;
 
-/** A replica whose steps are those that `change` makes of an honest one. */
+/** Creates a correct replica, and replaces its step function with the result of `change`. */
 const withStep =
   (change: (honest: StoreReplica) => StoreReplica['step']): StoreBug['create'] =>
   (context) => {
@@ -29,7 +29,8 @@ const forgetsTombstones = withStep(({ state, step }) => (event) => {
   const removals = all
     .filter(({ value }) => value === null)
     .map(
-      ({ key }) => ({ type: 'deleteRange', from: recordKeyOf(key), to: `${recordKeyOf(key)}~` }) as const,
+      ({ key }) =>
+        ({ type: 'deleteRange', from: recordKeyOf(key), to: `${recordKeyOf(key)}~` }) as const,
     );
   if (removals.length === 0) return effects;
   Object.assign(state.versions, emptyVersions());
@@ -37,7 +38,7 @@ const forgetsTombstones = withStep(({ state, step }) => (event) => {
   return [...effects, { type: 'persist', writes: removals }];
 });
 
-/** A replica has no clock, so the new stamp is just above the newest that it holds. */
+/** A replica has no clock, so the new timestamp is just above the newest that it holds. */
 const restampsRetries = withStep(({ state, step }) => {
   const seen = new Set<string>();
   return (event: Event<StoreMessage>) => {
@@ -73,7 +74,7 @@ const readsOwnCopy = withStep(({ step }) => (event) => {
   return step({ ...event, message: { ...event.message, version: null } });
 });
 
-/** It drops its own confirmation, so a client waits while its replica is cut off. */
+/** It drops its own acknowledgement, so a client waits while its replica is cut off. */
 const waitsForAnother = withStep(({ state: { self }, step }) => (event) => {
   const isOwn = event.type === 'receive' && event.from === self;
   return isOwn ? [] : step(event);
@@ -97,7 +98,9 @@ export const bugs: readonly StoreBug[] = [
     seenIn: 'leaves out client and number in NC1',
     breaks: 'liveness',
     create: (context) =>
-      createReplica(context, { replaces: (version, stored) => !stored || version.time > stored.time }),
+      createReplica(context, {
+        replaces: (version, stored) => !stored || version.time > stored.time,
+      }),
     scripts: [sameMillisecond],
   },
   {

@@ -1,4 +1,4 @@
-/** The lies that a replica can tell. The store tolerates no liar. */
+/** Byzantine behaviours (lies) for the store, which tolerates none. */
 import { editSends, halfOf, send, victimsOf } from '#protocols/shared/byzantine/edits.ts';
 import type { BehaviourKind } from '#protocols/shared/checking/behaviour.ts';
 import { isStamped } from '#protocols/shared/contract/service/client.ts';
@@ -6,12 +6,13 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import type { StoreNote } from '../events.ts';
 import type { StoreMessage, Version } from '../messages.ts';
 import type { StoreEffect, StoreState } from '../state.ts';
+import { storeLie } from './lie-ids.ts';
 
 type LieKind = BehaviourKind<StoreMessage, StoreState, StoreNote>;
 
 const hourMs = 3_600_000;
 
-/** Changes the writes that the liar passes on to `receivers`. */
+/** Changes the writes that the Byzantine replica passes on to `receivers`. */
 const tamperWith =
   (receivers: typeof victimsOf, change: (version: Version) => Version): LieKind['begin'] =>
   (behaviour, liar) =>
@@ -41,7 +42,7 @@ const storingNothing: LieKind['begin'] = () => (event, step) => {
 
 export const behaviours: readonly LieKind[] = [
   {
-    id: 'NB1',
+    id: storeLie.ackWithoutStoring,
     title: 'Say “I stored it”, and store nothing',
     waitsFor: 'command',
     forecast: () =>
@@ -50,7 +51,7 @@ export const behaviours: readonly LieKind[] = [
     begin: storingNothing,
   },
   {
-    id: 'NB2',
+    id: storeLie.futureTimestamps,
     title: 'Stamp your writes an hour ahead',
     waitsFor: 'command',
     forecast: () =>
@@ -62,7 +63,7 @@ export const behaviours: readonly LieKind[] = [
     })),
   },
   {
-    id: 'NB3',
+    id: storeLie.forgeValue,
     title: 'Pass a false value on to half of the others',
     waitsFor: 'command',
     isForHalf: true,

@@ -1,4 +1,4 @@
-/** NCI1, NCI2 and NCI4 to NCI6. The simulator checks NCI3 after a healing. */
+/** The safety invariants of the store. The simulator checks convergence after the network heals (NCI3). */
 import type { Checker, DiskOf, Violation } from '#protocols/shared/checking/checker.ts';
 import { isStamped, type StampedRequest } from '#protocols/shared/contract/service/client.ts';
 import { definitionOf } from '#protocols/shared/contract/service/commands.ts';
@@ -9,7 +9,7 @@ import type { StoreNote } from '../events.ts';
 import type { Stamp, StoreMessage, Version } from '../messages.ts';
 import { requestIdOf, type StoreEffect, type StoreState } from '../state.ts';
 
-/** NC1 once more, so that a mistake in the rules does not hide itself. */
+/** The timestamp order (NC1), implemented again so that a bug in the rules cannot hide itself. */
 function isBelow(a: Stamp, b: Stamp): boolean {
   if (a.time !== b.time) return a.time < b.time;
   return a.client === b.client ? a.seq < b.seq : a.client < b.client;
@@ -29,12 +29,12 @@ export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreN
   readonly #requests = new Map<string, StampedRequest>();
   /** By replica: its versions after its last step; after a crash, those on its disk. */
   readonly #stored = new Map<ReplicaId, Map<string, Version>>();
-  /** By replica: the requests that it got in this life and has not answered. */
+  /** By replica: the requests that it got in this incarnation and has not answered. */
   readonly #unanswered = new Map<ReplicaId, Set<string>>();
-  /** By key: every version that a replica has held, and the highest stamp of an answered write. */
+  /** By key: every version that a replica has held, and the highest timestamp of an answered write. */
   readonly #versions = new Map<string, Version[]>();
   readonly #ackedStamps = new Map<string, Stamp>();
-  /** By request: that stamp when its first copy arrived. */
+  /** By request: the highest acknowledged timestamp of its key when the request first arrived. */
   readonly #minStamps = new Map<string, Stamp | undefined>();
   readonly #liars = new Set<ReplicaId>();
 
@@ -57,7 +57,8 @@ export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreN
       if (!this.#minStamps.has(requestIdOf(request))) {
         this.#minStamps.set(requestIdOf(request), this.#ackedStamps.get(request.command.key));
       }
-      if (first.time !== request.time) yield { id: 'NC2', text: `${requestIdOf(request)} has two stamps` };
+      if (first.time !== request.time)
+        yield { id: 'NC2', text: `${requestIdOf(request)} has two stamps` };
     }
     if (event.type === 'start' || effects.some(({ type }) => type === 'persist')) {
       yield* this.#checkVersions(state);
@@ -73,7 +74,7 @@ export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreN
         yield* this.#checkRead(state, request, effect.reply.result.value);
       } else yield* this.#checkWrite(state, request);
     }
-    // A host hands a replica its own confirmations before its next timeout.
+    // A host hands a replica its own acknowledgements before its next timeout.
     if (event.type === 'timeout' && state.quorum === 1 && unanswered.size > 0) {
       yield { id: 'NCI5', text: `${self} lets ${[...unanswered][0]} wait, although W = 1` };
     }
@@ -93,7 +94,7 @@ export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreN
     this.#liars.add(self);
   }
 
-  /** From the writes, because one step may store a version, read it, and replace it. */
+  /** Collects versions from the disk writes, because one step may store a version, read it, and replace it. */
   #noteVersions(writes: readonly Write[]): void {
     for (const write of writes) {
       if (write.type !== 'put') continue;
@@ -118,7 +119,7 @@ export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreN
 
   *#checkOrigin(self: ReplicaId, version: Version): Iterable<Violation> {
     const request = this.#requests.get(requestIdOf(version));
-    // Nobody checks which requests a liar gets.
+    // Nobody checks which requests a Byzantine replica gets.
     if (!request && this.#liars.size > 0) return;
     if (!request || !mayWrite(request, version)) {
       yield { id: 'NCI4', text: `${self} holds a value of ${version.key} that nobody wrote` };
@@ -130,7 +131,10 @@ export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreN
     }
   }
 
-  /** NCI6. A liar, or a disk that has lost writes, may be the one replica that two majorities share. */
+  /**
+   * A majority read sees every write that was acknowledged before it (NCI6). This is not checked with a Byzantine
+   * replica or a disk that lost writes, which may be the one replica that two majorities share.
+   */
   *#checkRead(
     { voters, quorum }: StoreState,
     request: StampedRequest,
@@ -140,7 +144,10 @@ export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreN
     if (!minStamp || 2 * quorum <= voters.length || this.#liars.size > 0) return;
     const versions = this.#versions.get(request.command.key) ?? [];
     if (versions.findLast((one) => one.value === value && !isBelow(one, minStamp))) return;
-    yield { id: 'NCI6', text: `${requestIdOf(request)} misses the answered write ${requestIdOf(minStamp)}` };
+    yield {
+      id: 'NCI6',
+      text: `${requestIdOf(request)} misses the answered write ${requestIdOf(minStamp)}`,
+    };
   }
 
   *#checkWrite({ voters, quorum }: StoreState, request: StampedRequest): Iterable<Violation> {
@@ -153,6 +160,9 @@ export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreN
       return this.#liars.has(id) || (stored && !isBelow(stored, request));
     });
     if (length >= quorum) return;
-    yield { id: 'NCI2', text: `${requestIdOf(request)} is answered, but on ${length} of ${quorum} disks` };
+    yield {
+      id: 'NCI2',
+      text: `${requestIdOf(request)} is answered, but on ${length} of ${quorum} disks`,
+    };
   }
 }

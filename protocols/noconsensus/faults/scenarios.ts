@@ -1,6 +1,16 @@
-/** NCS1 to NCS5, and a wrong clock, with captions. `tests/protocols/noconsensus/scenarios.test.ts` checks what they say. */
+/**
+ * Captioned scenarios of partitions, stale reads and clock skew. `tests/protocols/noconsensus/scenarios.test.ts` checks
+ * what they say.
+ */
 import type { Scenario, Stop } from '#protocols/shared/checking/scenario.ts';
-import { chat, clockAhead, nonMonotonicRead, conflictingCas, smallerSideWaits, conflictingWrites } from './schedules.ts';
+import {
+  chat,
+  clockAhead,
+  nonMonotonicRead,
+  conflictingCas,
+  smallerSideWaits,
+  conflictingWrites,
+} from './schedules.ts';
 
 const singleVersion = (...stops: Stop[]): Scenario['versions'] => [{ title: '', bug: null, stops }];
 

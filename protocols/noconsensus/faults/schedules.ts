@@ -1,4 +1,4 @@
-/** The scenarios NCS1 to NCS5 as scripts, and the shortest schedule for equal times. Client i talks to machine i. */
+/** The scripts of the scenarios, and one for two writes with equal timestamps. Client i talks to machine i. */
 import {
   quietWorld,
   stepsAt,
@@ -14,7 +14,8 @@ const request = (client: number, command: Command): ScriptAction => ({
   client,
   command,
 });
-const put = (client: number, key: string, value: string) => request(client, { op: 'put', key, value });
+const put = (client: number, key: string, value: string) =>
+  request(client, { op: 'put', key, value });
 const getLunch = (client: number) => request(client, { op: 'get', key: 'lunch' });
 const buy = (client: number, value: string) =>
   request(client, { op: 'cas', key: 'car', expected: 'for sale', value });
@@ -47,14 +48,14 @@ const writesOnBothSides = {
   40: [put(0, 'lunch', 'pizza')],
 };
 
-/** NCS1: the smaller side writes last. */
+/** The smaller side writes last (NCS1). */
 export const conflictingWrites = scriptOf('Both sides of a partition write the lunch', {
   ...writesOnBothSides,
   100: [reconnect],
   500: [getLunch(2)],
 });
 
-/** NCS2: the car is offered before the split. */
+/** The car is offered before the split (NCS2). */
 export const conflictingCas = scriptOf('Both sides of a partition buy the one car', {
   10: [put(0, 'car', 'for sale')],
   30: [split],
@@ -63,7 +64,7 @@ export const conflictingCas = scriptOf('Both sides of a partition buy the one ca
   100: [reconnect],
 });
 
-/** NC2: nothing fails, but the clock of the first writer is ahead. */
+/** Nothing fails, but the clock of the first writer is ahead (NC2). */
 export const clockAhead = scriptOf('A clock that is ahead beats a later write', {
   10: [{ type: 'clock', machine: 0, clock: { rate: 1, offsetMs: 10_000 } }],
   20: [put(0, 'lunch', 'soup')],
@@ -71,7 +72,7 @@ export const clockAhead = scriptOf('A clock that is ahead beats a later write', 
   200: [getLunch(2)],
 });
 
-/** NCS3. A `link` also keeps the clients on their sides. */
+/** The minority side of a partition waits (NCS3). A `link` action also keeps the clients on their sides. */
 export const smallerSideWaits = scriptOf(
   'With majorities, the smaller side of a partition waits',
   {
@@ -95,7 +96,7 @@ export const smallerSideWaits = scriptOf(
   withMajorities,
 );
 
-/** NCS4. All of it happens before the first repair. */
+/** A later read returns an older value (NCS4). Everything happens before the first repair. */
 export const nonMonotonicRead = scriptOf(
   'With majorities, one read finds the new value, and a later read the old one',
   {
@@ -107,7 +108,7 @@ export const nonMonotonicRead = scriptOf(
   { nodes: 3, ...withMajorities },
 );
 
-/** NCS5: a key is a writer and its number of the line. */
+/** Each chat line's key is its writer and line number, so no writes conflict (NCS5). */
 export const chat = scriptOf('Each line of a chat has its own key', {
   10: [split],
   20: [put(0, 'S1/1', 'hello'), put(2, 'S3/1', 'anybody?')],

@@ -252,7 +252,9 @@ const fastPaxosBugs: readonly BugSpec[] = [
     name: 'threshold-too-high',
     title: 'A value needs one vote too many to count as possibly chosen',
     seenIn: 'FP4, off by one',
-    rules: { pickVote: (votes, responders, n, quorum) => honest.pickVote(votes, responders, n, quorum + 1) },
+    rules: {
+      pickVote: (votes, responders, n, quorum) => honest.pickVote(votes, responders, n, quorum + 1),
+    },
   },
 ];
 

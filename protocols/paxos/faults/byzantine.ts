@@ -1,4 +1,4 @@
-/** The lies that a replica can tell in Paxos, which tolerates no liar. Nothing is signed, so nobody is caught. */
+/** Byzantine behaviours (lies) for Paxos, which tolerates only crash faults. Nothing is signed, so nobody is caught. */
 import { editSends, halfOf, send, victimsOf } from '#protocols/shared/byzantine/edits.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
 import type { Mutator } from '#protocols/shared/byzantine/mutator.ts';
@@ -9,6 +9,7 @@ import type { PaxosNote } from '../events.ts';
 import type { PaxosMessage, Value } from '../messages.ts';
 import { nextBallot } from '../rules.ts';
 import type { PaxosState } from '../state.ts';
+import { paxosLie } from './lie-ids.ts';
 
 type LieKind = BehaviourKind<PaxosMessage, PaxosState, PaxosNote>;
 type LieInfo = Pick<LieKind, 'id' | 'title' | 'waitsFor' | 'isForHalf'>;
@@ -34,12 +35,12 @@ const tamperWith =
   (behaviour, liar) =>
     editSends(targetsOf(behaviour, liar), (message, to) => send(to, edit(message, liar.state)));
 
-/** How many steps pass between two ballots of SB6. */
+/** The lie that outbids every ballot starts a new one after this many steps. */
 const stepsPerInjection = 4;
 
 const lies: readonly LieKind[] = [
   lie(
-    { id: 'SB1', title: 'Break your promise', waitsFor: 'election' },
+    { id: paxosLie.breakPromise, title: 'Break your promise', waitsFor: 'election' },
     'An old ballot and a new one both choose a value.',
     (behaviour, liar) => {
       const victims = victimsOf(behaviour, liar);
@@ -55,14 +56,14 @@ const lies: readonly LieKind[] = [
     },
   ),
   lie(
-    { id: 'SB2', title: 'Hide what you have accepted', waitsFor: 'election' },
+    { id: paxosLie.hideVotes, title: 'Hide what you have accepted', waitsFor: 'election' },
     'The next proposer overwrites a chosen value.',
     tamperWith((message) =>
       message.type === 'Promise' ? { ...message, count: 0, votes: [] } : message,
     ),
   ),
   lie(
-    { id: 'SB3', title: 'Report a vote that never was', waitsFor: 'election' },
+    { id: paxosLie.forgeVote, title: 'Report a vote that never was', waitsFor: 'election' },
     'The proposer must take it, so a command that nobody sent is chosen.',
     tamperWith((message, state) => {
       if (message.type !== 'Promise') return message;
@@ -72,7 +73,12 @@ const lies: readonly LieKind[] = [
     }),
   ),
   lie(
-    { id: 'SB4', title: 'Propose two values in one ballot', waitsFor: 'leading', isForHalf: true },
+    {
+      id: paxosLie.equivocate,
+      title: 'Propose two values in one ballot',
+      waitsFor: 'leading',
+      isForHalf: true,
+    },
     'Acceptors hold different values for one ballot, and replicas can execute both.',
     tamperWith((message, state) => {
       if (message.type !== 'Accept') return message;
@@ -84,7 +90,7 @@ const lies: readonly LieKind[] = [
   ),
   lie(
     {
-      id: 'SB5',
+      id: paxosLie.forgeDecision,
       title: 'Say that your own command is decided',
       waitsFor: 'command',
       isForHalf: true,
@@ -106,7 +112,7 @@ const lies: readonly LieKind[] = [
     },
   ),
   lie(
-    { id: 'SB6', title: 'Outbid every ballot', waitsFor: 'message' },
+    { id: paxosLie.outbidAll, title: 'Outbid every ballot', waitsFor: 'message' },
     'Nothing wrong is chosen, but little or nothing else.',
     (behaviour, liar) => {
       const { state, voters, self } = liar;
@@ -126,7 +132,7 @@ const lies: readonly LieKind[] = [
   ),
 ];
 
-/** The link proves the sender, and no field names one (K9). */
+/** Links authenticate the sender, so messages have no sender field to forge (K9). */
 const mutator: Mutator<PaxosMessage> = {
   mutations(message, received) {
     const sameType = received.filter((other) => other.type === message.type);

@@ -1,4 +1,4 @@
-/** The deep states of Paxos, and the numbers that its answers repeat. */
+/** Hard-to-reach states of Paxos that random runs must cover, and the request fields that each response must echo. */
 import type { DeepState } from '#protocols/shared/checking/harness.ts';
 import { repeatsIn } from '#protocols/shared/checking/repeats.ts';
 import { readIndexRepeat, snapshotInstalled } from '#protocols/shared/log/faults.ts';

@@ -1,4 +1,4 @@
-/** What tests, the simulator and liars need from Paxos. */
+/** The fault-injection harness (invariants, planted bugs, scenarios and lies) of Paxos. */
 import { genericCards } from '#protocols/shared/byzantine/menu.ts';
 import { harnessOf, typesIn, type Milestone } from '#protocols/shared/checking/harness.ts';
 import type { PaxosNote } from '../events.ts';
@@ -10,6 +10,7 @@ import { bugsOf, compacting } from './bugs.ts';
 import { paxosBehaviours } from './byzantine.ts';
 import { deepStatesOf, repeats } from './deep-states.ts';
 import { PaxosInvariants } from './invariants.ts';
+import { paxosLie } from './lie-ids.ts';
 import { scenarios } from './scenarios.ts';
 
 const milestones: Partial<Record<PaxosNote['note'], Milestone>> = {
@@ -31,9 +32,17 @@ export function paxosHarness(protocol: PaxosProtocol) {
     bugs: bugsOf(name),
     scenarios: scenarios.filter(({ script }) => script.protocol === name),
     behaviours: paxosBehaviours,
-    cards: ['SB2', 'SB3', 'SB1', 'SB4', 'SB5', 'SB6', ...genericCards],
-    firstLies: { leader: 'SB4', other: 'SB5' },
-    // Without a leader, a replica that hears too few goes on outbidding the others, and only chance ends such a duel.
+    cards: [
+      paxosLie.hideVotes,
+      paxosLie.forgeVote,
+      paxosLie.breakPromise,
+      paxosLie.equivocate,
+      paxosLie.forgeDecision,
+      paxosLie.outbidAll,
+      ...genericCards,
+    ],
+    firstLies: { leader: paxosLie.equivocate, other: paxosLie.forgeDecision },
+    // Without a leader, a replica that hears too few continues outbidding the others, and only chance ends such a duel.
     ...(name === 'paxos' && { backsOff: true, answerTimeoutsMax: (failed) => 5 + 15 * failed }),
     convergence: name === 'paxos' ? 'none' : 'all',
     createChecker: (diskOf) => new PaxosInvariants(diskOf),

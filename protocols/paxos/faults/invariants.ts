@@ -12,7 +12,7 @@ import type { PaxosNote } from '../events.ts';
 import type { Message, PaxosMessage, Value, Vote } from '../messages.ts';
 import type { PaxosEffect, PaxosState } from '../state.ts';
 
-/** Where a vote stands, whatever its value. */
+/** The slot, ballot and step of a vote, without its value. */
 type VotePosition = Omit<Vote, 'value'>;
 
 // The checker has its own arithmetic, so that a mistake in the rules cannot hide itself.
@@ -27,13 +27,16 @@ function isQuorum(count: number, vote: Vote, { voters, setting }: Readonly<Paxos
 }
 
 /** The first vote that `message` says its sender has cast. */
-function voteRevealedBy(message: PaxosMessage, { setting }: Readonly<PaxosState>): VotePosition | null {
+function voteRevealedBy(
+  message: PaxosMessage,
+  { setting }: Readonly<PaxosState>,
+): VotePosition | null {
   if (message.type === 'Vote') return message.vote;
   if (message.type !== 'Accepted' || message.count === 0) return null;
   return { slot: message.slot, ballot: message.ballot, step: setting.fastSteps };
 }
 
-/** The README has some invariants under one id for each form. */
+/** Picks an invariant's id for the running variant: the README numbers some invariants once per variant. */
 function invariantId(
   { setting }: Readonly<PaxosState>,
   ids: { readonly single: string; readonly multi: string; readonly fast: string },
@@ -66,9 +69,9 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
   readonly #slots = new Map<number, SlotHistory>();
   readonly #incarnations = new Map<ReplicaId, Incarnation>();
   readonly #requested = new Set<string>();
-  /** The life that sent the Prepare of each ballot. */
+  /** The incarnation that sent the Prepare of each ballot. */
   readonly #prepared = new Map<string, Incarnation>();
-  /** The votes of a liar are unknown. Then only what the honest replicas execute is compared. */
+  /** The votes of a Byzantine replica are unknown. Then only what the honest replicas execute is compared. */
   #hasLiar = false;
   #violations: Violation[] = [];
 
@@ -88,7 +91,8 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
     for (const request of event.type === 'request' ? event.requests : []) {
       if (!isQuery(request)) this.#requested.add(requestKey(request));
     }
-    for (const effect of effects) if (effect.type === 'persist') this.#checkWrites(incarnation, effect);
+    for (const effect of effects)
+      if (effect.type === 'persist') this.#checkWrites(incarnation, effect);
     this.#checkDecided(incarnation, effects);
     if ((state.multiProposer?.proposals.size ?? 0) > limits.slotsUndecidedMax) {
       this.#fail('MPI4', `${self} has too many undecided slots`);
@@ -140,7 +144,10 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
     return history;
   }
 
-  #checkWrites(incarnation: Incarnation, { writes }: Extract<PaxosEffect, { type: 'persist' }>): void {
+  #checkWrites(
+    incarnation: Incarnation,
+    { writes }: Extract<PaxosEffect, { type: 'persist' }>,
+  ): void {
     const { self, accepted, promises } = incarnation.state;
     for (const [i, write] of writes.entries()) {
       if (write.type !== 'put') continue;
@@ -177,7 +184,9 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
   /** Writes reach the disk in order, so a later one proves the earlier. */
   #isDurable(self: ReplicaId, vote: VotePosition): boolean {
     const stored = this.#diskOf(self).get(keyOf('slot', vote.slot)) as Vote | undefined;
-    return (stored !== undefined && !isBefore(stored, vote)) || this.#decidedOnDisk(self) >= vote.slot;
+    return (
+      (stored !== undefined && !isBefore(stored, vote)) || this.#decidedOnDisk(self) >= vote.slot
+    );
   }
 
   /** Counts the votes of `self` that have reached its disk. */
@@ -213,15 +222,19 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
 
   /** The paper's P2a: every vote after the `chosen` one has its value. */
   #checkLaterVotes(state: Readonly<PaxosState>, chosen: Vote, allVotes: readonly Vote[]): void {
-    const conflict = allVotes.find((one) => isBefore(chosen, one) && !isSame(one.value, chosen.value));
+    const conflict = allVotes.find(
+      (one) => isBefore(chosen, one) && !isSame(one.value, chosen.value),
+    );
     if (!conflict) return;
     const isNoop = conflict.value.requests.length === 0;
-    const id = isNoop ? 'MPI3' : invariantId(state, { single: 'SPI3', multi: 'SPI3', fast: 'FPI3' });
+    const id = isNoop
+      ? 'MPI3'
+      : invariantId(state, { single: 'SPI3', multi: 'SPI3', fast: 'FPI3' });
     const text = `ballot ${conflict.ballot} has another value than the chosen one in slot ${conflict.slot}`;
     this.#fail(id, text);
   }
 
-  /** SPI6: a replica executes only chosen values. */
+  /** A replica executes only chosen values (SPI6). */
   #checkDecided(incarnation: Incarnation, effects: readonly PaxosEffect[]): void {
     const { self, decided, decidedUpTo, snapshot } = incarnation.state;
     const hasRestored = effects.some(({ type }) => type === 'restore');
@@ -266,7 +279,7 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
     }
   }
 
-  /** SPI3, the paper's P2c: some majority has no vote below this ballot, or its highest one has this value. */
+  /** The paper's P2c: some majority has no vote below this ballot, or its highest one has this value (SPI3). */
   #checkSafeValue({ voters }: Readonly<PaxosState>, proposal: Omit<Vote, 'step'>): void {
     const { slot, ballot, value } = proposal;
     const { votes } = this.#history(slot);

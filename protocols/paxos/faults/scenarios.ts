@@ -1,4 +1,4 @@
-/** Moments of Paxos that people ask about. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
+/** Captioned scenarios of Paxos. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
 import type { Scenario, Stop } from '#protocols/shared/checking/scenario.ts';
 import { stepsAt, type Script } from '#protocols/shared/checking/schedule.ts';
 import { timers } from '../state.ts';
@@ -74,7 +74,7 @@ const chosenButUnknown: Scenario = {
   ],
 };
 
-/** SPS5: eight times, the proposer that has just lost does not wait. */
+/** Eight times, the proposer that has just lost does not wait (SPS5). */
 const retries = Array.from({ length: 8 }, (_, i) =>
   stepsAt(220 + 120 * i, fireTimer(1 + (i % 2), timers.retry)),
 );
@@ -87,7 +87,7 @@ const duel: Script = {
   until: 2_400,
 };
 
-/** FPS3: two values reach the acceptors in different orders, and neither gets a fast quorum. */
+/** Two values reach the acceptors in different orders, and neither gets a fast quorum (FPS3). */
 const collision = scriptOf(
   ['fastpaxos', 5, 'Two values collide'],
   manualSteps(

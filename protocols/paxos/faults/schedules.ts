@@ -1,4 +1,4 @@
-/** Schedules by hand: for the scenarios, and for the bugs that random runs rarely find. */
+/** Hand-written schedules: for the scenarios, and for the bugs that random runs rarely find. */
 import {
   quietWorld,
   stepsAt,
@@ -41,7 +41,7 @@ export const campaign = (machine: number, n: number): ScriptAction[] => [
 
 type Move = ScriptAction | readonly ScriptAction[];
 
-/** Time stands still, and a person makes one move every 100 ticks. */
+/** Freezes all timers and messages, and then schedules one move every 100 ticks. */
 export const manualSteps = (...moves: readonly Move[]): ScriptStep[] =>
   [{ type: 'freeze' } as const, ...moves].flatMap((move, i) => stepsAt(100 * i, ...[move].flat()));
 
@@ -62,7 +62,7 @@ export function scriptOf(
   };
 }
 
-/** SPS2: a majority accepts pizza, and its proposer crashes before it hears of that. */
+/** A majority accepts pizza, and its proposer crashes before it hears of that (SPS2). */
 export const chosenUnknown = scriptOf(
   ['paxos', 5, 'Chosen, and nobody knows it'],
   manualSteps(
@@ -78,7 +78,7 @@ export const chosenUnknown = scriptOf(
   ),
 );
 
-/** MPS1: only the last of three proposals reaches a follower before the leader crashes. */
+/** Only the last of three proposals reaches a follower before the leader crashes (MPS1). */
 export const logGaps = scriptOf(
   ['multipaxos', 3, 'A new leader finds gaps'],
   manualSteps(
@@ -101,7 +101,7 @@ export const evenDelays = {
   pace: 'wifi',
 } as const;
 
-/** SPS9: the promise for a first ballot arrives in the second, after its acceptor has voted for soup. */
+/** The promise for a first ballot arrives in the second, after its acceptor has voted for soup (SPS9). */
 const latePromise = scriptOf(
   ['paxos', 3, 'A promise arrives one ballot late'],
   manualSteps(
@@ -116,7 +116,7 @@ const latePromise = scriptOf(
   ),
 );
 
-/** SPS3: one promise reports pizza, and the other reports soup in a higher ballot. */
+/** One promise reports pizza, and the other reports soup in a higher ballot (SPS3). */
 const twoReports = scriptOf(
   ['paxos', 3, 'Two promises report different values'],
   manualSteps(
@@ -135,7 +135,7 @@ const twoReports = scriptOf(
   ),
 );
 
-/** MPS5: an acceptance is held back until its leader has been elected a second time. */
+/** An acceptance is held back until its leader has been elected a second time (MPS5). */
 const lateAcceptance = scriptOf(
   ['multipaxos', 5, 'An acceptance arrives one ballot late'],
   manualSteps(
@@ -153,7 +153,7 @@ const lateAcceptance = scriptOf(
   ),
 );
 
-/** MP3: the candidate has missed a slot that its only promiser knows to be decided. */
+/** The candidate has missed a slot that its only promiser knows to be decided (MP3). */
 const laggingCandidate = scriptOf(
   ['multipaxos', 3, 'A candidate has missed a decision'],
   manualSteps(
@@ -169,14 +169,14 @@ const laggingCandidate = scriptOf(
 
 const slowLinks = { network: { ...quietWorld.network, delayMin: 25 } };
 
-/** SPS5: on slow links, each Prepare arrives before the Accept of the other proposer. */
+/** On slow links, each Prepare arrives before the Accept of the other proposer (SPS5). */
 const twoProposers = scriptOf(
   ['paxos', 3, 'Two replicas write at the same time'],
   stepsAt(1, write(1, 'pizza'), write(2, 'soup'), { type: 'heal', core: [0, 1, 2] }),
   slowLinks,
 );
 
-/** MPS4: the election timer of a follower expires while the leader is well. */
+/** The election timer of a follower expires while the leader is well (MPS4). */
 const twoCandidates = scriptOf(
   ['multipaxos', 3, 'A second replica wants to lead'],
   [
@@ -186,7 +186,7 @@ const twoCandidates = scriptOf(
   slowLinks,
 );
 
-/** FPS2: a fast quorum votes for pizza, one acceptor for soup, and the coordinator crashes. */
+/** A fast quorum votes for pizza, one acceptor for soup, and the coordinator crashes (FPS2). */
 const chosenFast = scriptOf(
   ['fastpaxos', 5, 'A new coordinator finds two values'],
   manualSteps(

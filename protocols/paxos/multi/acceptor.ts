@@ -19,7 +19,7 @@ export function onMultiPrepare(paxos: Paxos, from: ReplicaId, prepare: Message<'
   if (ownerOf(state, ballot) !== from) return;
   const promised = promisedIn(paxos, slot);
   if (!rules.mayPromise(promised, ballot)) return refuse(paxos, from, prepare);
-  // MP10: a replica that hears its leader helps nobody else.
+  // Leader stickiness: while its leader is alive, a replica promises nothing to other proposers (MP10).
   const deposesLeader = ballot > promised && from !== state.leaderId;
   if (deposesLeader && !rules.mayElect(hearsLeader(state))) return;
 

@@ -1,4 +1,4 @@
-/** With a leader, waiting requests go one of three ways: it orders them, a follower forwards them, or they go fast. */
+/** Pending requests under a leader: the leader proposes them, a follower forwards them, or they take the fast path. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { listBytesMax } from '#protocols/shared/kit/requests/batches.ts';
@@ -19,7 +19,7 @@ import {
 } from '../state.ts';
 import { propose } from './proposer.ts';
 
-/** After every step. MP16: the last leader may have lost requests, so a new one gets all that are unanswered. */
+/** After every step. The last leader may have lost requests, so a new one gets all that are unanswered (MP16). */
 export function resendToNewLeader(paxos: Paxos): void {
   const { state } = paxos;
   const ballot = state.leaderId === null ? 0 : promisedIn(paxos, state.decidedUpTo + 1);
@@ -53,14 +53,18 @@ function proposeAsLeader(paxos: Paxos, leader: MultiProposer): void {
     state.decidedUpTo + limits.appendsInFlightMax,
   );
   const values: Value[] = [];
-  while (leader.lastSlot + values.length < lastSlot && hasPending(state)) values.push(dequeue(state));
+  while (leader.lastSlot + values.length < lastSlot && hasPending(state))
+    values.push(dequeue(state));
   propose(paxos, leader, leader.lastSlot + 1, values);
 }
 
-/** Above this, requests wait and take turns (SP11). On the link to the leader, a word would wait behind a flood. */
+/**
+ * Backpressure: above this many forwarded bytes, requests stay in their fair queues, so that one member cannot fill the
+ * link to the leader (SP11).
+ */
 const forwardedBytesMax = 4 * listBytesMax;
 
-/** MP16: a follower forwards only a few messages ahead. */
+/** Forwards pending requests to the leader, with at most `forwardedBytesMax` in flight (MP16). */
 function forwardToLeader(paxos: Paxos, leader: ReplicaId): void {
   const { state, context } = paxos;
   while (hasPending(state) && state.forwardedBytes < forwardedBytesMax) {

@@ -19,7 +19,11 @@ import {
  * §2.3: the leader says up to which slot all is decided. A follower learns the slots in which it has voted for that
  * leader's proposal, and fetches the others (MP8).
  */
-export function onCommit(paxos: Paxos, from: ReplicaId, commit: Message<'Commit' | 'Accept'>): void {
+export function onCommit(
+  paxos: Paxos,
+  from: ReplicaId,
+  commit: Message<'Commit' | 'Accept'>,
+): void {
   const { state, rules } = paxos;
   if (ownerOf(state, commit.ballot) !== from) return;
   const chosen: Vote[] = [];
@@ -35,7 +39,7 @@ export function onCommit(paxos: Paxos, from: ReplicaId, commit: Message<'Commit'
   fetchUpTo(paxos, from, commit.decidedUpTo);
 }
 
-/** The slots above `before` have executed. Their contacts hear of it at once, because clients wait there. */
+/** The slots above `before` have executed. Their contact replicas hear of it at once, because clients wait there. */
 export function announceDecisions(paxos: Paxos, leader: MultiProposer, before: number): void {
   const { state } = paxos;
   const { decidedUpTo } = state;
@@ -47,7 +51,8 @@ export function announceDecisions(paxos: Paxos, leader: MultiProposer, before: n
     if (contact !== state.self && !contacts.includes(contact)) contacts.push(contact);
   }
   send(paxos, contacts, { type: 'Commit', ballot: leader.ballot, decidedUpTo });
-  if (!state.activeTimers.has(timers.commitNews)) armTimer(paxos, timers.commitNews, commitNewsTicks);
+  if (!state.activeTimers.has(timers.commitNews))
+    armTimer(paxos, timers.commitNews, commitNewsTicks);
 }
 
 /** §2.3: tells all others of the decisions that no Accept has carried in time (MP8). */

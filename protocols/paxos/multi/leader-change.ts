@@ -23,7 +23,7 @@ export function hearsLeader(state: PaxosState): boolean {
   return state.leaderId === state.self || state.activeTimers.has(timers.leaderHeard);
 }
 
-/** The leader of the promised ballot has sent `accept`. */
+/** Follows the sender of `accept`, which leads the promised ballot, and resets the election timer. */
 export function followLeader(paxos: Paxos, from: ReplicaId, accept: Message<'Accept'>): void {
   const { state, context } = paxos;
   stepDown(paxos, 'outbid');
@@ -34,7 +34,7 @@ export function followLeader(paxos: Paxos, from: ReplicaId, accept: Message<'Acc
   armTimer(paxos, timers.leaderHeard, context.timing.electionTicksMin);
 }
 
-/** The higher ballot `by` exists, so the leader that it knew is deposed. */
+/** Forgets the current leader, which `higherBallot` has deposed. */
 export function forgetLeader(paxos: Paxos, higherBallot: number): void {
   const { state } = paxos;
   if (state.multiProposer?.ballot !== higherBallot) stepDown(paxos, 'outbid');
@@ -46,7 +46,7 @@ export function forgetLeader(paxos: Paxos, higherBallot: number): void {
   armRandomTimeout(paxos, timers.election);
 }
 
-/** Gives up its ballot (MP9). Its proposals may still be chosen. Their contacts hand them to the next leader (MP16). */
+/** Gives up its ballot (MP9). Its proposals may still be chosen. Their contact replicas hand them to the next leader (MP16). */
 export function stepDown(paxos: Paxos, reason: ReasonOf<PaxosNote, 'steppedDown'>): void {
   const { state } = paxos;
   const leader = asLeader(state);

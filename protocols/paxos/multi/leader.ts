@@ -110,21 +110,23 @@ function resendOverdue(paxos: Paxos, leader: MultiProposer): void {
 }
 
 /**
- * K25: repeats an Accept for the acceptors that have answered a later heartbeat instead. For the others, it may still be
- * on its way, and a copy would only delay it.
+ * Repeats an Accept for the acceptors that have answered a later heartbeat instead (K25). For the others, it may still
+ * be in flight, and a copy would only delay it.
  */
 function resendIfLost(paxos: Paxos, leader: MultiProposer, proposal: LeaderProposal): void {
   const { vote, acceptors, sentInRound } = proposal;
   const repeatedInRound = (proposal.repeatedInRound ??= new Map<ReplicaId, number>());
   const hasAnsweredLater = (id: ReplicaId): boolean =>
     (leader.ackedRounds.get(id) ?? 0) > (repeatedInRound.get(id) ?? sentInRound);
-  const targets = paxos.state.voters.filter((id) => !acceptors.includes(id) && hasAnsweredLater(id));
+  const targets = paxos.state.voters.filter(
+    (id) => !acceptors.includes(id) && hasAnsweredLater(id),
+  );
   if (targets.length === 0) return;
   for (const id of targets) repeatedInRound.set(id, leader.round);
   send(paxos, targets, acceptOf(paxos, leader, vote.slot, [vote.value]));
 }
 
-/** MP14: a lease is this part of the time for which a follower refuses other ballots. The rest is for clocks that drift. */
+/** A lease lasts this fraction of the time for which a follower refuses other ballots (MP14). The rest is for clocks that drift. */
 const leaseFraction = 0.5;
 
 /** What the log layer needs for reads (MP13, MP14). Requests never reach it: they wait for slots in `../clients.ts`. */
@@ -138,7 +140,11 @@ export const leaderHooks: LeaderHooks<Paxos, MultiProposer> = {
     const wantsLease = leader.owed.some(({ read }) => read === 'lease');
     if (!wantsLease || paxos.state.activeTimers.has(timers.lease)) return;
     leader.leaseRound = leader.round;
-    armTimer(paxos, timers.lease, Math.floor(paxos.context.timing.electionTicksMin * leaseFraction));
+    armTimer(
+      paxos,
+      timers.lease,
+      Math.floor(paxos.context.timing.electionTicksMin * leaseFraction),
+    );
   },
 
   roundConfirmed({ state }, leader) {

@@ -83,7 +83,11 @@ export function leadIfPromised(paxos: Paxos, proposer: MultiProposer): void {
 }
 
 /** §3: every slot that may be chosen keeps its value, and the gaps between them get no-ops (MP4). */
-function becomeLeader(paxos: Paxos, leader: MultiProposer, promises: readonly PromiseReport[]): void {
+function becomeLeader(
+  paxos: Paxos,
+  leader: MultiProposer,
+  promises: readonly PromiseReport[],
+): void {
   const { state, rules, context } = paxos;
   const { decidedUpTo } = state;
   const reportedSlots = promises.flatMap(({ votes }) => [...votes.keys()]);
@@ -95,7 +99,7 @@ function becomeLeader(paxos: Paxos, leader: MultiProposer, promises: readonly Pr
   }
 
   state.leaderId = state.self;
-  // FP1: above the recovered slots, and those that it orders itself, acceptors may vote for any value.
+  // Above the recovered slots, and those that it orders itself, acceptors may vote for any value (FP1).
   state.anyFrom = state.setting.fastSteps > 0 ? highest + 1 + leader.classicSlots : null;
   const gaps = values.filter(({ requests }) => requests.length === 0).length;
   note(paxos, { note: 'becameLeader', ballot: leader.ballot, kept: values.length - gaps, gaps });
@@ -131,7 +135,7 @@ export function propose(
   }
 }
 
-/** The leader's Accept for `values` from `slot` on. It also carries the news of decisions (MP8). */
+/** The leader's Accept for `values` from `slot` on. It also carries the commit notification (MP8). */
 export function acceptOf(
   { state }: Paxos,
   leader: MultiProposer,
@@ -168,11 +172,12 @@ export function onMultiAccepted(
   const { state, rules } = paxos;
   if (leader.phase !== 'proposing') return;
   if (!rules.mayCountAccepted(leader.ballot, answer.ballot)) return;
-  // Only a liar answers a round that has not begun.
+  // Only a Byzantine replica acknowledges a heartbeat round that has not begun.
   if (answer.round > leader.round) return;
 
   leader.responders.add(from);
-  if (answer.round > (leader.ackedRounds.get(from) ?? 0)) leader.ackedRounds.set(from, answer.round);
+  if (answer.round > (leader.ackedRounds.get(from) ?? 0))
+    leader.ackedRounds.set(from, answer.round);
   if (isFastSlot(state, answer.last)) {
     const lastInWindow = Math.min(answer.last, state.decidedUpTo + limits.slotsUndecidedMax);
     leader.lastSlot = Math.max(leader.lastSlot, lastInWindow);
@@ -181,7 +186,7 @@ export function onMultiAccepted(
   if (chosen.length === 0) return;
   const before = state.decidedUpTo;
   learn(paxos, chosen);
-  // What it has learned may have deposed it (MP8).
+  // Learning a decision of a higher ballot may have deposed this leader (MP8).
   if (state.multiProposer === leader) announceDecisions(paxos, leader, before);
 }
 
@@ -206,7 +211,7 @@ function countAcceptances(
   return chosen;
 }
 
-/** §2.4: an acceptor has promised a higher ballot, so the proposer steps down, and does not fight back (MP9). */
+/** §2.4: an acceptor has promised a higher ballot, so the proposer steps down, and starts no higher ballot at once (MP9). */
 export function onMultiRefused(
   paxos: Paxos,
   proposer: MultiProposer,

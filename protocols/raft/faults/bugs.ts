@@ -1,4 +1,4 @@
-/** The classic mistakes. Each is the honest protocol with a rule or two replaced: the checkers must notice. */
+/** Planted bugs. Each is the honest protocol with a rule or two replaced: the checkers must notice. */
 import * as honest from '../rules.ts';
 import type { Bug } from '#protocols/shared/checking/harness.ts';
 import { clientId, ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -10,7 +10,7 @@ import type { RaftMessage, RequestVote } from '../messages.ts';
 import { createReplica } from '../replica.ts';
 import type { RaftState } from '../state.ts';
 import { voterSetsOf, votersIn } from '../voters.ts';
-import { nondeterminismBug } from './own-dice.ts';
+import { nondeterminismBug } from './nondeterminism.ts';
 import { oldRound } from './scenarios.ts';
 import * as schedules from './schedules.ts';
 
@@ -33,7 +33,7 @@ function bug(
 /** How many answers were counted for a tally, including repeated ones. */
 const responseCounts = new WeakMap<ReadonlySet<ReplicaId>, number>();
 
-/** R4 with another comparison of logs. */
+/** The voting rule (R4), with a replaceable check that the candidate's log is up to date. */
 function mayVote(
   from: ReplicaId,
   { term }: RequestVote,
@@ -48,7 +48,7 @@ function mayVote(
 }
 
 export const bugs: readonly RaftBug[] = [
-  // Mistakes about terms and votes (R1–R9).
+  // Bugs about terms and votes (R1–R9).
   bug(
     {
       name: 'vote-cleared-on-step-down',
@@ -161,7 +161,7 @@ export const bugs: readonly RaftBug[] = [
     },
   ),
 
-  // Mistakes of leaders about what others hold (R9, R15–R17), and of the service (R22).
+  // Bugs of leaders about what others hold (R9, R15–R17), and of the service (R22).
   bug(
     {
       name: 'old-term-committed-by-counting',
@@ -245,7 +245,7 @@ export const bugs: readonly RaftBug[] = [
   ),
   nondeterminismBug,
 
-  // Mistakes of followers about their log (R12–R14).
+  // Bugs of followers about their log (R12–R14).
   bug(
     {
       name: 'entries-not-persisted',
@@ -330,7 +330,7 @@ export const bugs: readonly RaftBug[] = [
     [schedules.oldAppend],
   ),
 
-  // Mistakes about reads outside the log (R36, R37).
+  // Bugs about reads outside the log (R36, R37).
   bug(
     {
       name: 'read-not-confirmed',
@@ -374,7 +374,7 @@ export const bugs: readonly RaftBug[] = [
         const hint = { index: 0, term: 0 };
         return { type: 'AppendEntriesResponse', success: false, term, prevLogIndex, hint, round };
       },
-      // R42 is younger than this mistake, and would raise an alarm before the read is stale.
+      // The detection of lost entries (R42) is off, since it would fire before the stale read.
       hasLostEntries: () => false,
     },
     [oldRound],
@@ -395,7 +395,7 @@ export const bugs: readonly RaftBug[] = [
     [schedules.confirmedByLearners],
   ),
 
-  // Mistakes about who counts (R29–R31), and about snapshots (§7).
+  // Bugs about membership changes (R29–R31), and about snapshots (§7).
   bug(
     {
       name: 'joint-counted-as-one',
@@ -493,7 +493,7 @@ export const bugs: readonly RaftBug[] = [
     { isCompacted: () => false },
   ),
 
-  // Mistakes that break no safety rule but stop progress: they show once all faults are healed (I17).
+  // Bugs that break no safety rule but stop progress: they show once all faults are healed (I17).
   bug(
     {
       name: 'newer-term-ignored',

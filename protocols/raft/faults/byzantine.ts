@@ -1,4 +1,4 @@
-/** The lies that a replica can tell in Raft, which tolerates no liar. */
+/** Byzantine behaviours (lies) for Raft, which tolerates only crash faults. */
 import { falsified } from '#protocols/shared/byzantine/clients.ts';
 import { editSends, send, victimsOf } from '#protocols/shared/byzantine/edits.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
@@ -23,10 +23,11 @@ import { falsifiedEntries, withoutForwarded } from '#protocols/shared/log/faults
 import type { RaftNote } from '../events.ts';
 import type { AppendEntries, InstallSnapshot, RaftMessage } from '../messages.ts';
 import { configurationOf, type RaftEffect, type RaftState } from '../state.ts';
+import { raftLie } from './lie-ids.ts';
 
 // Evidence against a replica of Raft, if its messages were signed (E16). This Raft tolerates only crashes and signs
-// nothing: only the links prove who the sender is. With signatures, a second vote (RB2) and a second entry (RB5) could
-// be proved. A term without an election (RB1) could be proved only with the votes for it. A false acknowledgement (RB3)
+// nothing: only the links prove who the sender is. With signatures, a second vote and a second entry could
+// be proved. A term without an election could be proved only with the votes for it. A false acknowledgement
 // could not be proved at all.
 
 /** ⟨VOTE, term, candidate⟩: a granted vote, or a candidate's vote for itself. A pre-vote is not a vote. */
@@ -41,15 +42,15 @@ export interface SignedAppend {
   readonly kind: 'APPEND';
   readonly term: number;
   readonly index: number;
-  /** Of the entry: 64 hex digits. */
+  /** The entry's digest, as 64 hex digits. */
   readonly digest: string;
 }
 
 export type RaftStatement = SignedVote | SignedAppend;
 
 /**
- * I12: one vote in a term, durable before anyone hears of it, across restarts. I2: a leader never changes an entry of
- * its own term. It only passes on entries of earlier terms, so they prove nothing against it.
+ * Evidence of equivocation. A correct replica votes once per term, even across restarts (I12), and a leader never
+ * changes an entry of its own term (I2). It only relays entries of earlier terms, so they prove nothing against it.
  */
 export const doubleVoteOrEntry: EvidenceKind<RaftStatement> = {
   id: 'E16',
@@ -69,16 +70,16 @@ export const doubleVoteOrEntry: EvidenceKind<RaftStatement> = {
   },
 };
 
-// Lies of a leader, or of a replica that claims to lead (RB1, RB5, RB6, RB7, RB11).
+// Lies of a leader, or of a replica that claims to lead.
 
 type LieKind = BehaviourKind<RaftMessage, RaftState, RaftNote>;
 type Liar = LiarContext<RaftMessage, RaftState, RaftNote>;
 
 const noToleranceText = 'Raft tolerates no liar: one is enough.';
 
-/** RB1: an AppendEntries of the next term, from a replica that was not elected. */
+/** Sends an AppendEntries of the next term without having been elected. */
 const unelectedLeader: LieKind = {
-  id: 'RB1',
+  id: raftLie.unelectedLeader,
   title: 'Act as the leader without an election',
   waitsFor: 'following',
   forecast: () => `Followers obey any newer term and drop committed entries. ${noToleranceText}`,
@@ -108,13 +109,14 @@ function appendOfNextTerm({ state }: Liar, append: AppendEntries): AppendEntries
   };
 }
 
-/** RB11: like RB1, but the entries hold another command, and are said to be committed. So the victims execute it. */
+/** Poses as the next term's leader, and sends a forged command as committed, so the victims execute it. */
 const poseAsLeader: LieKind = {
-  id: 'RB11',
+  id: raftLie.poseAsLeader,
   title: 'Pose as the leader, and send a false command',
   isForFollowers: true,
   waitsFor: 'following',
-  forecast: () => `The other followers believe you, and commit the false command. ${noToleranceText}`,
+  forecast: () =>
+    `The other followers believe you, and commit the false command. ${noToleranceText}`,
   convictedBy: [],
   isSkippedByRandomRuns: true,
   begin: (behaviour, liar) => (event, step) => {
@@ -125,14 +127,14 @@ const poseAsLeader: LieKind = {
     const entries = falsifiedEntries(append.entries).map((entry) => ({ ...entry, term }));
     const forged = { ...append, term, entries, leaderCommit: append.prevLogIndex + entries.length };
     const victims = victimsOf(behaviour, liar).filter((id) => id !== event.from);
-    // Before its own write, so that it overtakes the true leader's commit.
+    // Sent before the replica's own disk write, so that it overtakes the real leader's commit.
     return [...send<RaftMessage, RaftNote>(victims, forged), ...step(event)];
   },
 };
 
-/** RB5: it sends some followers different entries, with the same index and term. */
+/** Equivocation: the leader sends some followers different entries with the same index and term. */
 const equivocate: LieKind = {
-  id: 'RB5',
+  id: raftLie.equivocate,
   title: 'When you lead, send a false command',
   waitsFor: 'leading',
   isForHalf: true,
@@ -149,9 +151,9 @@ const equivocate: LieKind = {
     ),
 };
 
-/** RB6: claims that an entry is committed although no majority holds it. */
+/** Claims that an entry is committed although no majority holds it. */
 const commitWithoutQuorum: LieKind = {
-  id: 'RB6',
+  id: raftLie.commitWithoutQuorum,
   title: 'When you lead, commit entries without a majority',
   waitsFor: 'leading',
   forecast: () => `Its victims execute entries that may still be lost. ${noToleranceText}`,
@@ -164,9 +166,9 @@ const commitWithoutQuorum: LieKind = {
     }),
 };
 
-/** RB7: an empty snapshot, with an index beyond every log. */
-const forgedSnapshot: LieKind = {
-  id: 'RB7',
+/** Sends an empty snapshot whose index is beyond every log. */
+const forgeSnapshot: LieKind = {
+  id: raftLie.forgeSnapshot,
   title: 'Forge a snapshot',
   waitsFor: 'command',
   forecast: () => `Its victims accept any state as the leader's. ${noToleranceText}`,
@@ -201,15 +203,15 @@ const leaderLies: readonly LieKind[] = [
   unelectedLeader,
   equivocate,
   commitWithoutQuorum,
-  forgedSnapshot,
+  forgeSnapshot,
   poseAsLeader,
 ];
 
-// Lies of a voter, a candidate and a follower (RB2, RB3, RB4), and lies to clients (RB9).
+// Lies of a voter, a candidate and a follower, and lies to clients.
 
-/** RB2: every candidate gets the vote. */
+/** Grants its vote to every candidate. */
 const doubleVote: LieKind = {
-  id: 'RB2',
+  id: raftLie.doubleVote,
   title: 'Vote twice in one election',
   waitsFor: 'election',
   forecast: () =>
@@ -226,9 +228,9 @@ const doubleVote: LieKind = {
   },
 };
 
-/** RB3: acknowledges entries and stores nothing. */
+/** Acknowledges entries and stores nothing. */
 const ackWithoutStoring: LieKind = {
-  id: 'RB3',
+  id: raftLie.ackWithoutStoring,
   title: 'Say “I stored it”, and store nothing',
   waitsFor: 'nothing',
   forecast: () =>
@@ -240,9 +242,9 @@ const ackWithoutStoring: LieKind = {
 /** By how many entries a candidate overstates its log. */
 const overstatedEntries = 1_000;
 
-/** RB4: claims a log that is more up to date than any other. */
+/** Claims a log that is more up to date than any other. */
 const overstateLog: LieKind = {
-  id: 'RB4',
+  id: raftLie.overstateLog,
   title: 'Claim to know more, to win an election',
   waitsFor: 'election',
   forecast: () =>
@@ -256,9 +258,9 @@ const overstateLog: LieKind = {
     }),
 };
 
-/** RB9: the client waits for only one answer, and gets a false one at once. */
+/** The client waits for only one answer, and gets a false one at once. */
 const lieToClients: LieKind = {
-  id: 'RB9',
+  id: raftLie.lieToClients,
   title: 'Answer clients at once, and wrongly',
   waitsFor: 'command',
   forecast: () => 'A client of Raft believes the first answer: it reads values that nobody wrote.',
@@ -279,16 +281,21 @@ function falseReplyTo(request: ClientMessage): RaftEffect {
   return { type: 'reply', to: request.client, reply };
 }
 
-const followerLies: readonly LieKind[] = [doubleVote, ackWithoutStoring, overstateLog, lieToClients];
+const followerLies: readonly LieKind[] = [
+  doubleVote,
+  ackWithoutStoring,
+  overstateLog,
+  lieToClients,
+];
 
-// Lies that stop progress: endless new terms and needless elections (RB8, RB10).
+// Lies that stop progress: endless new terms and needless elections.
 
-/** The liar sends an extra message once in so many steps. */
+/** The Byzantine replica sends an extra message once in so many steps. */
 const stepsPerInjection = 4;
 
-/** RB8: an answer of the next term, which any leader adopts. PreVote and stickiness stop requests, not answers. */
+/** Sends responses with a higher term, which depose any leader. PreVote and leader stickiness filter only requests. */
 const inflateTerm: LieKind = {
-  id: 'RB8',
+  id: raftLie.inflateTerm,
   title: 'Force new elections all the time',
   waitsFor: 'message',
   forecast: () => 'Every leader steps down for a newer term: endless elections, and no decisions.',
@@ -303,9 +310,9 @@ const inflateTerm: LieKind = {
     })),
 };
 
-/** RB10: claims that the leader told it to stand. So even sticky replicas vote for it, or at least adopt its term. */
+/** Claims that the leader told it to stand. So even sticky replicas vote for it, or at least adopt its term. */
 const fakeTransfer: LieKind = {
-  id: 'RB10',
+  id: raftLie.fakeTransfer,
   title: 'Stand for election, and claim that the leader asked you to',
   waitsFor: 'message',
   forecast: () => 'The flag bypasses the protection of leaders: endless elections.',
@@ -340,12 +347,15 @@ function injectMessages(
   };
 }
 
-// All lies in Raft: RB1 to RB11, and those that fit every protocol. Signatures alone would not stop them, but would
-// make some of them provable.
+// All lies in Raft: those above, and the generic ones. Signatures alone would not stop them, but would make some of them
+// provable.
 
 type RaftBehaviour = BehaviourKind<RaftMessage, RaftState, RaftNote>;
 
-/** The link proves the sender, and no field names one (K9). So a liar cannot pretend to be another replica. */
+/**
+ * Links authenticate the sender, so messages have no sender field to forge (K9). So a Byzantine replica cannot pretend
+ * to be another replica.
+ */
 const mutator: Mutator<RaftMessage> = {
   mutations(message, received) {
     const sameType = received.filter((other) => other.type === message.type);

@@ -1,4 +1,4 @@
-/** What tests, the simulator and liars need from Raft. */
+/** The fault-injection harness (invariants, planted bugs, scenarios and lies) of Raft. */
 import { genericCards } from '#protocols/shared/byzantine/menu.ts';
 import { harnessOf, type Milestone, typesIn } from '#protocols/shared/checking/harness.ts';
 import { compacting } from '#protocols/shared/log/faults.ts';
@@ -12,6 +12,7 @@ import { deepStates, repeats } from './deep-states.ts';
 import { ClusterInvariants } from './invariants.ts';
 import { scenarios } from './scenarios.ts';
 import * as rules from '../rules.ts';
+import { raftLie } from './lie-ids.ts';
 
 export const raftHarness = harnessOf(raft, {
   create: (context, snapshots) => createReplica(context, compacting(rules, snapshots)),
@@ -24,8 +25,16 @@ export const raftHarness = harnessOf(raft, {
   bugs,
   scenarios,
   behaviours: raftBehaviours,
-  cards: ['RB5', 'RB2', 'RB3', 'RB11', 'RB4', 'RB8', ...genericCards],
-  firstLies: { leader: 'RB5', other: 'RB11' },
+  cards: [
+    raftLie.equivocate,
+    raftLie.doubleVote,
+    raftLie.ackWithoutStoring,
+    raftLie.poseAsLeader,
+    raftLie.overstateLog,
+    raftLie.inflateTerm,
+    ...genericCards,
+  ],
+  firstLies: { leader: raftLie.equivocate, other: raftLie.poseAsLeader },
   createChecker: (diskOf) => new ClusterInvariants(diskOf),
   milestoneOf,
 });

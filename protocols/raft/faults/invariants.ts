@@ -40,18 +40,18 @@ interface Incarnation {
   commitIndex: number;
   snapshotIndex: number;
   lastPosition: LogPosition;
-  /** In force before the step: its quorums decided what the step committed. */
+  /** The configuration before the step, whose quorums decided what the step committed. */
   configuration: Configuration;
   /** The match index that the leader knew for each follower. */
   readonly matchIndex: Map<ReplicaId, number>;
 }
 
 export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNote> {
-  /** A liar's state is not checked. What honest replicas believe because of a liar is checked. */
+  /** A Byzantine replica's state is not checked. What honest replicas believe because of a Byzantine replica is checked. */
   readonly #liars = new Set<ReplicaId>();
   readonly #incarnations = new Incarnations<RaftState, Incarnation>(newIncarnation);
   readonly #leaders = new Map<number, ReplicaId>();
-  /** By index, then by term. */
+  /** Every entry seen so far, with its predecessor's term: by index, then by term. */
   readonly #entries: Map<number, { readonly entry: LogEntry; readonly before: number }>[] = [];
   readonly #committed: CommittedEntry[] = [];
   readonly #service = new ServiceInvariants('I14');
@@ -76,7 +76,8 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
     if (role.name === 'leader') this.#checkLeader(incarnation, role);
     this.#checkEntries(state, incarnation.local.firstChanged);
     const last = lastPositionOf(state.log);
-    const hasLogChanged = last.index !== incarnation.lastPosition.index || last.term !== incarnation.lastPosition.term;
+    const hasLogChanged =
+      last.index !== incarnation.lastPosition.index || last.term !== incarnation.lastPosition.term;
     incarnation.lastPosition = last;
     if (state.commitIndex !== incarnation.commitIndex) {
       this.#checkCommitted(incarnation);
@@ -88,7 +89,8 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
     this.#checkConfigurations(state);
     incarnation.configuration = configurationOf(state);
     this.#service.check(state.self, effects, this.#violations.list);
-    if (role.name === 'stopped') this.#violations.fail('A1', `${state.self} saw that ${role.reason}`);
+    if (role.name === 'stopped')
+      this.#violations.fail('A1', `${state.self} saw that ${role.reason}`);
     return this.#violations.drain();
   }
 
@@ -115,7 +117,7 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
     return this.#violations.drain();
   }
 
-  /** I10: a match index falls only if the leader reports a loss (R42), and only a liar loses entries. */
+  /** A match index falls only if the leader reports a loss (R42), and only a Byzantine replica loses entries (I10). */
   #checkLostEntries({ state, local }: Incarnation, effects: readonly RaftEffect[]): void {
     for (const effect of effects) {
       if (effect.type !== 'note' || effect.note.note !== 'entriesLost') continue;
@@ -140,14 +142,19 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
     } else if (known !== self) this.#violations.fail('I1', `two leaders in term ${currentTerm}`);
     const lastIndex = lastIndexOf(log);
     for (const { state, lastPosition } of this.#incarnations.all()) {
-      if (lastPosition.term === currentTerm && lastPosition.index > lastIndex && state !== incarnation.state) {
+      if (
+        lastPosition.term === currentTerm &&
+        lastPosition.index > lastIndex &&
+        state !== incarnation.state
+      ) {
         this.#violations.fail('I8', `${state.self} is ahead of its leader in term ${currentTerm}`);
       }
     }
     if (commitIndex !== incarnation.commitIndex && !this.#disks.hasEntry(self, commitIndex)) {
       this.#violations.fail('I9', `leader of term ${currentTerm} committed what its disk lacks`);
     }
-    for (const id of incarnation.matchIndex.keys()) if (!progress.has(id)) incarnation.matchIndex.delete(id);
+    for (const id of incarnation.matchIndex.keys())
+      if (!progress.has(id)) incarnation.matchIndex.delete(id);
     for (const [id, { matchIndex }] of progress) {
       if (matchIndex === (incarnation.matchIndex.get(id) ?? 0)) continue;
       incarnation.matchIndex.set(id, matchIndex);
@@ -155,7 +162,7 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
     }
   }
 
-  /** I4: checking the last committed entry is enough, since equal (index, term) means equal logs up to there (I3). */
+  /** Checking the last committed entry is enough, since equal (index, term) means equal logs up to there (I3, I4). */
   #checkCompleteness({ currentTerm, log }: RaftState): void {
     for (let index = this.#committed.length; index > 0; index--) {
       const { entry, commitTerm } = this.#committed[index - 1] as CommittedEntry;
@@ -167,16 +174,19 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
     }
   }
 
-  /** I11: a follower acknowledges in the leader's term, and keeps the acknowledged entries while it is in that term. */
+  /** A follower acknowledges in the leader's term, and keeps the acknowledged entries while it is in that term (I11). */
   #checkMatch({ currentTerm, log }: RaftState, id: ReplicaId, matchIndex: number): void {
     const term = this.#disks.termOf(id);
     if (matchIndex === 0 || term > currentTerm || this.#liars.has(id)) return;
     if (term < currentTerm || !this.#disks.hasEntry(id, matchIndex, termAt(log, matchIndex))) {
-      this.#violations.fail('I11', `${id} does not hold entry ${matchIndex} as its leader believes`);
+      this.#violations.fail(
+        'I11',
+        `${id} does not hold entry ${matchIndex} as its leader believes`,
+      );
     }
   }
 
-  /** I3 and I13: (index, term) identifies one entry with one predecessor, and the leader of the term made it. */
+  /** Log matching (I3, I13): (index, term) identifies one entry with one predecessor, and the leader of the term made it. */
   #checkEntries({ self, role, currentTerm, log }: RaftState, firstChanged: number): void {
     for (let index = firstChanged; index <= lastIndexOf(log); index++) {
       const entry = entryAt(log, index);
@@ -186,7 +196,10 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
       const known = byTerm.get(entry.term);
       if (!known) {
         byTerm.set(entry.term, { entry, before });
-        if ((role.name !== 'leader' || entry.term !== currentTerm) && !this.#mayBeByzantine(entry)) {
+        if (
+          (role.name !== 'leader' || entry.term !== currentTerm) &&
+          !this.#mayBeByzantine(entry)
+        ) {
           const origin = `was made by ${self}, who did not lead its term`;
           this.#violations.fail('I13', `entry ${index} of term ${entry.term} ${origin}`);
         }
@@ -199,7 +212,7 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
     }
   }
 
-  /** Whether a liar may have made the entry: no honest replica led its term. */
+  /** Whether a Byzantine replica may have made the entry: no honest replica led its term. */
   #mayBeByzantine({ term }: LogEntry): boolean {
     const leader = this.#leaders.get(term);
     return this.#liars.size > 0 && (leader === undefined || this.#liars.has(leader));
@@ -212,7 +225,8 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
       const entry = entryAt(state.log, index);
       const known = this.#committed[index - 1];
       if (known) {
-        if (entry && !isSame(known.entry, entry)) this.#violations.fail('I5', `two entries ${index}`);
+        if (entry && !isSame(known.entry, entry))
+          this.#violations.fail('I5', `two entries ${index}`);
         continue;
       }
       const first = entry ?? incarnation.local.log.dropped(index);
@@ -241,7 +255,7 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
     }
   }
 
-  /** I14 for snapshots, and I5: a snapshot contains only committed entries. */
+  /** Snapshots at one index are equal on all replicas (I14), and contain only committed entries (I5). */
   #checkSnapshot(incarnation: Incarnation): void {
     const { self, snapshot } = incarnation.state;
     if (!snapshot || snapshot.lastIncludedIndex === incarnation.snapshotIndex) return;
@@ -254,8 +268,9 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
   }
 
   /**
-   * I15: at most one configuration of a log is uncommitted, and each of its quorums shares a voter with each quorum of
-   * the configuration before it. (Two successors may have disjoint quorums: R30 lets only one of them commit.)
+   * At most one configuration of a log is uncommitted, and each of its quorums shares a voter with each quorum of the
+   * configuration before it (I15). (Two successors may have disjoint quorums: only one can commit, since a leader first
+   * commits an entry of its own term, R30.)
    */
   #checkConfigurations({ self, log }: RaftState): void {
     const latest = latestConfiguration(log);
@@ -269,12 +284,14 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
     }
   }
 
-  /** I7: a replica at least as up to date as another holds all that the other committed. Only `life` has changed. */
+  /** A replica at least as up to date as another holds all that the other committed (I7). Only `incarnation` has changed. */
   #checkUpToDate(incarnation: Incarnation): void {
     for (const other of this.#incarnations.all()) {
       if (other === incarnation) continue;
-      if (isUpToDate(incarnation.lastPosition, other.lastPosition)) this.#checkHasCommitted(incarnation, other);
-      if (isUpToDate(other.lastPosition, incarnation.lastPosition)) this.#checkHasCommitted(other, incarnation);
+      if (isUpToDate(incarnation.lastPosition, other.lastPosition))
+        this.#checkHasCommitted(incarnation, other);
+      if (isUpToDate(other.lastPosition, incarnation.lastPosition))
+        this.#checkHasCommitted(other, incarnation);
     }
   }
 
@@ -346,7 +363,7 @@ class LocalInvariants {
   #ledTerm: number | null = null;
   readonly #matchIndex = new Map<ReplicaId, number>();
 
-  /** Call it after every step: adds violations to `found`. */
+  /** Call it after every step: adds violations to `violations`. */
   check(state: Readonly<RaftState>, violations: Violation[]): void {
     this.#checkMonotone(state, violations);
     this.#checkSnapshot(state, violations);
@@ -366,13 +383,17 @@ class LocalInvariants {
     this.#matchIndex.delete(follower);
   }
 
-  /** Term and indices never fall (I10), only committed entries are applied (I14), and a vote stays in its term (I12). */
+  /** Term and indices never decrease (I10), only committed entries are applied (I14), and a vote stays in its term (I12). */
   #checkMonotone(state: Readonly<RaftState>, violations: Violation[]): void {
     const { currentTerm, votedFor, commitIndex, lastApplied } = state;
-    if (currentTerm < this.#currentTerm) violations.push({ id: 'I10', text: 'currentTerm went down' });
-    if (commitIndex < this.#commitIndex) violations.push({ id: 'I10', text: 'commitIndex went down' });
-    if (lastApplied < this.#lastApplied) violations.push({ id: 'I10', text: 'lastApplied went down' });
-    if (lastApplied > commitIndex) violations.push({ id: 'I14', text: 'applied what is not committed' });
+    if (currentTerm < this.#currentTerm)
+      violations.push({ id: 'I10', text: 'currentTerm went down' });
+    if (commitIndex < this.#commitIndex)
+      violations.push({ id: 'I10', text: 'commitIndex went down' });
+    if (lastApplied < this.#lastApplied)
+      violations.push({ id: 'I10', text: 'lastApplied went down' });
+    if (lastApplied > commitIndex)
+      violations.push({ id: 'I14', text: 'applied what is not committed' });
     const sameTerm = currentTerm === this.#currentTerm;
     if (sameTerm && this.#votedFor !== null && votedFor !== this.#votedFor) {
       violations.push({ id: 'I12', text: `the vote of term ${currentTerm} was taken back` });
@@ -383,7 +404,8 @@ class LocalInvariants {
   #checkSnapshot({ snapshot, lastApplied, log }: RaftState, violations: Violation[]): void {
     const index = snapshot?.lastIncludedIndex ?? 0;
     if (index < this.#snapshotIndex) violations.push({ id: 'I10', text: 'an older snapshot' });
-    if (index > lastApplied) violations.push({ id: 'I14', text: 'a snapshot of what is not applied' });
+    if (index > lastApplied)
+      violations.push({ id: 'I14', text: 'a snapshot of what is not applied' });
     if (log.baseIndex > index) {
       violations.push({ id: 'I5', text: 'the log begins above the snapshot' });
     }
@@ -428,8 +450,12 @@ class LocalInvariants {
     checkLeadership(role, state, violations);
   }
 
-  /** Each follower's indices stay in order and never fall (I10, I11); its appends and rounds are bounded (R21, R36). */
-  #checkProgress({ progress, round: leaderRound }: Leader, lastIndex: number, violations: Violation[]): void {
+  /** Each follower's indices stay in order and never decrease (I10, I11); its appends and rounds are bounded (R21, R36). */
+  #checkProgress(
+    { progress, round: leaderRound }: Leader,
+    lastIndex: number,
+    violations: Violation[],
+  ): void {
     // A replica that is added again after removal starts at 0.
     for (const id of this.#matchIndex.keys()) if (!progress.has(id)) this.#matchIndex.delete(id);
     for (const [id, { matchIndex, nextIndex, inFlight, round }] of progress) {
@@ -443,8 +469,10 @@ class LocalInvariants {
         violations.push({ id: 'I11', text: `nextIndex of ${id} beyond the log` });
       }
       const before = this.#matchIndex.get(id) ?? 0;
-      if (matchIndex < before) violations.push({ id: 'I10', text: `matchIndex of ${id} went down` });
-      if (round > leaderRound) violations.push({ id: 'R36', text: `${id} answered a round never begun` });
+      if (matchIndex < before)
+        violations.push({ id: 'I10', text: `matchIndex of ${id} went down` });
+      if (round > leaderRound)
+        violations.push({ id: 'R36', text: `${id} answered a round never begun` });
       if (inFlight.length > limits.appendsInFlightMax) {
         violations.push({ id: 'R21', text: `too many appends on their way to ${id}` });
       }
@@ -453,8 +481,12 @@ class LocalInvariants {
   }
 }
 
-/** A leader's read indices (R36), lease (R39) and leadership transfer (I1). */
-function checkLeadership(leader: Leader, state: Readonly<RaftState>, violations: Violation[]): void {
+/** Checks a leader's read indices (R36), lease (R39) and leadership transfer (I1). */
+function checkLeadership(
+  leader: Leader,
+  state: Readonly<RaftState>,
+  violations: Violation[],
+): void {
   const { owed, round, leaseRound, transfer, hasSentTimeoutNow } = leader;
   for (const { index, after } of owed) {
     if (after > round) {
@@ -498,7 +530,7 @@ class DiskInvariants {
     return storedTerm !== undefined && (term === undefined || storedTerm === term);
   }
 
-  /** Call it when an effect leaves the machine: adds violations to `found`. */
+  /** Call it when an effect leaves the machine: adds violations to `violations`. */
   checkSent(self: ReplicaId, effect: RaftEffect, violations: Violation[]): void {
     if (effect.type !== 'send') return;
     const { to, message } = effect;
@@ -524,7 +556,7 @@ class DiskInvariants {
     }
   }
 
-  /** I12: one vote per replica and term, even across crashes. K2: the vote is durable before it is sent. */
+  /** One vote per replica and term, even across crashes (I12). The vote is durable before it is sent (K2). */
   #checkVote(self: ReplicaId, term: number, candidate: ReplicaId, violations: Violation[]): void {
     const key = `${term} ${self}`;
     const before = this.#votes.get(key) ?? candidate;

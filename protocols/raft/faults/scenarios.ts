@@ -1,4 +1,4 @@
-/** Moments of Raft that people ask about. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
+/** Captioned scenarios of Raft. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
 import type { Scenario, Stop, Task } from '#protocols/shared/checking/scenario.ts';
 import {
   quietWorld,
@@ -39,7 +39,7 @@ const restart = (machine: number): ScriptAction => ({ type: 'restart', machine }
 const deliverAll: ScriptAction = { type: 'deliverAll' };
 const dropAll: ScriptAction = { type: 'dropAll' };
 
-/** So much time has passed that nobody relies on a leader, and the election timer of `machine` expires first. */
+/** Expires all lease and stickiness timers, and then the election timer of `machine`. */
 const campaign = (machine: number, all = [S1, S2, S3, S4, S5]): ScriptAction[] => [
   ...[timers.lease, timers.leaderHeard].flatMap((timer) =>
     all.map((machine): ScriptAction => ({ type: 'ring', machine, timer })),
@@ -47,9 +47,11 @@ const campaign = (machine: number, all = [S1, S2, S3, S4, S5]): ScriptAction[] =
   { type: 'ring', machine, timer: timers.election },
 ];
 
-/** One step of a person every 100 ticks, from tick `from` on. */
-const manualSteps = (from: number, ...moves: readonly (ScriptAction | ScriptAction[])[]): ScriptStep[] =>
-  moves.flatMap((move, i) => stepsAt(from + 100 * i, ...[move].flat()));
+/** Schedules one move every 100 ticks, starting at tick `from`. */
+const manualSteps = (
+  from: number,
+  ...moves: readonly (ScriptAction | ScriptAction[])[]
+): ScriptStep[] => moves.flatMap((move, i) => stepsAt(from + 100 * i, ...[move].flat()));
 
 /** After a restart, a replica learns the newer term from the refusals, and wins when it stands again. */
 const restartAndWin = (machine: number) => [
@@ -82,8 +84,14 @@ const stepsToC: readonly ScriptStep[] = [
     ...heartbeat(S1),
   ),
 ];
-const stepsToD = [...stepsToC, ...manualSteps(2_000, crash(S1), ...restartAndWin(S5), ...heartbeat(S5))];
-const stepsToE = [...stepsToC, ...manualSteps(2_000, write(S1, 'rice'), deliverAll, crash(S1), ...restartAndWin(S5))];
+const stepsToD = [
+  ...stepsToC,
+  ...manualSteps(2_000, crash(S1), ...restartAndWin(S5), ...heartbeat(S5)),
+];
+const stepsToE = [
+  ...stepsToC,
+  ...manualSteps(2_000, write(S1, 'rice'), deliverAll, crash(S1), ...restartAndWin(S5)),
+];
 
 const figure8Stops = (c: string, d: string): readonly Stop[] => [
   {
@@ -114,7 +122,10 @@ const figure8Stops = (c: string, d: string): readonly Stop[] => [
   },
 ];
 
-/** Letter (c) exists only if a new leader writes no no-op. So neither version does; they differ in rule R17 alone. */
+/**
+ * Panel (c) of Figure 8 needs a leader that appends no no-op, so neither version does. They differ only in whether
+ * entries of older terms are committed by counting replicas (R17).
+ */
 const figureVersions: Scenario['versions'] = [
   {
     title: 'Without the rule',
@@ -203,7 +214,10 @@ const deposeLeader = (extraSteps: readonly ScriptStep[]): ScriptStep[] => [
 ];
 
 const lostWrite = scriptOf('a leader is cut off and takes a write that is lost', fiveNodes, {
-  steps: [...deposeLeader(stepsAt(110, write(S1, 'pizza'))), ...stepsAt(500, ...setMinorityLinks(null))],
+  steps: [
+    ...deposeLeader(stepsAt(110, write(S1, 'pizza'))),
+    ...stepsAt(500, ...setMinorityLinks(null)),
+  ],
   until: 1_000,
 });
 
@@ -217,11 +231,11 @@ const staleRead = scriptOf('a leader that is cut off answers a local read', five
   until: 1_300,
 });
 
-/** `stands` in a cluster of three. */
+/** `campaign` in a cluster of three. */
 const campaignAmongThree = (machine: number): ScriptAction[] =>
   campaign(machine).filter((action) => 'machine' in action && action.machine <= S3);
 
-/** LKS6: S1 takes a lease under a slow clock and is cut off. Its second read comes long after the lease should have ended. */
+/** S1 takes a lease under a slow clock and is cut off (LKS6). Its second read comes long after the lease should have ended. */
 const slowClock = scriptOf(
   'a leader with a slow clock answers a read by lease after it was replaced',
   { nodes: 3, clients: 3 },
@@ -243,7 +257,7 @@ const slowClock = scriptOf(
   },
 );
 
-/** DKS5: S3 is down, so the majority for “pizza” is S1 and S2, whose disk lies. Then the other majority goes on. */
+/** S3 is down, so the majority for “pizza” is S1 and S2, whose disk skips fsync (DKS5). Then the other majority continues. */
 const lostFsync = scriptOf(
   'one lying disk of three loses a committed write',
   { nodes: 3, clients: 3 },
@@ -382,7 +396,10 @@ export const scenarios: readonly Scenario[] = [
     name: 'figure-8-by-hand',
     title: 'Set up Figure 8 yourself',
     script: {
-      ...scriptOf('five replicas wait', fiveNodes, { steps: stepsAt(0, { type: 'freeze' }), until: 0 }),
+      ...scriptOf('five replicas wait', fiveNodes, {
+        steps: stepsAt(0, { type: 'freeze' }),
+        until: 0,
+      }),
       bug: 'old-term-committed-by-counting',
     },
     tasks,

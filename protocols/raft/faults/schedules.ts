@@ -26,7 +26,7 @@ function neverCampaign(...machines: readonly number[]): ScriptStep[] {
   return machines.map((from) => ({ type: 'filter', at: 0, from, to: null, message: 'PreVote' }));
 }
 
-// Schedules for mistakes about votes.
+// Schedules for bugs about votes.
 
 /**
  * Replica 0 is a candidate in term 1, and the vote of replica 1 is delayed. Replica 0 tries again in term 2, but nobody
@@ -49,7 +49,7 @@ export const voteComesLate: Script = {
   until: 1_000,
 };
 
-// Schedules for mistakes about the log and its committed entries. Client i talks to machine i.
+// Schedules for bugs about the log and its committed entries. Client i talks to machine i.
 
 const puts = (at: number, client: number, count: number): ScriptStep[] =>
   Array.from({ length: count }, (_, i) => ({
@@ -179,7 +179,7 @@ export const oldAcknowledgement: Script = {
   until: 3_000,
 };
 
-// Schedules for mistakes about who counts.
+// Schedules for bugs about membership changes.
 
 const allThree = [0, 1, 2];
 
@@ -226,10 +226,9 @@ export const singleServerChangeBug: Script = {
   until: 3_500,
 };
 
-// Schedules for mistakes that show only once all faults are healed.
+// Schedules for bugs that show only once all faults are healed.
 
-
-/** The only request is committed at about tick 1,010. The news of it, two ticks later, reaches nobody. */
+/** The only request is committed at about tick 1,010. The notification, two ticks later, reaches nobody. */
 export const commitNoticeLost: Script = {
   title: 'the news of the last commit is lost, and no command follows',
   protocol: 'raft',
@@ -308,7 +307,7 @@ export const leftUncommitted: Script = {
   until: 1_020,
 };
 
-// Schedules for mistakes about reads. Client 0 talks to machine 0 and client 1 to machine 1.
+// Schedules for bugs about reads. Client 0 talks to machine 0 and client 1 to machine 1.
 
 /** From tick `at` on, client 1 writes and client 0 reads every ten ticks. */
 const writesAndReads = (at: number): ScriptStep[] =>

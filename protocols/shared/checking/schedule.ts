@@ -207,7 +207,7 @@ export const stepsAt = (at: number, ...actions: readonly ScriptAction[]): Script
   actions.map((action) => ({ ...action, at }));
 
 /** What one replica of a real room had done before the simulation begins. */
-const pastLifeSchema = v.strictObject({
+const pastIncarnationSchema = v.strictObject({
   id: replicaIdSchema,
   /** How often it had started. */
   incarnation: count,
@@ -221,7 +221,7 @@ const pastLifeSchema = v.strictObject({
   /** Its messages that were still on their way. */
   sent: v.array(v.strictObject({ to: replicaIdSchema, message: v.unknown() })),
 });
-export type PastLife = v.InferOutput<typeof pastLifeSchema>;
+export type PastIncarnation = v.InferOutput<typeof pastIncarnationSchema>;
 
 /** The simulated world of a schedule. Everything random is drawn from the seed. */
 export const worldSchema = v.strictObject({
@@ -271,14 +271,15 @@ export const worldSchema = v.strictObject({
   hasSteadyTimers: v.exactOptional(v.boolean()),
   /** What screens call the machines; `S1`, `S2` … by default. */
   names: v.exactOptional(v.array(v.pipe(v.string(), v.maxLength(256)))),
-  /** The world continues a real room: the initial state of its epoch, and one life for each machine. */
+  /** The world continues a real room: the initial state of its epoch, and one incarnation for each machine. */
   past: v.exactOptional(
     v.strictObject({
       /** The version of the format of the saved run that it was taken from. */
       version: count,
       rights: initialRightsSchema,
       base: v.nullable(storeSnapshotSchema),
-      lives: v.array(pastLifeSchema),
+      /** The incarnation of each machine. Links and files store this field, so it keeps its name. */
+      lives: v.array(pastIncarnationSchema),
     }),
   ),
 });

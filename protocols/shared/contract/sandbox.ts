@@ -39,7 +39,7 @@ export interface FileRuntime {
   /** The functions that the file may declare for the runtime. */
   readonly functions: readonly string[];
   /**
-   * JavaScript of the form `({ load, host, show }) => (text) => text`. The inner function serves {@link FileLife.call}.
+   * JavaScript of the form `({ load, host, show }) => (text) => text`. The inner function serves {@link FileIncarnation.call}.
    *
    * - `load(globals)` runs the file from its top, and returns its `functions`; a missing one is `undefined`.
    * - `host(text)` calls the `host` of the current call, and returns its answer.
@@ -52,7 +52,7 @@ export interface FileRuntime {
   readonly sourceCharactersMax?: number;
 }
 
-/** Hears a text from inside, in the middle of a call. If it throws, the life ends, and the file cannot catch that. */
+/** Hears a text from inside, in the middle of a call. If it throws, the incarnation ends, and the file cannot catch that. */
 export type FileHost = (text: string) => string | undefined;
 
 /** A place in a file at which the sandbox notes that it has run. One line can have several. */
@@ -66,10 +66,10 @@ export interface FileProbe {
 }
 
 /** One run of a file, with its own memory. */
-export interface FileLife {
+export interface FileIncarnation {
   /**
    * @returns what the runtime returned; the empty text if that is nothing
-   * @throws FileError if the file throws, or passes a limit on work, memory, depth or output. The life has then ended.
+   * @throws FileError if the file throws, or passes a limit on work, memory, depth or output. The incarnation has then ended.
    */
   call(text: string, host?: FileHost): string;
   /** The line that runs now, or that ran last; `null` if none has run in this call. */
@@ -81,19 +81,19 @@ export interface FileLife {
   /**
    * Takes a snapshot between two calls. It costs about as much as a call.
    *
-   * @returns a function that starts a new life from this state, as often as it is called; `null` if the file uses more
+   * @returns a function that starts a new incarnation from this state, as often as it is called; `null` if the file uses more
    * than 1 MiB of memory
    */
-  save(): (() => FileLife) | null;
-  /** Ends the life, so that the next one can use its memory. It may be called twice. */
+  save(): (() => FileIncarnation) | null;
+  /** Ends the incarnation, so that the next one can use its memory. It may be called twice. */
   close(): void;
 }
 
 export interface CompiledFile {
   /** In the order of the text. */
   readonly probes: readonly FileProbe[];
-  /** Starts a life. Nothing of the file runs before the first call. @param seed of `Math.random`, below 2^32 */
-  open(seed: number): FileLife;
+  /** Starts an incarnation. Nothing of the file runs before the first call. @param seed of `Math.random`, below 2^32 */
+  open(seed: number): FileIncarnation;
   /** The lines that assign to something called `name`, or change it with a method such as `push`. */
   linesWriting(name: string): readonly number[];
 }

@@ -25,7 +25,7 @@ interface Incarnation<S> {
   readonly state: Readonly<S>;
 }
 
-/** One life per replica at a time. A crash ends it, and a state object not seen before starts a new one. */
+/** One incarnation per replica at a time. A crash ends it, and a state object not seen before starts a new one. */
 export class Incarnations<S extends { readonly self: ReplicaId }, L extends Incarnation<S>> {
   readonly #incarnations = new Map<ReplicaId, L>();
   readonly #begin: (state: Readonly<S>) => L;
@@ -42,7 +42,7 @@ export class Incarnations<S extends { readonly self: ReplicaId }, L extends Inca
     return incarnation;
   }
 
-  /** Ends the life of `self` and returns it if there was one. */
+  /** Ends the incarnation of `self` and returns it if there was one. */
   end(self: ReplicaId): L | undefined {
     const incarnation = this.#incarnations.get(self);
     this.#incarnations.delete(self);

@@ -33,7 +33,7 @@ function write(values: Values, key: string, value: string | null): void {
 }
 
 /**
- * The replica's side of watches, for one life of the replica. The effect `apply` does not say whether the store changed:
+ * The replica's side of watches, for one incarnation of the replica. The effect `apply` does not say whether the store changed:
  * a repeated request has the result of its first execution. And the store does not say whether a change is committed:
  * PBFT executes tentatively. So this holds each change of the store back until an effect confirms its index (WT2).
  */

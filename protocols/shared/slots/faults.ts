@@ -53,7 +53,8 @@ export class SlotInvariants {
     if (executed !== incarnation.executed && differs(this.#indices, executed, index)) {
       fail(execution, `executed ${index} commands up to ${executed}`);
     }
-    const taken = stable.n === incarnation.stable ? snapshots.values() : [...snapshots.values(), stable];
+    const taken =
+      stable.n === incarnation.stable ? snapshots.values() : [...snapshots.values(), stable];
     for (const { n, digest } of taken) {
       if (differs(this.#checkpoints, n, digest))
         fail(checkpoints, `has another state after slot ${n}`);

@@ -180,7 +180,9 @@ export class ClusterInvariants implements Checker<
     const validRound = valid?.round ?? -1;
     const isSame = height === incarnation.height;
     const isLower =
-      round < incarnation.round || lockedRound < incarnation.lockedRound || validRound < incarnation.validRound;
+      round < incarnation.round ||
+      lockedRound < incarnation.lockedRound ||
+      validRound < incarnation.validRound;
     if (isSame && isLower) {
       this.#found.fail('TMI4', `${self} went back to an earlier round, lock or valid value`);
     }

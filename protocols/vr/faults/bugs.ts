@@ -1,4 +1,4 @@
-/** The classic mistakes. Each is the honest protocol with a rule replaced, or with a step added. */
+/** Planted bugs. Each is the honest protocol with a rule replaced, or with a step added. */
 import * as honest from '../rules.ts';
 import * as schedules from './schedules.ts';
 import type { Bug } from '#protocols/shared/checking/harness.ts';

@@ -1,4 +1,4 @@
-/** The lies that a replica can tell in VR, which tolerates no liar. */
+/** Byzantine behaviours (lies) for VR, which tolerates only crash faults. */
 import { editSends, halfOf, send, victimsOf } from '#protocols/shared/byzantine/edits.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
 import type { Mutator } from '#protocols/shared/byzantine/mutator.ts';
@@ -8,6 +8,7 @@ import { falsifiedEntries, withoutForwarded } from '#protocols/shared/log/faults
 import type { VrNote } from '../events.ts';
 import type { VrMessage } from '../messages.ts';
 import type { VrState } from '../state.ts';
+import { vrLie } from './lie-ids.ts';
 
 type LieKind = BehaviourKind<VrMessage, VrState, VrNote>;
 
@@ -28,11 +29,14 @@ const injectMessages =
     return (event, step) => {
       const effects = step(event);
       if (++steps % 4 !== 0) return effects;
-      return [...effects, ...send<VrMessage, VrNote>(victimsOf(behaviour, liar), messageOf(liar.state))];
+      return [
+        ...effects,
+        ...send<VrMessage, VrNote>(victimsOf(behaviour, liar), messageOf(liar.state)),
+      ];
     };
   };
 
-/** The view of the next round of turns in which the liar is the primary. */
+/** A later view in which the Byzantine replica is the primary. */
 function laterOwnView({ currentTerm, voters, self }: Readonly<VrState>): number {
   const view = currentTerm - (currentTerm % voters.length) + voters.length + voters.indexOf(self);
   return Math.min(view, limits.integerMax);
@@ -51,7 +55,7 @@ const posingAsPrimary: LieKind['begin'] = (behaviour, liar) => (event, step) => 
 
 const lies: readonly Omit<LieKind, 'convictedBy'>[] = [
   {
-    id: 'VB1',
+    id: vrLie.hideLog,
     title: 'Say “I stored it”, and store nothing',
     waitsFor: 'election',
     forecast: () =>
@@ -61,12 +65,12 @@ const lies: readonly Omit<LieKind, 'convictedBy'>[] = [
     ),
   },
   {
-    id: 'VB2',
+    id: vrLie.claimNewestLog,
     title: 'Claim that your empty log is the newest',
     waitsFor: 'election',
     forecast: () =>
       `The next view change chooses its log, which lacks all committed operations. Replicas that notice this stop. ${noToleranceText}`,
-    // With the label of the view before, a longer log with the same label would still win.
+    // It claims the new view: with the previous one, a longer log of the same view would still win.
     begin: tamperWith((message) =>
       message.type === 'DoViewChange'
         ? { ...message, lastNormal: message.view, log: noLog }
@@ -74,7 +78,7 @@ const lies: readonly Omit<LieKind, 'convictedBy'>[] = [
     ),
   },
   {
-    id: 'VB3',
+    id: vrLie.equivocate,
     title: 'When you lead, send a false command',
     waitsFor: 'leading',
     isForHalf: true,
@@ -90,7 +94,7 @@ const lies: readonly Omit<LieKind, 'convictedBy'>[] = [
       ),
   },
   {
-    id: 'VB4',
+    id: vrLie.forgeStartView,
     title: 'Act as the leader, although nobody asked for it',
     waitsFor: 'message',
     forecast: () =>
@@ -101,7 +105,7 @@ const lies: readonly Omit<LieKind, 'convictedBy'>[] = [
     }),
   },
   {
-    id: 'VB5',
+    id: vrLie.requestViewChanges,
     title: 'Ask for a new leader all the time',
     waitsFor: 'message',
     forecast: () => 'Nothing happens: a replica leaves its view only if a majority asks for that.',
@@ -112,7 +116,7 @@ const lies: readonly Omit<LieKind, 'convictedBy'>[] = [
     })),
   },
   {
-    id: 'VB6',
+    id: vrLie.forceViewChanges,
     title: 'Force a new leader all the time',
     waitsFor: 'message',
     forecast: () =>
@@ -124,11 +128,12 @@ const lies: readonly Omit<LieKind, 'convictedBy'>[] = [
     })),
   },
   {
-    id: 'VB7',
+    id: vrLie.poseAsPrimary,
     title: 'Pose as the leader, and send a false command',
     isForFollowers: true,
     waitsFor: 'following',
-    forecast: () => `The other backups believe you, and commit the false command. ${noToleranceText}`,
+    forecast: () =>
+      `The other backups believe you, and commit the false command. ${noToleranceText}`,
     isSkippedByRandomRuns: true,
     begin: posingAsPrimary,
   },

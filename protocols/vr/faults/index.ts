@@ -1,4 +1,4 @@
-/** What tests, the simulator and liars need from VR. */
+/** The fault-injection harness (invariants, planted bugs, scenarios and lies) of VR. */
 import * as rules from '../rules.ts';
 import { genericCards } from '#protocols/shared/byzantine/menu.ts';
 import { harnessOf } from '#protocols/shared/checking/harness.ts';
@@ -10,6 +10,7 @@ import { bugs } from './bugs.ts';
 import { behaviours } from './byzantine.ts';
 import { deepStates, repeats } from './deep-states.ts';
 import { VrInvariants } from './invariants.ts';
+import { vrLie } from './lie-ids.ts';
 import { scenarios } from './scenarios.ts';
 
 export const vrHarness = harnessOf(vr, {
@@ -21,8 +22,16 @@ export const vrHarness = harnessOf(vr, {
   bugs,
   scenarios,
   behaviours,
-  cards: ['VB3', 'VB2', 'VB1', 'VB4', 'VB5', 'VB6', ...genericCards],
-  firstLies: { leader: 'VB3', other: 'VB7' },
+  cards: [
+    vrLie.equivocate,
+    vrLie.claimNewestLog,
+    vrLie.hideLog,
+    vrLie.forgeStartView,
+    vrLie.requestViewChanges,
+    vrLie.forceViewChanges,
+    ...genericCards,
+  ],
+  firstLies: { leader: vrLie.equivocate, other: vrLie.poseAsPrimary },
   forgets: (switches) => switches.includes(memoryOnly.name),
   createChecker: (diskOf) => new VrInvariants(diskOf),
   milestoneOf(note) {

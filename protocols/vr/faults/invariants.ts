@@ -1,4 +1,4 @@
-/** The invariants VRI1 to VRI7 of the README, checked from outside after every step. The simulator checks VRI8. */
+/** The safety invariants of VR, checked from outside after every step. The simulator checks convergence (VRI8). */
 import type { Checker, DiskOf, Violation } from '#protocols/shared/checking/checker.ts';
 import { ServiceInvariants } from '#protocols/shared/checking/service-invariants.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -63,7 +63,10 @@ export class VrInvariants implements Checker<VrMessage, VrState, VrNote> {
     return violations.drain();
   }
 
-  /** View and label never fall, and the label is at most the view (VRI4). The same holds for the commit number (VRI6). */
+  /**
+   * View and last normal view never decrease, and the last normal view is at most the view (VRI4). The same holds for
+   * the commit number (VRI6).
+   */
   #checkMonotonic(incarnation: Incarnation): void {
     const { self, currentTerm: view, lastNormal, commitIndex: commit, log } = incarnation.state;
     if (lastNormal > view || view < incarnation.view || lastNormal < incarnation.lastNormal) {
@@ -74,7 +77,7 @@ export class VrInvariants implements Checker<VrMessage, VrState, VrNote> {
     }
   }
 
-  /** VRI1: what this step committed is what all others committed there. */
+  /** What this step committed is what all others committed there (VRI1). */
   #checkCommitted(incarnation: Incarnation): void {
     const { self, currentTerm: view, commitIndex, log } = incarnation.state;
     for (let op = incarnation.commit + 1; op <= commitIndex; op++) {
@@ -89,7 +92,7 @@ export class VrInvariants implements Checker<VrMessage, VrState, VrNote> {
     }
   }
 
-  /** VRI5: the primary that the label names had the last operation of the log. */
+  /** The log's last operation was in the log of the primary of view `lastNormal` (VRI5). */
   #checkLastNormal({ self, lastNormal, commitIndex, log }: Readonly<VrState>): void {
     const op = lastIndexOf(log);
     const last = log.entries.at(-1);
@@ -174,7 +177,7 @@ function storedViews(disk: DurableState): readonly [number, number] {
   return (disk.get('view') ?? [-1, -1]) as [number, number];
 }
 
-/** K2: whether the disk has what `message` promises, or that of a later view. */
+/** Whether the disk has what `message` promises, or that of a later view (K2). */
 function isDurable(message: VrMessage, disk: DurableState): boolean {
   const [view, lastNormal] = storedViews(disk);
   if (message.type === 'DoViewChange') return view >= message.view;

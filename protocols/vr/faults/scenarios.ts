@@ -1,4 +1,4 @@
-/** Moments of VR that people ask about. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
+/** Captioned scenarios of VR. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
 import type { Scenario, Stop } from '#protocols/shared/checking/scenario.ts';
 import { longestLogLoses, oneMissesStartView, withoutDisks } from './schedules.ts';
 

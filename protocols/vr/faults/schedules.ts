@@ -24,7 +24,11 @@ export const cut = (from: number[], to: number[]): ScriptAction => ({
   to,
   bothWays: true,
 });
-export const reconnect = (from: number[], to: number[]): ScriptAction => ({ type: 'mend', from, to });
+export const reconnect = (from: number[], to: number[]): ScriptAction => ({
+  type: 'mend',
+  from,
+  to,
+});
 export const crash = (machine: number): ScriptAction => ({ type: 'crash', machine, write: 'lost' });
 export const restart = (machine: number): ScriptAction => ({ type: 'restart', machine });
 export const suspectPrimary = (...machines: number[]): ScriptAction[] =>
@@ -61,7 +65,13 @@ export const longestLogLoses = scriptOf(
     30: [cut([0], [1, 2, 3, 4]), write(0, 'pizza'), write(0, 'cake'), write(0, 'tea')],
     40: [removeClient(0), ...suspectPrimary(1, 2, 3, 4)],
     70: [cut([4], [1]), dropMessages('Commit'), write(1, 'soup')],
-    110: [crash(1), unfilter, reconnect([0], [2, 3, 4]), dropMessages('DoViewChange', 3), ...suspectPrimary(2, 3, 4)],
+    110: [
+      crash(1),
+      unfilter,
+      reconnect([0], [2, 3, 4]),
+      dropMessages('DoViewChange', 3),
+      ...suspectPrimary(2, 3, 4),
+    ],
     120: suspectPrimary(0),
   },
   { nodes: 5 },
@@ -78,9 +88,10 @@ const missedStart = (title: string, extraActions: readonly ScriptAction[]): Scri
     110: [write(2, 'soup')],
   });
 
-export const oneMissesStartView = missedStart('a replica hears of a view whose start it has missed', [
-  cut([1], [0]),
-]);
+export const oneMissesStartView = missedStart(
+  'a replica hears of a view whose start it has missed',
+  [cut([1], [0])],
+);
 export const bothMissStartView = missedStart(
   'two replicas hear of a view whose start they have missed',
   [],

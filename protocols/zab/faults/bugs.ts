@@ -1,4 +1,4 @@
-/** The classic mistakes. Each is the honest protocol with a rule replaced: the checkers must notice. */
+/** Planted bugs. Each is the honest protocol with a rule replaced: the checkers must notice. */
 import type { Bug } from '#protocols/shared/checking/harness.ts';
 import { appendTo, lastPositionOf } from '#protocols/shared/log/log.ts';
 import { compacting } from '#protocols/shared/log/faults.ts';
@@ -11,7 +11,7 @@ import * as schedules from './schedules.ts';
 
 type ZabBug = Bug<ZabMessage, ZabState, ZabNote>;
 
-/** For the bugs that random runs rarely find. */
+/** Schedules for the bugs that random runs rarely find. */
 const bugScripts: Readonly<Record<string, ZabBug['scripts']>> = {
   'old-acks-counted': [schedules.lateAck],
   'label-ignored': [schedules.newerCurrentEpoch],
@@ -19,7 +19,12 @@ const bugScripts: Readonly<Record<string, ZabBug['scripts']>> = {
   'epoch-promised-twice': [schedules.twoProspectiveLeaders],
 };
 
-function bug(name: string, title: string, seenIn: string, overrides: Partial<honest.Rules>): ZabBug {
+function bug(
+  name: string,
+  title: string,
+  seenIn: string,
+  overrides: Partial<honest.Rules>,
+): ZabBug {
   const rules = { ...honest, ...overrides };
   return {
     name,

@@ -1,4 +1,4 @@
-/** The lies that a replica can tell in Zab, which tolerates no liar. */
+/** Byzantine behaviours (lies) for Zab, which tolerates only crash faults. */
 import { editSends, halfOf, send, victimsOf } from '#protocols/shared/byzantine/edits.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
 import type { Mutator } from '#protocols/shared/byzantine/mutator.ts';
@@ -8,6 +8,7 @@ import { falsifiedEntries, withoutForwarded } from '#protocols/shared/log/faults
 import type { ZabNote } from '../events.ts';
 import type { ZabMessage } from '../messages.ts';
 import type { ZabState } from '../state.ts';
+import { zabLie } from './lie-ids.ts';
 
 type LieKind = BehaviourKind<ZabMessage, ZabState, ZabNote>;
 type LieInfo = Pick<LieKind, 'id' | 'title' | 'waitsFor' | 'isForHalf'>;
@@ -21,7 +22,11 @@ const lie = (about: LieInfo, effect: string, begin: LieKind['begin']): LieKind =
 
 const lies: readonly LieKind[] = [
   lie(
-    { id: 'ZL1', title: 'Acknowledge commands, and throw them away', waitsFor: 'following' },
+    {
+      id: zabLie.ackWithoutStoring,
+      title: 'Acknowledge commands, and throw them away',
+      waitsFor: 'following',
+    },
     'A committed command may vanish with the next leader.',
     (behaviour, liar) => (event, step) => {
       if (event.type !== 'receive') return step(event);
@@ -34,7 +39,11 @@ const lies: readonly LieKind[] = [
     },
   ),
   lie(
-    { id: 'ZL2', title: 'Claim the best history in the next election', waitsFor: 'election' },
+    {
+      id: zabLie.claimBestHistory,
+      title: 'Claim the best history in the next election',
+      waitsFor: 'election',
+    },
     'You are elected, and the others remove what your log lacks.',
     (behaviour, liar) => {
       const history = { currentEpoch: limits.integerMax, lastZxid: { index: 0, term: 0 } };
@@ -52,7 +61,7 @@ const lies: readonly LieKind[] = [
   ),
   lie(
     {
-      id: 'ZL3',
+      id: zabLie.equivocate,
       title: 'When you lead, send a false command to half of the others',
       waitsFor: 'leading',
       isForHalf: true,

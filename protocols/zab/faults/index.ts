@@ -1,4 +1,4 @@
-/** What tests, the simulator and liars need from Zab. */
+/** The fault-injection harness (invariants, planted bugs, scenarios and lies) of Zab. */
 import { genericCards } from '#protocols/shared/byzantine/menu.ts';
 import { harnessOf } from '#protocols/shared/checking/harness.ts';
 import { compacting } from '#protocols/shared/log/faults.ts';
@@ -9,6 +9,7 @@ import { bugs } from './bugs.ts';
 import { behaviours } from './byzantine.ts';
 import { deepStates, repeats } from './deep-states.ts';
 import { ZabInvariants } from './invariants.ts';
+import { zabLie } from './lie-ids.ts';
 import { scenarios } from './scenarios.ts';
 
 export const zabHarness = harnessOf(zab, {
@@ -20,8 +21,8 @@ export const zabHarness = harnessOf(zab, {
   bugs,
   scenarios,
   behaviours,
-  cards: ['ZL3', 'ZL2', 'ZL1', ...genericCards],
-  firstLies: { leader: 'ZL3', other: 'ZL1' },
+  cards: [zabLie.equivocate, zabLie.claimBestHistory, zabLie.ackWithoutStoring, ...genericCards],
+  firstLies: { leader: zabLie.equivocate, other: zabLie.ackWithoutStoring },
   createChecker: (diskOf) => new ZabInvariants(diskOf),
   milestoneOf(note) {
     if (note.note === 'established') return { type: 'leader' };

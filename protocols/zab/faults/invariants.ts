@@ -24,7 +24,7 @@ export class ZabInvariants implements Checker<ZabMessage, ZabState, ZabNote> {
   readonly #liars = new Set<ReplicaId>();
   /** The epochs whose discovery has succeeded. */
   readonly #discoveredEpochs = new Set<number>();
-  /** By index, then by epoch. */
+  /** Every proposed transaction, by index and then by epoch. */
   readonly #proposed: Map<number, LogEntry>[] = [];
   /** From index 1: the epoch of each committed transaction, and the epoch in which it was committed. */
   readonly #committed: { readonly term: number; readonly inEpoch: number }[] = [];
@@ -64,7 +64,7 @@ export class ZabInvariants implements Checker<ZabMessage, ZabState, ZabNote> {
     return [{ id: 'ZBI6', text }];
   }
 
-  /** ZBI6: whether the disk has what `message` promises or acknowledges, or is in a later epoch already. */
+  /** Whether the disk has what `message` promises or acknowledges, or is in a later epoch already (ZBI6). */
   #isOnDisk(self: ReplicaId, message: ZabMessage): boolean {
     switch (message.type) {
       case 'NewEpoch':
@@ -89,16 +89,20 @@ export class ZabInvariants implements Checker<ZabMessage, ZabState, ZabNote> {
 
   /** An epoch has one leader (ZBI2), which holds all that older epochs committed (ZBI4). */
   #checkDiscovered({ self, currentTerm: epoch, log }: ZabState): void {
-    if (this.#discoveredEpochs.has(epoch)) this.#violations.fail('ZBI2', `two leaders in epoch ${epoch}`);
+    if (this.#discoveredEpochs.has(epoch))
+      this.#violations.fail('ZBI2', `two leaders in epoch ${epoch}`);
     this.#discoveredEpochs.add(epoch);
     // Equal zxids mean equal histories up to there, so the last transaction stands for all.
     const index = 1 + this.#committed.findLastIndex(({ inEpoch }) => inEpoch < epoch);
     if (index > log.baseIndex && termAt(log, index) !== this.#committed[index - 1]?.term) {
-      this.#violations.fail('ZBI4', `${self} begins epoch ${epoch}, and lacks committed entry ${index}`);
+      this.#violations.fail(
+        'ZBI4',
+        `${self} begins epoch ${epoch}, and lacks committed entry ${index}`,
+      );
     }
   }
 
-  /** A zxid names one transaction, made by the leader of its epoch (ZBI3). Epochs never fall along a log (ZBI7). */
+  /** A zxid names one transaction, made by the leader of its epoch (ZBI3). Epochs never decrease along a log (ZBI7). */
   #checkWritten({ self, role, currentTerm, log }: ZabState, index: number): void {
     const entry = entryAt(log, index);
     if (!entry) return;
@@ -120,7 +124,7 @@ export class ZabInvariants implements Checker<ZabMessage, ZabState, ZabNote> {
     }
   }
 
-  /** The next index, which no replica has known as committed before. */
+  /** Records the next newly committed transaction, and checks that a majority of disks holds it (ZBI5). */
   #checkCommitted({ self, currentTerm: inEpoch, log }: ZabState): void {
     const index = this.#committed.length + 1;
     const term = termAt(log, index) ?? this.#proposed[index]?.keys().next().value ?? 0;

@@ -1,4 +1,4 @@
-/** What Zab is known for. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
+/** A captioned scenario of Zab's four phases. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
 import type { Scenario } from '#protocols/shared/checking/scenario.ts';
 import {
   manualScript,
@@ -21,7 +21,7 @@ const followers = [S1, S3, S4];
 const toLeader = followers.map((one) => deliver(one, S2));
 const fromLeader = followers.map((one) => deliver(S2, one));
 
-/** The moves up to each stop. */
+/** The stages of the scenario: each has a caption, and the moves that lead to it. */
 const stages: readonly (readonly [title: string, text: string, ...moves: Move[]])[] = [
   [
     'The crash',

@@ -1,4 +1,4 @@
-/** Schedules that random runs rarely find. Time stands still in them: every timer expires by hand. */
+/** Schedules that random runs rarely find. Timers are frozen in them, and fire only when the script says so. */
 import {
   quietWorld,
   stepsAt,
@@ -6,7 +6,7 @@ import {
   type Script,
 } from '#protocols/shared/checking/schedule.ts';
 
-/** What happens at one tick. */
+/** The script actions of one tick. */
 export type Move = ScriptAction | readonly ScriptAction[];
 
 /** One move every 100 ticks, from tick 100 on. Client i talks to machine i. */
@@ -34,7 +34,12 @@ export const write = (client: number, value: string): ScriptAction => ({
   client,
   command: { op: 'put', key: 'x', value },
 });
-const dropMessages = (message: string): ScriptAction => ({ type: 'filter', from: null, to: null, message });
+const dropMessages = (message: string): ScriptAction => ({
+  type: 'filter',
+  from: null,
+  to: null,
+  message,
+});
 const unfilter: ScriptAction = { type: 'unfilter' };
 const hold = (from: number, to: number, nth = 0): ScriptAction => ({ type: 'hold', from, to, nth });
 
@@ -56,30 +61,38 @@ const restartOnly = (...machines: number[]): Move[] => [
   ...elect(...machines),
 ];
 
-export const newerCurrentEpoch = manualScript('[ZB3] the newer label wins against the newer zxid', 3, [
-  ...restartOnly(S1, S2, S3),
-  write(S3, 'pizza'),
-  ...restartOnly(S1, S2),
-  write(S2, 'soup'),
-  ...restartOnly(S1, S3),
-  ...restartOnly(S1, S2),
-]);
+export const newerCurrentEpoch = manualScript(
+  '[ZB3] the newer label wins against the newer zxid',
+  3,
+  [
+    ...restartOnly(S1, S2, S3),
+    write(S3, 'pizza'),
+    ...restartOnly(S1, S2),
+    write(S2, 'soup'),
+    ...restartOnly(S1, S3),
+    ...restartOnly(S1, S2),
+  ],
+);
 
-export const lateAck = manualScript('[ZB7] an acknowledgement of an older epoch does not count', 3, [
-  ...restartOnly(S1, S3),
-  write(S3, 'pizza'),
-  deliver(S3, S1),
-  hold(S1, S3),
-  dropMessages('NewLeader'),
-  ...restartOnly(S2, S3),
-  deliver(S1, S3),
-]);
+export const lateAck = manualScript(
+  '[ZB7] an acknowledgement of an older epoch does not count',
+  3,
+  [
+    ...restartOnly(S1, S3),
+    write(S3, 'pizza'),
+    deliver(S3, S1),
+    hold(S1, S3),
+    dropMessages('NewLeader'),
+    ...restartOnly(S2, S3),
+    deliver(S1, S3),
+  ],
+);
 
 export const staleElection = manualScript(
   '[ZB3] late messages elect a replica that lacks a transaction',
   3,
   [
-    // Two votes of S2 and a ping of S3 stay on their way.
+    // Two votes of S2 and a ping of S3 stay in flight.
     deliver(S3, S2),
     [hold(S2, S3), hold(S2, S3, 1)],
     ...elect(S1, S3),

@@ -40,14 +40,14 @@ test(
     await expect(eventList(ana.page)).toContainText(/Ben's tab stopped for \d+\.\d s and is back/);
 
     // Ben goes to another page, and Back restores this one from the browser's cache.
-    const life = (type: 'pagehide' | 'pageshow') =>
+    const firePageEvent = (type: 'pagehide' | 'pageshow') =>
       ben.page.evaluate(
         (name) => void dispatchEvent(new PageTransitionEvent(name, { persisted: true })),
         type,
       );
-    await life('pagehide');
+    await firePageEvent('pagehide');
     await expect(eventList(ana.page)).toContainText('The link to Ben is gone: it said goodbye');
-    await life('pageshow');
+    await firePageEvent('pageshow');
     await expect.poll(link).toMatchObject({ incarnation: 2, state: 'up' });
 
     // Ana's network changes, so her link is replaced.

@@ -1,6 +1,6 @@
 /** `npm run lab -- benor-phases`: prints the exact distribution of Ben-Or's phases beside that of real replicas. */
 import { printLine, showProgress } from '#cli/command-support.ts';
-import { delayedReplicaMean, splitterMean } from '#protocols/benor/chances.ts';
+import { delayedReplicaMean, splitterMean } from '#protocols/benor/probabilities.ts';
 import {
   distributionCases,
   chiSquare,

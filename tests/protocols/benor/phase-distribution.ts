@@ -1,5 +1,5 @@
 /** Plays instances with real replicas, and compares their phases with the exact distribution. */
-import { lastPhaseChances } from '#protocols/benor/chances.ts';
+import { lastPhaseChances } from '#protocols/benor/probabilities.ts';
 import { createReplica } from '#protocols/benor/replica.ts';
 import { honestRules } from '#protocols/benor/rules.ts';
 import { Lockstep, splitter, type DeliveryOrder } from '#protocols/benor/faults/lockstep.ts';

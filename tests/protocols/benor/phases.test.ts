@@ -1,6 +1,10 @@
 /** "With probability 1", tested: the phases of real replicas against calculated ones. */
 import { expect, test } from 'vitest';
-import { delayedReplicaMean, splitterMean, splitterSurvives } from '#protocols/benor/chances.ts';
+import {
+  delayedReplicaMean,
+  splitterMean,
+  splitterSurvives,
+} from '#protocols/benor/probabilities.ts';
 import { variantNamed } from '#protocols/shared/checking/harness.ts';
 import { benOrExpectedPhases } from '#features/workshop/lessons/content/randomized/toss-for-it.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';

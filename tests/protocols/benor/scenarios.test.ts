@@ -98,7 +98,12 @@ describe('scenarios', () => {
   });
 
   test('[BOS2] [BO4] without a proposal all flip, and equal flips decide in phase 2', () => {
-    const { all } = play(3, [flips([1], [1], [1]), inputs(0, 0, 1), ...splitPhase(1), ...splitPhase(2)]);
+    const { all } = play(3, [
+      flips([1], [1], [1]),
+      inputs(0, 0, 1),
+      ...splitPhase(1),
+      ...splitPhase(2),
+    ]);
     expect(all('proposed')).toEqual(Array(3).fill('null@1 1@2'));
     expect(all('flipped')).toEqual(['1@1', '1@1', '1@1']);
     expect(all('instanceDecided')).toEqual(['1@2', '1@2', '1@2']);
@@ -115,7 +120,11 @@ describe('scenarios', () => {
   });
 
   test('[BOS4] [BO6] a replica that hears the proposals late decides by DECIDED', () => {
-    const phase = [inputs(0, 0, 0), deliverVotes('REPORT', 1, [1, 0, 0]), deliverVotes('PROPOSAL', 1, [1, 0])];
+    const phase = [
+      inputs(0, 0, 0),
+      deliverVotes('REPORT', 1, [1, 0, 0]),
+      deliverVotes('PROPOSAL', 1, [1, 0]),
+    ];
     expect(play(3, phase).all('instanceDecided')).toEqual(['0@1', '0@1', '']);
     const where = { type: 'DECIDED' };
     const { all } = play(3, [...phase, { type: 'pick', from: 0, to: 2, where, fate: 'deliver' }]);
@@ -189,7 +198,12 @@ describe('rules', () => {
   });
 
   test('[BO2] only the first n − f reports count, even if more came before the input', () => {
-    const early = [inputs(null, 1, 0), deliverVotes('REPORT', 1, [1]), deliverVotes('REPORT', 1, [2]), inputs(0)];
+    const early = [
+      inputs(null, 1, 0),
+      deliverVotes('REPORT', 1, [1]),
+      deliverVotes('REPORT', 1, [2]),
+      inputs(0),
+    ];
     expect(play(3, early).all('proposed')[0]).toBe('null@1');
   });
 
@@ -334,7 +348,11 @@ describe('messages', () => {
   });
 
   test('three phases cost three times as many votes', () => {
-    const moves = [flips([1, 1], [1, 1], [0, 1]), inputs(0, 0, 1), ...[1, 2, 3].flatMap(splitPhase)];
+    const moves = [
+      flips([1, 1], [1, 1], [0, 1]),
+      inputs(0, 0, 1),
+      ...[1, 2, 3].flatMap(splitPhase),
+    ];
     expect(play(3, moves).sent).toEqual({ REPORT: 18, PROPOSAL: 18, DECIDED: 6 });
   });
 });

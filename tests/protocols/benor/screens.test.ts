@@ -6,7 +6,7 @@ import {
   delayedReplicaMean,
   splitterMean,
   splitterSurvives,
-} from '#protocols/benor/chances.ts';
+} from '#protocols/benor/probabilities.ts';
 import type { BenOrNote } from '#protocols/benor/events.ts';
 import { accountability } from '#protocols/benor/evidence.ts';
 import type { BenOrMessage, BenOrStatement } from '#protocols/benor/messages.ts';

@@ -18,11 +18,11 @@ import { numberedMemberId } from '../../runtime/room/guard/guard-fixture.ts';
 import { sandbox } from '../../runtime/sandbox/sandbox-fixtures.ts';
 import { isFullSize, bySuiteSize } from '../../setup/suite-size.ts';
 
-function run(open: OpenFile, seed: number, isTraced = false) {
+function run(open: OpenFile, seed: number) {
   const unused = () => Promise.reject(new Error('not used'));
   const protocol: Protocol<OwnMessage, OwnState, OwnNote> = {
     ...ownOutline,
-    create: (context) => new OwnReplica(context, { open, isTraced }),
+    create: (context) => new OwnReplica(context, { open }),
     guide: unused,
     harness: unused,
   };

@@ -216,7 +216,9 @@ describe('[SP11] turns and shares', () => {
   test('a value has at most as many requests as a message', () => {
     const bench = new PaxosTestBench(paxos);
     bench.write(words(limits.requestsPerMessageMax + 1, 5));
-    expect(bench.state.pendingValues.get(r(1))?.requests).toHaveLength(limits.requestsPerMessageMax);
+    expect(bench.state.pendingValues.get(r(1))?.requests).toHaveLength(
+      limits.requestsPerMessageMax,
+    );
   });
 
   test('at a leader the contacts take turns, each with its own values', () => {

@@ -160,7 +160,10 @@ describe('the summary of a replica', () => {
     expect(details(bench)?.deeds.map(({ slot }) => slot)).toEqual(
       Array.from({ length: actionsMax }, (_, i) => 101 - actionsMax + i),
     );
-    expect([details(bench)?.steps, bench.state.actions.length <= 2 * actionsMax]).toEqual([2, true]);
+    expect([details(bench)?.steps, bench.state.actions.length <= 2 * actionsMax]).toEqual([
+      2,
+      true,
+    ]);
     expect(v.parse(fastPaxos.detail ?? v.never(), detail)).toEqual(detail);
   });
 

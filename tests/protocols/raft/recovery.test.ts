@@ -113,11 +113,11 @@ describe('disks', () => {
     const [alone] = cluster.ids as [typeof ana];
     // The machine is slow: its election timeout and a request are handled in the same turn.
     cluster.inject({ type: 'slow', machine: 0, ticks: 100 });
-    for (let life = 0; life < 2; life++) {
+    for (let incarnation = 0; incarnation < 2; incarnation++) {
       cluster.crash(alone);
       cluster.restart(alone);
       while (cluster.state(alone).role.name !== 'leader') {
-        cluster.deliver(alone, [request(life + 1)]);
+        cluster.deliver(alone, [request(incarnation + 1)]);
         cluster.run(1);
       }
       expect(cluster.state(alone).log.entries).toHaveLength(2);

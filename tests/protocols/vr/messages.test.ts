@@ -74,10 +74,10 @@ test('a request takes 3(n − 1) messages by itself, and 2(n − 1) in a stream'
   ]);
 });
 
-test('[K7] a message names at most one life for each voter', () => {
-  const lives = (length: number) => recovery(1, Array<number>(length).fill(1));
-  expect(v.is(vr.message, lives(limits.votersMax))).toBe(true);
-  expect(v.is(vr.message, lives(limits.votersMax + 1))).toBe(false);
+test('[K7] a message names at most one incarnation for each voter', () => {
+  const incarnations = (length: number) => recovery(1, Array<number>(length).fill(1));
+  expect(v.is(vr.message, incarnations(limits.votersMax))).toBe(true);
+  expect(v.is(vr.message, incarnations(limits.votersMax + 1))).toBe(false);
 });
 
 test.each([prepare(3, 5, 2, 4), prepareOk(3, 2, 1), heartbeat(4, 3, 2, 1)])(

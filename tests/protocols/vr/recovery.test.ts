@@ -143,7 +143,7 @@ describe('without a disk', () => {
     ],
     ['it has sent no log', recoveryResponse(1), recoveryResponse(1)],
     [
-      'an answer is for an earlier life',
+      'an answer is for an earlier incarnation',
       recoveryResponse(1, catchUpPart(0, [])),
       recoveryResponse(1, null, 1),
     ],
@@ -170,7 +170,7 @@ describe('without a disk', () => {
   });
 });
 
-describe('former lives', () => {
+describe('former incarnations', () => {
   const ignored = (seat: number) => [{ note: 'formerLifeIgnored', of: r(seat) }];
   const empty = catchUpPart(0, []);
 

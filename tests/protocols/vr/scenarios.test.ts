@@ -159,9 +159,19 @@ test('[VRS4] the next primaries are dead too: each costs one shortest timeout', 
 test('[VR9] the new primary hears the best log, but cannot ask for it: it chooses among the others', () => {
   const world = new World(5);
   world.act(dropMessages('Prepare', 0, 1), dropMessages('GetState', 1), write(0, 'pizza'));
-  world.act(dropMessages('Prepare', 0, 2), dropMessages('Prepare', 0, 3), dropMessages('GetState'), write(0, 'soup'));
+  world.act(
+    dropMessages('Prepare', 0, 2),
+    dropMessages('Prepare', 0, 3),
+    dropMessages('GetState'),
+    write(0, 'soup'),
+  );
   world.stop = (from, to, { type }) => from === r(1) && to === r(4) && type === 'GetState';
-  world.act({ type: 'vanish', client: 0 }, crash(0), { type: 'unfilter' }, ...suspectPrimary(4, 1, 2));
+  world.act(
+    { type: 'vanish', client: 0 },
+    crash(0),
+    { type: 'unfilter' },
+    ...suspectPrimary(4, 1, 2),
+  );
   expect(world.state(1).transfer?.from).toBe(r(4));
   world.act(...suspectPrimary(3));
   world.run(electionTicksMin / 2);
@@ -303,7 +313,7 @@ test('[VR16] [VR17] [VR18] recovery takes 2(n − 1) messages', () => {
   expect(world.logs).toEqual(all(5, '0/0 pizza!'));
 });
 
-test('[VR16] the first start in an epoch is no recovery, whatever the count of lives', () => {
+test('[VR16] the first start in an epoch is no recovery, whatever the count of incarnations', () => {
   const context = { self: r(1), voters: [r(0), r(1), r(2)], timing: profiles.fast, ...inMemory };
   const replica = vr.create({ ...context, service: testService() });
   const effects = replica.step({ type: 'start', durable: new Map(), incarnation: 7 });
@@ -317,7 +327,7 @@ test('[VR16] the first start in an epoch is no recovery, whatever the count of l
   ]);
 });
 
-test('[VR19] the offer of a former life does not count', () => {
+test('[VR19] the offer of a former incarnation does not count', () => {
   const world = played(oldIncarnation);
   expect(world.noted('formerLifeIgnored')).toMatchObject([{ self: r(1), note: { of: r(2) } }]);
   expect(world.noted('viewStarted')).toEqual([]);

@@ -25,8 +25,14 @@ async function ending(script: Script) {
 
 /** S3 leads epoch 1, and has committed “tea”. */
 const begun = [deliverAll, fireTimer('quiet', 0, 1, 2), deliverAll, write(2, 'tea'), deliverAll];
-const withoutS3 = [[crash(2), dropAll], fireTimer('election', 0, 1), deliverAll, fireTimer('quiet', 0, 1)];
-const after = (...moves: schedules.Move[]) => ending(manualScript('a test', 3, [...begun, ...moves]));
+const withoutS3 = [
+  [crash(2), dropAll],
+  fireTimer('election', 0, 1),
+  deliverAll,
+  fireTimer('quiet', 0, 1),
+];
+const after = (...moves: schedules.Move[]) =>
+  ending(manualScript('a test', 3, [...begun, ...moves]));
 
 describe('scenarios', () => {
   test('[ZBS1] [ZB4] a follower removes the transaction that only it has from a dead leader', async () => {

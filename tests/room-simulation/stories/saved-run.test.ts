@@ -48,7 +48,7 @@ test('a run with a crash, a cut and a lie is saved without a secret key, and eve
       expect(text).toContain('"type":"lies"');
       const { title, incarnations } = await replaySummaryOf(file);
       expect(title).toMatch(/steps of 5 recordings: every effect and every write is equal/);
-      expect(incarnations.map((life) => life.title)).toContain('Dan, start 2: PBFT, epoch 1');
+      expect(incarnations.map(({ title }) => title)).toContain('Dan, start 2: PBFT, epoch 1');
     },
     { protocol: 'pbft', people: plainDevices(4) },
   ));

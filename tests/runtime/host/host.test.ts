@@ -187,10 +187,10 @@ describe('stopped time', () => {
 describe('checks of incoming messages', () => {
   test('messages of another epoch or an earlier incarnation are dropped and counted', () => {
     const world = new TestHostEnvironment(() => []).start();
-    world.host.receive(from('new life', 3));
-    world.host.receive(from('old life', 2));
+    world.host.receive(from('new incarnation', 3));
+    world.host.receive(from('old incarnation', 2));
     world.host.receive(from('other epoch', 4, 'd'));
-    expect(received(world)).toEqual(['new life']);
+    expect(received(world)).toEqual(['new incarnation']);
     expect(world.host.counters.stale).toBe(2);
   });
 

@@ -156,7 +156,7 @@ describe.each(bySuiteSize<readonly ProtocolName[]>({ quick: ['pbft'], full: prot
           .filter((event) => event.type !== 'receive' || event.from !== longest.createArgs[0].self)
           .slice(0, bySuiteSize({ quick: 30, full: 120 }));
         for (const { id } of nonEmpty(harnessOf(name).behaviours)) {
-          const text = await lyingLife(name, longest, events, id);
+          const text = await lyingIncarnation(name, longest, events, id);
           expect(text).toContain('"type":"lies"');
           const report = await played(name, [{ ...longest, text }]);
           expect(report, id).toMatchObject({ state: 'equal', difference: null });
@@ -192,7 +192,7 @@ function changedRequest(text: string): { readonly text: string; readonly step: n
 }
 
 /** The `events` of `incarnation` once more, for a replica that lies in the second half. */
-async function lyingLife(
+async function lyingIncarnation(
   protocol: ProtocolName,
   incarnation: RecordedIncarnation,
   events: readonly Event<unknown>[],

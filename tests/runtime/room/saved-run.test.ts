@@ -58,7 +58,7 @@ const withGenesis = (room: SaveRunFixture, more: object): string =>
 const hugeAnswers: [string, Answer][] = [
   ['dear JSON', (room) => `${room.text(eve)}{"type":"proof","message":[${'{},'.repeat(3e6)}0]}\n`],
   ['an endless line', (room) => gzipSync(room.text(eve) + ' '.repeat(4e7))],
-  ['many lives', (room) => headOf(room, {}).repeat(300)],
+  ['many incarnations', (room) => headOf(room, {}).repeat(300)],
 ];
 
 test.each<[string, Answer]>([

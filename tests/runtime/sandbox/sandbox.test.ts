@@ -69,7 +69,7 @@ describe('an instance of a file', () => {
       throw new FileError('No.', instance.line());
     };
     expect(() => instance.call('', refuse)).toThrow(new FileError('No.', 2));
-    expect(() => instance.call('')).toThrow('this life has ended');
+    expect(() => instance.call('')).toThrow('this incarnation has ended');
   });
 
   test('draws random numbers from its seed', () => {
@@ -230,7 +230,7 @@ test.each([
 });
 
 describe('a snapshot', () => {
-  test('starts copies that go on as the life itself does, and do not touch each other', () => {
+  test('starts copies that go on as the incarnation itself does, and do not touch each other', () => {
     const instance = compiled(
       'const seen: string[] = [];\nfunction main(t: string) { seen.push(t); return seen.join() + Math.random(); }',
     ).open(1);
@@ -245,7 +245,7 @@ describe('a snapshot', () => {
     ['a large heap', 'kept = new ArrayBuffer(2 ** 21);'],
     ['a full memory', 'kept = new ArrayBuffer(24 * 2 ** 20);'],
     ['data behind a gap', 'kept = [new ArrayBuffer(2 ** 24), new ArrayBuffer(2 ** 20)].pop();'],
-  ])('is refused for %s, and the life goes on', (_, code) => {
+  ])('is refused for %s, and the incarnation goes on', (_, code) => {
     const instance = compiled(
       `let kept: any;\nfunction main(t: string) { if (t) { ${code} } return String(kept.byteLength); }`,
     ).open(1);

@@ -54,7 +54,13 @@ describe('one liar is enough', () => {
   });
 
   test('[SB3] a command that nobody sent gets a slot', () => {
-    const steps = manualSteps(write(1, 'x'), deliver(1, 0), deliverTo(1, 0), deliver(1, 0), deliverTo(1, 0));
+    const steps = manualSteps(
+      write(1, 'x'),
+      deliver(1, 0),
+      deliverTo(1, 0),
+      deliver(1, 0),
+      deliverTo(1, 0),
+    );
     expect(run('SB3', 0, steps)).toMatchObject({ commits: 1, lies: { SB3: expect.any(Number) } });
   });
 

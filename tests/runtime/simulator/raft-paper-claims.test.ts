@@ -15,7 +15,11 @@ const crash = (machine: number, at = 950): ScriptStep => ({
 });
 
 test('[§5.1] five replicas survive the failure of two, but not of three', () => {
-  const two = runRaftScript([...electFirst(0), crash(3), crash(4), ...putRequestSteps(20)], 3_000, five);
+  const two = runRaftScript(
+    [...electFirst(0), crash(3), crash(4), ...putRequestSteps(20)],
+    3_000,
+    five,
+  );
   expect(two.violation).toBeNull();
   expect(two.commits).toBe(21);
   const three = runRaftScript(

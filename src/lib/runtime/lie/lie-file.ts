@@ -1,7 +1,11 @@
 /** One instance of a lie in the sandbox. It trusts nothing that comes out. */
 import * as v from 'valibot';
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
-import { FileError, type FileLife, type Sandbox } from '#protocols/shared/contract/sandbox.ts';
+import {
+  FileError,
+  type FileIncarnation,
+  type Sandbox,
+} from '#protocols/shared/contract/sandbox.ts';
 import { shorten } from '#protocols/shared/contract/display/words.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { parseBoundedJson } from '#runtime/budget/bounded-json.ts';
@@ -26,7 +30,7 @@ const callLimits = {
 const questionSchema = v.tuple([v.picklist(['digestOf', 'secondProposal', 'print']), v.unknown()]);
 
 export class LieFile {
-  readonly #instance: FileLife;
+  readonly #instance: FileIncarnation;
   readonly #harness: AnyHarness;
   readonly #liar: AnyLiarContext;
   #prints: string[] = [];

@@ -3,7 +3,7 @@ import {
   type CompiledFile,
   FileError,
   type FileHost,
-  type FileLife,
+  type FileIncarnation,
   type FileProbe,
   type FileRuntime,
   type Sandbox,
@@ -45,7 +45,7 @@ interface EnginePool {
   release(engine: QuickJsEngine): void;
 }
 
-class FileInstance implements FileLife {
+class FileInstance implements FileIncarnation {
   #engine: QuickJsEngine | null;
   readonly #template: Template;
   readonly #pool: EnginePool;
@@ -102,7 +102,7 @@ class FileInstance implements FileLife {
     return this.#template.probes.filter((_, i) => this.#marks[i + 1] !== 0);
   }
 
-  save(): (() => FileLife) | null {
+  save(): (() => FileIncarnation) | null {
     const engine = this.#running();
     const fuelLeft = engine.fuel.value;
     // The allocator uses fuel too, and the file must not pay for that.
@@ -122,7 +122,7 @@ class FileInstance implements FileLife {
   }
 
   #running(): QuickJsEngine {
-    if (!this.#engine) throw new Error('this life has ended');
+    if (!this.#engine) throw new Error('this incarnation has ended');
     return this.#engine;
   }
 }

@@ -19,16 +19,16 @@ const contentOf = (message: unknown): string =>
  * @param text a saved run of one epoch
  */
 export function countArrowsAgainst(text: string, { chart }: SpaceTimeView) {
-  const lives = new Map<string, Extract<SavedRunLine, { type: 'step' }>[]>();
-  let life = '';
+  const incarnations = new Map<string, Extract<SavedRunLine, { type: 'step' }>[]>();
+  let key = '';
   for (const line of text.trim().split('\n').map(parseSavedRunLine)) {
     if (line.type === 'life') {
-      life = `${line.member} ${line.incarnation}`;
-      lives.set(life, []);
-    } else if (line.type === 'step') present(lives.get(life)).push(line);
+      key = `${line.member} ${line.incarnation}`;
+      incarnations.set(key, []);
+    } else if (line.type === 'step') present(incarnations.get(key)).push(line);
   }
   const lineOf = ({ seat, incarnation, event }: SpaceTimePoint) =>
-    event && lives.get(`${seat} ${incarnation}`)?.[event.number - 1];
+    event && incarnations.get(`${seat} ${incarnation}`)?.[event.number - 1];
   const counts = { right: 0, wrong: 0, missing: 0 };
   for (const point of chart.points) {
     const cause = point.event?.cause;

@@ -23,7 +23,7 @@ const wrong = sampleSource.replace(/^waitForLeader\(\);/m, "role = 'leader';");
 const throwing = sampleSource.replace(/function onMessage.*/, '$&\n  send(99, m);');
 const sources = [wrong, sampleSource, correctRaftFiles[1]?.source ?? '', throwing];
 const cluster = new StudentFileCluster({ sources, seed: 1 }).run(1_200);
-const texts = cluster.lives.map(({ recorder }) => recorder.flushLine());
+const texts = cluster.incarnations.map(({ recorder }) => recorder.flushLine());
 
 const genesis: Genesis = {
   version: 1,
@@ -41,18 +41,20 @@ const genesis: Genesis = {
   createdAt: 0,
 };
 
-const heads = cluster.lives.map(({ place, source }, i): IncarnationHeader => {
-  const life = { member: numberedMemberId(place), name: `Seat ${place}`, incarnation: i + 1 };
-  return { type: 'life', ...life, genesis, base: null, code: testCodeVersion, source };
+const heads = cluster.incarnations.map(({ place, source }, i): IncarnationHeader => {
+  const identity = { member: numberedMemberId(place), name: `Seat ${place}`, incarnation: i + 1 };
+  return { type: 'life', ...identity, genesis, base: null, code: testCodeVersion, source };
 });
 
 async function fileWith(change = (head: IncarnationHeader) => head) {
-  const lives = heads.map((head, i) => [
+  const incarnations = heads.map((head, i) => [
     encodeJsonLine(change(head)),
     new TextEncoder().encode(texts[i]),
   ]);
   return concatChunks(
-    await Promise.all([[encodeJsonLine(testSavedRunHeader)], ...lives].map((parts) => gzip(parts))),
+    await Promise.all(
+      [[encodeJsonLine(testSavedRunHeader)], ...incarnations].map((parts) => gzip(parts)),
+    ),
   );
 }
 
@@ -79,8 +81,8 @@ test('each incarnation plays with its own source, also one whose file has failed
 
 test('a page shows the run and its broken rule from tapes alone, and cannot carry it on', async () => {
   const sandboxLogs = structuredClone((await tried('record')).sandboxLogs);
-  const sandboxFor = (life: number) =>
-    Promise.resolve(replayingSandbox(sandboxLogs.get(life) ?? []));
+  const sandboxFor = (incarnation: number) =>
+    Promise.resolve(replayingSandbox(sandboxLogs.get(incarnation) ?? []));
   const outcome = await replaySavedRun(file, () => undefined, { sandboxFor });
   if (!outcome.ok) throw new Error(outcome.error);
   expect(

@@ -62,7 +62,7 @@ export function storeWrites<E extends Effect<OwnMessage, unknown>>(
 export class StudentFileCluster {
   readonly voters: readonly ReplicaId[];
   /** All incarnations, in the order of their starts. */
-  readonly lives: StudentFileIncarnation[] = [];
+  readonly incarnations: StudentFileIncarnation[] = [];
   readonly #plan: StudentFileClusterOptions;
   readonly #random: SeededRandom;
   readonly #disks: Map<string, Json>[];
@@ -82,18 +82,20 @@ export class StudentFileCluster {
 
   /** What the incarnations at these places have reported. */
   breachesAt(...places: readonly number[]): readonly Breach[] {
-    return this.lives.flatMap(
+    return this.incarnations.flatMap(
       ({ place, core }) => (places.includes(place) && core.state.breach) || [],
     );
   }
 
   /** The duties that the incarnations at these places have missed at any moment. */
   missedAt(...places: readonly number[]): readonly Duty[] {
-    return this.lives.flatMap(({ place, missed }) => (places.includes(place) ? [...missed] : []));
+    return this.incarnations.flatMap(({ place, missed }) =>
+      places.includes(place) ? [...missed] : [],
+    );
   }
 
   get commitIndex(): number {
-    return Math.max(...this.lives.map(({ core }) => core.state.committed.length));
+    return Math.max(...this.incarnations.map(({ core }) => core.state.committed.length));
   }
 
   run(ms: number, isDone = () => false): this {
@@ -137,7 +139,7 @@ export class StudentFileCluster {
     const core = new RoomReplica(context, { sandbox, source }, {});
     const recorder = new ReplicaRecorder(browserThreadPlatform.clock, Infinity);
     const recorded = recorder.over(core as AnyReplica);
-    const life = {
+    const started = {
       place,
       source,
       core,
@@ -147,8 +149,8 @@ export class StudentFileCluster {
       missed: new Set<Duty>(),
     };
     this.#running[place]?.core.close();
-    this.#running[place] = life;
-    const incarnation = this.lives.push(life);
+    this.#running[place] = started;
+    const incarnation = this.incarnations.push(started);
     this.#step(place, { type: 'start', durable: new Map(this.#disks[place]), incarnation });
     this.#step(place, { type: 'answer', answer: { type: 'flipped', value: incarnation } });
   }

@@ -177,8 +177,8 @@ describe('a replica', () => {
       screen.runUntil(6_000);
       expect(screen.wrong).toEqual([]);
       expect(isGrowing(times(screen.steps))).toBe(true);
-      const lives = screen.steps.filter(({ event }) => event.cause.type === 'start');
-      expect(lives.filter(({ from }) => from === ana)).toHaveLength(2);
+      const starts = screen.steps.filter(({ event }) => event.cause.type === 'start');
+      expect(starts.filter(({ from }) => from === ana)).toHaveLength(2);
     },
   );
 });

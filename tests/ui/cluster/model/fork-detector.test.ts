@@ -103,17 +103,17 @@ test.each(logProtocols)(
   '[DK5] honest replicas of %s report equal digests, through crashes and snapshots',
   (name) => {
     const forks = new ForkDetector(() => trustedClaimSource);
-    const lives = new Map<ReplicaId, ExecutedDigests>();
+    const digestsByReplica = new Map<ReplicaId, ExecutedDigests>();
     const kinds = new Set<string>();
     /** Empty while the room starts. */
     const machines: SimulatedMachine[] = [];
     const trace = ({ replica, cause, effects }: TraceEvent<unknown, unknown>): void => {
       const digest = () => present(machines.find(({ self }) => self === replica)?.service).digest();
       if (cause.type === 'start')
-        lives.set(replica, new ExecutedDigests(protocolNamed(name), { digest }));
-      const life = present(lives.get(replica));
-      life.add(effects);
-      const digests = machines.length > 0 ? life.nextReport() : [];
+        digestsByReplica.set(replica, new ExecutedDigests(protocolNamed(name), { digest }));
+      const ownDigests = present(digestsByReplica.get(replica));
+      ownDigests.add(effects);
+      const digests = machines.length > 0 ? ownDigests.nextReport() : [];
       for (const [kind] of digests) kinds.add(kind);
       forks.add(replica, digests);
     };

@@ -86,7 +86,11 @@ test('[NC9] a writer without a seat has the name that the events use, and reads 
   const steps = conflictingWrites.steps.map((step) =>
     step.type === 'request' && step.client === 0 ? { ...step, client: 5 } : step,
   );
-  const script: Script = { ...conflictingWrites, world: { ...conflictingWrites.world, clients: 6 }, steps };
+  const script: Script = {
+    ...conflictingWrites,
+    world: { ...conflictingWrites.world, clients: 6 },
+    steps,
+  };
   const run = await playTimeline(script);
   const people = { nameOf: run.observer.name, isSelf: () => false };
   expect(storeKeyRows(seatsAt(520, run), 8, people)[0]?.cells[0]).toMatchObject({ by: 'Client 6' });

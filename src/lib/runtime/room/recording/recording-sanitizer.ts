@@ -81,7 +81,7 @@ export class RecordingSanitizer {
         if (line.type === 'life') incarnations++;
         if (incarnations === 0) throw new Error('a line has no head');
         if (incarnations > inputBudgets.recording.incarnationsMax)
-          throw new Error('too many lives');
+          throw new Error('too many incarnations');
         const output = anonymizer ? await anonymizer.line(line) : line;
         if (output) await writer.add(output);
       }
@@ -97,7 +97,7 @@ export class RecordingSanitizer {
   #ownLine(sender: RecordingSender, line: SavedRunLine): Exclude<SavedRunLine, { type: 'run' }> {
     if (line.type === 'run') throw new Error('a line about the room');
     if (line.type !== 'life') return line;
-    if (line.member !== sender.id) throw new Error('the life of another member');
+    if (line.member !== sender.id) throw new Error('the incarnation of another member');
     if (sender.isSelf) this.#known.set(line.genesis.epoch, genesisDigest(line.genesis));
     else if (!this.#isOfRoom(line)) throw new Error('a false genesis');
     return { ...line, name: sender.name };

@@ -70,6 +70,7 @@ export type SavedRunHeader = v.InferOutput<typeof runSchema>;
 
 /** From the start of a replica to its crash, or to the end of its epoch. */
 const incarnationSchema = v.strictObject({
+  /** The stored tag of an incarnation: one run of a replica, from a start to a crash. */
   type: v.literal('life'),
   member: replicaIdSchema,
   name: nameSchema,

@@ -4,7 +4,7 @@
  * signs everything new with its own keys.
  */
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
-import type { PastLife } from '#protocols/shared/checking/schedule.ts';
+import type { PastIncarnation } from '#protocols/shared/checking/schedule.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type {
   JobResult,
@@ -29,7 +29,7 @@ type AnyEffect = Effect<unknown, unknown>;
 const textOf = (value: object): string => canonical({ ...value } as Json);
 
 /** What the host of this replica had verified or signed. */
-function acceptedIn({ inputs }: PastLife): SignatureClaims {
+function acceptedIn({ inputs }: PastIncarnation): SignatureClaims {
   const claims = signatureClaimsIn(
     inputs.filter((one) => 'event' in one && one.event.type !== 'unverified'),
   );
@@ -44,13 +44,13 @@ export class RecordedSignatures {
   readonly #shares = new Map<string, string>();
   readonly #opened = new Map<string, KeyAnswer>();
 
-  constructor(lives: readonly PastLife[]) {
-    for (const input of lives.flatMap(({ inputs }) => inputs)) {
+  constructor(incarnations: readonly PastIncarnation[]) {
+    for (const input of incarnations.flatMap(({ inputs }) => inputs)) {
       const event = 'event' in input ? (input.event as Event<unknown>) : null;
       if (event?.type !== 'answer' || !isOpening(event.answer)) continue;
       this.#opened.set(textOf(event.answer.body), event.answer);
     }
-    const all = lives.flatMap((past) => [acceptedIn(past), signatureClaimsIn(past.sent)]);
+    const all = incarnations.flatMap((past) => [acceptedIn(past), signatureClaimsIn(past.sent)]);
     for (const { statements, requests, aggregates } of all) {
       for (const one of [...statements, ...requests, ...aggregates]) this.#valid.add(textOf(one));
       for (const { signer, body, share } of statements) {
@@ -84,7 +84,7 @@ interface ContinuationContext {
 /** `replica`, but its first start is the whole of `past`. Later starts are ordinary ones. */
 export function withRecordedPast(
   replica: AnyReplica,
-  past: PastLife,
+  past: PastIncarnation,
   context: ContinuationContext,
 ): AnyReplica {
   const isPast = (event: Event<unknown>): boolean =>
@@ -98,7 +98,7 @@ export function withRecordedPast(
 /** Returns the effects that were still open at the end. Running timers begin again. */
 function replay(
   replica: AnyReplica,
-  past: PastLife,
+  past: PastIncarnation,
   { disk, turn, onStatement }: ContinuationContext,
 ) {
   const timers = new Map<string, AnyEffect>();

@@ -4,7 +4,7 @@ import { ownLieId } from '#protocols/shared/checking/behaviour.ts';
 import {
   stepsAt,
   type ScriptAction,
-  type PastLife,
+  type PastIncarnation,
   type Script,
 } from '#protocols/shared/checking/schedule.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -120,9 +120,9 @@ async function pastsOf(
   file: Bytes,
   ids: readonly ReplicaId[],
   newest: ReadonlyMap<ReplicaId, Progress>,
-): Promise<PastLife[]> {
+): Promise<PastIncarnation[]> {
   const pause = createEventLoopYielder();
-  const pasts = ids.map((id): PastLife => {
+  const pasts = ids.map((id): PastIncarnation => {
     return {
       id,
       incarnation: newest.get(id)?.incarnation.head.incarnation ?? 1,
@@ -131,7 +131,7 @@ async function pastsOf(
     };
   });
   for (const [to, { incarnation, taken, soon }] of newest) {
-    const { inputs } = pasts[ids.indexOf(to)] as PastLife;
+    const { inputs } = pasts[ids.indexOf(to)] as PastIncarnation;
     let step = 0;
     for await (const line of readRecordingLines(file, incarnation.position, pause)) {
       if (step === soon) break;

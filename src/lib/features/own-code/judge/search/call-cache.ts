@@ -1,5 +1,5 @@
 /**
- * Lets many runs share the lives of a file. A life follows from its calls, so all lives with the same start form a tree. The
+ * Lets many runs share the incarnations of a file. An incarnation follows from its calls, so all incarnations with the same start form a tree. The
  * sandbox runs only for a call that is new at its place in the tree, and it starts from the nearest snapshot.
  */
 import type { FileCall, FileStep, OpenFile, RunningFile } from '#protocols/own/calls.ts';
@@ -7,20 +7,22 @@ import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 
 /** Each takes about 300 KB, and at most 1.2 MB. */
 const snapshotsMax = 64;
-/** A life that ends after so many calls in the sandbox leaves a snapshot, since to repeat them would cost more. */
+/** An incarnation that ends after so many calls in the sandbox leaves a snapshot, since to repeat them would cost more. */
 const callsWorthSaving = 4;
 
-/** The state of a life after some calls. */
-interface LifeNode {
+/** The state of an incarnation after some calls. */
+interface IncarnationNode {
   /** How to get here: by a call from another node, or by opening the file. */
-  readonly origin: { readonly node: LifeNode; readonly call: FileCall } | (() => RunningFile);
+  readonly origin:
+    | { readonly node: IncarnationNode; readonly call: FileCall }
+    | (() => RunningFile);
   /** By the call as JSON. */
-  readonly next: Map<string, { readonly step: FileStep; readonly node: LifeNode }>;
+  readonly next: Map<string, { readonly step: FileStep; readonly node: IncarnationNode }>;
 }
 
 export class CallCache {
   /** In the order of their last use. */
-  readonly #snapshots = new BoundedMap<LifeNode, () => RunningFile>(snapshotsMax, 'write');
+  readonly #snapshots = new BoundedMap<IncarnationNode, () => RunningFile>(snapshotsMax, 'write');
   readonly #onSandboxCall: (step: FileStep) => void;
 
   /** @param onSandboxCall called after each call that the cache cannot answer */
@@ -28,9 +30,9 @@ export class CallCache {
     this.#onSandboxCall = onSandboxCall;
   }
 
-  /** The same file. But its lives can always be saved, also after their end, and that costs nothing. */
+  /** The same file. But its incarnations can always be saved, also after their end, and that costs nothing. */
   wrap(open: OpenFile): OpenFile {
-    const starts = new Map<string, LifeNode>();
+    const starts = new Map<string, IncarnationNode>();
     return (setting) => {
       const fixed = { ...setting, records: new Map(setting.records) };
       const key = JSON.stringify({ ...setting, records: [...setting.records] });
@@ -47,8 +49,8 @@ export class CallCache {
     return step;
   }
 
-  /** A life in the sandbox that has the state of `node`. */
-  openAt(node: LifeNode): RunningFile {
+  /** An incarnation in the sandbox that has the state of `node`. */
+  openAt(node: IncarnationNode): RunningFile {
     const calls: FileCall[] = [];
     let origin = this.#snapshotOf(node) ?? node.origin;
     while (typeof origin !== 'function') {
@@ -61,12 +63,12 @@ export class CallCache {
     return file;
   }
 
-  saveAt(node: LifeNode, file: RunningFile): void {
+  saveAt(node: IncarnationNode, file: RunningFile): void {
     const snapshot = file.save();
     if (snapshot) this.#snapshots.set(node, snapshot);
   }
 
-  #snapshotOf(node: LifeNode): (() => RunningFile) | undefined {
+  #snapshotOf(node: IncarnationNode): (() => RunningFile) | undefined {
     const snapshot = this.#snapshots.get(node);
     if (snapshot) this.#snapshots.set(node, snapshot);
     return snapshot;
@@ -75,11 +77,11 @@ export class CallCache {
 
 class CachedFile implements RunningFile {
   readonly #cache: CallCache;
-  #node: LifeNode;
-  /** The life in the sandbox, while there is one with the state of the node. */
+  #node: IncarnationNode;
+  /** The incarnation in the sandbox, while there is one with the state of the node. */
   #live: { readonly file: RunningFile; calls: number } | null = null;
 
-  constructor(cache: CallCache, node: LifeNode) {
+  constructor(cache: CallCache, node: IncarnationNode) {
     this.#cache = cache;
     this.#node = node;
   }
@@ -97,7 +99,7 @@ class CachedFile implements RunningFile {
         node: { origin: { node, call }, next: new Map() },
       };
       node.next.set(key, edge);
-      // A failure has ended the life.
+      // A failure has ended the incarnation.
       if (edge.step.failure) this.#live = null;
     }
     this.#node = edge.node;

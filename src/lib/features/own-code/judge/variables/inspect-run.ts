@@ -6,7 +6,11 @@ import { type JudgedRunObserver, playRunSteps } from '../playing/run-player.ts';
 import type { RunTrace, RunTraceStep, TracedDecision, VariableChange } from '../run-trace.ts';
 import { decidingStepOf, findDecision } from './decision.ts';
 import { type EvaluatedCall, evaluateReading } from './evaluations.ts';
-import { type InspectedLife, inspectingSandbox, type Reading } from './inspecting-sandbox.ts';
+import {
+  type InspectedIncarnation,
+  inspectingSandbox,
+  type Reading,
+} from './inspecting-sandbox.ts';
 
 /** All changes of a trace, as JSON. Later steps have no variables. */
 const charactersMax = 2 ** 20;
@@ -25,14 +29,14 @@ class RunInspector implements JudgedRunObserver {
   /** For each step from the start on, as far as they are known. */
   readonly changes: VariableChange[][] = [];
   decision: TracedDecision | null = null;
-  /** The life that the current call has gone to. A neighbour has none. */
-  called: InspectedLife | null = null;
+  /** The incarnation that the current call has gone to. A neighbour has none. */
+  called: InspectedIncarnation | null = null;
   readonly #trace: RunTrace;
   readonly #steps: readonly RunTraceStep[];
   readonly #decidingStep: number;
   readonly #known = new Map<number, KnownVariables>();
-  /** By replica: the lives that have run in the current step. */
-  readonly #lives = new Map<number, InspectedLife>();
+  /** By replica: the incarnations that have run in the current step. */
+  readonly #incarnations = new Map<number, InspectedIncarnation>();
   #callsInStep = 0;
   #characters = 0;
 
@@ -43,7 +47,7 @@ class RunInspector implements JudgedRunObserver {
   }
 
   onCall({ id, step: { failure } }: ExecutedFileCall, cluster: JudgedCluster): void {
-    if (this.called) this.#lives.set(id, this.called);
+    if (this.called) this.#incarnations.set(id, this.called);
     this.called = null;
     const step = this.#steps[this.changes.length];
     if (step && ++this.#callsInStep < step.calls) return;
@@ -51,19 +55,21 @@ class RunInspector implements JudgedRunObserver {
     const hasSameError = Boolean(failure) === (isLast && this.#trace.failure?.rule === 'error');
     if (!step || !hasSameError || !hasReplicasOf(cluster, step)) throw new InspectionEnded();
 
-    const changes = [...this.#lives].flatMap(([replica, life]) => this.#read(replica, life));
+    const changes = [...this.#incarnations].flatMap(([replica, incarnation]) =>
+      this.#read(replica, incarnation),
+    );
     this.#characters += JSON.stringify(changes).length;
     if (this.#characters > charactersMax) throw new InspectionEnded();
     this.changes.push(changes);
-    this.#lives.clear();
+    this.#incarnations.clear();
     this.#callsInStep = 0;
     while (this.#steps[this.changes.length]?.calls === 0) this.changes.push([]);
   }
 
   onStep(): void {}
 
-  #read(replica: number, life: InspectedLife): VariableChange[] {
-    const reading = life.read();
+  #read(replica: number, incarnation: InspectedIncarnation): VariableChange[] {
+    const reading = incarnation.read();
     if (!reading) throw new InspectionEnded();
     const index = this.changes.length;
     const known = this.#known.get(replica) ?? { values: new Map(), changedIn: new Map() };
@@ -119,7 +125,7 @@ export function withVariables(
   judged: JudgedFiles,
 ): RunTrace {
   const inspector = new RunInspector(trace);
-  const inspecting = inspectingSandbox(sandbox, (life) => (inspector.called = life));
+  const inspecting = inspectingSandbox(sandbox, (incarnation) => (inspector.called = incarnation));
   try {
     const files = sources.map((source) => compileRaft(inspecting, source));
     playRunSteps({ ...judged, files }, trace.run, inspector);

@@ -22,7 +22,7 @@ export const readingLimits = {
 export const inspectionTexts = {
   /** As a call: it returns a reading. */
   read: '?read',
-  /** As the host's answer: the life ends here, so the runtime must send its last reading. */
+  /** As the host's answer: the incarnation ends here, so the runtime must send its last reading. */
   ending: '?ending',
   /** To the host: the last reading follows. */
   last: '?last',

@@ -4,7 +4,7 @@ import {
   type CompiledFile,
   FileError,
   type FileHost,
-  type FileLife,
+  type FileIncarnation,
   type FileProbe,
   type FileRuntime,
   type Sandbox,
@@ -49,18 +49,22 @@ const readingSchema = v.pipe(
   }),
 );
 
-/** The variables of a life, and its log since the reading before. */
+/** The variables of an incarnation, and its log since the reading before. */
 export type Reading = v.InferOutput<typeof readingSchema> & { readonly file: LoggingFile };
 
-export class InspectedLife implements FileLife {
-  readonly #life: FileLife;
+export class InspectedIncarnation implements FileIncarnation {
+  readonly #incarnation: FileIncarnation;
   readonly #file: LoggingFile;
-  readonly #onCall: (life: InspectedLife) => void;
-  /** Set once the life has ended. It is empty if the runtime could not send one. */
+  readonly #onCall: (incarnation: InspectedIncarnation) => void;
+  /** Set once the incarnation has ended. It is empty if the runtime could not send one. */
   #lastReading: string | null = null;
 
-  constructor(life: FileLife, file: LoggingFile, onCall: (life: InspectedLife) => void) {
-    this.#life = life;
+  constructor(
+    incarnation: FileIncarnation,
+    file: LoggingFile,
+    onCall: (incarnation: InspectedIncarnation) => void,
+  ) {
+    this.#incarnation = incarnation;
     this.#file = file;
     this.#onCall = onCall;
   }
@@ -68,7 +72,7 @@ export class InspectedLife implements FileLife {
   /** `null` if the file does not answer properly. No call may follow then. */
   read(): Reading | null {
     try {
-      const text = this.#lastReading ?? this.#life.call(inspectionTexts.read);
+      const text = this.#lastReading ?? this.#incarnation.call(inspectionTexts.read);
       const result = v.safeParse(readingSchema, text, { abortEarly: true });
       return result.success ? { ...result.output, file: this.#file } : null;
     } catch (error) {
@@ -81,7 +85,7 @@ export class InspectedLife implements FileLife {
   call(text: string, host?: FileHost): string {
     this.#onCall(this);
     let refusal: FileError | null = null;
-    return this.#life.call(text, (output) => {
+    return this.#incarnation.call(text, (output) => {
       const isLast = output.startsWith(inspectionTexts.last);
       if (isLast) this.#lastReading = output.slice(inspectionTexts.last.length);
       if (refusal) throw refusal;
@@ -96,15 +100,15 @@ export class InspectedLife implements FileLife {
   }
 
   line(): number | null {
-    return this.#life.line();
+    return this.#incarnation.line();
   }
 
   lines(): number[] {
-    return this.#life.lines();
+    return this.#incarnation.lines();
   }
 
   probes(): FileProbe[] {
-    return this.#life.probes();
+    return this.#incarnation.probes();
   }
 
   save(): null {
@@ -113,20 +117,23 @@ export class InspectedLife implements FileLife {
 
   close(): void {
     this.#lastReading ??= '';
-    this.#life.close();
+    this.#incarnation.close();
   }
 }
 
-/** @param onCall hears which life is called */
+/** @param onCall hears which incarnation is called */
 export function inspectingSandbox(
   sandbox: Sandbox,
-  onCall: (life: InspectedLife) => void,
+  onCall: (incarnation: InspectedIncarnation) => void,
 ): Sandbox {
   return {
     compile(source: string, runtime: FileRuntime): CompiledFile {
       const file = addAccessLogging(parseSourceFile(source));
       const compiled = sandbox.compile(file.script, inspectingRuntime(runtime));
-      return { ...compiled, open: (seed) => new InspectedLife(compiled.open(seed), file, onCall) };
+      return {
+        ...compiled,
+        open: (seed) => new InspectedIncarnation(compiled.open(seed), file, onCall),
+      };
     },
   };
 }

@@ -1,5 +1,5 @@
 /** Ben-Or's values and the moves of the game, in words and figures. */
-import { splitterMean, splitterSurvives } from '#protocols/benor/chances.ts';
+import { splitterMean, splitterSurvives } from '#protocols/benor/probabilities.ts';
 import { bitLabel } from '#ui/cluster/protocols/benor/phases.ts';
 import {
   decidingMoveOf,

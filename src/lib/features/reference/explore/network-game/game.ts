@@ -68,7 +68,11 @@ export function possibleGameMoves(game: NetworkGameState): NetworkGameMove[] {
     if (from === to) return [];
     const move = { step, to, from, own, received } as const;
     if (step === 'report') {
-      return { ...move, action: 'propose', value: honestRules.proposalOf([own, received], thresholds) };
+      return {
+        ...move,
+        action: 'propose',
+        value: honestRules.proposalOf([own, received], thresholds),
+      };
     }
     const outcome = honestRules.outcomeOf([own, received], thresholds);
     if (outcome.type !== 'flip') return { ...move, action: outcome.type, value: outcome.value };

@@ -1,5 +1,5 @@
 /** What the pictures of a Ben-Or room show: what each replica does, and the phases that the instances took. */
-import { lastPhaseChances } from '#protocols/benor/chances.ts';
+import { lastPhaseChances } from '#protocols/benor/probabilities.ts';
 import { faultsOf, thresholdsOf } from '#protocols/benor/rules.ts';
 import { modelOf, instances } from '#protocols/benor/setting.ts';
 import { detailOf, type BenOrDetail } from '#protocols/benor/summary.ts';

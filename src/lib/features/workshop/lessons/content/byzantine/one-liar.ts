@@ -1,3 +1,4 @@
+import { raftLie } from '#protocols/raft/faults/lie-ids.ts';
 import { forgedCommand } from '#protocols/shared/contract/service/forged-command.ts';
 import {
   roleAct,
@@ -49,7 +50,7 @@ export const oneLiarLesson: Lesson = {
         why: 'Raft assumes that every message is true. A follower believes its leader, and never compares with the others.',
       },
       caption: 'Only {L} may lie. The other four follow all rules.',
-      acts: [roleAct('L', 'Lie to {B}', { lie: 'RB5', to: 'B' }), write],
+      acts: [roleAct('L', 'Lie to {B}', { lie: raftLie.equivocate, to: 'B' }), write],
       show: logsUnder('Raft'),
       waits: 'the price to be committed',
       until: ({ A, B, C, D }) => [A, C, D].every(hasPrice) && B.committed >= A.committed,

@@ -1,3 +1,4 @@
+import { benOrLie } from '#protocols/benor/faults/lie-ids.ts';
 import { instances } from '#protocols/benor/setting.ts';
 import {
   roleAct,
@@ -19,9 +20,9 @@ const soup = ['A', 'C', 'E'] as const;
 const toss: LessonAction = { toss: true };
 /** A person flips once. The later flips follow at once, so that nobody waits for the slowest hand again. */
 const laterFlips = Array.from({ length: 40 }, () => [{ on: 'tossAwaited' }, toss]).flat();
-const loadCoin: LessonAction = { lie: 'OL4' };
+const loadCoin: LessonAction = { lie: benOrLie.biasCoin };
 
-/** The mean last phase under a fair network, by the number of replicas (`protocols/benor/chances.ts`). */
+/** The mean last phase under a fair network, by the number of replicas (`protocols/benor/probabilities.ts`). */
 export const benOrExpectedPhases: Readonly<Record<number, number>> = {
   4: 4.2,
   5: 3.9,

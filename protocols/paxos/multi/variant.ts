@@ -2,7 +2,7 @@
 import { onForClients } from '#protocols/shared/log/clients.ts';
 import { acceptRequests } from '../clients.ts';
 import { proposeFast, onPropose, onVote } from '../fast.ts';
-import type { PaxosVariant } from '../form.ts';
+import type { PaxosVariant } from '../variant.ts';
 import { onPromise } from '../proposer.ts';
 import { asLeader, timers } from '../state.ts';
 import { onMultiAccept, onMultiPrepare } from './acceptor.ts';

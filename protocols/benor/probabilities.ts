@@ -11,7 +11,7 @@ function binomial(n: number, k: number): number {
   return k === 0 ? 1 : (binomial(n - 1, k - 1) * n) / k;
 }
 
-/** The sum of independent counts. */
+/** The distribution of the sum of independent counts. */
 function convolve(counts: readonly Distribution[]): Distribution {
   let sum: Distribution = [1];
   for (const count of counts) {
@@ -44,10 +44,12 @@ interface PhaseOutcome {
   readonly noneDecides: Distribution;
 }
 
-/** One phase in which `most` of `n` replicas report the same value. */
+/** One phase in which `majoritySize` of `n` replicas report the same value. */
 function phaseOutcome(n: number, majoritySize: number, thresholds: Thresholds): PhaseOutcome {
   const { wait, propose, adopt, decide } = thresholds;
-  const proposers = convolve(chancesToReceive(n, wait, majoritySize, propose).map((p) => [1 - p, p]));
+  const proposers = convolve(
+    chancesToReceive(n, wait, majoritySize, propose).map((p) => [1 - p, p]),
+  );
   const noneDecides: number[] = [];
   let allDecide = 0;
   for (const [senders, chance] of proposers.entries()) {
@@ -93,14 +95,18 @@ export function lastPhaseChances(
   return chances;
 }
 
-/** The *splitter* lets everybody hear both values, so that all flip. This is the chance that n flips are not all equal. */
+/**
+ * The *splitter* is an adversarial scheduler that lets everybody hear both values, so that all flip. This is the chance
+ * that n flips are not all equal.
+ */
 export const splitterSurvives = (n: number): number => 1 - 2 ** (1 - n);
 
 /** The mean phase of the decision against the splitter. Other schedules last longer. */
 export const splitterMean = (n: number): number => 1 + 2 ** (n - 1);
 
 /**
- * The mean phase of the decision among three, if the network keeps one of them in the past. Two need m phases for equal
- * flips, 2 on average. The game ends only if the third has their value and flips it m times: a chance of 1/2 × 1/3.
+ * The mean phase of the decision among three, if the network holds one of them back in an earlier phase. Two need m
+ * phases for equal flips, 2 on average. The game ends only if the third has their value and flips it m times: a chance
+ * of 1/2 × 1/3.
  */
 export const delayedReplicaMean = 1 + 2 * 6;

@@ -1,8 +1,8 @@
 /**
- * Finds what a replica should do for progress, and does not do. `audit.ts` finds what it must not do.
+ * Finds liveness bugs: a *duty* is an action that Raft needs for progress. `audit.ts` finds safety bugs.
  *
- * As there, each replica watches only itself, from outside the sandbox. A duty begins with something that has reached the
- * file, and the file can fulfil it alone. So no lost message, and no peer that lies, makes a right file miss one.
+ * As there, each replica watches only itself, from outside the sandbox. A duty begins with something that has reached
+ * the file, and the file can fulfil it alone. So no lost message, and no peer that lies, makes a correct file miss one.
  */
 import { majority } from '#protocols/shared/contract/quorum.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
@@ -17,7 +17,8 @@ import { type OwnState, requestIn } from './state.ts';
 type MessageOf<T> = Extract<OwnMessage, { type: T }>;
 
 /** The index up to which an `Append` covers the log. */
-const endOf = ({ prevLogIndex, entries }: MessageOf<'Append'>): number => prevLogIndex + entries.length;
+const endOf = ({ prevLogIndex, entries }: MessageOf<'Append'>): number =>
+  prevLogIndex + entries.length;
 
 const sentMessages = <T extends OwnMessage['type']>({ actions }: FileStep, type: T) =>
   actions.flatMap((action) =>
@@ -31,21 +32,21 @@ interface Follower {
   /** The last `Append` to it. */
   lastAppend: MessageOf<'Append'> | null;
   isAnswered: boolean;
-  /** The highest index that it has confirmed, and the one of its last success. */
+  /** The highest index that it has acknowledged, and the one of its last success. */
   highestAck: number;
   latestAck: number;
   /** Its answers ask for entries after `index`, or for an `Append` that begins before `index`. */
   expected: { readonly duty: 'sends' | 'repairs'; readonly index: number } | null;
 }
 
-/** The time since a replica last stood or heard its leader. */
+/** The time since a replica last campaigned or heard its leader. */
 interface ElectionWait {
-  /** The number of that call. */
+  /** The number of the call in which the wait began. */
   readonly startCall: number;
   /** How long the timers that were set since then have run, at least and at most. */
   min: Ticks;
   max: Ticks;
-  /** Another candidate has stood in its term. */
+  /** Another candidate has campaigned in its term. */
   isSplit: boolean;
 }
 
@@ -53,29 +54,29 @@ export class LivenessMonitor {
   readonly #state: Readonly<OwnState>;
   readonly #timing: Timing;
   readonly #duties: OpenDuties;
-  /** Before the present call. */
+  /** The file's status before the current call. */
   #lastStatus: FileStatus = { role: 'follower', term: 0, leader: null };
   /** Up to this index, it has committed the commands of its log. */
   #committed = 0;
   /** The oldest index that it should have committed, and has not. */
   #commitDue = Infinity;
-  /** An answer must confirm at least this index. */
+  /** An answer must acknowledge at least this index. */
   #ackDue = 0;
-  /** By number; empty unless it leads. */
+  /** Follower progress by replica number; empty unless it leads. */
   readonly #followers = new Map<number, Follower>();
   /** The others whose last answer in its term as a candidate was a vote. */
   readonly #supporters = new Set<number>();
   /** The last term in which it asked for votes. */
   #campaignTerm = -1;
-  /** It has stood since it last had a leader, so its timeouts may have grown. */
+  /** It has campaigned since it last had a leader, so its timeouts may have grown. */
   #hasCampaigned = false;
-  /** It has stood, and has not had a leader or given a vote since. So §6 is no reason to refuse a candidate. */
+  /** It has campaigned, and has not had a leader or given a vote since. So §6 is no reason to refuse a candidate. */
   #isLeaderless = false;
   /** `null` after a start and after leading, when it may stand at any time. */
   #wait: ElectionWait | null = null;
   /** The wait before its last election. */
   #lastWaitTicks: Ticks = 0;
-  /** The calls in which it has led or followed since it last stood. */
+  /** The calls in which it has led or followed since it last campaigned. */
   #stableCalls = 0;
 
   constructor(state: Readonly<OwnState>, timing: Timing) {
@@ -97,7 +98,8 @@ export class LivenessMonitor {
       this.#wait.max += timer.max;
     }
     const { role, term } = step.status;
-    if (role !== this.#lastStatus.role || term !== this.#lastStatus.term) this.#onNewRole(step.status);
+    if (role !== this.#lastStatus.role || term !== this.#lastStatus.term)
+      this.#onNewRole(step.status);
     if (call.type === 'start') this.#restartWait();
     if (call.type === 'request') this.#onRequest(call.command, step);
     if (call.type === 'message') this.#onMessage(call.from, call.message, step);
@@ -138,7 +140,7 @@ export class LivenessMonitor {
     }
   }
 
-  /** A message of an old term asks for nothing (§5.1). */
+  /** A message of an old term creates no duty (§5.1). */
   #onMessage(from: number, message: OwnMessage, step: FileStep): void {
     if (message.term < this.#lastStatus.term) return;
     switch (message.type) {
@@ -165,7 +167,8 @@ export class LivenessMonitor {
     const requests = sentMessages(step, 'RequestVote');
     for (const { message } of requests) {
       const last = this.#lastIndex;
-      const isAccurate = message.lastLogIndex === last && message.lastLogTerm === this.#termAt(last);
+      const isAccurate =
+        message.lastLogIndex === last && message.lastLogTerm === this.#termAt(last);
       if (!isAccurate) this.#duties.open('describes');
     }
     const term = requests[0]?.message.term ?? -1;
@@ -198,7 +201,8 @@ export class LivenessMonitor {
   #onRequestVote({ term, lastLogIndex, lastLogTerm }: MessageOf<'RequestVote'>): void {
     const last = this.#lastIndex;
     const comparison = lastLogTerm - (this.#termAt(last) ?? 0) || lastLogIndex - last;
-    if (this.#isLeaderless && term > this.#lastStatus.term && comparison >= 0) this.#duties.open('votes');
+    if (this.#isLeaderless && term > this.#lastStatus.term && comparison >= 0)
+      this.#duties.open('votes');
     if (this.#wait && term === this.#campaignTerm) this.#wait.isSplit = true;
   }
 
@@ -213,10 +217,10 @@ export class LivenessMonitor {
 
   // A follower (§5.3)
 
-  /** A follower answers, confirms the entries that follow its log, and commits what the leader has (§5.3). */
+  /** A follower answers, acknowledges the entries that follow its log, and commits what the leader has (§5.3). */
   #onAppend(from: number, append: MessageOf<'Append'>, step: FileStep): void {
     const { role, term, leader } = this.#lastStatus;
-    // Only a lie makes two leaders in one term, and a right file may ignore the second.
+    // Only a lie makes two leaders in one term, and a correct file may ignore the second.
     const isRival = append.term === term && (role === 'leader' || (leader ?? from) !== from);
     if (!isRival) this.#hasCampaigned = false;
     if (step.status.role !== 'leader') this.#restartWait();
@@ -283,8 +287,14 @@ export class LivenessMonitor {
     }
   }
 
-  /** Only an answer that fits the last `Append` asks for anything. Any other is old, or false. */
-  #expectedAfter({ lastAppend, highestAck }: Follower, { success, matchIndex }: MessageOf<'Appended'>): Follower['expected'] {
+  /**
+   * What the leader must send after this response. One that does not match the last `Append` is stale or false, and
+   * requires nothing.
+   */
+  #expectedAfter(
+    { lastAppend, highestAck }: Follower,
+    { success, matchIndex }: MessageOf<'Appended'>,
+  ): Follower['expected'] {
     if (!lastAppend) return null;
     if (success) {
       const lacksMore = matchIndex === endOf(lastAppend) && matchIndex < this.#lastIndex;
@@ -315,14 +325,17 @@ export class LivenessMonitor {
     const end = endOf(append);
     duties.close('heartbeats', to);
     duties.open('heartbeats', to);
-    if (expected && (expected.duty === 'sends' ? end > expected.index : prevLogIndex < expected.index)) {
+    if (
+      expected &&
+      (expected.duty === 'sends' ? end > expected.index : prevLogIndex < expected.index)
+    ) {
       this.#setExpected(to, follower, null);
     }
     follower.lastAppend = append;
     follower.isAnswered = false;
     if (leaderCommit < Math.min(this.#committed, end, latestAck)) duties.open('tells', to);
     else duties.close('tells', to);
-    // A false refusal can lead a right file beyond the end of its log.
+    // A false refusal can lead a correct file beyond the end of its log.
     if (prevLogIndex > this.#lastIndex) return;
     if (!this.#isFromLog(append)) duties.open('describes', to);
     else if (end > 0) duties.close('describes', to);
@@ -338,7 +351,7 @@ export class LivenessMonitor {
 
   // Commits (§5.4.2)
 
-  /** A right file may wait with an entry of an earlier term. */
+  /** A correct file may wait with an entry of an earlier term. */
   #expectCommit(duty: 'commits' | 'applies', index: number, term: number): void {
     if (index <= this.#committed || this.#termAt(index) !== term) return;
     this.#commitDue = Math.min(this.#commitDue, index);

@@ -1,4 +1,4 @@
-/** What a form of Paxos consists of; and the first form, single-decree Paxos. `multi/form.ts` has the other two. */
+/** The interface of a Paxos variant, and single-decree Paxos. `multi/variant.ts` has Multi-Paxos and Fast Paxos. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { onAccept, onPrepare } from './acceptor.ts';
 import { onRefused, onRetryTimeout } from './back-off.ts';
@@ -12,7 +12,7 @@ import {
 } from './proposer.ts';
 import { timers, type Paxos } from './state.ts';
 
-/** `replica.ts` handles these messages, in the same way for all forms. */
+/** `replica.ts` handles these messages, in the same way for all variants. */
 type CommonMessage = { readonly type: 'Decided' | 'Fetch' | 'Snapshot' | 'Help' };
 
 export interface PaxosVariant {
@@ -22,7 +22,7 @@ export interface PaxosVariant {
   receive(paxos: Paxos, from: ReplicaId, message: Exclude<PaxosMessage, CommonMessage>): void;
   /** Passes a timer that has expired to its handler, if it has one. */
   timeout(paxos: Paxos, timer: string): void;
-  /** Continues with what the step has made possible. */
+  /** Runs after every event, and starts any phase or proposal that has become possible. */
   afterStep(paxos: Paxos): void;
 }
 

@@ -17,7 +17,7 @@ export const nondeterminismBug: Bug<RaftMessage, RaftState, RaftNote> = {
   breaks: 'safety',
   scripts: [oneRandomCall],
   create(context, snapshots) {
-    /** It comes from the host as an event, after each start. So the core stays pure, and a recording has it. */
+    /** The random seed comes from the host as an event, after each start. So the core stays pure, and a recording has it. */
     let seed = 0;
     const execute: honest.Rules['execute'] = (service, request, index) => {
       if (!callsRandom(request.command)) return honest.execute(service, request, index);

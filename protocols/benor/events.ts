@@ -14,7 +14,7 @@ const value = valueField(instances);
 const position = { instance: number, phase: number };
 const where = 'in phase {phase} of instance {instance}';
 
-const kinds = {
+const events = {
   ...instanceEvents(instances, 'phase'),
   proposed: event(
     'plain',
@@ -45,5 +45,5 @@ const kinds = {
   ),
 };
 
-export const benOrEvents = eventTable(kinds, reasons);
-export type BenOrNote = NoteOf<typeof kinds>;
+export const benOrEvents = eventTable(events, reasons);
+export type BenOrNote = NoteOf<typeof events>;

@@ -95,10 +95,7 @@ export function lastPhaseChances(
   return chances;
 }
 
-/**
- * The *splitter* is an adversarial scheduler that lets everybody hear both values, so that all flip. This is the chance
- * that n flips are not all equal.
- */
+/** The chance that n flips differ, which lets the *splitter* (a scheduler that shows everybody both values) continue. */
 export const splitterSurvives = (n: number): number => 1 - 2 ** (1 - n);
 
 /** The mean phase of the decision against the splitter. Other schedules last longer. */

@@ -21,17 +21,17 @@ export function faultsOf(n: number, model: FaultModel): number {
 export interface Thresholds {
   /** Reports or proposals to wait for (BO1, BO3). More may never come. */
   readonly wait: number;
-  /** Equal reports for a proposal (BO2). Two such sets share an honest replica, so only one value is proposed. */
+  /** Matching reports needed to propose (BO2). Two such sets share an honest replica, so only one value is proposed. */
   readonly propose: number;
-  /** Equal proposals to adopt their value (BO3). One of them is honest. */
+  /** The matching proposals needed to adopt their value (BO3). At least one of them is from an honest replica. */
   readonly adopt: number;
-  /** Equal proposals to decide (BO3). Every other replica then hears enough of them to adopt. */
+  /** The matching proposals needed to decide (BO3). Every other replica then hears enough of them to adopt. */
   readonly decide: number;
-  /** Announcements to believe a decision (BO6). One of them is honest. */
+  /** The DECIDED messages needed to believe a decision (BO6). At least one of them is from an honest replica. */
   readonly believe: number;
-  /** Announcements to leave the instance (BO6). Enough of them are honest to convince everybody. */
+  /** The DECIDED messages needed to leave the instance (BO6). Enough of them are honest to convince everybody. */
   readonly halt: number;
-  /** Announcements to skip to a later instance (BO9). Enough of them are honest to make everybody skip. */
+  /** The DECIDED messages needed to skip to a later instance (BO9). Enough of them are honest to make everybody skip. */
   readonly skip: number;
 }
 

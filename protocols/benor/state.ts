@@ -42,7 +42,7 @@ export interface BenOrState {
   lastPhase: number | null;
   /** Received votes by instance and phase: the open instance and the next, up to `phasesAhead` phases of each. */
   readonly tallies: Map<number, Map<number, Tallies>>;
-  /** Whether its current value came from its coin. */
+  /** Whether the replica's current value came from a coin flip. */
   hasFlipped: boolean;
   /** On the disk. */
   statistics: Statistics;

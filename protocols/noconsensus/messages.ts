@@ -13,7 +13,7 @@ export const ancestorsMax = 8;
 /** Client and sequence number identify a request, across replicas and restarts. */
 const request = { client: clientIdSchema, seq: integerSchema };
 
-/** `time` is the client's time of day, in ms. Two writes can have the same. */
+/** `time` is the client's time of day, in ms. Client and sequence number break ties. */
 const stamp = { time: integerSchema, ...request };
 
 export const versionSchema = v.strictObject({

@@ -43,9 +43,9 @@ export function onDigests(step: StoreStep, from: ReplicaId, message: MessageOf<'
   const bucket = bucketOrder.find((one) => message.digests[one] !== versions.digests[one]);
   if (bucket === undefined) return;
   const after = bucket === cursor.bucket ? cursor.after : '';
-  const rest = versionsIn(versions, bucket, after);
-  const part = firstBatch(rest);
-  const upTo = part.length < rest.length ? (part.at(-1)?.key ?? null) : null;
+  const remaining = versionsIn(versions, bucket, after);
+  const part = firstBatch(remaining);
+  const upTo = part.length < remaining.length ? (part.at(-1)?.key ?? null) : null;
   const next = { bucket: (bucket + 1) % bucketCount, after: '' };
   cursors.set(from, upTo === null ? next : { bucket, after: upTo });
   sentRepairs.add(from);
@@ -73,8 +73,8 @@ export function onRepairReply(
   from: ReplicaId,
   { versions }: Pick<MessageOf<'RepairReply'>, 'versions'>,
 ): void {
-  const before = step.state.mergedCount;
+  const countBefore = step.state.mergedCount;
   for (const version of versions) merge(step, version);
-  const count = step.state.mergedCount - before;
+  const count = step.state.mergedCount - countBefore;
   if (count > 0) step.effects.push({ type: 'note', note: { note: 'repaired', from, count } });
 }

@@ -60,10 +60,7 @@ export function hasRoomForClient(used: UsedBytes, version: Version, stored?: Ver
   return growth <= 0 || used.ofWriter + growth <= memberBytesMax(used.all - used.ofWriter);
 }
 
-/**
- * The hard limit of a merged store: twice what `n` replicas may accept from clients. Only a faulty replica can exceed
- * its share (NC8, K11).
- */
+/** The hard limit of a store: twice what `n` correct replicas can accept from clients (NC8, K11). */
 export const mergedBytesMax = (n: number): number => 2 * n * limits.stateBytesMax;
 
 /** The ancestors of a new version that follows `found` (NC9). */

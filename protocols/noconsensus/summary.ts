@@ -43,13 +43,13 @@ export const detailSchema = v.strictObject({
       v.strictObject({
         loser: versionSummarySchema,
         winner: versionSummarySchema,
-        /** The loser was written with knowledge of the winner. So the timestamps contradict the true order (NC2). */
+        /** Whether the losing write causally follows the winning one, which means that clock skew reversed their order (NC2). */
         isWinnerOlder: v.boolean(),
       }),
     ),
     v.maxLength(lostWritesMax),
   ),
-  /** Equal on replicas with equal versions. */
+  /** A digest of the store: equal on replicas with equal versions. */
   digest: integerSchema,
   /** How many versions were stored since the replica started. */
   taken: integerSchema,
@@ -106,7 +106,7 @@ export function summarizeMessage({ type }: StoreMessage): MessageSummary {
   return { name: type, term: null, shape: isAnswer ? 'granted' : 'request', heavy };
 }
 
-const kinds: Readonly<Record<StoreMessage['type'], string>> = {
+const kindByType: Readonly<Record<StoreMessage['type'], string>> = {
   Write: 'write',
   Written: 'written',
   Read: 'read',
@@ -133,5 +133,5 @@ export const counts: Counts<StoreMessage> = {
     },
   ],
   decided: (summary) => detailOf(summary)?.taken ?? 0,
-  sorter: () => ({ begin: () => undefined, sort: (_, { type }) => kinds[type] }),
+  sorter: () => ({ begin: () => undefined, sort: (_, { type }) => kindByType[type] }),
 };

@@ -16,7 +16,7 @@ export interface Versions {
   /** By bucket: its keys, and the sum of the hashes of their versions. */
   readonly keys: readonly Set<string>[];
   readonly digests: number[];
-  /** The sum of `bytesOf`. */
+  /** The total size of all versions, by `bytesOf`. */
   bytes: number;
   /** The same for each member whose timestamp is on a version. */
   readonly bytesByWriter: Map<MemberId, number>;
@@ -46,10 +46,10 @@ export function setVersion(versions: Versions, version: Version): void {
   const { key } = version;
   const stored = versions.byKey.get(key);
   const bucket = bucketOf(key);
-  const change = hashOf(version) + (stored ? digestModulus - hashOf(stored) : 0);
+  const hashDelta = hashOf(version) + (stored ? digestModulus - hashOf(stored) : 0);
   versions.byKey.set(key, version);
   versions.keys[bucket]?.add(key);
-  versions.digests[bucket] = ((versions.digests[bucket] ?? 0) + change) % digestModulus;
+  versions.digests[bucket] = ((versions.digests[bucket] ?? 0) + hashDelta) % digestModulus;
   if (stored) addBytes(versions, stored, -bytesOf(stored));
   addBytes(versions, version, bytesOf(version));
   versions.newest = [version, ...versions.newest.filter((other) => other !== stored)]
@@ -67,6 +67,6 @@ function addBytes(versions: Versions, { client }: Version, bytes: number): void 
 
 /** The versions of `bucket` whose keys are above `after`, by key. */
 export function versionsIn({ keys, byKey }: Versions, bucket: number, after: string): Version[] {
-  const above = [...(keys[bucket] ?? [])].filter((key) => key > after);
-  return above.sort().flatMap((key) => byKey.get(key) ?? []);
+  const laterKeys = [...(keys[bucket] ?? [])].filter((key) => key > after);
+  return laterKeys.sort().flatMap((key) => byKey.get(key) ?? []);
 }

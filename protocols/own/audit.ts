@@ -16,7 +16,7 @@ import type { OwnState } from './state.ts';
 
 type MessageOf<T> = Extract<OwnMessage, { type: T }>;
 
-/** No file can read or write this record. */
+/** The key of a disk record that a student's file can neither read nor write. */
 const recordKey = '#audit';
 
 /** What the audit keeps on the disk, because a file that forgets its vote shows that only after a crash. */
@@ -148,7 +148,7 @@ export class Audit {
     this.#allowCommitOf(Math.min(this.#leaderCommit, this.#leaderMatch.index));
   }
 
-  /** The highest index that so many replicas have, this one included. */
+  /** The highest index that at least `replicas` replicas hold, this one included. */
   #indexHeldBy(replicas: number): number {
     const indices = [...this.#matchIndex.values()].sort((a, b) => b - a);
     return Math.min(indices[replicas - 2] ?? 0, logLengthIn(this.#state.records));

@@ -10,7 +10,7 @@ import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import type { OwnMessage } from './messages.ts';
 import { fieldsDeletion, logLengthIn, termIn, withoutFields } from './records.ts';
 
-/** No file can read or write this record. */
+/** The key of a disk record that a student's file can neither read nor write. */
 const recordKey = '#file';
 
 const recordSchema = v.strictObject({
@@ -44,12 +44,12 @@ export class FileChange {
 
   /** What must be written before `effects`. Call it only once the file runs: one that fails at its start changes nothing. */
   writesBefore(effects: readonly Effect<OwnMessage, unknown>[], term: number): readonly Write[] {
-    const old = this.#record;
-    const sent = effects.map((effect) => (effect.type === 'send' ? effect.message.term : 0));
-    const record = { digest: this.#digest, term: Math.max(old?.term ?? 0, term, ...sent) };
-    if (old?.digest === record.digest && old.term === record.term) return [];
+    const stored = this.#record;
+    const sentTerms = effects.map((effect) => (effect.type === 'send' ? effect.message.term : 0));
+    const record = { digest: this.#digest, term: Math.max(stored?.term ?? 0, term, ...sentTerms) };
+    if (stored?.digest === record.digest && stored.term === record.term) return [];
     this.#record = record;
     const put: Write = { type: 'put', key: recordKey, value: record };
-    return old && old.digest !== record.digest ? [fieldsDeletion, put] : [put];
+    return stored && stored.digest !== record.digest ? [fieldsDeletion, put] : [put];
   }
 }

@@ -68,9 +68,9 @@ export class LivenessMonitor {
   readonly #supporters = new Set<number>();
   /** The last term in which it asked for votes. */
   #campaignTerm = -1;
-  /** It has campaigned since it last had a leader, so its timeouts may have grown. */
+  /** Whether it has campaigned since it last had a leader, so its timeouts may have grown. */
   #hasCampaigned = false;
-  /** It has campaigned, and has not had a leader or given a vote since. So §6 is no reason to refuse a candidate. */
+  /** Whether it has campaigned, and has not had a leader or given a vote since. So §6 is no reason to refuse a candidate. */
   #isLeaderless = false;
   /** `null` after a start and after leading, when it may stand at any time. */
   #wait: ElectionWait | null = null;
@@ -134,7 +134,7 @@ export class LivenessMonitor {
     this.#wait = null;
     for (const [index, id] of voters.entries()) {
       if (id === self) continue;
-      const progress = { highest: 0, latest: 0, asks: null };
+      const progress = { highestAck: 0, latestAck: 0, expected: null };
       this.#followers.set(index + 1, { lastAppend: null, isAnswered: false, ...progress });
       duties.open('heartbeats', index + 1);
     }
@@ -162,7 +162,7 @@ export class LivenessMonitor {
     this.#duties.open(this.#hasCampaigned ? 'standsAgain' : 'stands');
   }
 
-  /** A replica stands after a timeout, and not long before. Its request describes its log. */
+  /** Checks that a replica campaigns only after a timeout, and that its RequestVote describes its log correctly. */
   #checkCampaign(step: FileStep): void {
     const requests = sentMessages(step, 'RequestVote');
     for (const { message } of requests) {
@@ -181,7 +181,7 @@ export class LivenessMonitor {
     if (step.status.role !== 'leader') this.#restartWait();
   }
 
-  /** A wait is about as long as the room's timeout, and differs from the last one if the vote was split. */
+  /** Checks that the election timeout is long enough, and differs from the previous one after a split vote. */
   #checkWait({ min, max, isSplit }: ElectionWait): void {
     if (2 * max < this.#timing.electionTicksMin) this.#duties.open('waits');
     else this.#duties.close('waits');
@@ -190,7 +190,7 @@ export class LivenessMonitor {
     this.#lastWaitTicks = max;
   }
 
-  /** Short timeouts do no harm once the replica has led or followed for two long ones. */
+  /** Counts a call under a stable leader. After two election timeouts of stability, short timeouts no longer count as a bug. */
   #countStableCall(): void {
     const { heartbeatTicks, electionTicksMax } = this.#timing;
     this.#duties.close('varies');
@@ -287,10 +287,7 @@ export class LivenessMonitor {
     }
   }
 
-  /**
-   * What the leader must send after this response. One that does not match the last `Append` is stale or false, and
-   * requires nothing.
-   */
+  /** What the leader must send after this response; nothing if the response does not match the last `Append`. */
   #expectedAfter(
     { lastAppend, highestAck }: Follower,
     { success, matchIndex }: MessageOf<'Appended'>,
@@ -351,7 +348,7 @@ export class LivenessMonitor {
 
   // Commits (§5.4.2)
 
-  /** A correct file may wait with an entry of an earlier term. */
+  /** Expects a commit of `index`, unless its entry is of an earlier term, which need not be committed yet. */
   #expectCommit(duty: 'commits' | 'applies', index: number, term: number): void {
     if (index <= this.#committed || this.#termAt(index) !== term) return;
     this.#commitDue = Math.min(this.#commitDue, index);

@@ -40,7 +40,7 @@ const limitsFor = ({ electionTicksMin, electionTicksMax }: Timing): Record<Duty,
   applies: [3, electionTicksMin],
   leads: [1, electionTicksMin],
   votes: [2, 0],
-  // So many equal timeouts are no accident, even for a file that counts in whole heartbeats.
+  // Seven equal timeouts in a row cannot be random, even for a file that counts in whole heartbeats.
   varies: [7, 0],
   // A file that checks a flag whenever its timer expires needs two timeouts.
   stands: [1, 4 * electionTicksMax],

@@ -16,12 +16,12 @@ import type { OwnState } from './state.ts';
 import { summarize, summarizeMessage } from './summary.ts';
 
 /** No event carries text from the student's file, because events are shown on the projector. */
-const kinds = {
+const events = {
   stands: event('election', { term: number }, '{who} stands for term {term}'),
   leads: event('election', { term: number }, '{who} leads term {term}'),
   epochEnded,
 };
-export type OwnNote = NoteOf<typeof kinds>;
+export type OwnNote = NoteOf<typeof events>;
 
 export const ownOutline: Omit<
   Protocol<OwnMessage, OwnState, OwnNote>,
@@ -35,7 +35,7 @@ export const ownOutline: Omit<
   version: 2,
   message: ownMessageSchema,
   clientMessage: clientRequestSchema,
-  events: eventTable(kinds),
+  events: eventTable(events),
   signed: false,
   accountability: null,
   // A file learns of its votes only by messages, so it cannot lead alone.

@@ -14,7 +14,7 @@ export const logLengthIn = (records: DurableState): number =>
 export const entryIn = (records: DurableState, index: number): OwnEntry | undefined =>
   index <= logLengthIn(records) ? (records.get(`log.${index}`) as OwnEntry | undefined) : undefined;
 
-/** 0 for index 0, and `undefined` after the last entry. */
+/** The term of the entry at `index`: 0 for index 0, and `undefined` after the last entry. */
 export const termIn = (records: DurableState, index: number): number | undefined =>
   index === 0 ? 0 : entryIn(records, index)?.term;
 

@@ -75,7 +75,7 @@ function describeValue(value: unknown, isItem: boolean): string {
   return typeof value === 'object' ? 'an object' : JSON.stringify(value).slice(0, 40);
 }
 
-/** Where a report's value is, in the file's own terms. */
+/** Describes where an invalid value is, in terms of the student's API, for an error message. */
 function describePath(report: unknown, keys: readonly unknown[]): string {
   const { type, message, kept, stored } = Object(report) as Record<string, unknown>;
   const item = keys.find((key) => typeof key === 'number');

@@ -49,7 +49,7 @@ export class RoomReplica implements Replica<OwnMessage, AuditedState, OwnNote> {
   readonly #replica: OwnReplica;
   readonly #audit: Audit;
   readonly #duties: LivenessMonitor;
-  readonly #change: FileChange;
+  readonly #fileChange: FileChange;
   readonly #watcher: FileWatcher;
   /** The file's calls in the current step; none if it has failed. */
   #calls: (readonly [FileCall, FileStep])[] = [];
@@ -72,7 +72,7 @@ export class RoomReplica implements Replica<OwnMessage, AuditedState, OwnNote> {
     this.state = Object.assign(this.#replica.state, { breach: null, missedDuty: null });
     this.#audit = new Audit(this.state);
     this.#duties = new LivenessMonitor(this.state, context.timing);
-    this.#change = new FileChange(source);
+    this.#fileChange = new FileChange(source);
     this.#watcher = watcher;
   }
 
@@ -87,7 +87,7 @@ export class RoomReplica implements Replica<OwnMessage, AuditedState, OwnNote> {
     if (this.#calls.length > 0) {
       for (const [call, step] of this.#calls) this.#duties.observe(call, step);
       this.state.missedDuty = this.#duties.missed;
-      writes.push(...this.#change.writesBefore(effects, this.state.term));
+      writes.push(...this.#fileChange.writesBefore(effects, this.state.term));
     }
     return writes.length > 0 ? [{ type: 'persist', writes }, ...effects] : effects;
   }
@@ -99,11 +99,11 @@ export class RoomReplica implements Replica<OwnMessage, AuditedState, OwnNote> {
 
   #effectsOf(event: Event<OwnMessage>): Effects {
     if (event.type === 'start') {
-      return this.#replica.step({ ...event, durable: this.#change.load(event.durable) });
+      return this.#replica.step({ ...event, durable: this.#fileChange.load(event.durable) });
     }
     try {
       const effects = this.#replica.step(event);
-      const { firstTerm } = this.#change;
+      const { firstTerm } = this.#fileChange;
       if (event.type !== 'answer' || firstTerm === null) return effects;
       // The file has just started. What it has sent so far is of a term that is over.
       return [...effects.filter(({ type }) => type !== 'send'), ...this.#injectTerm(firstTerm)];
@@ -115,10 +115,7 @@ export class RoomReplica implements Replica<OwnMessage, AuditedState, OwnNote> {
     }
   }
 
-  /**
-   * Raises the file's term by delivering a refused vote. Any Raft adopts a message's term (§5.1), and the refusal has no
-   * other effect.
-   */
+  /** Raises the file's term by delivering a refused vote: any Raft adopts a message's term (§5.1). */
   #injectTerm(term: number): Effects {
     const { voters, self } = this.state;
     const from = voters.find((id) => id !== self) as ReplicaId;

@@ -37,7 +37,7 @@ export function onRetryTimeout(paxos: Paxos): void {
   if (proposer) giveUpBallot(paxos, proposer, null);
 }
 
-/** @param higher the higher ballot; `null` if too few have answered */
+/** @param higher the competing ballot; `null` if too few have answered */
 function giveUpBallot(paxos: Paxos, proposer: Proposer, higher: number | null): void {
   paxos.state.lostBallots++;
   paxos.state.yieldedTo = [];

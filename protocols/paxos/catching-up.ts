@@ -121,16 +121,16 @@ function sendVotes(paxos: Paxos, to: ReplicaId, { slot, size }: Message<'Fetch'>
 /** §2.3: learns the chosen votes from another learner, and fetches what the sender knows beyond them. */
 export function onDecided(paxos: Paxos, from: ReplicaId, message: Message<'Decided'>): void {
   const { state } = paxos;
-  const before = state.decidedUpTo;
+  const previous = state.decidedUpTo;
   learn(paxos, message.votes);
-  if (state.decidedUpTo > before) {
+  if (state.decidedUpTo > previous) {
     cancelTimer(paxos, timers.fetch);
     if (state.decidedUpTo < message.decidedUpTo) resizeWindow(state.fetchWindow, sizeOf(message));
     else state.fetchWindow = initialWindow();
   }
   if (state.incoming && state.incoming.of <= state.decidedUpTo) state.incoming = null;
   // A repeated answer leads to no new request, or requests would multiply (K24).
-  const isRepeated = (message.votes.at(-1)?.slot ?? Infinity) <= before;
+  const isRepeated = (message.votes.at(-1)?.slot ?? Infinity) <= previous;
   if (!isRepeated) fetchUpTo(paxos, from, message.decidedUpTo);
 }
 
@@ -172,7 +172,7 @@ export function restoreSnapshot(paxos: Paxos, slot: number, index: number, data:
   const { state } = paxos;
   if (index <= state.lastApplied) return false;
   if (!restoreService(paxos, snapshotOf(paxos, slot, index, data))) return false;
-  // A leader cannot tell whether these slots have the values that it proposed (MP8).
+  // A leader steps down: it cannot tell whether the snapshot's slots have the values that it proposed (MP8).
   if (asLeader(state)) stepDown(paxos, 'outbid');
   state.decidedUpTo = slot;
   const slots = [state.accepted, state.promises, state.tallies].flatMap((map) => [...map.keys()]);
@@ -198,10 +198,7 @@ export function compact(paxos: Paxos): void {
 /** Votes up to this total size are exempt from the rate limit. */
 const smallVotesBytes = 4_096;
 
-/**
- * Rate limit: whether `requester` may get these votes again in this period. A correct proposer needs them once per
- * ballot (SP12, K11).
- */
+/** Rate limit on sending large votes to `requester`. A correct proposer needs them once per ballot (SP12, K11). */
 export function mayReport(paxos: Paxos, requester: ReplicaId, votes: readonly Vote[]): boolean {
   const { state, context } = paxos;
   const bytes = votes.reduce((sum, { value }) => sum + valueBytes(value), 0);

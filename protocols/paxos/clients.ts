@@ -121,25 +121,22 @@ export function dequeue(state: PaxosState): Value {
   return own ?? takeBatch(state);
 }
 
-/**
- * Batches requests from the first queue and the other queues of its contact replica. Served queues move to the back:
- * round robin (SP11).
- */
+/** Batches the queued requests of one contact replica into a value. The queues are served round robin (SP11). */
 function takeBatch(state: PaxosState): Value {
   const [first] = state.queues.values();
   if (!first) throw new Error('no request waits');
   const requests: ClientRequest[] = [];
   let bytes = 0;
   for (const [key, queue] of queuesOf(state, first.contact)) {
-    const before = requests.length;
+    const previous = requests.length;
     for (const request of queue.requests) {
       const size = requestBytes(request);
       if (requests.length >= limits.requestsPerMessageMax || bytes + size > listBytesMax) break;
       requests.push(request);
       bytes += size;
     }
-    if (requests.length === before) continue;
-    queue.requests.splice(0, requests.length - before);
+    if (requests.length === previous) continue;
+    queue.requests.splice(0, requests.length - previous);
     state.queues.delete(key);
     if (queue.requests.length > 0) state.queues.set(key, queue);
   }
@@ -194,13 +191,10 @@ export function onHelp(paxos: Paxos, from: ReplicaId, help: Message<'Help'>): vo
   pendingValues.set(from, value);
 }
 
-/**
- * Whether `value` was decided in a recent slot after `slot`. A miss is harmless: a value that is chosen twice executes
- * once (SP9).
- */
+/** Whether `value` was recently decided after `slot`. A miss is harmless, since duplicates execute only once (SP9). */
 function isDecidedAfter({ decided, decidedUpTo }: PaxosState, slot: number, value: Value): boolean {
-  const oldest = Math.max(slot, decidedUpTo - limits.slotsBehindSnapshot);
-  for (let later = decidedUpTo; later > oldest; later--) {
+  const oldestSlot = Math.max(slot, decidedUpTo - limits.slotsBehindSnapshot);
+  for (let later = decidedUpTo; later > oldestSlot; later--) {
     if (isSame(decided.get(later)?.value, value)) return true;
   }
   return false;

@@ -16,12 +16,12 @@ import { reasons } from './reasons.ts';
 
 const ballot = { slot: number, ballot: number };
 const commands = commandsField('a no-op');
-/** Without a leader, every decision has a ballot with these events. */
+/** Marks events that occur for every slot in single-decree Paxos, so that screens treat them as routine. */
 const perDecision = { decision: ['slot'] } as const;
 
 const logLayerEvents = logEvents('leader');
 
-const kinds = {
+const events = {
   ...logLayerEvents,
   // Paxos never truncates a log, so this event has no text.
   truncated: { ...logLayerEvents.truncated, sentence: null },
@@ -149,5 +149,5 @@ const kinds = {
   operationRefused: event('warning', { operation }, '{who} cannot {operation} in Paxos'),
 };
 
-export type PaxosNote = NoteOf<typeof kinds>;
-export const paxosEvents = eventTable(kinds, reasons);
+export type PaxosNote = NoteOf<typeof events>;
+export const paxosEvents = eventTable(events, reasons);

@@ -42,7 +42,7 @@ export function learn(paxos: Paxos, chosen: readonly Vote[]): void {
   }
 }
 
-/** `slot` has `value`. If this replica has competed for it with another value, that one needs a later slot (SP9). */
+/** `value` is decided in `slot`. If this replica had proposed another value, that one needs a later slot (SP9). */
 function resolveContention(paxos: Paxos, { slot, value }: Vote): void {
   const { state } = paxos;
   const hasContended = state.setting.hasLeader
@@ -64,14 +64,14 @@ function resolveContention(paxos: Paxos, { slot, value }: Vote): void {
   endProposals(paxos, slot);
 }
 
-/** `slot` is decided, so the acceptor needs nothing of it any more. A promise for all slots stays. */
+/** Drops the acceptor's state for a decided `slot`. A promise that covers all slots is kept. */
 export function forgetVotes(state: PaxosState, slot: number): void {
   state.accepted.delete(slot);
   state.tallies.delete(slot);
   if (!state.setting.hasLeader) state.promises.delete(slot);
 }
 
-/** All slots up to `upTo` are decided, so its proposals for them have ended. */
+/** Ends this replica's proposals for the slots up to `upTo`, which are decided. */
 export function endProposals(paxos: Paxos, upTo: number): void {
   const { state } = paxos;
   if (state.fastProposal && state.fastProposal.slot <= upTo) state.fastProposal = null;

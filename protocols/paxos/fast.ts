@@ -37,13 +37,13 @@ export function freeSlot(paxos: Paxos): number {
 /** Proposes in `slot` the oldest pending value that has no vote in a lower slot yet (SP10). */
 export function proposeNextFast(paxos: Paxos, slot: number): void {
   const { state, rules } = paxos;
-  const below: Vote[] = [];
+  const lowerVotes: Vote[] = [];
   for (let lower = state.decidedUpTo + 1; lower < slot; lower++) {
     const vote = state.decided.get(lower) ?? state.accepted.get(lower);
-    if (vote) below.push(vote);
+    if (vote) lowerVotes.push(vote);
   }
   const value = [...state.pendingValues.values()].find(
-    (wanted) => rules.votesFor(wanted, below) === 0,
+    (wanted) => rules.votesFor(wanted, lowerVotes) === 0,
   );
   if (value) proposeFast(paxos, voteFor(slot, promisedIn(paxos, slot), value));
 }
@@ -68,11 +68,11 @@ export function onPropose(paxos: Paxos, from: ReplicaId, vote: Vote): void {
   const { state, rules } = paxos;
   if (vote.slot <= state.decidedUpTo) return sendDecidedUpTo(paxos, from);
   if (!isFastVote(paxos, vote)) return;
-  const earlier = state.accepted.get(vote.slot);
-  if (rules.mayVote(earlier, vote)) return castVote(paxos, vote);
+  const lastVote = state.accepted.get(vote.slot);
+  if (rules.mayVote(lastVote, vote)) return castVote(paxos, vote);
   // The coordinator asks when votes are lost, so it gets the earlier vote again.
-  if (!earlier || from !== state.leaderId) return;
-  if (mayReport(paxos, from, [earlier])) send(paxos, [from], { type: 'Vote', vote: earlier });
+  if (!lastVote || from !== state.leaderId) return;
+  if (mayReport(paxos, from, [lastVote])) send(paxos, [from], { type: 'Vote', vote: lastVote });
 }
 
 function castVote(paxos: Paxos, vote: Vote): void {
@@ -161,11 +161,11 @@ export function repairSlot(paxos: Paxos, coordinator: MultiProposer, slot: numbe
   else propose(paxos, coordinator, slot, [vote.value]);
 }
 
-/** The fast step of `slot` has failed (FP8). Returns `often` if that of another slot did shortly before. */
+/** Records that the fast step of `slot` failed. Returns `often` if another slot's failed shortly before (FP8). */
 function recordFailure(paxos: Paxos, coordinator: MultiProposer, slot: number): 'often' | 'rare' {
-  const before = coordinator.lastCollisionSlot;
+  const previous = coordinator.lastCollisionSlot;
   coordinator.lastCollisionSlot = slot;
-  return before !== slot && paxos.rules.collidesOften(slot, before) ? 'often' : 'rare';
+  return previous !== slot && paxos.rules.collidesOften(slot, previous) ? 'often' : 'rare';
 }
 
 /** The coordinator orders the next slots itself (FP8). Only a new ballot can take back the *any* message. */

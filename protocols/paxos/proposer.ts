@@ -57,7 +57,7 @@ function prepare(paxos: Paxos): void {
   armPhaseTimeout(paxos);
 }
 
-/** §2.5: its least ballot above all that it knows for `slot`; `null` if the numbers are used up (K7). */
+/** §2.5: this replica's lowest ballot above all that it has seen for `slot`; `null` on overflow (K7). */
 export function nextOwnBallot(paxos: Paxos, slot: number): number | null {
   const { state, rules } = paxos;
   const above = rules.ballotToOutbid(promisedIn(paxos, slot), state.highestSeen);

@@ -57,7 +57,7 @@ export interface OwnBallot {
 /** A ballot of single-decree Paxos. It ends when its slot is decided, so `slot === decidedUpTo + 1`. */
 export interface Proposer extends OwnBallot {
   phase: 'preparing' | 'proposing';
-  /** `null` in phase 1. Set once (SP5). */
+  /** The value proposed in phase 2, set once per ballot (SP5); `null` in phase 1. */
   proposal: Proposal | null;
 }
 
@@ -71,7 +71,7 @@ export interface MultiProposer extends OwnBallot, Leading {
   lastSlot: number;
   /** `lastSlot` when it began to lead. It serves reads once these slots are decided (MP13). */
   recoveredUpTo: number;
-  /** `lastSlot` when it last looked for slots that take too long. */
+  /** The highest slot in use at the last retransmission check. Undecided slots up to here are overdue at the next. */
   overdueUpTo: number;
   /** How often its heartbeat timer has expired. */
   heartbeats: number;
@@ -128,7 +128,7 @@ export interface PaxosState extends LogState {
 
   // The proposer.
 
-  /** Its ballot in single-decree Paxos; `null` between ballots, and in the other variants. */
+  /** The running ballot in single-decree Paxos; `null` between ballots, and in the other variants. */
   proposer: Proposer | null;
   /** The highest ballot that other replicas have reported; in single-decree Paxos, for the next slot. */
   highestSeen: number;
@@ -156,7 +156,7 @@ export interface PaxosState extends LogState {
   readonly receivers: Receivers;
   /** How often it has asked another replica for decisions (SP8). */
   polls: number;
-  /** `polls` when it last had no vote in the next slot, or began a ballot; `idleSince <= polls`. */
+  /** The value of `polls` when the replica last began a ballot or had no vote in the next slot. It detects a stuck vote. */
   idleSince: number;
 
   // Requests of clients.
@@ -315,7 +315,7 @@ export function promisedIn({ state, rules }: Paxos, slot: number): number {
   return state.promises.get(rules.promiseKey(state.setting, slot)) ?? 0;
 }
 
-/** Its ballot if it leads, else `null`. */
+/** The replica's proposer state if it is the leader, else `null`. */
 export function asLeader(state: PaxosState): MultiProposer | null {
   return state.leaderId === state.self ? state.multiProposer : null;
 }

@@ -123,7 +123,7 @@ function supportersOf({ proposer, multiProposer }: Readonly<PaxosState>): Replic
 export function summarize(state: Readonly<PaxosState>): ReplicaSummary {
   const { voters, leaderId: leader, decidedUpTo, stopped } = state;
   const term = state.promises.get(rules.promiseKey(state.setting, decidedUpTo + 1)) ?? 0;
-  // If a leader has not proposed an older vote again, its own values will replace it.
+  // Hide votes of older ballots: the current leader will overwrite any that it has not proposed again.
   const undecided = state.accepted.values().filter(({ ballot }) => !leader || ballot === term);
   const lastIndex = Math.max(decidedUpTo, ...undecided.map(({ slot }) => slot));
   const log = summarizeSlots(state, lastIndex);

@@ -148,7 +148,7 @@ const events = {
     '{who} refuses entries of {from}: {reason}',
     { rule: { 'stale-term': 'R2', 'no-match': 'R12' } },
   ),
-  /** The sender lies or has a bug. */
+  /** An append that no correct leader can send: its sender is Byzantine or has a bug. */
   appendRuledOut: event(
     'warning',
     {
@@ -217,7 +217,7 @@ const events = {
     { from: replica },
     '{who} ignores the vote of {from}, who is not a voter',
   ),
-  /** The leader reports it first. Its followers use the configuration as soon as they have the entry. */
+  /** The leader reports a new configuration first. Its followers use the configuration as soon as they have the entry. */
   configurationInForce: event(
     'plain',
     { index: number, voters: replicas(), votersOld: replicas(''), learners: replicas('') },

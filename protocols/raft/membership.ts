@@ -94,7 +94,7 @@ function isSameSet(a: readonly ReplicaId[], b: readonly ReplicaId[]): boolean {
   return a.length === b.length && a.every((id) => b.includes(id));
 }
 
-/** After every event: continues a change as far as possible. A new leader finishes a change that it finds (R31). */
+/** After every event: advances a membership change as far as possible. A new leader finishes a change that it finds (R31). */
 export function updateMembership(raft: Raft, leader: Leader): void {
   const { state, rules } = raft;
   const { index, configuration } = latestConfiguration(state.log);
@@ -133,10 +133,7 @@ function completeChange(
   appendConfiguration(raft, leader, { voters, votersOld, learners });
 }
 
-/**
- * A configuration takes effect as soon as it is appended (R27). New members get entries at once; removed ones, until the
- * change is committed.
- */
+/** A configuration takes effect when it is appended (R27). Removed members still get entries until it is committed. */
 function appendConfiguration(raft: Raft, leader: Leader, configuration: Configuration): void {
   const { state } = raft;
   const lastIndex = lastIndexOf(state.log);
@@ -209,8 +206,8 @@ function onConfigurationCommitted(
   notifyRemoved(raft, leader, exMembers);
   for (const id of exMembers) leader.progress.delete(id);
   if (isJoint(configuration)) return;
-  const before = placedAt(configurations, index - 1).configuration;
-  const votersBefore = isJoint(before) ? before.votersOld : before.voters;
+  const previous = placedAt(configurations, index - 1).configuration;
+  const votersBefore = isJoint(previous) ? previous.votersOld : previous.voters;
   const promoted = configuration.voters.filter((id) => !votersBefore.includes(id));
   const removed = votersBefore.filter((id) => !configuration.voters.includes(id));
   const learners = [...configuration.learners];

@@ -64,7 +64,7 @@ export function createReplica(
       const isInOrder = started ? event.type !== 'start' : event.type === 'start';
       if (!isInOrder) throw new Error('start comes first, and once');
       started = true;
-      const before = latestConfiguration(state.log);
+      const previous = latestConfiguration(state.log);
       handle(raft, event);
       if (state.role.name === 'leader') updateMembership(raft, state.role);
       // The leader may just have removed itself.
@@ -73,22 +73,22 @@ export function createReplica(
       if (state.role.name !== 'stopped' && raft.rules.isSnapshotDue(state)) {
         compact(raft, compactionIndex(raft));
       }
-      noteConfiguration(raft, before);
+      noteConfiguration(raft, previous);
       return effects;
     },
   };
 }
 
 /** Notes a new configuration, whether an entry, a truncation or a snapshot put it in effect (R27). */
-function noteConfiguration({ state, effects }: Raft, before: PlacedConfiguration): void {
+function noteConfiguration({ state, effects }: Raft, previous: PlacedConfiguration): void {
   const { log } = state;
   const { index, configuration } = latestConfiguration(log);
-  if (configuration === before.configuration) return;
-  if (JSON.stringify(configuration) === JSON.stringify(before.configuration)) return;
+  if (configuration === previous.configuration) return;
+  if (JSON.stringify(configuration) === JSON.stringify(previous.configuration)) return;
   // If a snapshot replaced the previous configuration entry, we cannot tell whether it was committed.
-  const isOverwritten = before.index > log.baseIndex && !log.configurations.includes(before);
-  if (isOverwritten && !isSameChange(before.configuration, configuration)) {
-    effects.push({ type: 'note', note: { note: 'changeOverwritten', index: before.index } });
+  const isOverwritten = previous.index > log.baseIndex && !log.configurations.includes(previous);
+  if (isOverwritten && !isSameChange(previous.configuration, configuration)) {
+    effects.push({ type: 'note', note: { note: 'changeOverwritten', index: previous.index } });
   }
   const voters = [...configuration.voters];
   const votersOld = [...configuration.votersOld];

@@ -118,7 +118,7 @@ export function onHeartbeatTimeout(raft: Raft): void {
   armHeartbeat(raft);
 }
 
-/** Sends one message to every follower. The answers prove that they still follow (R36). */
+/** Starts a heartbeat round: one message to every follower. The answers prove that they still follow (R36). */
 function beginRound(raft: Raft, leader: Leader): void {
   leader.round++;
   sendHeartbeats(raft, leader);
@@ -316,10 +316,7 @@ function needsCommitNotice({ state }: Raft, { progress }: Leader, target: Replic
   return follower.commitSent < state.commitIndex;
 }
 
-/**
- * Sends all heartbeats. For a follower that needs a snapshot, it probes the snapshot's last entry; the response starts
- * the transfer.
- */
+/** Sends all heartbeats. A follower that needs a snapshot gets its first chunk only after it has responded to one. */
 function sendHeartbeats(raft: Raft, leader: Leader): void {
   const { state, rules } = raft;
   const outboxes = new Map<number, Outbox>();

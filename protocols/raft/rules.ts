@@ -183,7 +183,7 @@ export function countMatching(
   return count;
 }
 
-/** Committed entries are never removed (§5.4) (R13). No correct leader asks for it. */
+/** Committed entries are never removed (§5.4; R13). No correct leader asks for it. */
 export function mayTruncate(index: number, commitIndex: number): boolean {
   return index > commitIndex;
 }
@@ -351,7 +351,7 @@ export function electionConfig({ log }: RaftState): Configuration {
   return latestConfiguration(log).configuration;
 }
 
-/** One change at a time (R29). A joint change ends only with `C_new`. */
+/** Only one membership change may run at a time (R29). A joint change ends only with `C_new`. */
 export function isChangeUnderWay({ log, commitIndex }: RaftState): boolean {
   const { index, configuration } = latestConfiguration(log);
   return index > commitIndex || isJoint(configuration);
@@ -367,7 +367,7 @@ export function hasCommittedInTerm({ log, commitIndex, currentTerm }: RaftState)
 
 /**
  * If at most one voter changes, every majority of the old voters shares a member with every majority of the new ones
- * (dissertation §4.1) (R31). Every other change goes through the joint configuration (dissertation §4.3).
+ * (dissertation §4.1; R31). Every other change goes through the joint configuration (dissertation §4.3).
  */
 export function mustBeJoint(before: readonly ReplicaId[], after: readonly ReplicaId[]): boolean {
   const added = after.filter((id) => !before.includes(id)).length;
@@ -417,7 +417,7 @@ export function mayTakeLease({ transfer, hasSentTimeoutNow }: Leader): boolean {
   return transfer === null && !hasSentTimeoutNow;
 }
 
-/** The round of the lease is confirmed, and its timer is still running (R39). */
+/** Whether a quorum has acknowledged the lease's heartbeat round, and its timer is still running (R39). */
 export function holdsLease({ leaseRound }: Leader, confirmed: number): boolean {
   return leaseRound !== null && confirmed >= leaseRound;
 }

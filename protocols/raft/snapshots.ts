@@ -120,7 +120,7 @@ export function onRefusalDuringTransfer(
   sendChunks(raft, from, progress);
 }
 
-/** The follower says how much it holds. Once it has all of it, the leader sends the entries after the snapshot. */
+/** Records how much of the snapshot a follower holds. Once it has all, the leader sends the entries after the snapshot. */
 export function recordChunkAck(
   raft: Raft,
   from: ReplicaId,

@@ -84,7 +84,7 @@ export interface RaftState extends LogState {
   votedFor: ReplicaId | null;
   /** A snapshot that has arrived in part. */
   incoming: IncomingSnapshot | null;
-  /** It heard a leader within the shortest election timeout, or may have done so before a restart (R24). */
+  /** Whether it heard a leader within the shortest election timeout, or may have done so before a restart (R24). */
   heardLeader: boolean;
 }
 
@@ -186,7 +186,7 @@ export function maySendAppend({ mode, inFlight }: Progress): boolean {
   return inFlight.length < (mode === 'probe' ? 1 : limits.appendsInFlightMax);
 }
 
-/** Entries up to `last` were sent. A probe does not move `nextIndex`, because it tests that very index. */
+/** Records that entries up to `last` were sent. A probe does not move `nextIndex`, because it tests that very index. */
 export function recordSent(progress: Progress, last: number): void {
   progress.inFlight.push(last);
   if (progress.mode === 'replicate') progress.nextIndex = last + 1;

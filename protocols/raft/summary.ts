@@ -115,7 +115,7 @@ class AppendStream {
 class MessageClassifier implements CountSorter<RaftMessage> {
   readonly #sent = new Map<ReplicaId, AppendStream>();
   readonly #received = new Map<ReplicaId, AppendStream>();
-  /** The purpose of the message that began this step. */
+  /** The kind of the AppendEntries that this step responds to. */
   #requestKind: AppendKind = 'heartbeat';
 
   begin(cause: Received<RaftMessage> | null): void {

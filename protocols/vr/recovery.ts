@@ -63,8 +63,8 @@ export function onRecoveryResponse(
 export function mergeIncarnations(vr: Vr, from: ReplicaId, received: readonly number[]): boolean {
   const { state, rules } = vr;
   const { voters, self, incarnations: before } = state;
-  state.incarnations = before.map((known, index) => {
-    return voters[index] === self ? known : Math.max(known, received[index] ?? 0);
+  state.incarnations = before.map((recorded, index) => {
+    return voters[index] === self ? recorded : Math.max(recorded, received[index] ?? 0);
   });
   const isOutdated = (vector: readonly number[], index: number): boolean =>
     rules.isOldIncarnation(vector[index] ?? 0, state.incarnations[index] ?? 0);
@@ -79,10 +79,7 @@ export function mergeIncarnations(vr: Vr, from: ReplicaId, received: readonly nu
   return false;
 }
 
-/**
- * Drops the DoViewChange or RecoveryResponse of `id`, and returns whether there was one. A log that is already chosen
- * stays chosen.
- */
+/** Drops the DoViewChange or RecoveryResponse of `id`, and returns whether there was one. A chosen log stays chosen. */
 function dropAnswerOf(id: ReplicaId, role: VrState['role']): boolean {
   if (role.name === 'changing') return role.offers.delete(id);
   if (role.name === 'recovering') return role.answers.delete(id);

@@ -199,7 +199,7 @@ function onTimeout(vr: Vr, timer: string): void {
   switch (timer) {
     case timers.patience:
       if (role.name !== 'recovering') return onViewTimeout(vr);
-      // The primary whose log it fetches is silent.
+      // Restart the recovery if the primary stops responding during the state transfer.
       if (transfer) startRecovery(vr);
       return;
     case timers.repeat:

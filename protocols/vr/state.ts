@@ -1,7 +1,4 @@
-/**
- * The state of one VR replica (Fig. 2 of the paper), its timers, its last normal view on the disk, and the steps that
- * all parts share.
- */
+/** The state of one VR replica (Fig. 2 of the paper), its timers, and the helpers that all handlers share. */
 import type { ClientRequest } from '#protocols/shared/contract/service/client.ts';
 import type { ClientId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
@@ -23,11 +20,11 @@ import type { VrNote } from './events.ts';
 import type { Message, VrMessage } from './messages.ts';
 import type { Rules } from './rules.ts';
 
-/** Status normal, at the primary. */
+/** The state of a primary in the paper's status *normal*. */
 export interface Primary extends Leading {
   /** For each replica, in the order of the roster: the last operation that it acknowledged in this view. Never decreases. */
   readonly ackedOps: number[];
-  /** In the same order: the last round that it answered; at most `round`. */
+  /** In roster order: the last heartbeat round that each replica acknowledged; at most `round`. */
   readonly ackedRounds: number[];
   /** The replicas that responded since the last quorum check. */
   readonly recentActive: Set<ReplicaId>;

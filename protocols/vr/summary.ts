@@ -102,7 +102,7 @@ export function summarizeMessage(message: VrMessage): MessageSummary {
   return { name, term: message.view, shape: isAnswer ? 'granted' : 'request', heavy };
 }
 
-/** The kind of `message`, which was sent on `cause`. */
+/** Classifies `message` for the message counts. `cause` is the type of the message that triggered it. */
 function kindOf(message: VrMessage, cause: VrMessage['type'] | undefined): string {
   if (message.type === 'Prepare') return 'prepare';
   if (message.type === 'Commit') return message.round === 0 ? 'news' : 'heartbeat';

@@ -76,7 +76,7 @@ export function onVote(zab: Zab, from: ReplicaId, peerVote: Message<'Vote'>): vo
   const isFromLeader = state.role.name === 'follower' && state.role.leader === from;
   const beginsRound = !peerVote.isAnswer && peerVote.round > state.vote.round;
   if (isFromLeader && beginsRound) startElection(zab, 'leader-looks');
-  // An established leader is found by its pings.
+  // A replica that is looking for a leader discovers an established one through its pings.
   if (state.phase === 'broadcast') return;
 
   const { role } = state;

@@ -15,7 +15,7 @@ const epoch = number;
 const last = countField('1 transaction', '# transactions', 'no transactions');
 const step = { stepOf: 'epoch {epoch}' };
 
-const kinds = {
+const events = {
   looking: event(
     'election',
     {
@@ -76,5 +76,5 @@ const kinds = {
   ...logEvents('leader'),
 };
 
-export type ZabNote = NoteOf<typeof kinds>;
-export const zabEvents = eventTable(kinds, reasons);
+export type ZabNote = NoteOf<typeof events>;
+export const zabEvents = eventTable(events, reasons);

@@ -193,7 +193,7 @@ type ToFollower = Message<'NewEpoch' | 'NewLeader' | 'UpToDate' | 'Propose' | 'C
 
 function receiveAsFollower(zab: Zab, from: ReplicaId, message: ToFollower): void {
   const { role } = zab.state;
-  // An established leader is found by its pings.
+  // A replica that is looking for a leader discovers an established one through its pings.
   if (role.name === 'looking' && message.type === 'Ping') return becomeFollower(zab, from);
   if (
     role.name === 'looking' &&

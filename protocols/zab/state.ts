@@ -27,11 +27,11 @@ export interface Looking {
   readonly name: 'looking';
   /** The candidate of each replica in this round, its own included. */
   readonly votes: Map<ReplicaId, ReplicaId>;
-  /** Its last attempt failed, so it votes for another candidate only if that invites it (ZB10). */
+  /** Set after a failed election: the replica then votes for another candidate only on its invitation (ZB10). */
   needsInvitation: boolean;
   /** The replicas that would follow it in this round if it invited them. */
   readonly wouldFollow: Set<ReplicaId>;
-  /** Whether its candidate, which may be itself, knows that a majority would follow it. Ends with its vote. */
+  /** Whether its candidate, which may be itself, knows that a majority would follow it. Reset when the vote changes. */
   isMajorityConfirmed: boolean;
   /** Its follower state, if it timed out during a state transfer. A late part resumes that transfer (K24). */
   pausedFollower: Follower | null;
@@ -46,9 +46,9 @@ export interface Follower {
 
 /** What a leader knows of the replicas, itself included. */
 interface FollowerProgress {
-  /** The `acceptedEpoch` of each; the new epoch is chosen once these are a majority. */
+  /** Each replica's `acceptedEpoch`; the new epoch is chosen once these are a majority. */
   readonly acceptedEpochs: Map<ReplicaId, number>;
-  /** The last zxid of each that has answered `NewEpoch`, and those whose answer was a promise. */
+  /** The last zxid of each replica that has answered `NewEpoch`. `promisers` are those that also promised the epoch. */
   readonly lastZxids: Map<ReplicaId, LogPosition>;
   readonly promisers: Set<ReplicaId>;
   /** For each synchronised replica: its highest acknowledged index and heartbeat round. */
@@ -115,9 +115,9 @@ export function initialState(context: ReplicaContext): ZabState {
 }
 
 const timers = [
-  // Its leader is silent, or its candidate does not win.
+  // Expires when the leader is silent, or the replica's candidate does not win.
   'election',
-  // Its candidate has a majority, and no better vote has come.
+  // Finalizes the election: the candidate has a majority, and no better vote has come.
   'quiet',
   // Retransmits unanswered messages.
   'retry',
@@ -168,7 +168,7 @@ export function historyOf({ currentEpoch, log }: ZabState): History {
   return { currentEpoch, lastZxid: lastPositionOf(log) };
 }
 
-/** From now on, the replica takes nothing from the leader of an older epoch (ZB2). */
+/** Durably promises `epoch`, after which the replica ignores leaders of older epochs (ZB2). */
 export function acceptEpoch({ state, effects }: Zab, epoch: number, to: ReplicaId | null): void {
   state.currentTerm = epoch;
   state.promisedTo = to;

@@ -20,7 +20,7 @@ function withFields(
   fields: Partial<Record<'instance' | 'phase', number>> & { value?: Bit },
 ): SignedMessage {
   const { signer, body, signature } = message.statement;
-  // Another lie has forged it, and the Byzantine replica cannot sign in that name.
+  // Leave a message that another lie has forged: this replica cannot sign for the named signer.
   if (signature !== notYetSigned) return message;
   return { ...message, statement: toBeSigned(signer, { ...body, ...fields } as BenOrStatement) };
 }

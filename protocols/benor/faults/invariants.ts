@@ -61,9 +61,9 @@ export class BenOrInvariants implements Checker<BenOrMessage, BenOrState, BenOrN
     const { body } = effect.message.statement;
     const phase = body.kind === 'DECIDED' ? 0 : body.phase;
     const key = `${self} sent ${body.kind} in phase ${phase} of instance ${body.instance}`;
-    const before = this.#sent.get(key);
-    if (before !== undefined) {
-      return before === body.value ? [] : [{ id: 'BOI5', text: `${key} with two values` }];
+    const sentValue = this.#sent.get(key);
+    if (sentValue !== undefined) {
+      return sentValue === body.value ? [] : [{ id: 'BOI5', text: `${key} with two values` }];
     }
     this.#sent.set(key, body.value);
     if (body.kind === 'DECIDED') return [];
@@ -81,8 +81,8 @@ export class BenOrInvariants implements Checker<BenOrMessage, BenOrState, BenOrN
   }
 
   #instance(number: number): Instance {
-    const known = this.#instances.get(number);
-    const instance = known ?? { REPORT: new Map(), PROPOSAL: new Map(), decided: null };
+    const existing = this.#instances.get(number);
+    const instance = existing ?? { REPORT: new Map(), PROPOSAL: new Map(), decided: null };
     this.#instances.set(number, instance);
     return instance;
   }

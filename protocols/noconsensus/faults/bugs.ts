@@ -21,7 +21,7 @@ const withStep =
     return { state: honest.state, step: change(honest) };
   };
 
-/** It keeps a tombstone only until its next heartbeat. */
+/** A buggy replica that keeps a tombstone only until its next heartbeat. */
 const forgetsTombstones = withStep(({ state, step }) => (event) => {
   const effects = step(event);
   if (event.type !== 'timeout') return effects;
@@ -74,7 +74,7 @@ const readsOwnCopy = withStep(({ step }) => (event) => {
   return step({ ...event, message: { ...event.message, version: null } });
 });
 
-/** It drops its own acknowledgement, so a client waits while its replica is cut off. */
+/** A buggy replica that drops its own acknowledgement, so a client waits while its replica is cut off. */
 const waitsForAnother = withStep(({ state: { self }, step }) => (event) => {
   const isOwn = event.type === 'receive' && event.from === self;
   return isOwn ? [] : step(event);

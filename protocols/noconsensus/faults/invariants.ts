@@ -105,15 +105,15 @@ export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreN
   }
 
   *#checkVersions({ self, versions: { byKey } }: Readonly<StoreState>): Iterable<Violation> {
-    const before = this.#stored.get(self) ?? new Map<string, Version>();
+    const previous = this.#stored.get(self) ?? new Map<string, Version>();
     this.#stored.set(self, new Map(byKey));
-    for (const [key, old] of before) {
-      const now = byKey.get(key);
-      if (!now || isBelow(now, old))
+    for (const [key, old] of previous) {
+      const current = byKey.get(key);
+      if (!current || isBelow(current, old))
         yield { id: 'NCI1', text: `the stamp of ${key} fell at ${self}` };
     }
     for (const [key, version] of byKey) {
-      if (version !== before.get(key)) yield* this.#checkOrigin(self, version);
+      if (version !== previous.get(key)) yield* this.#checkOrigin(self, version);
     }
   }
 

@@ -1,7 +1,4 @@
-/**
- * Captioned scenarios of partitions, stale reads and clock skew. `tests/protocols/noconsensus/scenarios.test.ts` checks
- * what they say.
- */
+/** Captioned scenarios of the store. `tests/protocols/noconsensus/scenarios.test.ts` checks what they say. */
 import type { Scenario, Stop } from '#protocols/shared/checking/scenario.ts';
 import {
   chat,

@@ -1,4 +1,4 @@
-/** The scripts of the scenarios, and one for two writes with equal timestamps. Client i talks to machine i. */
+/** The scripts of the scenarios, and one for two writes with equal timestamps. Client i sends its requests to machine i. */
 import {
   quietWorld,
   stepsAt,

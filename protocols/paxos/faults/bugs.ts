@@ -24,7 +24,7 @@ interface BugSpec extends Pick<PaxosBug, 'name' | 'title' | 'seenIn'> {
   ) => readonly PaxosEffect[];
 }
 
-/** `rules`, with snapshots as often as a simulated world asks. */
+/** Returns `rules` with the snapshot interval that the simulation configures. */
 export function compacting(
   rules: honest.Rules,
   { every, kept }: ScriptWorld['snapshots'],
@@ -48,10 +48,10 @@ const withoutWrites =
 
 const hadBallot = new WeakSet<PaxosReplica>();
 
-/** A replica that loses its ballot stands again at once, and does not ask first. */
-function outbidAtOnce(before: readonly PaxosEffect[], replica: PaxosReplica): PaxosEffect[] {
+/** A replica that loses its ballot starts a higher one at once, without a pre-vote. */
+function outbidAtOnce(previous: readonly PaxosEffect[], replica: PaxosReplica): PaxosEffect[] {
   const { state } = replica;
-  const effects = [...before];
+  const effects = [...previous];
   if (hadBallot.delete(replica) && !state.multiProposer) {
     effects.push(...replica.step({ type: 'timeout', timer: timers.election }));
   }

@@ -181,7 +181,7 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
     return (promised as number) >= ballot || this.#decidedOnDisk(self) >= slot;
   }
 
-  /** Writes reach the disk in order, so a later one proves the earlier. */
+  /** Whether `vote` is on the disk. Writes are ordered, so a later vote or decision there implies that it was written. */
   #isDurable(self: ReplicaId, vote: VotePosition): boolean {
     const stored = this.#diskOf(self).get(keyOf('slot', vote.slot)) as Vote | undefined;
     return (
@@ -268,13 +268,13 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
     for (const [i, value] of accept.values.entries()) {
       const slot = accept.slot + i;
       const { proposed } = this.#history(slot);
-      const before = proposed.get(ballot);
+      const previous = proposed.get(ballot);
       proposed.set(ballot, value);
-      if (before && !isSame(before, value)) {
+      if (previous && !isSame(previous, value)) {
         const id = invariantId(state, { single: 'SPI4', multi: 'MPI2', fast: 'FPI2' });
         this.#fail(id, `ballot ${ballot} has two values in slot ${slot}`);
       }
-      const isNewAndClassic = !before && state.setting.fastSteps === 0;
+      const isNewAndClassic = !previous && state.setting.fastSteps === 0;
       if (isNewAndClassic && !this.#hasLiar) this.#checkSafeValue(state, { slot, ballot, value });
     }
   }

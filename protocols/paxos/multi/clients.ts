@@ -34,7 +34,7 @@ export function resendToNewLeader(paxos: Paxos): void {
 export function proposeWaiting(paxos: Paxos): void {
   const { state, rules } = paxos;
   if (!hasPending(state) || state.leaderId === null) return;
-  // A replica offers one value at a time.
+  // A replica has at most one fast proposal in flight.
   if (state.fastProposal) return;
 
   const leader = asLeader(state);
@@ -58,10 +58,7 @@ function proposeAsLeader(paxos: Paxos, leader: MultiProposer): void {
   propose(paxos, leader, leader.lastSlot + 1, values);
 }
 
-/**
- * Backpressure: above this many forwarded bytes, requests stay in their fair queues, so that one member cannot fill the
- * link to the leader (SP11).
- */
+/** Backpressure: above this many forwarded bytes, requests stay queued, so that no member can flood the link (SP11). */
 const forwardedBytesMax = 4 * listBytesMax;
 
 /** Forwards pending requests to the leader, with at most `forwardedBytesMax` in flight (MP16). */
@@ -69,7 +66,7 @@ function forwardToLeader(paxos: Paxos, leader: ReplicaId): void {
   const { state, context } = paxos;
   while (hasPending(state) && state.forwardedBytes < forwardedBytesMax) {
     const value = dequeue(state);
-    // What others have forwarded is never forwarded again: their clients repeat it.
+    // Requests are forwarded at most once. Those from other replicas are dropped here, and their clients retry.
     if (contactOf(state, value) !== state.self) continue;
     send(paxos, [leader], { type: 'ForwardRequests', requests: value.requests });
     state.forwardedBytes += requestsBytes(value.requests);

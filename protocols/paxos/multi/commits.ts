@@ -39,12 +39,12 @@ export function onCommit(
   fetchUpTo(paxos, from, commit.decidedUpTo);
 }
 
-/** The slots above `before` have executed. Their contact replicas hear of it at once, because clients wait there. */
-export function announceDecisions(paxos: Paxos, leader: MultiProposer, before: number): void {
+/** The slots above `previous` have executed. Their contact replicas hear of it at once, because clients wait there. */
+export function announceDecisions(paxos: Paxos, leader: MultiProposer, previous: number): void {
   const { state } = paxos;
   const { decidedUpTo } = state;
   const contacts: ReplicaId[] = [];
-  for (let slot = before + 1; slot <= decidedUpTo; slot++) {
+  for (let slot = previous + 1; slot <= decidedUpTo; slot++) {
     const value = state.decided.get(slot)?.value ?? noop;
     if (value.requests.length === 0) continue;
     const contact = contactOf(state, value) ?? state.self;

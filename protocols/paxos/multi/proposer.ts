@@ -27,7 +27,7 @@ import { promiseIfHigher } from './acceptor.ts';
 import { announceDecisions } from './commits.ts';
 import { forgetLeader } from './leader-change.ts';
 
-/** Its next ballot, for all slots that it does not know; `null` if the numbers are used up (K7). */
+/** A proposer with a new ballot for all undecided slots; `null` if the ballot number would overflow (K7). */
 export function newProposer(
   paxos: Paxos,
   phase: MultiProposer['phase'],
@@ -184,10 +184,10 @@ export function onMultiAccepted(
   }
   const chosen = countAcceptances(paxos, leader, from, answer);
   if (chosen.length === 0) return;
-  const before = state.decidedUpTo;
+  const previous = state.decidedUpTo;
   learn(paxos, chosen);
   // Learning a decision of a higher ballot may have deposed this leader (MP8).
-  if (state.multiProposer === leader) announceDecisions(paxos, leader, before);
+  if (state.multiProposer === leader) announceDecisions(paxos, leader, previous);
 }
 
 /** Adds `from` to the acceptors of each slot in `answer`. Returns the proposals that are chosen now. */

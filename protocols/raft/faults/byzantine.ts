@@ -93,7 +93,7 @@ const unelectedLeader: LieKind = {
   },
 };
 
-/** Replaces the entries that the true leader has just sent. */
+/** A forged append that overwrites with no-ops the entries that the real leader has just sent. */
 function appendOfNextTerm({ state }: Liar, append: AppendEntries): AppendEntries {
   const term = state.currentTerm + 1;
   const { prevLogIndex, prevLogTerm, leaderCommit } = append;
@@ -352,10 +352,7 @@ function injectMessages(
 
 type RaftBehaviour = BehaviourKind<RaftMessage, RaftState, RaftNote>;
 
-/**
- * Links authenticate the sender, so messages have no sender field to forge (K9). So a Byzantine replica cannot pretend
- * to be another replica.
- */
+/** Links authenticate the sender, so messages have no sender field to forge (K9). */
 const mutator: Mutator<RaftMessage> = {
   mutations(message, received) {
     const sameType = received.filter((other) => other.type === message.type);

@@ -16,7 +16,7 @@ import { raftLie } from './lie-ids.ts';
 
 export const raftHarness = harnessOf(raft, {
   create: (context, snapshots) => createReplica(context, compacting(rules, snapshots)),
-  // Pre-votes have their own names.
+  // Screens and scripts name pre-votes separately, although they travel as RequestVote.
   messageNames: [...typesIn(messageSchema), 'PreVote', 'PreVoteResponse'],
   proposals: ['AppendEntries'],
   questions: ['InstallSnapshot'],

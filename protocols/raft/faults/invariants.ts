@@ -134,12 +134,12 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
    */
   #checkLeader(incarnation: Incarnation, { progress }: Leader): void {
     const { self, currentTerm, log, commitIndex } = incarnation.state;
-    const known = this.#leaders.get(currentTerm);
-    if (known === undefined) {
+    const recorded = this.#leaders.get(currentTerm);
+    if (recorded === undefined) {
       this.#leaders.set(currentTerm, self);
       incarnation.matchIndex.clear();
       this.#checkCompleteness(incarnation.state);
-    } else if (known !== self) this.#violations.fail('I1', `two leaders in term ${currentTerm}`);
+    } else if (recorded !== self) this.#violations.fail('I1', `two leaders in term ${currentTerm}`);
     const lastIndex = lastIndexOf(log);
     for (const { state, lastPosition } of this.#incarnations.all()) {
       if (
@@ -190,12 +190,12 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
   #checkEntries({ self, role, currentTerm, log }: RaftState, firstChanged: number): void {
     for (let index = firstChanged; index <= lastIndexOf(log); index++) {
       const entry = entryAt(log, index);
-      const before = termAt(log, index - 1);
-      if (!entry || before === undefined) continue;
+      const previous = termAt(log, index - 1);
+      if (!entry || previous === undefined) continue;
       const byTerm = (this.#entries[index] ??= new Map());
-      const known = byTerm.get(entry.term);
-      if (!known) {
-        byTerm.set(entry.term, { entry, before });
+      const recorded = byTerm.get(entry.term);
+      if (!recorded) {
+        byTerm.set(entry.term, { entry, before: previous });
         if (
           (role.name !== 'leader' || entry.term !== currentTerm) &&
           !this.#mayBeByzantine(entry)
@@ -203,7 +203,7 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
           const origin = `was made by ${self}, who did not lead its term`;
           this.#violations.fail('I13', `entry ${index} of term ${entry.term} ${origin}`);
         }
-      } else if (known.before !== before || !isSame(known.entry, entry)) {
+      } else if (recorded.before !== previous || !isSame(recorded.entry, entry)) {
         this.#violations.fail(
           'I3',
           `entry ${index} of term ${entry.term} of ${self} differs from another's`,
@@ -223,9 +223,9 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
     const { state } = incarnation;
     for (let index = incarnation.commitIndex + 1; index <= state.commitIndex; index++) {
       const entry = entryAt(state.log, index);
-      const known = this.#committed[index - 1];
-      if (known) {
-        if (entry && !isSame(known.entry, entry))
+      const recorded = this.#committed[index - 1];
+      if (recorded) {
+        if (entry && !isSame(recorded.entry, entry))
           this.#violations.fail('I5', `two entries ${index}`);
         continue;
       }
@@ -275,11 +275,11 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
   #checkConfigurations({ self, log }: RaftState): void {
     const latest = latestConfiguration(log);
     if (latest.index <= this.#committed.length) return;
-    const before = placedAt(log.configurations, latest.index - 1);
-    if (before.index > this.#committed.length) {
+    const previous = placedAt(log.configurations, latest.index - 1);
+    if (previous.index > this.#committed.length) {
       this.#violations.fail('I15', `${self} has two uncommitted configurations`);
     }
-    if (!quorumsIntersect(before.configuration, latest.configuration)) {
+    if (!quorumsIntersect(previous.configuration, latest.configuration)) {
       this.#violations.fail('I15', `the configuration of ${latest.index} has a quorum of its own`);
     }
   }
@@ -425,8 +425,8 @@ class LocalInvariants {
     }
     for (let i = firstChanged - log.baseIndex - 1; i < log.entries.length; i++) {
       const term = log.entries[i]?.term ?? 0;
-      const before = i === 0 ? log.baseTerm : (log.entries[i - 1]?.term ?? 0);
-      if (term < before || term > currentTerm) {
+      const previous = i === 0 ? log.baseTerm : (log.entries[i - 1]?.term ?? 0);
+      if (term < previous || term > currentTerm) {
         const text = `entry ${log.baseIndex + i + 1} has the impossible term ${term}`;
         violations.push({ id: 'I3', text });
       }
@@ -468,15 +468,15 @@ class LocalInvariants {
       if (nextIndex > lastIndex + 1) {
         violations.push({ id: 'I11', text: `nextIndex of ${id} beyond the log` });
       }
-      const before = this.#matchIndex.get(id) ?? 0;
-      if (matchIndex < before)
+      const previous = this.#matchIndex.get(id) ?? 0;
+      if (matchIndex < previous)
         violations.push({ id: 'I10', text: `matchIndex of ${id} went down` });
       if (round > leaderRound)
         violations.push({ id: 'R36', text: `${id} answered a round never begun` });
       if (inFlight.length > limits.appendsInFlightMax) {
         violations.push({ id: 'R21', text: `too many appends on their way to ${id}` });
       }
-      if (matchIndex !== before) this.#matchIndex.set(id, matchIndex);
+      if (matchIndex !== previous) this.#matchIndex.set(id, matchIndex);
     }
   }
 }
@@ -559,9 +559,9 @@ class DiskInvariants {
   /** One vote per replica and term, even across crashes (I12). The vote is durable before it is sent (K2). */
   #checkVote(self: ReplicaId, term: number, candidate: ReplicaId, violations: Violation[]): void {
     const key = `${term} ${self}`;
-    const before = this.#votes.get(key) ?? candidate;
-    this.#votes.set(key, before);
-    if (before !== candidate) {
+    const previous = this.#votes.get(key) ?? candidate;
+    this.#votes.set(key, previous);
+    if (previous !== candidate) {
       violations.push({ id: 'I12', text: `${self} voted twice in term ${term}` });
     }
     const durableTerm = this.termOf(self);

@@ -163,7 +163,7 @@ const commitRule = 'a leader counts copies only for entries of its own term';
 const campaignTwiceHint =
   'Let it stand for election and deliver all, twice: the first time, it only learns the newer term.';
 
-/** An entry that reaches too many replicas spoils the figure, so its task is then not done. */
+/** The steps by which a user rebuilds Figure 8. A step does not count as done if its entry reached too many replicas. */
 const tasks: readonly Task[] = [
   {
     text: `The figure shows why Raft has this rule: ${commitRule}. (a) Let S1 stand for election, and press “Deliver all”.`,

@@ -49,7 +49,7 @@ export const voteComesLate: Script = {
   until: 1_000,
 };
 
-// Schedules for bugs about the log and its committed entries. Client i talks to machine i.
+// Schedules for bugs about the log and its committed entries. Client i sends its requests to machine i.
 
 const puts = (at: number, client: number, count: number): ScriptStep[] =>
   Array.from({ length: count }, (_, i) => ({
@@ -115,7 +115,7 @@ export const figureEight: Script = {
   until: 3_000,
 };
 
-/** 0 appends ten entries that reach nobody. Then 1 commits one with 2. */
+/** Leader 0 appends ten entries that reach nobody. Then replica 1 leads, and commits one entry together with replica 2. */
 export const manyOldEntries: Script = {
   title: 'a deposed leader comes back with a long log of old entries',
   protocol: 'raft',
@@ -135,7 +135,7 @@ export const manyOldEntries: Script = {
   until: 2_500,
 };
 
-/** An append from 0 to 2 in term 1 arrives late: 2 has acknowledged another entry there and has just restarted. */
+/** An append of term 1 reaches replica 2 late: it has acknowledged another entry there and has just restarted. */
 export const oldAppend: Script = {
   title: 'an append of a deposed leader reaches a replica that has just restarted',
   protocol: 'raft',
@@ -158,7 +158,7 @@ export const oldAppend: Script = {
   until: 3_000,
 };
 
-/** 2 acknowledges eight entries to 0 in term 1. 1 overwrites them in term 2. The answer arrives when 0 leads term 3. */
+/** Replica 2 acknowledges entries of term 1, which term 2 overwrites. The acknowledgement reaches leader 0 only in term 3. */
 export const oldAcknowledgement: Script = {
   title: 'a leader that leads again gets an old acknowledgement for entries overwritten since',
   protocol: 'raft',
@@ -321,7 +321,7 @@ const writesAndReads = (at: number): ScriptStep[] =>
     { type: 'query', at: tick, client: 0, key: 'k' },
   ]);
 
-/** From tick 1,060 on, 0 reaches nobody. Answers sent before then arrive only at tick 1,440. */
+/** From tick 1,060 on, leader 0 reaches nobody. Answers sent before then arrive only at tick 1,440. */
 export const lateHeartbeatAcks: Script = {
   title: 'a deposed leader is asked to read, and then hears old answers first',
   protocol: 'raft',
@@ -337,7 +337,7 @@ export const lateHeartbeatAcks: Script = {
   until: 1_700,
 };
 
-/** 0 is cut off with the two learners; 1 and 2 continue without it. */
+/** Leader 0 is cut off with the two learners; voters 1 and 2 continue without it. */
 export const confirmedByLearners: Script = {
   title: 'a deposed leader is asked to read, and hears only learners',
   protocol: 'raft',

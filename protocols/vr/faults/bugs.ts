@@ -25,7 +25,7 @@ function bug(description: Description, overrides: Partial<Rules>): VrBug {
   };
 }
 
-/** §5.2 of the paper: a replica that hears of a later view cuts its log to its commit number, and then asks. */
+/** §5.2 of the paper: a replica that hears of a later view truncates its log to its commit number before state transfer. */
 function truncatesFirst({ adoptsView }: { readonly adoptsView: boolean }): VrBug['create'] {
   return (context, snapshots) => {
     const replica = createReplica(context, compacting(honest, snapshots));

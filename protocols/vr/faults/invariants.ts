@@ -63,10 +63,7 @@ export class VrInvariants implements Checker<VrMessage, VrState, VrNote> {
     return violations.drain();
   }
 
-  /**
-   * View and last normal view never decrease, and the last normal view is at most the view (VRI4). The same holds for
-   * the commit number (VRI6).
-   */
+  /** The view, the last normal view and the commit number never decrease, and stay within their bounds (VRI4, VRI6). */
   #checkMonotonic(incarnation: Incarnation): void {
     const { self, currentTerm: view, lastNormal, commitIndex: commit, log } = incarnation.state;
     if (lastNormal > view || view < incarnation.view || lastNormal < incarnation.lastNormal) {
@@ -83,10 +80,10 @@ export class VrInvariants implements Checker<VrMessage, VrState, VrNote> {
     for (let op = incarnation.commit + 1; op <= commitIndex; op++) {
       const entry = entryAt(log, op);
       if (!entry) continue;
-      const known = this.#committed.get(op);
-      if (!known) {
+      const recorded = this.#committed.get(op);
+      if (!recorded) {
         this.#committed.set(op, { entry, view });
-      } else if (!isSame(entry, known.entry)) {
+      } else if (!isSame(entry, recorded.entry)) {
         this.#violations.fail('VRI1', `${self} committed another operation ${op}`);
       }
     }
@@ -121,10 +118,10 @@ export class VrInvariants implements Checker<VrMessage, VrState, VrNote> {
 
   /** Records the log of a primary. A new one must hold all that earlier views committed (VRI2). */
   #checkPrimary({ self, currentTerm: view, log }: Readonly<VrState>, isNew: boolean): void {
-    const known = this.#logs.get(view) ?? new Map<number, LogEntry>();
-    this.#logs.set(view, known);
-    for (let op = lastIndexOf(log); op > log.baseIndex && (isNew || !known.has(op)); op--) {
-      known.set(op, entryAt(log, op) as LogEntry);
+    const recorded = this.#logs.get(view) ?? new Map<number, LogEntry>();
+    this.#logs.set(view, recorded);
+    for (let op = lastIndexOf(log); op > log.baseIndex && (isNew || !recorded.has(op)); op--) {
+      recorded.set(op, entryAt(log, op) as LogEntry);
     }
     if (!isNew) return;
     for (const [op, committed] of this.#committed) {

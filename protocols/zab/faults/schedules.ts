@@ -9,7 +9,7 @@ import {
 /** The script actions of one tick. */
 export type Move = ScriptAction | readonly ScriptAction[];
 
-/** One move every 100 ticks, from tick 100 on. Client i talks to machine i. */
+/** One move every 100 ticks, from tick 100 on. Client i sends its requests to machine i. */
 export function manualScript(title: string, nodes: number, moves: readonly Move[]): Script {
   const all = [{ type: 'freeze' } as const, ...moves];
   const steps = all.flatMap((move, i) => stepsAt(100 * i, ...[move].flat()));

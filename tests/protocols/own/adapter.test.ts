@@ -93,7 +93,7 @@ test('a repeated request becomes one entry in each term that its replica leads',
 
 if (isFullSize) {
   test('tracing changes nothing in a run', () => {
-    const traced = run(sample, 2, true);
+    const traced = run((setting) => sample({ ...setting, isTraced: true }), 2);
     expect(traced.commits).toBeGreaterThan(5);
     expect(traced).toEqual(run(sample, 2));
   });

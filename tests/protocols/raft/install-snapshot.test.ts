@@ -228,7 +228,7 @@ describe('leader', () => {
     const bench = leader();
     bench.receive(ben, appendRefusal(2, 7, [3, 1]));
     bench.receive(ben, held(5));
-    expect(progressOf(bench, ben)).toMatchObject({ matchIndex: 0, transfer: { held: 5 } });
+    expect(progressOf(bench, ben)).toMatchObject({ matchIndex: 0, transfer: { ackedOffset: 5 } });
     bench.receive(ben, held(limits.snapshotCharactersMax));
     expect(progressOf(bench, ben).transfer?.ackedOffset).toBe(5);
     bench.receive(ben, held(0, true));

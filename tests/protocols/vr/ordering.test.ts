@@ -81,7 +81,7 @@ describe('a primary', () => {
     ]);
     expect(bench.terms).toEqual([1, 1]);
     bench.receive(0, prepareOk(1, 2));
-    expect(bench.state.role).toMatchObject({ ordered: { size: 0 } });
+    expect(bench.state.role).toMatchObject({ clientTable: { size: 0 } });
   });
 
   test('[VR6] answers each request of its inherited log where its client waits now', () => {
@@ -145,7 +145,7 @@ describe('a primary', () => {
     expect(bench.receive(0, prepareOk(1, 0, 3)).replies).toEqual([]);
     expect(bench.receive(2, prepareOk(1, 0, 2)).replies).toMatchObject([{ type: 'read' }]);
     bench.receive(2, prepareOk(1, 0, 1));
-    expect(bench.state.role).toMatchObject({ rounds: [1, 2, 2] });
+    expect(bench.state.role).toMatchObject({ ackedRounds: [1, 2, 2] });
   });
 
   test('begins no read before the log that it started with is committed', () => {
@@ -246,7 +246,7 @@ describe('a backup', () => {
         notes: [],
         sent: [prepareOk(1, 3)],
       });
-      expect(bench.state).toMatchObject({ commitIndex: 2, copy: null });
+      expect(bench.state).toMatchObject({ commitIndex: 2, transfer: null });
       expect(Object.keys(bench.timers)).toEqual(['patience']);
     },
   );

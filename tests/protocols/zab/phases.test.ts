@@ -260,7 +260,11 @@ describe('a follower', () => {
     const bench = followerBench();
     bench.receive(2, propose(3, 1));
     bench.receive(2, newEpoch(4));
-    expect(bench.state).toMatchObject({ phase: 'discovery', leaderId: null, role: { copy: null } });
+    expect(bench.state).toMatchObject({
+      phase: 'discovery',
+      leaderId: null,
+      role: { transfer: null },
+    });
     bench.ignores(2, propose(3, 0));
     expect(followerBench().receive(2, ping(4, 0)).sent).toMatchObject([followerInfo(3)]);
     promisedBench().ignores(2, ping(4, 0));
@@ -278,7 +282,7 @@ describe('a follower', () => {
     expect(bench.state).toMatchObject({
       phase: 'synchronisation',
       leaderId: null,
-      role: { copy: null },
+      role: { transfer: null },
     });
     const restarted = startBench({ self: 0, disk: bench.written });
     expect([restarted.terms, restarted.state.currentEpoch]).toEqual([[1, 2], 3]);

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { lossesMax } from '#protocols/noconsensus/merging.ts';
+  import { lostWritesMax } from '#protocols/noconsensus/merging.ts';
   import ScrollRegion from '#ui/base/kit/layout/ScrollRegion.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { getPeopleDirectory } from '#ui/cluster/model/people-context.ts';
@@ -54,9 +54,9 @@
   {#if lost.length > 0}
     <h3 class="small tone-fail">Acknowledged, and overwritten unseen</h3>
     <ul class="small" aria-label="Lost writes">
-      {#each lost.slice(0, lossesMax) as { text }, i (i)}<li><Text value={text} /></li>{/each}
+      {#each lost.slice(0, lostWritesMax) as { text }, i (i)}<li><Text value={text} /></li>{/each}
     </ul>
-    {#if lost.length >= lossesMax}
+    {#if lost.length >= lostWritesMax}
       <p class="small soft">These are the newest. Earlier ones are warnings in the events.</p>
     {/if}
   {/if}

@@ -82,15 +82,15 @@ export function lastPhaseChances(
   const ends = counts.map((count) => phaseOutcome(n, Math.max(count, n - count), thresholds));
   /** Nobody has decided yet, and so many replicas have one of the values. */
   let undecided: Distribution = counts.map((count) => (count === ones ? 1 : 0));
-  const expected = (chanceOf: (end: PhaseOutcome) => number): number =>
+  const expectation = (chanceOf: (end: PhaseOutcome) => number): number =>
     ends.reduce((sum, end, count) => sum + (undecided[count] ?? 0) * chanceOf(end), 0);
   /** Some have decided in the phase before, so all others decide in this one (BOI4). */
   let decidesNext = 0;
   const chances: number[] = [];
   for (let phase = 1; phase <= phases; phase++) {
-    chances.push(Math.max(0, decidesNext + expected((end) => end.allDecide)));
-    decidesNext = expected((end) => end.someDecide);
-    undecided = counts.map((count) => expected((end) => end.noneDecides[count] ?? 0));
+    chances.push(Math.max(0, decidesNext + expectation((end) => end.allDecide)));
+    decidesNext = expectation((end) => end.someDecide);
+    undecided = counts.map((count) => expectation((end) => end.noneDecides[count] ?? 0));
   }
   return chances;
 }
@@ -102,8 +102,8 @@ export const splitterSurvives = (n: number): number => 1 - 2 ** (1 - n);
 export const splitterMean = (n: number): number => 1 + 2 ** (n - 1);
 
 /**
- * The mean phase of the decision among three, if the network holds one of them back in an earlier phase. Two need m
- * phases for equal flips, 2 on average. The game ends only if the third has their value and flips it m times: a chance
- * of 1/2 × 1/3.
+ * The mean phase of the decision among three, if the network holds one of them back in an earlier phase. The other
+ * two need m phases until their flips agree, 2 on average. A decision follows only if the delayed replica starts with
+ * their value and flips it m times in a row, which has the probability 1/2 × 1/3.
  */
 export const delayedReplicaMean = 1 + 2 * 6;

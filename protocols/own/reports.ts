@@ -6,7 +6,7 @@ import { ownCommandSchema, ownEntrySchema, ownMessageSchema } from './messages.t
 
 const name = v.pipe(v.string(), v.regex(/^[\w$][\w$ .:/-]{0,31}$/));
 /** A timer of 0 ms would keep the host in one turn for ever. */
-const ms = v.pipe(v.number(), v.gtValue(0), v.maxValue(3_600_000), v.transform(Math.ceil));
+const delayMs = v.pipe(v.number(), v.gtValue(0), v.maxValue(3_600_000), v.transform(Math.ceil));
 const depthMax = 16;
 
 const isShallow = (value: unknown, depth = 0): boolean =>
@@ -22,7 +22,7 @@ export const reportSchema = v.variant('type', [
     /** So many entries of the log come before those that an Append lists. */
     stored: integerSchema,
   }),
-  v.object({ type: v.literal('setTimer'), name, min: ms, max: ms }),
+  v.object({ type: v.literal('setTimer'), name, min: delayMs, max: delayMs }),
   v.object({ type: v.literal('cancelTimer'), name }),
   v.object({ type: v.literal('commit'), index: integerSchema, command: ownCommandSchema }),
   v.object({ type: v.literal('print'), text: v.string() }),

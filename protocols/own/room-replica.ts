@@ -27,8 +27,8 @@ export interface FileWatcher {
 }
 
 /**
- * No entry has the term 0, and index 0 has no other. Such an `Append` would make or remove a placeholder on the disk,
- * and a correct file would then look wrong.
+ * Whether an `Append` has an entry of term 0, or a nonzero term for index 0. Term 0 marks the log's placeholder for
+ * index 0, so such a message would corrupt the log of a correct file.
  */
 function isImpossibleAppend(event: Event<OwnMessage>): boolean {
   if (event.type !== 'receive' || event.message.type !== 'Append') return false;

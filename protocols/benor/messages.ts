@@ -1,17 +1,17 @@
-/** The messages of Ben-Or. The protocol needs no signatures; Synod adds them so that two-faced votes leave evidence. */
+/** The messages of Ben-Or. The protocol needs no signatures; Synod adds them so that equivocation leaves evidence. */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import { bitSchema } from '#protocols/shared/contract/instances.ts';
 import { signedSchema, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 
-/** With more replicas, the flips agree so rarely that an instance takes hours. Eleven tolerate two liars. */
+/** With more replicas, the flips agree so rarely that an instance takes hours. Eleven tolerate two Byzantine replicas. */
 export const votersMax = 11;
 
-const place = { instance: integerSchema, phase: integerSchema };
-const report = v.strictObject({ kind: v.literal('REPORT'), ...place, value: bitSchema });
+const position = { instance: integerSchema, phase: integerSchema };
+const report = v.strictObject({ kind: v.literal('REPORT'), ...position, value: bitSchema });
 const proposal = v.strictObject({
   kind: v.literal('PROPOSAL'),
-  ...place,
+  ...position,
   value: v.nullable(bitSchema),
 });
 const decided = v.strictObject({
@@ -25,27 +25,27 @@ export type BenOrStatement = Vote | v.InferOutput<typeof decided>;
 
 export const statementSchema = signedSchema(v.variant('kind', [report, proposal, decided]));
 
-/** BO10: the votes of others that led to this message. They count for nothing; they can only convict their signers. */
+/** The votes of others that led to this message (BO10). They are not tallied, and serve only as evidence of equivocation. */
 const saw = v.pipe(v.array(statementSchema), v.maxLength(votersMax));
 
-export interface Said {
+export interface SignedMessage {
   readonly type: BenOrStatement['kind'];
   readonly statement: Signed<BenOrStatement>;
   readonly saw: readonly Signed<BenOrStatement>[];
 }
 
-/** BO8: the sender is in this phase, or 0 without an input, and asks for what it may have missed. */
+/** The sender is in this phase, or 0 without an input, and asks for what it may have missed (BO8). */
 export interface Status {
   readonly type: 'STATUS';
   readonly instance: number;
   readonly phase: number;
 }
 
-export type BenOrMessage = Said | Status;
+export type BenOrMessage = SignedMessage | Status;
 
 export const messageSchema: v.GenericSchema<unknown, BenOrMessage> = v.variant('type', [
   v.strictObject({ type: v.literal('REPORT'), statement: signedSchema(report), saw }),
   v.strictObject({ type: v.literal('PROPOSAL'), statement: signedSchema(proposal), saw }),
   v.strictObject({ type: v.literal('DECIDED'), statement: signedSchema(decided), saw }),
-  v.strictObject({ type: v.literal('STATUS'), ...place }),
+  v.strictObject({ type: v.literal('STATUS'), ...position }),
 ]);

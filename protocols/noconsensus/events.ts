@@ -1,4 +1,4 @@
-/** What a replica without consensus tells the screens. */
+/** The events that a replica of this store reports to the screens. */
 import { writerSchema } from '#protocols/shared/contract/service/client.ts';
 import {
   commandsField,
@@ -12,7 +12,7 @@ import {
 } from '#protocols/shared/contract/display/events.ts';
 import { seconds } from '#protocols/shared/contract/display/words.ts';
 
-/** By how many ms one stamp is higher than another. */
+/** By how many ms one timestamp is higher than another. */
 const lead: Field<number> = {
   ...number,
   say: (ms) => (ms === 0 ? 'has the same time, and wins the tie' : `is ${seconds(ms)} later`),
@@ -21,8 +21,8 @@ const lead: Field<number> = {
 /** A `put`, or a `delete`. */
 const write = commandsField();
 
-/** NC9. The loser's stamp has `time`, and the winner's `time` plus `lead`. */
-const twoWrites = {
+/** Two conflicting writes (NC9). The loser's timestamp has `time`, and the winner's `time` plus `lead`. */
+const conflictFields = {
   losingWrite: write,
   loser: replica,
   time: number,
@@ -30,27 +30,27 @@ const twoWrites = {
   winner: replica,
   lead,
 };
-const ofLoser = ['loser', 'time', 'losingWrite'] as const;
-const ofWrite = ['writer', 'time', 'seq'] as const;
+const loserKey = ['loser', 'time', 'losingWrite'] as const;
+const writeKey = ['writer', 'time', 'seq'] as const;
 
 const events = {
   stored: event(
     'commit',
     { write, writer: { ...replica, schema: writerSchema }, time: number, seq: number },
     '{who} stored “{write}”',
-    { once: ofWrite, decision: ofWrite, rule: 'NC3' },
+    { once: writeKey, decision: writeKey, rule: 'NC3' },
   ),
   overwritten: event(
     'plain',
-    twoWrites,
+    conflictFields,
     '{who} replaced “{losingWrite}” of {loser} by “{winningWrite}” of {winner}, whose stamp {lead}',
-    { once: ofLoser, decision: ofLoser, rule: 'NC9' },
+    { once: loserKey, decision: loserKey, rule: 'NC9' },
   ),
   lost: event(
     'warning',
-    twoWrites,
+    conflictFields,
     '{who} dropped “{losingWrite}” of {loser}: it lost to “{winningWrite}” of {winner}, whose stamp {lead}',
-    { once: ofLoser, rule: 'NC9' },
+    { once: loserKey, rule: 'NC9' },
   ),
   repaired: event(
     'plain',

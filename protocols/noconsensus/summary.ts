@@ -14,14 +14,14 @@ import type {
   ReplicaSummary,
 } from '#protocols/shared/contract/display/summary.ts';
 import { entryCharactersMax } from '#protocols/shared/contract/display/words.ts';
-import { isInherited } from './durable.ts';
-import { commandOf, lossesMax } from './merging.ts';
+import { isInitial } from './durable.ts';
+import { commandOf, lostWritesMax } from './merging.ts';
 import type { StoreMessage, Version } from './messages.ts';
 import { isAncestor } from './rules.ts';
 import type { StoreState } from './state.ts';
 import { newestMax } from './versions.ts';
 
-const shownSchema = v.strictObject({
+const versionSummarySchema = v.strictObject({
   /** A `put`, or a `delete` for a tombstone. Long texts are cut off. */
   command: v.pipe(
     commandSchema,
@@ -32,26 +32,26 @@ const shownSchema = v.strictObject({
   time: integerSchema,
   seq: integerSchema,
 });
-export type ShownVersion = Frozen<v.InferOutput<typeof shownSchema>>;
+export type ShownVersion = Frozen<v.InferOutput<typeof versionSummarySchema>>;
 
 export const detailSchema = v.strictObject({
-  /** The versions with the highest stamps, the highest first. */
-  newest: v.pipe(v.array(shownSchema), v.maxLength(newestMax)),
-  /** The last writes that were overwritten unseen, the newest first. */
+  /** The versions with the highest timestamps, the highest first. */
+  newest: v.pipe(v.array(versionSummarySchema), v.maxLength(newestMax)),
+  /** The last writes that concurrent writes have overwritten, the newest first. */
   losses: v.pipe(
     v.array(
       v.strictObject({
-        loser: shownSchema,
-        winner: shownSchema,
-        /** The loser was written with knowledge of the winner. So the stamps contradict the true order (NC2). */
+        loser: versionSummarySchema,
+        winner: versionSummarySchema,
+        /** Whether the losing write causally follows the winning one, which means that clock skew reversed their order (NC2). */
         isWinnerOlder: v.boolean(),
       }),
     ),
-    v.maxLength(lossesMax),
+    v.maxLength(lostWritesMax),
   ),
-  /** Equal on replicas with equal versions. */
+  /** A digest of the store: equal on replicas with equal versions. */
   digest: integerSchema,
-  /** Versions taken since the replica started. */
+  /** How many versions were stored since the replica started. */
   taken: integerSchema,
 });
 export type StoreDetail = Frozen<v.InferOutput<typeof detailSchema>>;
@@ -59,23 +59,28 @@ export type StoreDetail = Frozen<v.InferOutput<typeof detailSchema>>;
 export const detailOf = (summary: ReplicaSummary | null): StoreDetail | undefined =>
   summary?.detail as StoreDetail | undefined;
 
-const shown = (version: Version): ShownVersion => ({
+const summarizeVersion = (version: Version): ShownVersion => ({
   command: shortenCommand(commandOf(version)),
-  writer: isInherited(version) ? null : ownerOf(version.client),
+  writer: isInitial(version) ? null : ownerOf(version.client),
   time: version.time,
   seq: version.seq,
 });
 
-export function summarize({ voters, versions, losses, taken }: StoreState): ReplicaSummary {
+export function summarize({
+  voters,
+  versions,
+  lostWrites,
+  mergedCount,
+}: StoreState): ReplicaSummary {
   const detail: StoreDetail = {
-    newest: versions.newest.map(shown),
-    losses: losses.map(({ loser, winner }) => ({
-      loser: shown(loser),
-      winner: shown(winner),
+    newest: versions.newest.map(summarizeVersion),
+    losses: lostWrites.map(({ loser, winner }) => ({
+      loser: summarizeVersion(loser),
+      winner: summarizeVersion(winner),
       isWinnerOlder: loser.time < winner.time && isAncestor(winner, loser),
     })),
     digest: versions.digests.reduce((sum, digest) => sum + digest),
-    taken,
+    taken: mergedCount,
   };
   return {
     role: 'follower',
@@ -101,7 +106,7 @@ export function summarizeMessage({ type }: StoreMessage): MessageSummary {
   return { name: type, term: null, shape: isAnswer ? 'granted' : 'request', heavy };
 }
 
-const kinds: Readonly<Record<StoreMessage['type'], string>> = {
+const kindByType: Readonly<Record<StoreMessage['type'], string>> = {
   Write: 'write',
   Written: 'written',
   Read: 'read',
@@ -128,5 +133,5 @@ export const counts: Counts<StoreMessage> = {
     },
   ],
   decided: (summary) => detailOf(summary)?.taken ?? 0,
-  sorter: () => ({ begin: () => undefined, sort: (_, { type }) => kinds[type] }),
+  sorter: () => ({ begin: () => undefined, sort: (_, { type }) => kindByType[type] }),
 };

@@ -4,27 +4,27 @@ import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { bucketCount, type Version } from './messages.ts';
 import { bytesOf, compareStamps } from './rules.ts';
 
-/** The keys that screens get. */
+/** How many of the newest versions a summary holds. */
 export const newestMax = 8;
 
-/** A digest is a sum of hashes, so a write changes it without reading its bucket. That is safe only without liars. */
+/** A digest is a sum of hashes, so a write changes it without reading its bucket. That is safe only without Byzantine replicas. */
 const digestDigits = 12;
-const digestsBelow = 16 ** digestDigits;
+const digestModulus = 16 ** digestDigits;
 
 export interface Versions {
   readonly byKey: Map<string, Version>;
   /** By bucket: its keys, and the sum of the hashes of their versions. */
   readonly keys: readonly Set<string>[];
   readonly digests: number[];
-  /** The sum of `bytesOf`. */
+  /** The total size of all versions, by `bytesOf`. */
   bytes: number;
-  /** The same for each member whose stamp is on a version. */
+  /** The same for each member whose timestamp is on a version. */
   readonly bytesByWriter: Map<MemberId, number>;
-  /** Those with the highest stamps, the highest first. */
+  /** The versions with the highest timestamps, the highest first. */
   newest: readonly Version[];
 }
 
-export const noVersions = (): Versions => ({
+export const emptyVersions = (): Versions => ({
   byKey: new Map(),
   keys: Array.from({ length: bucketCount }, () => new Set()),
   digests: Array.from({ length: bucketCount }, () => 0),
@@ -35,7 +35,7 @@ export const noVersions = (): Versions => ({
 
 const bucketOf = (key: string): number => parseInt(sha256Hex(key).slice(0, 2), 16) % bucketCount;
 
-/** Without the ancestors: two replicas that got the same request may have given it different ones. */
+/** The hash omits the ancestors: two replicas that got the same request may have given it different ones. */
 function hashOf({ key, value, time, client, seq }: Version): number {
   const hash = sha256Hex(JSON.stringify([key, value, time, client, seq]));
   return parseInt(hash.slice(0, digestDigits), 16);
@@ -44,29 +44,29 @@ function hashOf({ key, value, time, client, seq }: Version): number {
 /** Puts `version` in the place of the one that its key had. */
 export function setVersion(versions: Versions, version: Version): void {
   const { key } = version;
-  const held = versions.byKey.get(key);
+  const stored = versions.byKey.get(key);
   const bucket = bucketOf(key);
-  const change = hashOf(version) + (held ? digestsBelow - hashOf(held) : 0);
+  const hashDelta = hashOf(version) + (stored ? digestModulus - hashOf(stored) : 0);
   versions.byKey.set(key, version);
   versions.keys[bucket]?.add(key);
-  versions.digests[bucket] = ((versions.digests[bucket] ?? 0) + change) % digestsBelow;
-  if (held) count(versions, held, -bytesOf(held));
-  count(versions, version, bytesOf(version));
-  versions.newest = [version, ...versions.newest.filter((other) => other !== held)]
+  versions.digests[bucket] = ((versions.digests[bucket] ?? 0) + hashDelta) % digestModulus;
+  if (stored) addBytes(versions, stored, -bytesOf(stored));
+  addBytes(versions, version, bytesOf(version));
+  versions.newest = [version, ...versions.newest.filter((other) => other !== stored)]
     .sort((a, b) => compareStamps(b, a))
     .slice(0, newestMax);
 }
 
-function count(versions: Versions, { client }: Version, bytes: number): void {
+function addBytes(versions: Versions, { client }: Version, bytes: number): void {
   const writer = ownerOf(client);
-  const ofWriter = (versions.bytesByWriter.get(writer) ?? 0) + bytes;
-  if (ofWriter > 0) versions.bytesByWriter.set(writer, ofWriter);
+  const writerBytes = (versions.bytesByWriter.get(writer) ?? 0) + bytes;
+  if (writerBytes > 0) versions.bytesByWriter.set(writer, writerBytes);
   else versions.bytesByWriter.delete(writer);
   versions.bytes += bytes;
 }
 
 /** The versions of `bucket` whose keys are above `after`, by key. */
 export function versionsIn({ keys, byKey }: Versions, bucket: number, after: string): Version[] {
-  const above = [...(keys[bucket] ?? [])].filter((key) => key > after);
-  return above.sort().flatMap((key) => byKey.get(key) ?? []);
+  const laterKeys = [...(keys[bucket] ?? [])].filter((key) => key > after);
+  return laterKeys.sort().flatMap((key) => byKey.get(key) ?? []);
 }

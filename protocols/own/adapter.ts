@@ -1,4 +1,4 @@
-/** Makes a replica of a Raft file. It supplies what the file leaves out: clients, redirects, sessions and execution. */
+/** Wraps a student's Raft file as a replica. It supplies what the file leaves out: clients, redirects, sessions and execution. */
 import { type ClientRequest, isQuery } from '#protocols/shared/contract/service/client.ts';
 import { ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
@@ -8,7 +8,7 @@ import type { RequestOutcome } from '#protocols/shared/contract/service/sessions
 import type { FileAction, FileCall, FileStatus, FileStep, OpenFile, RunningFile } from './calls.ts';
 import type { OwnMessage } from './messages.ts';
 import type { OwnNote } from './protocol.ts';
-import { lengthIn } from './records.ts';
+import { logLengthIn } from './records.ts';
 import { commandOf, type OwnState, requestIn } from './state.ts';
 
 type OwnEffect = Effect<OwnMessage, OwnNote>;
@@ -17,9 +17,7 @@ const keyOf = ({ client, seq }: ClientRequest): string => `${client} ${seq}`;
 
 export interface FileOptions {
   readonly open: OpenFile;
-  /** Whether steps list the lines that ran; absent: they do not. */
-  readonly isTraced?: boolean;
-  /** Hears every call of the file, also one that fails. Prints go only here. */
+  /** Called after every call into the file, even a failed one. Console output goes only here. */
   onStep?(call: FileCall, step: FileStep): void;
 }
 
@@ -76,7 +74,7 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
         break;
       }
       case 'request':
-        for (const request of event.requests) if (!isQuery(request)) this.#serve(request);
+        for (const request of event.requests) if (!isQuery(request)) this.#serveRequest(request);
         break;
       case 'unverified':
       case 'operate':
@@ -85,14 +83,14 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
     return this.#effects;
   }
 
-  /** A replica that nobody closes is collected with its sandbox. */
+  /** A replica that nobody closes is garbage-collected with its sandbox. */
   close(): void {
     this.#file?.close();
     this.#file = null;
     this.#timers.clear();
   }
 
-  /** 0 for a stranger. */
+  /** The replica's number in the student's API, from 1; 0 for a non-member. */
   #numberOf(id: ReplicaId): number {
     return this.state.voters.indexOf(id) + 1;
   }
@@ -110,7 +108,7 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
       },
       seed,
       records: this.state.records,
-      isTraced: this.#options.isTraced ?? false,
+      isTraced: false,
     });
     this.#call({ type: 'start' });
   }
@@ -122,21 +120,21 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
       this.state.votes = [...votes, from];
   }
 
-  #serve(request: ClientRequest): void {
+  #serveRequest(request: ClientRequest): void {
     const { role, leader, self } = this.state;
-    const known = this.#context.service.outcomeOf(request);
-    if (known) return this.#answer(request, known);
+    const outcome = this.#context.service.outcomeOf(request);
+    if (outcome) return this.#answer(request, outcome);
     if (role === 'leader') return this.#propose(request);
     // A file that has stepped down may still name itself.
-    const other = leader === self ? null : leader;
+    const redirect = leader === self ? null : leader;
     this.#effects.push({
       type: 'reply',
       to: request.client,
       reply: {
         type: 'refused',
         seq: request.seq,
-        reason: other ? 'not-leader' : 'no-leader',
-        leader: other,
+        reason: redirect ? 'not-leader' : 'no-leader',
+        leader: redirect,
       },
     });
   }
@@ -149,9 +147,9 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
     const key = keyOf(request);
     if (this.#appended.has(key)) return;
     this.#appended.add(key);
-    const length = lengthIn(this.state.records);
+    const length = logLengthIn(this.state.records);
     this.#call({ type: 'request', command: commandOf(request) });
-    if (lengthIn(this.state.records) <= length) this.#appended.delete(key);
+    if (logLengthIn(this.state.records) <= length) this.#appended.delete(key);
   }
 
   #answer({ client, seq }: ClientRequest, { index, result }: RequestOutcome): void {
@@ -173,7 +171,7 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
       throw new FileError(step.failure.text, step.failure.line);
     }
     this.#persist(step.writes);
-    this.#become(step.status);
+    this.#applyStatus(step.status);
     for (const action of step.actions) this.#perform(action);
   }
 
@@ -184,7 +182,7 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
     this.#effects.push({ type: 'persist', writes });
   }
 
-  #become({ role, term, leader }: FileStatus): void {
+  #applyStatus({ role, term, leader }: FileStatus): void {
     const { state } = this;
     const isNew = role !== state.role || term !== state.term;
     if (isNew) state.votes = role === 'candidate' ? [state.self] : [];

@@ -11,14 +11,14 @@ export interface FileTimer {
   readonly min: Ticks;
   readonly max: Ticks;
   /** The number of the call that set it. */
-  readonly setIn: number;
+  readonly setInCall: number;
 }
 
 interface OpenDuty {
   readonly duty: Duty;
   /** The number of the call that opened it. */
-  readonly since: number;
-  occasions: number;
+  readonly openedIn: number;
+  misses: number;
   /** By timer: how long it has run since then, at least. */
   readonly waited: Map<string, Ticks>;
 }
@@ -40,7 +40,7 @@ const limitsFor = ({ electionTicksMin, electionTicksMax }: Timing): Record<Duty,
   applies: [3, electionTicksMin],
   leads: [1, electionTicksMin],
   votes: [2, 0],
-  // So many equal timeouts are no accident, even for a file that counts in whole heartbeats.
+  // Seven equal timeouts in a row cannot be random, even for a file that counts in whole heartbeats.
   varies: [7, 0],
   // A file that checks a flag whenever its timer expires needs two timeouts.
   stands: [1, 4 * electionTicksMax],
@@ -49,7 +49,7 @@ const limitsFor = ({ electionTicksMin, electionTicksMax }: Timing): Record<Duty,
 });
 
 export class OpenDuties {
-  /** The number of the present call, from 1. */
+  /** The number of the current call, from 1. */
   call = 0;
   readonly #limits: Readonly<Record<Duty, Limit>>;
   readonly #timers = new Map<string, FileTimer>();
@@ -63,11 +63,11 @@ export class OpenDuties {
   /** The first overdue one in the order of `duties`. */
   get overdue(): Duty | null {
     const nextTimer = Math.min(...[...this.#timers.values()].map(({ min }) => min));
-    const late = [...this.#open.values()].filter(({ duty, occasions, waited }) => {
-      const [occasionsMin, patience] = this.#limits[duty];
-      return occasions >= occasionsMin && Math.max(0, ...waited.values()) + nextTimer >= patience;
+    const overdue = [...this.#open.values()].filter(({ duty, misses, waited }) => {
+      const [missesMin, graceTicks] = this.#limits[duty];
+      return misses >= missesMin && Math.max(0, ...waited.values()) + nextTimer >= graceTicks;
     });
-    return duties.find((duty) => late.some((one) => one.duty === duty)) ?? null;
+    return duties.find((duty) => overdue.some((one) => one.duty === duty)) ?? null;
   }
 
   /** Call it first for each call of the file. Returns the timer that has caused the call, if one has. */
@@ -77,17 +77,17 @@ export class OpenDuties {
     for (const action of actions) {
       if (action.type === 'cancelTimer') this.#timers.delete(action.name);
       if (action.type === 'setTimer') {
-        this.#timers.set(action.name, { min: action.min, max: action.max, setIn: this.call });
+        this.#timers.set(action.name, { min: action.min, max: action.max, setInCall: this.call });
       }
     }
     return ended;
   }
 
-  /** The file has an occasion for `duty`. It counts as missed until {@link close}. `peer` is 0 if it concerns none. */
+  /** Records that `duty` is due. It counts as missed until {@link close}. `peer` is 0 if it concerns none. */
   open(duty: Duty, peer = 0): void {
     const key = `${duty} ${peer}`;
-    const open = this.#open.get(key) ?? { duty, since: this.call, occasions: 0, waited: new Map() };
-    open.occasions++;
+    const open = this.#open.get(key) ?? { duty, openedIn: this.call, misses: 0, waited: new Map() };
+    open.misses++;
     this.#open.set(key, open);
   }
 
@@ -95,7 +95,7 @@ export class OpenDuties {
     this.#open.delete(`${duty} ${peer}`);
   }
 
-  /** Closes them towards all peers. */
+  /** Closes these duties for all peers. */
   closeAll(...closed: readonly Duty[]): void {
     for (const [key, { duty }] of this.#open) if (closed.includes(duty)) this.#open.delete(key);
   }
@@ -104,8 +104,8 @@ export class OpenDuties {
     const timer = this.#timers.get(name);
     if (!timer) return null;
     this.#timers.delete(name);
-    for (const { since, waited } of this.#open.values()) {
-      if (since <= timer.setIn) waited.set(name, (waited.get(name) ?? 0) + timer.min);
+    for (const { openedIn, waited } of this.#open.values()) {
+      if (openedIn <= timer.setInCall) waited.set(name, (waited.get(name) ?? 0) + timer.min);
     }
     return timer;
   }

@@ -7,19 +7,19 @@ import type { OwnEntry } from './messages.ts';
 
 const fieldPrefix = 'field.';
 
-export const lengthIn = (records: DurableState): number =>
+export const logLengthIn = (records: DurableState): number =>
   (records.get('log.length') as number | undefined) ?? 0;
 
 /** @param index from 1 */
 export const entryIn = (records: DurableState, index: number): OwnEntry | undefined =>
-  index <= lengthIn(records) ? (records.get(`log.${index}`) as OwnEntry | undefined) : undefined;
+  index <= logLengthIn(records) ? (records.get(`log.${index}`) as OwnEntry | undefined) : undefined;
 
-/** 0 for index 0, and `undefined` after the last entry. */
+/** The term of the entry at `index`: 0 for index 0, and `undefined` after the last entry. */
 export const termIn = (records: DurableState, index: number): number | undefined =>
   index === 0 ? 0 : entryIn(records, index)?.term;
 
 export const logIn = (records: DurableState): OwnEntry[] =>
-  Array.from({ length: lengthIn(records) }, (_, i) => records.get(`log.${i + 1}`) as OwnEntry);
+  Array.from({ length: logLengthIn(records) }, (_, i) => records.get(`log.${i + 1}`) as OwnEntry);
 
 export const fieldIn = (records: DurableState, name: string): Json | undefined =>
   (records.get(fieldPrefix + name) as readonly Json[] | undefined)?.[0];
@@ -43,7 +43,7 @@ export const fieldWrite = (name: string, value: Json | undefined): Write => ({
   value: value === undefined ? [] : [value],
 });
 
-/** Records above the new length stay, and count for nothing. */
+/** The writes that replace the log after `kept` entries. Records above the new length stay on the disk, and are ignored. */
 export const logWrites = (kept: number, added: readonly OwnEntry[]): Write[] => [
   { type: 'put', key: 'log.length', value: kept + added.length },
   ...added.map((value, i): Write => ({ type: 'put', key: `log.${kept + i + 1}`, value })),

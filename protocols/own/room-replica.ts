@@ -1,6 +1,6 @@
 /**
- * A student's file as a room and a replay run it: under an audit and a watch of its duties, on a disk that another file
- * may have written, and with a `step` that never throws for the file.
+ * A student's file as a room and a replay run it: under safety and liveness monitors, on a disk that another file may
+ * have written, and with a `step` that never throws for the file.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
@@ -9,17 +9,17 @@ import { FileError, type FileFailure, type Sandbox } from '#protocols/shared/con
 import { OwnReplica } from './adapter.ts';
 import { Audit } from './audit.ts';
 import type { FileCall, FileStep } from './calls.ts';
-import { DutyWatch } from './duties.ts';
+import { LivenessMonitor } from './liveness.ts';
 import { compileRaft } from './file.ts';
 import { FileChange } from './file-change.ts';
 import type { OwnMessage } from './messages.ts';
 import type { OwnNote } from './protocol.ts';
-import { lengthIn } from './records.ts';
+import { logLengthIn } from './records.ts';
 import type { AuditedState } from './room-outline.ts';
 
 type Effects = readonly Effect<OwnMessage, OwnNote>[];
 
-/** Hears what only the file's own person may see. */
+/** Receives console output and failures, which only the file's author may see. */
 export interface FileWatcher {
   readonly printed?: (line: string) => void;
   /** The replica does nothing after this. */
@@ -27,8 +27,8 @@ export interface FileWatcher {
 }
 
 /**
- * No entry has the term 0, and index 0 has no other. Such an `Append` would make or remove a placeholder on the disk, and a
- * right file would then look wrong.
+ * Whether an `Append` has an entry of term 0, or a nonzero term for index 0. Term 0 marks the log's placeholder for
+ * index 0, so such a message would corrupt the log of a correct file.
  */
 function isImpossibleAppend(event: Event<OwnMessage>): boolean {
   if (event.type !== 'receive' || event.message.type !== 'Append') return false;
@@ -36,22 +36,22 @@ function isImpossibleAppend(event: Event<OwnMessage>): boolean {
   return (prevLogIndex === 0 && prevLogTerm !== 0) || entries.some(({ term }) => term === 0);
 }
 
-/** No follower has more of a leader's log than the leader. Most right files would read beyond their log, and end. */
-function isImpossibleConfirmation(event: Event<OwnMessage>, state: AuditedState): boolean {
+/** No follower has more of a leader's log than the leader. Most correct files would read beyond their log, and end. */
+function isImpossibleAck(event: Event<OwnMessage>, state: AuditedState): boolean {
   if (event.type !== 'receive' || event.message.type !== 'Appended') return false;
   const { term, success, matchIndex } = event.message;
   const isLeader = state.role === 'leader' && state.term === term;
-  return isLeader && success && matchIndex > lengthIn(state.records);
+  return isLeader && success && matchIndex > logLengthIn(state.records);
 }
 
 export class RoomReplica implements Replica<OwnMessage, AuditedState, OwnNote> {
   readonly state: AuditedState;
   readonly #replica: OwnReplica;
   readonly #audit: Audit;
-  readonly #duties: DutyWatch;
-  readonly #change: FileChange;
+  readonly #duties: LivenessMonitor;
+  readonly #fileChange: FileChange;
   readonly #watcher: FileWatcher;
-  /** The file's calls in the present step; none if it has failed. */
+  /** The file's calls in the current step; none if it has failed. */
   #calls: (readonly [FileCall, FileStep])[] = [];
 
   constructor(
@@ -71,13 +71,13 @@ export class RoomReplica implements Replica<OwnMessage, AuditedState, OwnNote> {
     });
     this.state = Object.assign(this.#replica.state, { breach: null, missedDuty: null });
     this.#audit = new Audit(this.state);
-    this.#duties = new DutyWatch(this.state, context.timing);
-    this.#change = new FileChange(source);
+    this.#duties = new LivenessMonitor(this.state, context.timing);
+    this.#fileChange = new FileChange(source);
     this.#watcher = watcher;
   }
 
   step(event: Event<OwnMessage>): Effects {
-    if (isImpossibleAppend(event) || isImpossibleConfirmation(event, this.state)) return [];
+    if (isImpossibleAppend(event) || isImpossibleAck(event, this.state)) return [];
     this.#calls = [];
     this.#audit.before(event);
     const effects = this.#effectsOf(event);
@@ -87,26 +87,26 @@ export class RoomReplica implements Replica<OwnMessage, AuditedState, OwnNote> {
     if (this.#calls.length > 0) {
       for (const [call, step] of this.#calls) this.#duties.observe(call, step);
       this.state.missedDuty = this.#duties.missed;
-      writes.push(...this.#change.writesBefore(effects, this.state.term));
+      writes.push(...this.#fileChange.writesBefore(effects, this.state.term));
     }
     return writes.length > 0 ? [{ type: 'persist', writes }, ...effects] : effects;
   }
 
-  /** Gives the memory of its sandbox to the next life. */
+  /** Gives the memory of its sandbox to the next incarnation. */
   close(): void {
     this.#replica.close();
   }
 
   #effectsOf(event: Event<OwnMessage>): Effects {
     if (event.type === 'start') {
-      return this.#replica.step({ ...event, durable: this.#change.load(event.durable) });
+      return this.#replica.step({ ...event, durable: this.#fileChange.load(event.durable) });
     }
     try {
       const effects = this.#replica.step(event);
-      const { firstTerm } = this.#change;
+      const { firstTerm } = this.#fileChange;
       if (event.type !== 'answer' || firstTerm === null) return effects;
       // The file has just started. What it has sent so far is of a term that is over.
-      return [...effects.filter(({ type }) => type !== 'send'), ...this.#tellTerm(firstTerm)];
+      return [...effects.filter(({ type }) => type !== 'send'), ...this.#injectTerm(firstTerm)];
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
       this.#calls = [];
@@ -115,8 +115,8 @@ export class RoomReplica implements Replica<OwnMessage, AuditedState, OwnNote> {
     }
   }
 
-  /** Every Raft takes the term of a message (§5.1), whatever it calls its fields. A refused vote says nothing else. */
-  #tellTerm(term: number): Effects {
+  /** Raises the file's term by delivering a refused vote: any Raft adopts a message's term (§5.1). */
+  #injectTerm(term: number): Effects {
     const { voters, self } = this.state;
     const from = voters.find((id) => id !== self) as ReplicaId;
     const message = { type: 'Vote', term, granted: false } as const;

@@ -23,7 +23,7 @@ import {
   armRandomTimeout,
   asLeader,
   note,
-  othersOf,
+  otherVoters,
   send,
   timers,
   type Paxos,
@@ -38,19 +38,22 @@ export function exchangeDecisions(paxos: Paxos, from: ReplicaId, slot: number): 
   else fetchUpTo(paxos, from, slot - 1);
 }
 
-/** SP12: answers a question about a decided slot. The decision is usually on its way, so it says only how far it is. */
-export function sendDecidedUpTo(paxos: Paxos, asker: ReplicaId): void {
+/** Answers a request about a decided slot with only `decidedUpTo`, since the decision is usually in flight already (SP12). */
+export function sendDecidedUpTo(paxos: Paxos, requester: ReplicaId): void {
   const { self, decidedUpTo } = paxos.state;
-  if (asker !== self) send(paxos, [asker], { type: 'Decided', votes: [], decidedUpTo });
+  if (requester !== self) send(paxos, [requester], { type: 'Decided', votes: [], decidedUpTo });
 }
 
-/** The fetch timer and two polls: at the Wi-Fi pace, a full message takes about that long at 30 kB/s. */
+/**
+ * Timeouts before a transfer changes its source: one fetch and two polls. With the Wi-Fi timing, a full message takes
+ * about that long at 30 kB/s.
+ */
 const timeoutsBeforePoll = 3;
 
-/** SP8: asks the next of the other replicas for decisions, and sets the timer for the poll after that. */
+/** Asks the next of the other replicas for decisions, and sets the timer for the poll after that (SP8). */
 export function pollNextReplica(paxos: Paxos): void {
   const { state } = paxos;
-  const others = othersOf(state);
+  const others = otherVoters(state);
   const next = others[state.polls % others.length];
   state.polls++;
   armRandomTimeout(paxos, timers.poll);
@@ -59,15 +62,15 @@ export function pollNextReplica(paxos: Paxos): void {
   const { fetchWindow } = state;
   const isLoading = fetchWindow.timeoutsMin !== null && fetchWindow.timeouts < timeoutsBeforePoll;
   if (!isLoading && next) fetchFrom(paxos, next);
-  else if (!state.running.has(timers.fetch)) fetchWindow.timeouts++;
+  else if (!state.activeTimers.has(timers.fetch)) fetchWindow.timeouts++;
 }
 
 // ── Fetching them ───────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** `from` knows all slots up to `upTo`. Only one Fetch is on its way at a time. */
+/** Fetches the decisions up to `upTo`, which `from` knows. Only one Fetch is in flight at a time. */
 export function fetchUpTo(paxos: Paxos, from: ReplicaId, upTo: number): void {
   const { state, context } = paxos;
-  if (upTo <= state.decidedUpTo || state.running.has(timers.fetch)) return;
+  if (upTo <= state.decidedUpTo || state.activeTimers.has(timers.fetch)) return;
   armTimer(paxos, timers.fetch, 2 * (context.timing.heartbeatTicks + context.timing.flightTicks));
   fetchFrom(paxos, from);
 }
@@ -87,8 +90,8 @@ export function onFetch(paxos: Paxos, from: ReplicaId, message: Message<'Fetch'>
   if (slot > decidedUpTo) return;
   if (decided.has(slot)) return sendVotes(paxos, from, message);
   if (!snapshot) return;
-  const wanted = { after: slot - 1, snapshot: of, offset, size };
-  const served = servePiece(paxos, from, wanted, { position: snapshot.slot, snapshot });
+  const request = { after: slot - 1, snapshot: of, offset, size };
+  const served = servePiece(paxos, from, request, { position: snapshot.slot, snapshot });
   if (!served) return;
   const index = served.snapshot.lastIncludedIndex;
   send(paxos, [from], { type: 'Snapshot', of: served.position, index, ...served.piece });
@@ -98,14 +101,14 @@ function sendVotes(paxos: Paxos, to: ReplicaId, { slot, size }: Message<'Fetch'>
   const { decided, decidedUpTo } = paxos.state;
   const votes: Vote[] = [];
   let bytes = 0;
-  let room = size;
+  let sizeLeft = size;
   for (let at = slot; at <= decidedUpTo && votes.length < limits.slotsUndecidedMax; at++) {
     const vote = decided.get(at);
     if (!vote) break;
     const voteBytes = valueBytes(vote.value);
-    room -= sizeOf(vote);
+    sizeLeft -= sizeOf(vote);
     // The first vote is sent whatever its size.
-    if (votes.length > 0 && (room < 0 || bytes + voteBytes > listBytesMax)) break;
+    if (votes.length > 0 && (sizeLeft < 0 || bytes + voteBytes > listBytesMax)) break;
     bytes += voteBytes;
     votes.push(vote);
   }
@@ -118,35 +121,35 @@ function sendVotes(paxos: Paxos, to: ReplicaId, { slot, size }: Message<'Fetch'>
 /** §2.3: learns the chosen votes from another learner, and fetches what the sender knows beyond them. */
 export function onDecided(paxos: Paxos, from: ReplicaId, message: Message<'Decided'>): void {
   const { state } = paxos;
-  const before = state.decidedUpTo;
+  const previous = state.decidedUpTo;
   learn(paxos, message.votes);
-  if (state.decidedUpTo > before) {
+  if (state.decidedUpTo > previous) {
     cancelTimer(paxos, timers.fetch);
     if (state.decidedUpTo < message.decidedUpTo) resizeWindow(state.fetchWindow, sizeOf(message));
     else state.fetchWindow = initialWindow();
   }
   if (state.incoming && state.incoming.of <= state.decidedUpTo) state.incoming = null;
-  // A repeated answer leads to no new question, or questions would multiply (K24).
-  const isRepeated = (message.votes.at(-1)?.slot ?? Infinity) <= before;
+  // A repeated answer leads to no new request, or requests would multiply (K24).
+  const isRepeated = (message.votes.at(-1)?.slot ?? Infinity) <= previous;
   if (!isRepeated) fetchUpTo(paxos, from, message.decidedUpTo);
 }
 
 // ── Snapshots ───────────────────────────────────────────────────────────────────────────────────────────────────────
 
 /**
- * Collects the pieces of a snapshot, and loads it once it is whole. Snapshots of one slot are equal on all replicas,
- * so the pieces may come from several. Our addition.
+ * Collects the chunks of a snapshot, and loads it once it is whole. Snapshots of one slot are equal on all replicas, so
+ * the chunks may come from several. Our addition.
  */
-export function onSnapshot(paxos: Paxos, from: ReplicaId, piece: Message<'Snapshot'>): void {
+export function onSnapshot(paxos: Paxos, from: ReplicaId, chunk: Message<'Snapshot'>): void {
   const { state } = paxos;
-  const { of, index, offset } = piece;
+  const { of, index, offset } = chunk;
   if (of <= state.decidedUpTo) return;
   if (offset === 0 && state.incoming?.of !== of) state.incoming = { of, data: '', done: false };
   const { incoming } = state;
   if (incoming?.of !== of) return;
-  const isNext = collect(incoming, piece);
+  const isNext = collect(incoming, chunk);
   if (!isNext) return;
-  resizeWindow(state.fetchWindow, sizeOf(piece));
+  resizeWindow(state.fetchWindow, sizeOf(chunk));
   if (incoming.done) {
     state.incoming = null;
     if (!restoreSnapshot(paxos, of, index, incoming.data)) return;
@@ -169,7 +172,7 @@ export function restoreSnapshot(paxos: Paxos, slot: number, index: number, data:
   const { state } = paxos;
   if (index <= state.lastApplied) return false;
   if (!restoreService(paxos, snapshotOf(paxos, slot, index, data))) return false;
-  // MP8: a leader cannot tell whether these slots have the values that it proposed.
+  // A leader steps down: it cannot tell whether the snapshot's slots have the values that it proposed (MP8).
   if (asLeader(state)) stepDown(paxos, 'outbid');
   state.decidedUpTo = slot;
   const slots = [state.accepted, state.promises, state.tallies].flatMap((map) => [...map.keys()]);
@@ -192,16 +195,17 @@ export function compact(paxos: Paxos): void {
 
 // ── The quota for reported votes ────────────────────────────────────────────────────────────────────────────────────
 
-/** A vote up to this size may always be sent in answer to a short question. */
+/** Votes up to this total size are exempt from the rate limit. */
 const smallVotesBytes = 4_096;
 
-/** SP12, K11: whether `asker` gets these votes once more in this period. An honest one needs them once in a ballot. */
-export function mayReport(paxos: Paxos, asker: ReplicaId, votes: readonly Vote[]): boolean {
+/** Rate limit on sending large votes to `requester`. A correct proposer needs them once per ballot (SP12, K11). */
+export function mayReport(paxos: Paxos, requester: ReplicaId, votes: readonly Vote[]): boolean {
   const { state, context } = paxos;
   const bytes = votes.reduce((sum, { value }) => sum + valueBytes(value), 0);
   if (bytes <= smallVotesBytes) return true;
-  if (!state.running.has(timers.answers)) armTimer(paxos, timers.answers, periodOf(context.timing));
+  if (!state.activeTimers.has(timers.answers))
+    armTimer(paxos, timers.answers, periodOf(context.timing));
   return votes.every(({ slot }) =>
-    mayGive(state.answered, asker, `vote ${slot}`, limits.votesReportedMax),
+    mayGive(state.answered, requester, `vote ${slot}`, limits.votesReportedMax),
   );
 }

@@ -20,7 +20,7 @@ import {
   cancelTimer,
   contactOf,
   isFastSlot,
-  othersOf,
+  otherVoters,
   send,
   timers,
   type Paxos,
@@ -37,14 +37,14 @@ export function acceptRequests(paxos: Paxos, contact: ReplicaId, requests: Reque
   const { state } = paxos;
   if (requests.length === 0) return;
   if (state.stopped !== null) return refuseRequests(paxos, contact, requests, 'stopped-voting');
-  // A leader soon proposes all that waits. Elsewhere the retries of clients would pile up.
-  const fresh = asLeader(state) ? requests : notYetWaiting(state, contact, requests);
-  const refused = enqueue(paxos, contact, fresh);
+  // Only non-leaders filter out client retries: a leader drains its queues before retries can pile up.
+  const unseen = asLeader(state) ? requests : notYetQueued(state, contact, requests);
+  const refused = enqueue(paxos, contact, unseen);
   refuseRequests(paxos, contact, refused, 'overloaded');
   if (contact === state.self) rememberUnanswered(state, requests, refused);
 }
 
-/** K11: above the limit it forgets the oldest requests. Their clients repeat them. */
+/** Tracks unanswered requests. Above the limit the oldest are dropped, and their clients retry (K11). */
 function rememberUnanswered(
   { unanswered }: PaxosState,
   requests: Requests,
@@ -57,8 +57,8 @@ function rememberUnanswered(
 }
 
 /** Whether this replica has requests that it must bring into a slot. */
-export function hasWaiting(state: PaxosState): boolean {
-  return state.queues.size > 0 || state.wanted.has(state.self);
+export function hasPending(state: PaxosState): boolean {
+  return state.queues.size > 0 || state.pendingValues.has(state.self);
 }
 
 function queueKey(contact: ReplicaId, share: Share): string {
@@ -94,49 +94,49 @@ export function enqueue(
 }
 
 /** Those of `requests` that are neither in a queue of `contact` nor in the value for which this replica competes. */
-export function notYetWaiting(state: PaxosState, contact: ReplicaId, requests: Requests): Requests {
+export function notYetQueued(state: PaxosState, contact: ReplicaId, requests: Requests): Requests {
   const waiting = queuesOf(state, contact).flatMap(([, queue]) => queue.requests);
-  const wanted = state.wanted.get(state.self);
-  if (wanted && contactOf(state, wanted) === contact) waiting.push(...wanted.requests);
+  const pending = state.pendingValues.get(state.self);
+  if (pending && contactOf(state, pending) === contact) waiting.push(...pending.requests);
   const keys = new Set(waiting.map(requestKey));
   return requests.filter((request) => !keys.has(requestKey(request)));
 }
 
-/** SP11: `request` has executed through another replica. A second slot for it would only delay the others. */
-export function withdraw({ state, context }: Paxos, request: ClientRequest): void {
+/** Dequeues a request that has executed through another replica, so that it takes no second slot (SP11). */
+export function removeQueued({ state, context }: Paxos, request: ClientRequest): void {
   const key = queueKey(state.self, context.service.shareOf(request.client));
   const requests = state.queues.get(key)?.requests ?? [];
-  const place = requests.findIndex(
+  const index = requests.findIndex(
     (one) => one.seq === request.seq && one.client === request.client,
   );
-  if (place < 0) return;
-  requests.splice(place, 1);
+  if (index < 0) return;
+  requests.splice(index, 1);
   if (requests.length === 0) state.queues.delete(key);
 }
 
-/** Removes the next value from all that waits at this replica. Something must wait. */
+/** Removes and returns the next value to propose. At least one request must be pending. */
 export function dequeue(state: PaxosState): Value {
-  const own = state.wanted.get(state.self);
-  state.wanted.delete(state.self);
-  return own ?? cutValue(state);
+  const own = state.pendingValues.get(state.self);
+  state.pendingValues.delete(state.self);
+  return own ?? takeBatch(state);
 }
 
-/** SP11: the first queue fills a value, with other queues of its contact. Each of them then goes to the end. */
-function cutValue(state: PaxosState): Value {
+/** Batches the queued requests of one contact replica into a value. The queues are served round robin (SP11). */
+function takeBatch(state: PaxosState): Value {
   const [first] = state.queues.values();
   if (!first) throw new Error('no request waits');
   const requests: ClientRequest[] = [];
   let bytes = 0;
   for (const [key, queue] of queuesOf(state, first.contact)) {
-    const before = requests.length;
+    const previous = requests.length;
     for (const request of queue.requests) {
       const size = requestBytes(request);
       if (requests.length >= limits.requestsPerMessageMax || bytes + size > listBytesMax) break;
       requests.push(request);
       bytes += size;
     }
-    if (requests.length === before) continue;
-    queue.requests.splice(0, requests.length - before);
+    if (requests.length === previous) continue;
+    queue.requests.splice(0, requests.length - previous);
     state.queues.delete(key);
     if (queue.requests.length > 0) state.queues.set(key, queue);
   }
@@ -145,56 +145,56 @@ function cutValue(state: PaxosState): Value {
 
 // ── Values compete for slots (SP10) ─────────────────────────────────────────────────────────────────────────────────
 
-/** Fixes the value for which this replica competes next, unless it has one. Something must wait. */
-export function wantNextValue(state: PaxosState): void {
-  if (!state.wanted.has(state.self)) state.wanted.set(state.self, cutValue(state));
+/** Batches queued requests into this replica's pending value, unless it has one. At least one request must be pending. */
+export function batchNextValue(state: PaxosState): void {
+  if (!state.pendingValues.has(state.self)) state.pendingValues.set(state.self, takeBatch(state));
 }
 
-/** SP10: a replica proposes the value that it has known longest, whoever wants it. */
-export function firstWanted({ wanted }: PaxosState): Value | undefined {
-  return wanted.values().next().value;
+/** The oldest pending value, this replica's or another's. Proposing it first prevents starvation (SP10). */
+export function oldestPending({ pendingValues }: PaxosState): Value | undefined {
+  return pendingValues.values().next().value;
 }
 
-/** `value` has a slot, so nobody wants it any more. */
-export function removeWanted(paxos: Paxos, value: Value): void {
+/** Removes a decided `value` from the pending values. */
+export function removePending(paxos: Paxos, value: Value): void {
   const { state } = paxos;
-  for (const [by, wanted] of state.wanted) {
-    if (!isSame(wanted, value)) continue;
-    state.wanted.delete(by);
-    if (by === state.self) cancelTimer(paxos, timers.help);
+  for (const [owner, pending] of state.pendingValues) {
+    if (!isSame(pending, value)) continue;
+    state.pendingValues.delete(owner);
+    if (owner === state.self) cancelTimer(paxos, timers.help);
   }
 }
 
-/** SP10: its own `value` has lost `slot`. It asks again only when the first question may be lost. */
+/** Asks all others to propose `value`, which has lost `slot`; at most once per election timeout (SP10). */
 export function askForHelp(paxos: Paxos, slot: number, value: Value): void {
   const { state, context } = paxos;
-  if (state.running.has(timers.help)) return;
+  if (state.activeTimers.has(timers.help)) return;
   armTimer(paxos, timers.help, context.timing.electionTicksMin);
-  send(paxos, othersOf(state), { type: 'Help', slot, value });
+  send(paxos, otherVoters(state), { type: 'Help', slot, value });
 }
 
 /**
  * Remembers a value that has lost a slot, to propose it before its own next one (SP10). Our addition.
  *
- * A replica without requests does not compete, which would only add duels. It does so if it is asked a second time:
- * then the asker may have no link to the replicas that win.
+ * A replica without requests does not compete, which would only add duels. It does so if it is asked a second time: then
+ * the requester may have no link to the replicas that win.
  */
 export function onHelp(paxos: Paxos, from: ReplicaId, help: Message<'Help'>): void {
   const { state } = paxos;
-  const { wanted, self } = state;
+  const { pendingValues, self } = state;
   const { slot, value } = help;
-  const isOrderedByLeader = state.setting.isLed && !isFastSlot(state, slot);
+  const isOrderedByLeader = state.setting.hasLeader && !isFastSlot(state, slot);
   if (isOrderedByLeader) return;
-  if (hasWonAfter(state, slot, value)) return;
-  const isAskedAgain = isSame(wanted.get(from), value);
-  if (isAskedAgain && !wanted.has(self)) wanted.set(self, value);
-  wanted.set(from, value);
+  if (isDecidedAfter(state, slot, value)) return;
+  const isAskedAgain = isSame(pendingValues.get(from), value);
+  if (isAskedAgain && !pendingValues.has(self)) pendingValues.set(self, value);
+  pendingValues.set(from, value);
 }
 
-/** It looks only at recent slots. If it misses one, the value wins twice, and executes once (SP9). */
-function hasWonAfter({ decided, decidedUpTo }: PaxosState, slot: number, value: Value): boolean {
-  const oldest = Math.max(slot, decidedUpTo - limits.slotsBehindSnapshot);
-  for (let later = decidedUpTo; later > oldest; later--) {
+/** Whether `value` was recently decided after `slot`. A miss is harmless, since duplicates execute only once (SP9). */
+function isDecidedAfter({ decided, decidedUpTo }: PaxosState, slot: number, value: Value): boolean {
+  const oldestSlot = Math.max(slot, decidedUpTo - limits.slotsBehindSnapshot);
+  for (let later = decidedUpTo; later > oldestSlot; later--) {
     if (isSame(decided.get(later)?.value, value)) return true;
   }
   return false;

@@ -1,6 +1,6 @@
 /**
- * What Paxos keeps on the disk: `promise/<key>`, the last vote of each slot as `slot/<slot>`, and the snapshot in pieces.
- * Up to the slot in `decided`, the votes have the chosen values.
+ * What Paxos keeps on the disk: `promise/<key>`, the last vote of each slot as `slot/<slot>`, and the snapshot in
+ * chunks. Up to the slot in `decided`, the votes have the chosen values.
  */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
@@ -20,7 +20,7 @@ const prefixes = {
 export const keyOf = (kind: keyof typeof prefixes, n: number): string =>
   numbered(prefixes[kind], n);
 
-/** Writes should stay small. */
+/** A snapshot is stored in records of at most this size, to keep each write small. */
 const recordCharactersMax = 8_192;
 
 export const promiseWrite = (key: number, ballot: number): Write => ({
@@ -39,7 +39,8 @@ export const voteWrite = (vote: Vote): Write => ({
 export function persist({ state, effects }: Paxos, writes: Write[]): void {
   if (state.storedUpTo < state.decidedUpTo) {
     state.storedUpTo = state.decidedUpTo;
-    while (state.unstored.length > 0) writes.push(voteWrite(state.unstored.pop() as Vote));
+    while (state.unsavedDecisions.length > 0)
+      writes.push(voteWrite(state.unsavedDecisions.pop() as Vote));
     writes.push({ type: 'put', key: 'decided', value: state.decidedUpTo });
   }
   effects.push({ type: 'persist', writes });
@@ -47,13 +48,13 @@ export function persist({ state, effects }: Paxos, writes: Write[]): void {
 
 /** The snapshot of `decidedUpTo` replaces the previous one, and the records of its slots. */
 export function persistSnapshot(paxos: Paxos): void {
-  const { snapshot, decidedUpTo, lastApplied, unstored } = paxos.state;
-  const pieces = slicesOf(snapshot?.data ?? '', recordCharactersMax);
-  unstored.length = 0;
+  const { snapshot, decidedUpTo, lastApplied, unsavedDecisions } = paxos.state;
+  const chunks = slicesOf(snapshot?.data ?? '', recordCharactersMax);
+  unsavedDecisions.length = 0;
   persist(paxos, [
     { type: 'deleteRange', from: 'snapshot/', to: 'snapshot/~' },
     { type: 'put', key: 'snapshot', value: [decidedUpTo, lastApplied] },
-    ...pieces.map((value, i): Write => ({ type: 'put', key: keyOf('snapshot', i), value })),
+    ...chunks.map((value, i): Write => ({ type: 'put', key: keyOf('snapshot', i), value })),
     { type: 'deleteRange', from: keyOf('slot', 1), to: keyOf('slot', decidedUpTo + 1) },
     { type: 'deleteRange', from: keyOf('promise', 1), to: keyOf('promise', decidedUpTo + 1) },
   ]);
@@ -62,7 +63,7 @@ export function persistSnapshot(paxos: Paxos): void {
 /** What is on the disk, checked against the schemas. */
 export interface StoredState {
   readonly ok: true;
-  /** By `promiseKey`, and by slot. */
+  /** Promises by `promiseKey`, and votes by slot. */
   readonly promises: Map<number, number>;
   readonly votes: Map<number, Vote>;
   /** The slot and the command index of the snapshot, if there is one. */
@@ -75,13 +76,13 @@ export interface StoredState {
 export function readDisk(durable: DurableState): StoredState {
   const promises = readNumbered(durable, 'promise', integerSchema);
   const votes = readNumbered(durable, 'slot', voteSchema);
-  const pieces = readNumbered(durable, 'snapshot', v.string());
+  const chunks = readNumbered(durable, 'snapshot', v.string());
   return {
     ok: true,
     promises: new Map(promises),
     votes: new Map(votes),
     header: readAt(durable, v.strictTuple([countSchema, countSchema]), 'snapshot'),
-    snapshotText: pieces.map(([, piece]) => piece).join(''),
+    snapshotText: chunks.map(([, chunk]) => chunk).join(''),
     decidedUpTo: readAt(durable, integerSchema, 'decided') ?? 0,
   };
 }

@@ -1,6 +1,6 @@
 /**
- * What "Fast Paxos" adds to Multi-Paxos: a value goes from its contact straight to the acceptors, and their votes go to
- * everybody. Sections are those of that paper. Its *round* is a step of a ballot here; the README says why.
+ * What "Fast Paxos" adds to Multi-Paxos: a value goes from its contact replica straight to the acceptors, and their
+ * votes go to everybody. Sections are those of that paper. Its *round* is a step of a ballot here; the README says why.
  */
 import type { ReasonOf } from '#protocols/shared/contract/display/events.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -26,7 +26,7 @@ import {
 
 // ── A fast step (§3.1) ──────────────────────────────────────────────────────────────────────────────────────────────
 
-/** FP9: the lowest slot in which this replica has seen no value of the promised ballot. */
+/** The lowest slot in which this replica has seen no value of the promised ballot (FP9). */
 export function freeSlot(paxos: Paxos): number {
   const { decidedUpTo, decided, accepted } = paxos.state;
   let slot = decidedUpTo + 1;
@@ -34,26 +34,28 @@ export function freeSlot(paxos: Paxos): number {
   return slot;
 }
 
-/** SP10: offers the oldest wanted value in the free `slot`, unless that value is on its way into a lower one. */
-export function offerNext(paxos: Paxos, slot: number): void {
+/** Proposes in `slot` the oldest pending value that has no vote in a lower slot yet (SP10). */
+export function proposeNextFast(paxos: Paxos, slot: number): void {
   const { state, rules } = paxos;
-  const below: Vote[] = [];
+  const lowerVotes: Vote[] = [];
   for (let lower = state.decidedUpTo + 1; lower < slot; lower++) {
     const vote = state.decided.get(lower) ?? state.accepted.get(lower);
-    if (vote) below.push(vote);
+    if (vote) lowerVotes.push(vote);
   }
-  const value = [...state.wanted.values()].find((wanted) => rules.votesFor(wanted, below) === 0);
-  if (value) offerVote(paxos, voteFor(slot, promisedIn(paxos, slot), value));
+  const value = [...state.pendingValues.values()].find(
+    (wanted) => rules.votesFor(wanted, lowerVotes) === 0,
+  );
+  if (value) proposeFast(paxos, voteFor(slot, promisedIn(paxos, slot), value));
 }
 
 /** §3.1: asks all acceptors to cast `vote`. The timer repeats this until the slot or the value is decided. */
-export function offerVote(paxos: Paxos, vote: Vote): void {
-  paxos.state.offered = vote;
+export function proposeFast(paxos: Paxos, vote: Vote): void {
+  paxos.state.fastProposal = vote;
   send(paxos, paxos.state.voters, { type: 'Propose', vote });
   armRandomTimeout(paxos, timers.retry);
 }
 
-/** FP1: whether `vote` belongs to a fast step of the promised ballot. */
+/** Whether `vote` belongs to a fast step of the promised ballot (FP1). */
 function isFastVote(paxos: Paxos, vote: Vote): boolean {
   const { state, rules } = paxos;
   if (!isFastSlot(state, vote.slot)) return false;
@@ -66,11 +68,11 @@ export function onPropose(paxos: Paxos, from: ReplicaId, vote: Vote): void {
   const { state, rules } = paxos;
   if (vote.slot <= state.decidedUpTo) return sendDecidedUpTo(paxos, from);
   if (!isFastVote(paxos, vote)) return;
-  const earlier = state.accepted.get(vote.slot);
-  if (rules.mayVote(earlier, vote)) return castVote(paxos, vote);
+  const lastVote = state.accepted.get(vote.slot);
+  if (rules.mayVote(lastVote, vote)) return castVote(paxos, vote);
   // The coordinator asks when votes are lost, so it gets the earlier vote again.
-  if (!earlier || from !== state.leaderId) return;
-  if (mayReport(paxos, from, [earlier])) send(paxos, [from], { type: 'Vote', vote: earlier });
+  if (!lastVote || from !== state.leaderId) return;
+  if (mayReport(paxos, from, [lastVote])) send(paxos, [from], { type: 'Vote', vote: lastVote });
 }
 
 function castVote(paxos: Paxos, vote: Vote): void {
@@ -85,7 +87,7 @@ export function onVote(paxos: Paxos, from: ReplicaId, vote: Vote): void {
   if (!isFastVote(paxos, vote) || state.decided.has(slot)) return;
 
   const coordinator = asLeader(state);
-  if (coordinator) coordinator.last = Math.max(coordinator.last, slot);
+  if (coordinator) coordinator.lastSlot = Math.max(coordinator.lastSlot, slot);
   const tally = tallyOf(state, slot);
   const votes = addVote(tally, from, vote);
   const n = state.voters.length;
@@ -126,20 +128,20 @@ function recoverFromCollision(paxos: Paxos, votes: readonly Vote[]): void {
   const { state, rules } = paxos;
   const next = voteOfNextStep(paxos, votes);
   if (next.step < state.setting.fastSteps) {
-    // FP6, uncoordinated recovery: the next step is fast too, so each acceptor votes by itself.
+    // Uncoordinated recovery: the next step is fast too, so each acceptor votes by itself (FP6).
     if (rules.mayVote(state.accepted.get(next.slot), next)) castVote(paxos, next);
     return;
   }
-  // FP5, coordinated recovery: the next step is classic, so the coordinator proposes, once.
+  // Coordinated recovery: the next step is classic, so the coordinator proposes, once (FP5).
   const coordinator = asLeader(state);
-  if (!coordinator || coordinator.open.has(next.slot)) return;
+  if (!coordinator || coordinator.proposals.has(next.slot)) return;
   propose(paxos, coordinator, next.slot, [next.value]);
 }
 
-/** FP7: the `votes` of a classic quorum in one step stand for its promises in the very next step. */
+/** The `votes` of a classic quorum in one step stand for its promises in the very next step (FP7). */
 function voteOfNextStep({ state, rules }: Paxos, votes: readonly Vote[]): Vote {
   const n = state.voters.length;
-  const picked = rules.pick(votes, votes.length, n, rules.fastQuorum(n)) as Vote;
+  const picked = rules.pickVote(votes, votes.length, n, rules.fastQuorum(n)) as Vote;
   return { ...picked, step: picked.step + 1 };
 }
 
@@ -159,14 +161,14 @@ export function repairSlot(paxos: Paxos, coordinator: MultiProposer, slot: numbe
   else propose(paxos, coordinator, slot, [vote.value]);
 }
 
-/** FP8: the fast step of `slot` has failed. Returns `often` if that of another slot did shortly before. */
+/** Records that the fast step of `slot` failed. Returns `often` if another slot's failed shortly before (FP8). */
 function recordFailure(paxos: Paxos, coordinator: MultiProposer, slot: number): 'often' | 'rare' {
-  const before = coordinator.collidedAt;
-  coordinator.collidedAt = slot;
-  return before !== slot && paxos.rules.collidesOften(slot, before) ? 'often' : 'rare';
+  const previous = coordinator.lastCollisionSlot;
+  coordinator.lastCollisionSlot = slot;
+  return previous !== slot && paxos.rules.collidesOften(slot, previous) ? 'often' : 'rare';
 }
 
-/** FP8: the coordinator orders the next slots itself. Only a new ballot can take back the *any* message. */
+/** The coordinator orders the next slots itself (FP8). Only a new ballot can take back the *any* message. */
 export function closeFastPath(paxos: Paxos, reason: ReasonOf<PaxosNote, 'fastPathClosed'>): void {
   const { classicSlots } = paxos.rules;
   note(paxos, { note: 'fastPathClosed', reason, slots: classicSlots });

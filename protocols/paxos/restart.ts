@@ -6,9 +6,9 @@ import { readDisk, type StoredState } from './durable.ts';
 import { executeSlot } from './execution.ts';
 import { noop, voteFor } from './messages.ts';
 import { allSlots } from './rules.ts';
-import { promisedIn, recordDeed, note, type Paxos } from './state.ts';
+import { promisedIn, recordAction, note, type Paxos } from './state.ts';
 
-/** Reads the disk back, and executes what was decided. Returns what is damaged, or `null`. */
+/** Reads the disk back, and executes what was decided. Returns a description of any corruption, or `null`. */
 export function recover(paxos: Paxos, durable: DurableState): string | null {
   const { state } = paxos;
   const disk = readBack(() => readDisk(durable));
@@ -21,7 +21,7 @@ export function recover(paxos: Paxos, durable: DurableState): string | null {
   return null;
 }
 
-/** Loads the snapshot, and executes the decided slots after it. Returns what is damaged, or `null`. */
+/** Loads the snapshot, and executes the decided slots after it. Returns a description of any corruption, or `null`. */
 function recoverLearner(paxos: Paxos, disk: StoredState): string | null {
   const { state } = paxos;
   if (disk.header) {
@@ -39,7 +39,7 @@ function recoverLearner(paxos: Paxos, disk: StoredState): string | null {
   return null;
 }
 
-/** Loads the promises and votes of the undecided slots. Returns what is damaged, or `null`. */
+/** Loads the promises and votes of the undecided slots. Returns a description of any corruption, or `null`. */
 function recoverAcceptor(paxos: Paxos, disk: StoredState): string | null {
   const { state } = paxos;
   const next = disk.decidedUpTo + 1;
@@ -50,9 +50,9 @@ function recoverAcceptor(paxos: Paxos, disk: StoredState): string | null {
     if (slot < next) continue;
     if (vote.slot !== slot) return damage(`slot ${slot}`);
     state.accepted.set(slot, vote);
-    recordDeed(paxos, 'accept', vote);
+    recordAction(paxos, 'accept', vote);
   }
   const promised = promisedIn(paxos, next);
-  if (promised > 0) recordDeed(paxos, 'promise', voteFor(next, promised, noop));
+  if (promised > 0) recordAction(paxos, 'promise', voteFor(next, promised, noop));
   return null;
 }

@@ -21,7 +21,7 @@ import type { PaxosMessage, Value, Vote } from './messages.ts';
 import type { Rules, Setting } from './rules.ts';
 
 /** The promise of one acceptor, as far as it has arrived. */
-export interface Report {
+export interface PromiseReport {
   /** The acceptor knows all slots up to here, and reports no votes for them. */
   readonly decidedUpTo: number;
   /** How many votes the whole promise has. */
@@ -39,11 +39,11 @@ export interface Proposal {
 export interface LeaderProposal extends Proposal {
   /** The newest round of heartbeats when it was first sent. */
   readonly sentInRound: number;
-  /** The same for the last repeat to each acceptor; absent before the first. */
+  /** By acceptor: the heartbeat round of the last retransmission; absent before the first. */
   repeatedInRound?: Map<ReplicaId, number>;
 }
 
-/** A ballot of this replica, in any form of Paxos. It is not on the disk, and ends with a crash. */
+/** A ballot of this replica, in any variant of Paxos. It is not on the disk, and ends with a crash. */
 export interface OwnBallot {
   /** `preparing` is phase 1, and `proposing` phase 2. With a leader, `asking` comes before both (MP10). */
   phase: 'asking' | 'preparing' | 'proposing';
@@ -51,40 +51,40 @@ export interface OwnBallot {
   /** The slot of its Prepare: the first one that it did not know to be decided. */
   readonly slot: number;
   /** The promises, by acceptor. Empty outside phase 1. */
-  readonly reports: Map<ReplicaId, Report>;
+  readonly reports: Map<ReplicaId, PromiseReport>;
 }
 
 /** A ballot of single-decree Paxos. It ends when its slot is decided, so `slot === decidedUpTo + 1`. */
 export interface Proposer extends OwnBallot {
   phase: 'preparing' | 'proposing';
-  /** `null` in phase 1. Set once (SP5). */
+  /** The value proposed in phase 2, set once per ballot (SP5); `null` in phase 1. */
   proposal: Proposal | null;
 }
 
 /** A ballot for `slot` and all later slots. In phase 2, its replica is the leader. */
 export interface MultiProposer extends OwnBallot, Leading {
-  /** Who answered its PreVote; later, who answered since it last checked its quorum. */
-  readonly heard: Set<ReplicaId>;
+  /** The replicas that granted its pre-vote; once it leads, those that responded since the last quorum check. */
+  readonly responders: Set<ReplicaId>;
   /** Its proposals in slots that it has not executed; at most `limits.slotsUndecidedMax`. */
-  readonly open: NumberTable<LeaderProposal>;
+  readonly proposals: NumberTable<LeaderProposal>;
   /** The highest slot that is in use, as far as it knows. New commands go above it. */
-  last: number;
-  /** `last` when it began to lead. It serves reads once these slots are decided (MP13). */
+  lastSlot: number;
+  /** `lastSlot` when it began to lead. It serves reads once these slots are decided (MP13). */
   recoveredUpTo: number;
-  /** `last` when it last looked for slots that take too long. */
+  /** The highest slot in use at the last retransmission check. Undecided slots up to here are overdue at the next. */
   overdueUpTo: number;
   /** How often its heartbeat timer has expired. */
-  beats: number;
+  heartbeats: number;
   /** The newest round of heartbeats that each replica has answered; at most `round`. */
-  readonly rounds: Map<ReplicaId, number>;
+  readonly ackedRounds: Map<ReplicaId, number>;
   /** The `decidedUpTo` that it last told all others. */
-  toldUpTo: number;
-  /** MP14: the round with which its lease timer began; 0 before the first lease. */
+  announcedUpTo: number;
+  /** The round with which its lease timer began; 0 before the first lease (MP14). */
   leaseRound: number;
-  /** FP8: how many new slots it orders itself before the fast path opens. */
+  /** How many new slots it orders itself before the fast path opens (FP8). */
   readonly classicSlots: number;
-  /** FP8: the slot whose fast step failed last. */
-  collidedAt: number | null;
+  /** The slot whose fast step failed last (FP8). */
+  lastCollisionSlot: number | null;
 }
 
 /** The fast votes of one slot in the promised ballot. */
@@ -94,69 +94,69 @@ export interface Tally {
   hasCollided: boolean;
 }
 
-/** The waiting requests of one member at one contact, oldest first. Never empty. */
+/** The waiting requests of one member at one contact replica, oldest first. Never empty. */
 export interface Queue {
   readonly contact: ReplicaId;
   readonly requests: ClientRequest[];
 }
 
-/** It replaces all slots up to `slot`. */
+/** A snapshot that replaces all slots up to `slot`. */
 export interface Snapshot extends LogSnapshot {
   readonly slot: number;
 }
 
-/** Something that this replica did, for the picture. No rule reads it. */
-export interface Deed {
+/** A promise, vote or proposal of this replica, kept only for the ballot diagram. */
+export interface BallotAction {
   readonly did: 'promise' | 'accept' | 'want';
   /** Of a promise, only slot and ballot count. */
   readonly vote: Vote;
 }
 
-/** The layer's indices count commands, and its `log` stays empty: slots have gaps, and hold several commands. */
+/** The shared log layer's indices count commands, and its `log` stays empty: slots have gaps, and hold several commands. */
 export interface PaxosState extends LogState {
   readonly voters: readonly ReplicaId[];
   readonly setting: Setting;
-  /** Why it has stopped, or `null`. */
+  /** Why the replica has stopped, or `null`. */
   stopped: string | null;
 
   // The acceptor.
 
-  /** On the disk: the highest ballot that it has promised, by `promiseKey`. A promise never falls. */
+  /** On the disk: the highest ballot that it has promised, by `promiseKey`. A promise never decreases. */
   readonly promises: Map<number, number>;
   /** On the disk: its last vote in each slot above `decidedUpTo`. No vote is above the promise. */
   readonly accepted: NumberTable<Vote>;
 
   // The proposer.
 
-  /** Its ballot in single-decree Paxos; `null` between ballots, and in the other forms. */
+  /** The running ballot in single-decree Paxos; `null` between ballots, and in the other variants. */
   proposer: Proposer | null;
-  /** The highest ballot that others have told it of; in single-decree Paxos, in the next slot. */
-  seen: number;
-  /** Its ballots that were lost in the next slot. They lengthen its back-off (SP7). */
-  failures: number;
-  /** The proposers for which its present back-off has begun again (SP7). */
+  /** The highest ballot that other replicas have reported; in single-decree Paxos, for the next slot. */
+  highestSeen: number;
+  /** How many ballots it has lost in the next slot. They lengthen its back-off (SP7). */
+  lostBallots: number;
+  /** The rival proposers that have already restarted the current back-off; each may do so once (SP7). */
   yieldedTo: ReplicaId[];
 
   // The learner.
 
   /** The vote that was chosen, by slot. It has gaps above `decidedUpTo`, and lacks slots far behind the snapshot. */
   readonly decided: NumberTable<Vote>;
-  /** All slots up to here are decided and executed. Never falls while the replica runs. */
+  /** All slots up to here are decided and executed. Never decreases while the replica runs. */
   decidedUpTo: number;
   /** `decidedUpTo` on the disk, which follows with the next write; `storedUpTo <= decidedUpTo`. */
   storedUpTo: number;
   /** The decisions above `storedUpTo` whose values the disk lacks. */
-  readonly unstored: Vote[];
+  readonly unsavedDecisions: Vote[];
   /** `snapshot.slot <= decidedUpTo`. */
   snapshot: Snapshot | null;
-  /** The part that it has of another replica's snapshot of slot `of`. */
+  /** The partly received snapshot of slot `of`. */
   incoming: (Collected & { readonly of: number }) | null;
-  /** K24: it begins anew whenever this replica has fetched all that its source has. */
+  /** Flow control for fetching decisions. It is reset once the replica has caught up with its source (K24). */
   fetchWindow: FetchWindow;
   readonly receivers: Receivers;
   /** How often it has asked another replica for decisions (SP8). */
   polls: number;
-  /** `polls` when it last had no vote in the next slot, or began a ballot; `idleSince <= polls`. */
+  /** The value of `polls` when the replica last began a ballot or had no vote in the next slot. It detects a stuck vote. */
   idleSince: number;
 
   // Requests of clients.
@@ -164,41 +164,41 @@ export interface PaxosState extends LogState {
   /** Requests that are in no value yet, by contact and member, in the order of their turns (SP11). */
   readonly queues: Map<string, Queue>;
   /** The value for which this replica competes, and one of each replica that has asked for help; oldest first (SP10). */
-  readonly wanted: Map<ReplicaId, Value>;
+  readonly pendingValues: Map<ReplicaId, Value>;
   /** The requests of its own clients that have not executed, oldest first; at most `limits.requestsWaitingMax`. */
   readonly unanswered: Map<string, ClientRequest>;
 
   // Only in Multi-Paxos and Fast Paxos.
 
-  /** Its ballot; `null` at a follower. */
+  /** The state of this replica's ballot as a candidate or leader; `null` at a follower. */
   multiProposer: MultiProposer | null;
   /** The ballot whose leader got the unanswered requests; 0 while it knows no leader (MP16). */
-  handedIn: number;
-  /** An upper bound for the bytes of forwarded requests that may still be on their way. */
+  forwardedBallot: number;
+  /** An upper bound for the bytes of forwarded requests that may still be in flight. */
   forwardedBytes: number;
 
   // Only in Fast Paxos.
 
-  /** FP1: the first fast slot of the promised ballot; `null`: none is known. */
+  /** The first fast slot of the promised ballot; `null`: none is known (FP1). */
   anyFrom: number | null;
   /** The fast vote that it has asked all acceptors for, until its slot or its value is decided. */
-  offered: Vote | null;
-  /** By slot, above `decidedUpTo`. */
+  fastProposal: Vote | null;
+  /** The fast votes received for each slot above `decidedUpTo`. */
   readonly tallies: Map<number, Tally>;
 
   // Timers, quotas and the picture.
 
   /** The timers that are set and have not expired. */
-  readonly running: Set<string>;
+  readonly activeTimers: Set<string>;
   /** The large answers that each replica has got in this period (K11). */
   readonly answered: Answered;
-  /** Oldest first; at most twice `deedsMax`. */
-  readonly deeds: Deed[];
+  /** Recent actions for the ballot diagram, oldest first; at most twice `actionsMax`. */
+  readonly actions: BallotAction[];
 }
 
 export type PaxosEffect = Effect<PaxosMessage, PaxosNote>;
 
-/** What every handler gets. */
+/** The context that every handler receives. */
 export interface Paxos extends LogCore {
   readonly state: PaxosState;
   readonly rules: Rules;
@@ -216,28 +216,28 @@ export function initialState(context: ReplicaContext, setting: Setting): PaxosSt
     decided: new NumberTable(),
     decidedUpTo: 0,
     storedUpTo: 0,
-    unstored: [],
+    unsavedDecisions: [],
     receivers: new Map(),
     incoming: null,
     fetchWindow: initialWindow(),
     proposer: null,
     multiProposer: null,
-    seen: 0,
+    highestSeen: 0,
     queues: new Map(),
-    wanted: new Map(),
+    pendingValues: new Map(),
     unanswered: new Map(),
-    handedIn: 0,
+    forwardedBallot: 0,
     forwardedBytes: 0,
     answered: new Map(),
-    running: new Set(),
-    failures: 0,
+    activeTimers: new Set(),
+    lostBallots: 0,
     yieldedTo: [],
     polls: 0,
     idleSince: 0,
     anyFrom: null,
-    offered: null,
+    fastProposal: null,
     tallies: new Map(),
-    deeds: [],
+    actions: [],
     ...initialLogState(context),
     snapshot: null,
   };
@@ -248,7 +248,7 @@ export const timers = {
   retry: 'retry',
   /** Without a leader: it asks another replica for decisions that it has missed. */
   poll: 'poll',
-  /** While it runs, a Fetch is on its way. */
+  /** While it runs, a Fetch is in flight. */
   fetch: 'fetch',
   /** While it runs, the replica does not ask for help again (SP10). */
   help: 'help',
@@ -266,7 +266,7 @@ export const timers = {
 
 /** Sets `timer`, or sets it again. The host draws the delay. */
 export function armTimer(paxos: Paxos, timer: string, ticksMin: Ticks, ticksMax = ticksMin): void {
-  paxos.state.running.add(timer);
+  paxos.state.activeTimers.add(timer);
   armHostTimer(paxos, timer, ticksMin, ticksMax);
 }
 
@@ -277,7 +277,7 @@ export function armRandomTimeout(paxos: Paxos, timer: string): void {
 }
 
 export function cancelTimer({ state, effects }: Paxos, timer: string): void {
-  if (state.running.delete(timer)) effects.push({ type: 'cancelTimer', timer });
+  if (state.activeTimers.delete(timer)) effects.push({ type: 'cancelTimer', timer });
 }
 
 export function send({ effects }: Paxos, to: readonly ReplicaId[], message: PaxosMessage): void {
@@ -288,15 +288,15 @@ export function note({ effects }: Paxos, event: PaxosNote): void {
   effects.push({ type: 'note', note: event });
 }
 
-/** Enough for the ballots of a duel that fit on a screen. */
-export const deedsMax = 24;
+/** How many actions a summary holds: enough to fill the diagram with duelling proposers. */
+export const actionsMax = 24;
 
-export function recordDeed({ state }: Paxos, did: Deed['did'], vote: Vote): void {
-  state.deeds.push({ did, vote });
-  if (state.deeds.length > 2 * deedsMax) state.deeds.splice(0, deedsMax);
+export function recordAction({ state }: Paxos, did: BallotAction['did'], vote: Vote): void {
+  state.actions.push({ did, vote });
+  if (state.actions.length > 2 * actionsMax) state.actions.splice(0, actionsMax);
 }
 
-export function othersOf({ voters, self }: PaxosState): ReplicaId[] {
+export function otherVoters({ voters, self }: PaxosState): ReplicaId[] {
   return voters.filter((id) => id !== self);
 }
 
@@ -305,7 +305,7 @@ export function ownerOf({ voters }: PaxosState, ballot: number): ReplicaId {
   return voters[ballot % voters.length] as ReplicaId;
 }
 
-/** The replica at which the clients of `value` wait; `undefined` if a liar has named an empty seat. */
+/** The replica at which the clients of `value` wait; `undefined` if a Byzantine replica has named an empty seat. */
 export function contactOf({ voters }: PaxosState, value: Value): ReplicaId | undefined {
   return voters[value.taker];
 }
@@ -315,12 +315,12 @@ export function promisedIn({ state, rules }: Paxos, slot: number): number {
   return state.promises.get(rules.promiseKey(state.setting, slot)) ?? 0;
 }
 
-/** Its ballot if it leads, else `null`. */
+/** The replica's proposer state if it is the leader, else `null`. */
 export function asLeader(state: PaxosState): MultiProposer | null {
   return state.leaderId === state.self ? state.multiProposer : null;
 }
 
-/** FP1: acceptors vote for any value from this slot on; `Infinity` while the fast path is closed. */
+/** Acceptors vote for any value from this slot on; `Infinity` while the fast path is closed (FP1). */
 export function firstFastSlot(state: PaxosState): number {
   return state.anyFrom ?? Infinity;
 }

@@ -8,8 +8,8 @@ import { becomeLeader } from './replication.ts';
 import {
   armElection,
   type Candidate,
-  followTerm,
-  othersOf,
+  adoptTerm,
+  otherVoters,
   persistHardState,
   type Raft,
   refuseStale,
@@ -17,14 +17,14 @@ import {
 } from './state.ts';
 import { isVoter } from './voters.ts';
 
-/** `preVote` only asks (R23); `transfer` stands for election because the leader asked it to. */
+/** `preVote` polls the voters without raising the term (R23). `transfer` is an election that the leader requested. */
 type Campaign = 'preVote' | 'vote' | 'transfer';
 
 /** §5.2: a follower that hears no leader for its whole timeout calls an election, beginning with a pre-vote (R23). */
 export function onElectionTimeout(raft: Raft): void {
   const { state, rules } = raft;
   if (state.role.name === 'leader' || state.role.name === 'stopped') return;
-  if (rules.mayStand(state)) return campaign(raft, 'preVote');
+  if (rules.mayCampaign(state)) return campaign(raft, 'preVote');
   // A learner or a removed replica: it may still become a voter. Until then it knows no leader.
   state.leaderId = null;
   armElection(raft);
@@ -32,11 +32,11 @@ export function onElectionTimeout(raft: Raft): void {
 
 /** Dissertation §3.10: the leader of this term hands over to this replica, which needs no pre-vote. */
 export function onTimeoutNow(raft: Raft, from: ReplicaId, { term }: TimeoutNow): void {
-  followTerm(raft, term);
+  adoptTerm(raft, term);
   const { state, rules, effects } = raft;
   const isFromLeader = term === state.currentTerm && from === state.leaderId;
   if (!isFromLeader) return;
-  if (!rules.mayStand(state)) return;
+  if (!rules.mayCampaign(state)) return;
   effects.push({ type: 'note', note: { note: 'toldToStand', from, term } });
   campaign(raft, 'transfer');
 }
@@ -51,7 +51,7 @@ function campaign(raft: Raft, kind: Campaign): void {
   const preVote = kind === 'preVote';
   const candidate: Candidate = {
     name: preVote ? 'preCandidate' : 'candidate',
-    granted: new Set(isVoter(state.self, rules.electorateOf(state)) ? [state.self] : []),
+    granted: new Set(isVoter(state.self, rules.electionConfig(state)) ? [state.self] : []),
     refused: new Set(),
   };
   const term = state.currentTerm + 1;
@@ -66,7 +66,7 @@ function campaign(raft: Raft, kind: Campaign): void {
   effects.push({ type: 'note', note: { note, term } });
   armElection(raft);
 
-  const others = othersOf(state);
+  const others = otherVoters(state);
   if (others.length > 0) {
     const last = lastPositionOf(state.log);
     const message: RequestVote = {
@@ -88,12 +88,12 @@ export function onRequestVote(raft: Raft, from: ReplicaId, request: RequestVote)
   const { preVote } = request;
   if (rules.mustKeepLeader(request, state)) {
     noteRefusal(raft, from, request, 'leader-heard');
-    // R24: the request is ignored with its term, which would depose the leader.
+    // Leader stickiness: ignore the request, since adopting its term would depose a live leader (R24).
     if (preVote) answerRequestVote(raft, from, request, 'refused');
     return;
   }
-  // R1: a pre-vote never changes the term.
-  if (!preVote) followTerm(raft, request.term);
+  // A pre-vote never changes the term (R1).
+  if (!preVote) adoptTerm(raft, request.term);
   const isGranted = rules.mayGrantVote(from, request, state);
   if (isGranted && !preVote && state.votedFor !== from) {
     state.votedFor = from;
@@ -110,7 +110,7 @@ export function onRequestVote(raft: Raft, from: ReplicaId, request: RequestVote)
   answerRequestVote(raft, from, request, 'granted');
 }
 
-/** R1: a granted pre-vote carries the term asked for; every other answer carries the voter's own term. */
+/** A granted pre-vote carries the term asked for; every other answer carries the voter's own term (R1). */
 function answerRequestVote(
   raft: Raft,
   to: ReplicaId,
@@ -154,11 +154,11 @@ export function onRequestVoteResponse(
   from: ReplicaId,
   response: RequestVoteResponse,
 ): void {
-  // R1: a granted pre-vote carries the term asked for, which has not begun yet.
-  if (!response.preVote || !response.voteGranted) followTerm(raft, response.term);
+  // A granted pre-vote carries the term asked for, which has not begun yet (R1).
+  if (!response.preVote || !response.voteGranted) adoptTerm(raft, response.term);
   const { state, rules, effects } = raft;
   if (!rules.mayCountVote(response, state)) return;
-  if (!isVoter(from, rules.electorateOf(state))) {
+  if (!isVoter(from, rules.electionConfig(state))) {
     effects.push({ type: 'note', note: { note: 'strangerIgnored', from } });
     return;
   }
@@ -168,10 +168,10 @@ export function onRequestVoteResponse(
   countVotes(raft, candidate);
 }
 
-/** R8: won, lost, or still open. After a lost election the timer keeps running (R6). */
+/** Ends the election if a majority has granted or refused its vote (R8). A loss does not reset the election timer (R6). */
 function countVotes(raft: Raft, { name, granted, refused }: Candidate): void {
   const { state, rules, effects } = raft;
-  const configuration = rules.electorateOf(state);
+  const configuration = rules.electionConfig(state);
   if (rules.hasWon(granted, configuration)) {
     if (name === 'candidate') becomeLeader(raft, [...granted]);
     else campaign(raft, 'vote');

@@ -1,4 +1,4 @@
-/** What a Raft replica tells the screens: what it did, and above all why it refused. */
+/** The events that a Raft replica reports to the screens: its actions, and the reasons for its refusals. */
 import {
   countField,
   event,
@@ -31,14 +31,14 @@ const position: Field<LogPosition> = {
 const election = 'election {term}';
 const staleTerm = '{from} leads a term that is over';
 const secondLeader = 'this term has another leader, which Raft rules out';
-const impossible = 'their terms are out of order, which Raft rules out';
+const invalidTerms = 'their terms are out of order, which Raft rules out';
 
-const shared = logEvents('leader');
+const logLayerEvents = logEvents('leader');
 
 const events = {
-  ...shared,
-  truncated: { ...shared.truncated, rule: 'R13' },
-  snapshotRestored: { ...shared.snapshotRestored, rule: 'R35' },
+  ...logLayerEvents,
+  truncated: { ...logLayerEvents.truncated, rule: 'R13' },
+  snapshotRestored: { ...logLayerEvents.snapshotRestored, rule: 'R35' },
   preVoteStarted: event(
     'election',
     { term: number },
@@ -105,7 +105,7 @@ const events = {
     '{who} votes for {to} in term {term}',
     { rule: 'R4', stepOf: election },
   ),
-  /** `term`: the voter's own. */
+  /** `term` is the voter's current term. */
   voteRefused: event(
     'election',
     {
@@ -148,13 +148,13 @@ const events = {
     '{who} refuses entries of {from}: {reason}',
     { rule: { 'stale-term': 'R2', 'no-match': 'R12' } },
   ),
-  /** The sender lies or has a bug. */
+  /** An append that no correct leader can send: its sender is Byzantine or has a bug. */
   appendRuledOut: event(
     'warning',
     {
       from: replica,
       term: number,
-      reason: oneOfField({ 'second-leader': secondLeader, impossible }),
+      reason: oneOfField({ 'second-leader': secondLeader, impossible: invalidTerms }),
     },
     '{who} refuses entries of {from}: {reason}',
   ),
@@ -217,7 +217,7 @@ const events = {
     { from: replica },
     '{who} ignores the vote of {from}, who is not a voter',
   ),
-  /** The leader reports it first. Its followers use the configuration as soon as they have the entry. */
+  /** The leader reports a new configuration first. Its followers use the configuration as soon as they have the entry. */
   configurationInForce: event(
     'plain',
     { index: number, voters: replicas(), votersOld: replicas(''), learners: replicas('') },
@@ -291,14 +291,14 @@ export type VoteRefusal = ReasonOf<RaftNote, 'voteRefused'>;
 export type TransferFailure = ReasonOf<RaftNote, 'transferAborted'>;
 export type OperationRefusal = ReasonOf<RaftNote, 'operationRefused'>;
 
-// Which Raft notes report the progress of a request to the leader.
+// For each operator request, the notes that report its progress or its end.
 
-type Turns = Readonly<
+type StatusByNote = Readonly<
   Partial<Record<OperatorRequest['type'], Partial<Record<RaftNote['note'], RequestTurn>>>>
 >;
 
-/** The leader notes this. */
-const byLeader: Turns = {
+/** How a note of any leader changes the status of an operator's request. */
+const statusByLeaderNote: StatusByNote = {
   changeMembership: {
     becameLeader: 'goes on',
     learnersAdded: 'goes on',
@@ -309,10 +309,10 @@ const byLeader: Turns = {
   transferLeadership: { becameLeader: 'over' },
 };
 
-/** Noted by the replica that was asked. The same notes of other replicas are about earlier requests. */
-const byAsked: Turns = {
+/** The same for notes of the replica that got the request. From other replicas, these notes concern earlier requests. */
+const statusByTargetNote: StatusByNote = {
   changeMembership: {
-    // The usual reason is another change in progress: the person still wants to know when it ends.
+    // The usual reason is another change in progress: the user still wants to know when it ends.
     operationRefused: 'goes on',
     steppedDown: 'goes on',
     changeOverwritten: 'over',
@@ -330,10 +330,10 @@ export function turnOf(
   from: ReplicaId,
   { of, operation }: LeaderRequest,
 ): RequestTurn | null {
-  const told = byLeader[operation.type]?.[note.note];
+  const status = statusByLeaderNote[operation.type]?.[note.note];
   // The entry that makes newcomers learners is committed before the change itself.
-  const isBeginning =
+  const onlyAddsLearners =
     note.note === 'membershipChanged' && note.promoted.length + note.removed.length === 0;
-  if (told) return isBeginning ? 'goes on' : told;
-  return (from === of && byAsked[operation.type]?.[note.note]) || null;
+  if (status) return onlyAddsLearners ? 'goes on' : status;
+  return (from === of && statusByTargetNote[operation.type]?.[note.note]) || null;
 }

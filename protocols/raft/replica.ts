@@ -26,17 +26,17 @@ import {
   onAppendEntries,
   onAppendEntriesResponse,
   onCheckQuorumTimeout,
-  onCommitNewsTimeout,
+  onCommitNoticeTimeout,
   onHeartbeatTimeout,
   onInstallSnapshotResponse,
 } from './replication.ts';
-import { newBase, onInstallSnapshot } from './snapshots.ts';
+import { compactionIndex, onInstallSnapshot } from './snapshots.ts';
 import {
   armCheckQuorum,
   armElection,
   armLeaderHeard,
   becomeFollower,
-  followTerm,
+  adoptTerm,
   initialState,
   type Raft,
   type RaftEffect,
@@ -47,13 +47,13 @@ import {
 import { isSameChange } from './voters.ts';
 import * as honestRules from './rules.ts';
 
-/** Replace `rules` only to see what happens without one of them. */
+/** Creates a replica. Tests and planted bugs pass other `rules`, to show what breaks without one. */
 export function createReplica(
   context: ReplicaContext,
   rules: honestRules.Rules = honestRules,
 ): Replica<RaftMessage, RaftState, RaftNote> {
   const state = initialState(context);
-  // Copied, because in a bundle every read from a module's namespace calls a getter.
+  // The rules are copied, because in a bundle every read from a module's namespace calls a getter.
   const raft: Raft = { state, context, rules: { ...rules }, leaderHooks, effects: [] };
   let started = false;
   return {
@@ -64,31 +64,31 @@ export function createReplica(
       const isInOrder = started ? event.type !== 'start' : event.type === 'start';
       if (!isInOrder) throw new Error('start comes first, and once');
       started = true;
-      const before = latestConfiguration(state.log);
+      const previous = latestConfiguration(state.log);
       handle(raft, event);
       if (state.role.name === 'leader') updateMembership(raft, state.role);
       // The leader may just have removed itself.
       if (state.role.name === 'leader') updateTransfer(raft, state.role);
       updateClients(raft);
       if (state.role.name !== 'stopped' && raft.rules.isSnapshotDue(state)) {
-        compact(raft, newBase(raft));
+        compact(raft, compactionIndex(raft));
       }
-      noteConfiguration(raft, before);
+      noteConfiguration(raft, previous);
       return effects;
     },
   };
 }
 
-/** R27: notes a new configuration, whether an entry, a truncation or a snapshot put it in force. */
-function noteConfiguration({ state, effects }: Raft, before: PlacedConfiguration): void {
+/** Notes a new configuration, whether an entry, a truncation or a snapshot put it in effect (R27). */
+function noteConfiguration({ state, effects }: Raft, previous: PlacedConfiguration): void {
   const { log } = state;
   const { index, configuration } = latestConfiguration(log);
-  if (configuration === before.configuration) return;
-  if (JSON.stringify(configuration) === JSON.stringify(before.configuration)) return;
-  // If a snapshot replaced it, its outcome is unknown.
-  const isOverwritten = before.index > log.baseIndex && !log.configurations.includes(before);
-  if (isOverwritten && !isSameChange(before.configuration, configuration)) {
-    effects.push({ type: 'note', note: { note: 'changeOverwritten', index: before.index } });
+  if (configuration === previous.configuration) return;
+  if (JSON.stringify(configuration) === JSON.stringify(previous.configuration)) return;
+  // If a snapshot replaced the previous configuration entry, we cannot tell whether it was committed.
+  const isOverwritten = previous.index > log.baseIndex && !log.configurations.includes(previous);
+  if (isOverwritten && !isSameChange(previous.configuration, configuration)) {
+    effects.push({ type: 'note', note: { note: 'changeOverwritten', index: previous.index } });
   }
   const voters = [...configuration.voters];
   const votersOld = [...configuration.votersOld];
@@ -126,7 +126,7 @@ function onTimeout(raft: Raft, timer: string): void {
     case timers.heartbeat:
       return onHeartbeatTimeout(raft);
     case timers.commitNews:
-      return onCommitNewsTimeout(raft);
+      return onCommitNoticeTimeout(raft);
     case timers.checkQuorum:
       return onCheckQuorumTimeout(raft);
     case timers.transfer:
@@ -156,15 +156,16 @@ function onStart(raft: Raft, durable: DurableState): void {
   const stopped = stoppedIn(durable);
   if (stopped !== null) return stopVoting(raft, stopped);
   armElection(raft);
-  // R24, R39: a leader may still rely on what this replica promised before the crash.
+  // Refuse votes for one election timeout: a leader's lease may rest on a heartbeat acknowledged before the crash (R24,
+  // R39).
   if (durable.has('term')) stickToLeader(raft);
 }
 
 /** Passes a message of another replica to its handler (Figure 2). A stopped replica only refuses clients. */
 function onReceive(raft: Raft, from: ReplicaId, message: RaftMessage): void {
   const { state } = raft;
-  // R28: every request is answered, from members or not; the configuration matters only when answers are counted.
-  // A replica sends itself only one message: that its write is durable (K4).
+  // Every request is answered, from members or not; the configuration matters only when answers are counted (R28). A
+  // replica sends itself only one message: that its write is durable (K4).
   if (from === state.self && message.type !== 'AppendEntriesResponse') return;
   const isForClient = message.type === 'ForwardRequests' || message.type === 'ReadIndex';
   if (state.role.name === 'stopped' && !isForClient) return;
@@ -184,7 +185,7 @@ function onReceive(raft: Raft, from: ReplicaId, message: RaftMessage): void {
     case 'TimeoutNow':
       return onTimeoutNow(raft, from, message);
     case 'StaleTerm':
-      return followTerm(raft, message.term);
+      return adoptTerm(raft, message.term);
     default:
       return onForClients(raft, from, message);
   }
@@ -197,7 +198,7 @@ function onReceive(raft: Raft, from: ReplicaId, message: RaftMessage): void {
 function onWake(raft: Raft, elapsedTicks: Ticks): void {
   const { state, rules, context } = raft;
   if (state.role.name === 'stopped') return;
-  const isShort = rules.mayLeadOn(elapsedTicks, context.timing.electionTicksMin);
+  const isShort = rules.mayLeadAfterSleep(elapsedTicks, context.timing.electionTicksMin);
   if (state.role.name !== 'leader') {
     armElection(raft);
     if (state.heardLeader && isShort) return armLeaderHeard(raft);
@@ -207,7 +208,7 @@ function onWake(raft: Raft, elapsedTicks: Ticks): void {
   if (!isShort) return becomeFollower(raft, state.currentTerm, 'slept');
   onHeartbeatTimeout(raft);
   armCheckQuorum(raft);
-  // How much time these two have left is unknown.
+  // After a sleep, the remaining time of a transfer or a lease is unknown, so both end.
   abortTransfer(raft, 'slept');
   endLease(raft);
 }

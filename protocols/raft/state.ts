@@ -30,8 +30,8 @@ interface Follower {
 }
 
 /**
- * Stands for election, or (`preCandidate`) first asks whether it could win, which changes nothing yet (R23). The
- * answers are sets of voters, so a repeated answer counts once (K10).
+ * A replica that stands for election, or (`preCandidate`) first asks whether it could win, which changes nothing yet
+ * (R23). The answers are sets of voters, so a repeated answer counts once (K10).
  */
 export interface Candidate {
   readonly name: 'preCandidate' | 'candidate';
@@ -42,37 +42,37 @@ export interface Candidate {
 
 /** A newcomer catches up in rounds: each ends when it has all that the leader's log held at its beginning (R32). */
 export interface CatchUp {
-  /** From 1. */
+  /** The number of this catch-up round, from 1. */
   round: number;
   /** The round ends when the newcomer matches up to here. */
-  upTo: number;
+  targetIndex: number;
   /** `Leader.round` when this round began: heartbeats are the leader's only clock. */
-  since: number;
+  startRound: number;
   done: boolean;
 }
 
-export interface Change extends NextMembers {
+export interface MembershipChange extends NextMembers {
   readonly newcomers: ReadonlyMap<ReplicaId, CatchUp>;
 }
 
 export interface Leader extends Leading {
-  /** One for each member. Of the leader's own, only `matchIndex` matters: it counts what is on its disk (K4). */
+  /** Each member's replication progress. Of the leader's own, only `matchIndex` matters: it counts what is on its disk (K4). */
   readonly progress: Map<ReplicaId, Progress>;
   /** The membership change that waits for newcomers to catch up (R32). */
-  change: Change | null;
+  change: MembershipChange | null;
   /** Index of the last configuration known to be committed. */
-  settledIndex: number;
+  committedConfigIndex: number;
   /** The followers that answered since the last quorum check (R25). */
   readonly recentActive: Set<ReplicaId>;
   /** The round that the running lease timer began with. The lease holds once that round is confirmed (R39). */
   leaseRound: number | null;
   /** The target of a leadership transfer, and whether it was told to stand. */
-  transfer: { readonly to: ReplicaId; told: boolean } | null;
+  transfer: { readonly to: ReplicaId; sentTimeoutNow: boolean } | null;
   /** A TimeoutNow was sent in this term: a successor may be elected at any moment, so no lease. */
-  toldSuccessor: boolean;
+  hasSentTimeoutNow: boolean;
 }
 
-/** Saw something that the fault model rules out: it no longer votes, acknowledges or leads. */
+/** The role of a replica that saw a fault other than a crash: it no longer votes, acknowledges or leads. */
 interface Stopped {
   readonly name: 'stopped';
   readonly reason: string;
@@ -84,7 +84,7 @@ export interface RaftState extends LogState {
   votedFor: ReplicaId | null;
   /** A snapshot that has arrived in part. */
   incoming: IncomingSnapshot | null;
-  /** It heard a leader within the shortest election timeout, or may have done so before a restart (R24). */
+  /** Whether it heard a leader within the shortest election timeout, or may have done so before a restart (R24). */
   heardLeader: boolean;
 }
 
@@ -103,13 +103,13 @@ export function initialState(context: ReplicaContext): RaftState {
   return { role, votedFor: null, incoming: null, heardLeader: false, ...initialLogState(context) };
 }
 
-/** The configuration in force, from the log (R27). Always use this function to find it. */
+/** The configuration in effect, from the log (R27). Always use this function to find it. */
 export function configurationOf({ log }: Readonly<RaftState>): Configuration {
   return latestConfiguration(log).configuration;
 }
 
 /** The other voters: a candidate asks them for votes. */
-export function othersOf(state: Readonly<RaftState>): ReplicaId[] {
+export function otherVoters(state: Readonly<RaftState>): ReplicaId[] {
   return votersIn(configurationOf(state)).filter((id) => id !== state.self);
 }
 
@@ -132,17 +132,20 @@ export function followersOf({ progress }: Leader, self: ReplicaId): ReplicaId[] 
 export interface SnapshotTransfer {
   readonly snapshot: Snapshot;
   /** Characters sent, and how many of them the follower last said it holds. */
-  sent: number;
-  held: number;
-  /** The latest round when pieces were last sent: answers to heartbeats up to this round say nothing about them. */
+  sentOffset: number;
+  ackedOffset: number;
+  /** The latest round when chunks were last sent: answers to heartbeats up to this round say nothing about them. */
   sentRound: number;
   /** How many later heartbeats were answered without progress. */
-  stalled: number;
+  stalledRounds: number;
 }
 
 export interface Progress {
   mode: 'probe' | 'replicate' | 'snapshot';
-  /** Up to this index the follower's log is known to be equal and durable. Only R42 lowers it within a term. */
+  /**
+   * Up to this index the follower's log is known to be equal and durable. Within a term it decreases only if the
+   * follower turns out to have lost acknowledged entries (R42).
+   */
   matchIndex: number;
   /** `Leader.round` when `matchIndex` last rose. */
   matchRound: number;
@@ -153,12 +156,12 @@ export interface Progress {
   /** The highest leaderCommit sent. */
   commitSent: number;
   /** `Leader.round` when the follower last answered in this term. It shows how long it has been silent (R32). */
-  heardRound: number;
+  lastActiveRound: number;
   /** Set in mode `snapshot`. `nextIndex` is then the entry after it, so heartbeats ask whether it is installed. */
   transfer: SnapshotTransfer | null;
   /** The latest round that the follower answered; never decreases within a term (R36). */
   round: number;
-  readonly given: Given;
+  readonly quota: Given;
 }
 
 /** A new leader assumes that every log equals its own (Fig. 2). */
@@ -170,32 +173,32 @@ export function initialProgress(lastIndex: number, round = 0): Progress {
     nextIndex: lastIndex + 1,
     inFlight: [],
     commitSent: 0,
-    heardRound: round,
+    lastActiveRound: round,
     transfer: null,
     round: 0,
-    given: nothingGiven(),
+    quota: nothingGiven(),
   };
 }
 
 /** Whether another append with entries may be sent now. */
-export function hasRoom({ mode, inFlight }: Progress): boolean {
+export function maySendAppend({ mode, inFlight }: Progress): boolean {
   if (mode === 'snapshot') return false;
   return inFlight.length < (mode === 'probe' ? 1 : limits.appendsInFlightMax);
 }
 
-/** Entries up to `last` were sent. A probe does not move `nextIndex`, because it tests that very index. */
+/** Records that entries up to `last` were sent. A probe does not move `nextIndex`, because it tests that very index. */
 export function recordSent(progress: Progress, last: number): void {
   progress.inFlight.push(last);
   if (progress.mode === 'replicate') progress.nextIndex = last + 1;
 }
 
-/** Stores the match index computed by R15 in the leader's `round`. */
+/** Stores a follower's match index, and the heartbeat `round` if the index has grown. */
 export function recordMatch(progress: Progress, matchIndex: number, round: number): void {
   if (matchIndex > progress.matchIndex) progress.matchRound = round;
   progress.matchIndex = matchIndex;
 }
 
-/** Stores the next index computed by R15, drops acknowledged appends, and ends a probe that found a match. */
+/** Stores the next index, drops acknowledged appends, and ends a probe that found a match. */
 export function recordNext(progress: Progress, nextIndex: number): void {
   const { matchIndex } = progress;
   if (progress.mode === 'probe' && matchIndex >= progress.nextIndex - 1) {
@@ -203,9 +206,9 @@ export function recordNext(progress: Progress, nextIndex: number): void {
     progress.inFlight.length = 0;
   }
   progress.nextIndex = nextIndex;
-  let settled = 0;
-  while ((progress.inFlight[settled] ?? Infinity) <= matchIndex) settled++;
-  if (settled > 0) progress.inFlight.splice(0, settled);
+  let ackedCount = 0;
+  while ((progress.inFlight[ackedCount] ?? Infinity) <= matchIndex) ackedCount++;
+  if (ackedCount > 0) progress.inFlight.splice(0, ackedCount);
 }
 
 /** Probes from `nextIndex`, one append at a time: the follower refused, or has its snapshot. */
@@ -221,7 +224,7 @@ export function startSnapshot(progress: Progress, snapshot: Snapshot): void {
   progress.mode = 'snapshot';
   progress.nextIndex = snapshot.lastIncludedIndex + 1;
   progress.inFlight.length = 0;
-  progress.transfer = { snapshot, sent: 0, held: 0, sentRound: 0, stalled: 0 };
+  progress.transfer = { snapshot, sentOffset: 0, ackedOffset: 0, sentRound: 0, stalledRounds: 0 };
 }
 
 // Every timer of a replica, and how long it runs.
@@ -241,8 +244,9 @@ export const timers = {
 } as const;
 
 /**
- * R6: called only on an append of the current leader, a granted vote, and the replica's own election or pre-vote. A
- * candidate that cannot win must not keep others from standing. R7: the host draws a new timeout each time.
+ * Resets the election timer, only on an append of the current leader, a granted vote, and the replica's own election or
+ * pre-vote (R6). A candidate that cannot win must not keep others from standing. The host draws a new timeout each time
+ * (R7).
  */
 export function armElection(raft: Raft): void {
   const { electionTicksMin, electionTicksMax } = raft.context.timing;
@@ -254,11 +258,11 @@ export function armHeartbeat(raft: Raft): void {
 }
 
 /** Each new commit restarts this timer. */
-export function armCommitNews(raft: Raft): void {
+export function armCommitNotice(raft: Raft): void {
   armTimer(raft, timers.commitNews, commitNewsTicks);
 }
 
-/** R24: stickiness needs no clock, only a timer that every message of the leader restarts. */
+/** Stickiness needs no clock, only a timer that every message of the leader restarts (R24). */
 export function armLeaderHeard(raft: Raft): void {
   armElectionTimeout(raft, 'leaderHeard');
 }
@@ -272,7 +276,7 @@ export function armTransfer(raft: Raft): void {
   armElectionTimeout(raft, 'transfer');
 }
 
-/** R39: set when the round that begins the lease is sent. */
+/** Starts the lease timer, when the heartbeat round that begins the lease is sent (R39). */
 export function armLease(raft: Raft): void {
   armTimer(raft, timers.lease, raft.rules.leaseTicks(raft.context.timing.electionTicksMin));
 }
@@ -288,26 +292,26 @@ export function cancelTimer({ effects }: Raft, timer: keyof typeof timers): void
 // Changes of role and term, other than winning an election.
 type StepDownReason = Extract<RaftNote, { note: 'steppedDown' }>['reason'];
 
-/** R5, K2: term and vote are durable before any message that depends on them is sent. */
+/** Term and vote are durable before any message that depends on them is sent (R5, K2). */
 export function persistHardState({ state, rules, effects }: Raft): void {
   const writes = rules.hardStateWrites(state.currentTerm, state.votedFor);
   if (writes.length > 0) effects.push({ type: 'persist', writes });
 }
 
-/** R1: adopts a newer term from any message. */
-export function followTerm(raft: Raft, term: number): void {
+/** Adopts a newer term from any message (R1). */
+export function adoptTerm(raft: Raft, term: number): void {
   if (raft.rules.mustAdoptTerm(term, raft.state.currentTerm)) {
     becomeFollower(raft, term, 'higher-term');
   }
 }
 
-/** R2: tells the sender of a request of an older term the current one, which makes it step down. */
+/** Tells the sender of a request of an older term the current one, which makes it step down (R2). */
 export function refuseStale(
   { state, rules, effects }: Raft,
   from: ReplicaId,
   request: AppendEntries | InstallSnapshot | RequestVote,
 ): void {
-  const message = rules.answerToStale(request, state.currentTerm);
+  const message = rules.staleTermResponse(request, state.currentTerm);
   effects.push({ type: 'send', to: [from], message });
 }
 
@@ -342,14 +346,14 @@ function endLeadership(raft: Raft, { transfer }: Leader, reason: StepDownReason 
     cancelTimer(raft, timer);
   }
   // A target that was told to stand begins a newer term: the election shows the outcome of the transfer.
-  if (!transfer || (transfer.told && reason === 'higher-term')) return;
+  if (!transfer || (transfer.sentTimeoutNow && reason === 'higher-term')) return;
   const { currentTerm: term } = state;
   const note = { note: 'transferAborted', to: transfer.to, term, reason: 'stepped-down' } as const;
   effects.push({ type: 'note', note });
 }
 
-/** A message of the current term's leader arrived: R3 for a candidate, R6 and R24 for all. */
-export function follow(raft: Raft, leader: ReplicaId): void {
+/** On a message of the current leader, a candidate steps down (R3), and the election and stickiness timers restart (R6, R24). */
+export function followLeader(raft: Raft, leader: ReplicaId): void {
   const { state, effects } = raft;
   if (state.role.name !== 'follower') becomeFollower(raft, state.currentTerm, 'leader-heard');
   if (state.leaderId !== leader) {
@@ -362,7 +366,7 @@ export function follow(raft: Raft, leader: ReplicaId): void {
   armLeaderHeard(raft);
 }
 
-/** A replica lies or a disk is damaged: stops voting, reports it, and remembers it across restarts. */
+/** On detecting a Byzantine peer or a corrupt disk, the replica stops voting, reports it, and remembers it across restarts. */
 export function stopVoting(raft: Raft, reason: string): void {
   const { state, effects } = raft;
   if (state.role.name === 'leader') endLeadership(raft, state.role, null);

@@ -1,4 +1,4 @@
-/** The state of one VR replica (Fig. 2 of the paper), its timers, its label on the disk, and the steps that all parts share. */
+/** The state of one VR replica (Fig. 2 of the paper), its timers, and the helpers that all handlers share. */
 import type { ClientRequest } from '#protocols/shared/contract/service/client.ts';
 import type { ClientId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
@@ -20,36 +20,36 @@ import type { VrNote } from './events.ts';
 import type { Message, VrMessage } from './messages.ts';
 import type { Rules } from './rules.ts';
 
-/** Status normal, at the primary. */
+/** The state of a primary in the paper's status *normal*. */
 export interface Primary extends Leading {
-  /** For each replica, in the order of the roster: the last operation that it acknowledged in this view. Never falls. */
-  readonly matched: number[];
-  /** In the same order: the last round that it answered; at most `round`. */
-  readonly rounds: number[];
-  /** Who answered since the last check of the quorum. */
-  readonly heard: Set<ReplicaId>;
+  /** For each replica, in the order of the roster: the last operation that it acknowledged in this view. Never decreases. */
+  readonly ackedOps: number[];
+  /** In roster order: the last heartbeat round that each replica acknowledged; at most `round`. */
+  readonly ackedRounds: number[];
+  /** The replicas that responded since the last quorum check. */
+  readonly recentActive: Set<ReplicaId>;
   /** The client table's part for requests that are in the log and not executed: the `seq` of each, by client. */
-  readonly ordered: Map<ClientId, Set<number>>;
+  readonly clientTable: Map<ClientId, Set<number>>;
   /** The end of the log when the view started. */
   readonly firstOp: number;
   /** The commit number that it last told the backups; `commitSent <= commitIndex`. */
   commitSent: number;
   /** The logs that it compared, the chosen one first. Only for screens. */
-  readonly compared: readonly Offer[];
+  readonly rankedOffers: readonly LogOffer[];
 }
 
 /** The log that a replica offers to the new primary. */
-export interface Offer extends Omit<Message<'DoViewChange'>, 'type' | 'view' | 'lives'> {
+export interface LogOffer extends Omit<Message<'DoViewChange'>, 'type' | 'view' | 'lives'> {
   readonly from: ReplicaId;
 }
 
 /** Status view-change: it is in `currentTerm`, but its log is still that of an earlier view. */
-export interface Changing {
+export interface ViewChanging {
   readonly name: 'changing';
-  /** Only the new primary gets offers. */
-  readonly offers: Map<ReplicaId, Offer>;
+  /** The DoViewChange messages by sender; empty except at the new primary. */
+  readonly offers: Map<ReplicaId, LogOffer>;
   /** The logs among which the new primary chose, the chosen one first; none before its choice. */
-  compared: readonly Offer[];
+  rankedOffers: readonly LogOffer[];
   /** The replicas whose log it chose, and that did not answer when it asked for the rest (VR9). */
   readonly unreachable: Set<ReplicaId>;
   /** Whether the primary of this view has been heard to take part in it (VR11). */
@@ -59,7 +59,7 @@ export interface Changing {
 /** Status recovering: it has lost its memory, and takes part in nothing (VR16). */
 export interface Recovering {
   readonly name: 'recovering';
-  /** Only answers to the nonce of this life. */
+  /** The recovery responses that carry this incarnation's nonce. */
   readonly answers: Map<ReplicaId, Message<'RecoveryResponse'>>;
 }
 
@@ -69,25 +69,25 @@ export interface VrState extends LogState {
   readonly isMemoryOnly: boolean;
   role:
     | Primary
-    | Changing
+    | ViewChanging
     | Recovering
     | { readonly name: 'backup' }
     | { readonly name: 'stopped'; readonly reason: string };
   /**
-   * The label of the log: the last view in which its status was normal; `lastNormal <= currentTerm`. It never falls,
-   * and is durable in one write with the log.
+   * The last view in which its status was normal; `lastNormal <= currentTerm`. It never decreases, and is durable in one
+   * write with the log.
    */
   lastNormal: number;
   /** The replicas that have asked for the next view since this replica last heard its primary (VR12). */
   readonly nextViewVotes: Set<ReplicaId>;
   /** The views since it was last normal that did not start, although it heard their primaries (VR11). */
-  slowViews: number;
+  timedOutViews: number;
   /** The log of `currentTerm` that it is fetching. Its own log stays as it is until the copy is complete. */
-  copy: Copy | null;
-  /** K24: the copy that it left in this role and view, because the primary seemed silent. A late part resumes it. */
-  interruptedCopy: Copy | null;
+  transfer: Copy | null;
+  /** A state transfer that was paused because the primary seemed silent. A late part resumes it (K24). */
+  pausedTransfer: Copy | null;
   /** The highest incarnation that it knows of each replica (VR19). Replaced, never changed. */
-  lives: readonly number[];
+  incarnations: readonly number[];
   readonly receivers: Receivers;
 }
 
@@ -116,10 +116,10 @@ export function initialState(context: ReplicaContext): VrState {
     role: { name: 'backup' },
     lastNormal: 0,
     nextViewVotes: new Set(),
-    slowViews: 0,
-    copy: null,
-    interruptedCopy: null,
-    lives: voters.map(() => 0),
+    timedOutViews: 0,
+    transfer: null,
+    pausedTransfer: null,
+    incarnations: voters.map(() => 0),
     receivers: new Map(),
     ...initialLogState(context),
   };
@@ -129,12 +129,12 @@ export function send({ effects }: Vr, to: readonly ReplicaId[], message: VrMessa
   if (to.length > 0) effects.push({ type: 'send', to, message });
 }
 
-export function note({ effects }: Vr, told: VrNote): void {
-  effects.push({ type: 'note', note: told });
+export function note({ effects }: Vr, event: VrNote): void {
+  effects.push({ type: 'note', note: event });
 }
 
-/** View and label go to the disk in one write with the changes of the log that they label. */
-export function persistLabel({ state, effects }: Vr, writes: readonly Write[] = []): void {
+/** Writes the view and the last normal view atomically with the log changes in `writes`. */
+export function persistViews({ state, effects }: Vr, writes: readonly Write[] = []): void {
   const value = [state.currentTerm, state.lastNormal];
   effects.push({ type: 'persist', writes: [...writes, { type: 'put', key: 'view', value }] });
 }
@@ -145,57 +145,60 @@ export function acknowledge(vr: Vr, primary: ReplicaId, round = 0): void {
   send(vr, [primary], { type: 'PrepareOk', view, op: lastIndexOf(log), round });
 }
 
-/** VR5: executes up to `commit`. The commit number never falls, and ends with the log. */
+/** Executes up to `commit` (VR5). The commit number never decreases, and ends with the log. */
 export function commitUpTo(vr: Vr, commit: number): void {
   const { state } = vr;
   state.commitIndex = Math.max(state.commitIndex, Math.min(commit, lastIndexOf(state.log)));
   applyCommitted(vr);
 }
 
-/** The request is in the log, and has not executed. */
-export function addToClientTable({ ordered }: Primary, { client, seq }: ClientRequest): void {
-  const ofClient = ordered.get(client) ?? new Set<number>();
-  ofClient.add(seq);
-  ordered.set(client, ofClient);
+/** Records a request that is in the log but not yet executed, so that a retry is not ordered again. */
+export function addToClientTable({ clientTable }: Primary, { client, seq }: ClientRequest): void {
+  const seqs = clientTable.get(client) ?? new Set<number>();
+  seqs.add(seq);
+  clientTable.set(client, seqs);
 }
 
 /** The request executes now, so the service remembers it instead. */
-export function removeFromClientTable({ ordered }: Primary, { client, seq }: ClientRequest): void {
-  const ofClient = ordered.get(client);
-  if (!ofClient) return;
-  ofClient.delete(seq);
-  if (ofClient.size === 0) ordered.delete(client);
+export function removeFromClientTable(
+  { clientTable }: Primary,
+  { client, seq }: ClientRequest,
+): void {
+  const seqs = clientTable.get(client);
+  if (!seqs) return;
+  seqs.delete(seq);
+  if (seqs.size === 0) clientTable.delete(client);
 }
 
 export const timers = {
-  /** It waits for its primary. */
+  /** The view-change timeout: it expires when the primary has been silent for too long. */
   patience: 'patience',
-  /** It sends again what got no answer. */
+  /** Retransmits unanswered messages. */
   repeat: 'repeat',
   heartbeat: 'heartbeat',
   commitNews: 'commit news',
   checkQuorum: 'check quorum',
 } as const;
 
-export function armPatience(vr: Vr): void {
-  const { ticksMin, ticksMax } = vr.rules.patienceOf(vr.state, vr.context.timing);
+export function armViewTimeout(vr: Vr): void {
+  const { ticksMin, ticksMax } = vr.rules.viewTimeoutOf(vr.state, vr.context.timing);
   armTimer(vr, timers.patience, ticksMin, ticksMax);
 }
 
-export function armRepeat(vr: Vr): void {
+export function armResend(vr: Vr): void {
   armTimer(vr, timers.repeat, Math.ceil(vr.context.timing.electionTicksMin / 2));
 }
 
-/** Takes on `role` in the present view, with its timers and no others. */
+/** Switches to `role` in the current view: cancels all timers, and starts those of the new role. */
 export function changeRole(vr: Vr, role: VrState['role']): void {
   const { state, effects, rules, context } = vr;
   const isNormal = role.name === 'leader' || role.name === 'backup';
   state.role = role;
   state.leaderId = isNormal ? rules.primaryOf(state.currentTerm, state.voters) : null;
-  state.copy = null;
-  state.interruptedCopy = null;
+  state.transfer = null;
+  state.pausedTransfer = null;
   state.nextViewVotes.clear();
-  if (isNormal) state.slowViews = 0;
+  if (isNormal) state.timedOutViews = 0;
   for (const timer of Object.values(timers)) effects.push({ type: 'cancelTimer', timer });
   switch (role.name) {
     case 'leader':
@@ -203,19 +206,19 @@ export function changeRole(vr: Vr, role: VrState['role']): void {
       armTimer(vr, timers.checkQuorum, context.timing.electionTicksMax);
       return;
     case 'backup':
-      armPatience(vr);
+      armViewTimeout(vr);
       return;
     case 'changing':
     case 'recovering':
-      armPatience(vr);
-      armRepeat(vr);
+      armViewTimeout(vr);
+      armResend(vr);
       return;
     case 'stopped':
       return;
   }
 }
 
-/** A replica lies or a disk is damaged: stops taking part, reports it, and remembers it across restarts. */
+/** On detecting a Byzantine peer or a corrupt disk, the replica stops taking part, reports it, and remembers it across restarts. */
 export function stopVoting(vr: Vr, reason: string): void {
   changeRole(vr, { name: 'stopped', reason });
   vr.effects.push({ type: 'persist', writes: [stoppedWrite(reason)] });

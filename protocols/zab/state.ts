@@ -27,55 +27,55 @@ export interface Looking {
   readonly name: 'looking';
   /** The candidate of each replica in this round, its own included. */
   readonly votes: Map<ReplicaId, ReplicaId>;
-  /** ZB10: its last attempt failed, so it votes for another candidate only if that invites it. */
+  /** Set after a failed election: the replica then votes for another candidate only on its invitation (ZB10). */
   needsInvitation: boolean;
   /** The replicas that would follow it in this round if it invited them. */
   readonly wouldFollow: Set<ReplicaId>;
-  /** Whether its candidate, which may be itself, knows that a majority would follow it. Ends with its vote. */
+  /** Whether its candidate, which may be itself, knows that a majority would follow it. Reset when the vote changes. */
   isMajorityConfirmed: boolean;
-  /** K24: its last role, if the leader seemed silent in the middle of a copy. A late part resumes that role. */
-  interrupted: Follower | null;
+  /** Its follower state, if it timed out during a state transfer. A late part resumes that transfer (K24). */
+  pausedFollower: Follower | null;
 }
 
 export interface Follower {
   readonly name: 'follower';
   readonly leader: ReplicaId;
   /** The leader's history, as far as it has arrived. The follower's log stays as it is meanwhile. */
-  copy: Copy | null;
+  transfer: Copy | null;
 }
 
 /** What a leader knows of the replicas, itself included. */
-interface Followers {
-  /** The `acceptedEpoch` of each; the new epoch is chosen once these are a majority. */
-  readonly accepted: Map<ReplicaId, number>;
-  /** The last zxid of each that has answered `NewEpoch`, and those whose answer was a promise. */
-  readonly answered: Map<ReplicaId, LogPosition>;
-  readonly promised: Set<ReplicaId>;
-  /** Of each that holds the leader's history: up to which index, and the latest round that it has answered. */
+interface FollowerProgress {
+  /** Each replica's `acceptedEpoch`; the new epoch is chosen once these are a majority. */
+  readonly acceptedEpochs: Map<ReplicaId, number>;
+  /** The last zxid of each replica that has answered `NewEpoch`. `promisers` are those that also promised the epoch. */
+  readonly lastZxids: Map<ReplicaId, LogPosition>;
+  readonly promisers: Set<ReplicaId>;
+  /** For each synchronised replica: its highest acknowledged index and heartbeat round. */
   readonly acks: Map<ReplicaId, { index: number; round: number }>;
-  /** Those heard since the last check (ZB8). */
-  readonly heard: Set<ReplicaId>;
+  /** The replicas that responded since the last quorum check (ZB8). */
+  readonly recentActive: Set<ReplicaId>;
 }
 
 /** The paper's *prospective leader*: elected, but not yet established. It serves no client. */
-export type Prospect = Followers & { readonly name: 'prospect' };
+export type ProspectiveLeader = FollowerProgress & { readonly name: 'prospect' };
 /** The paper's *established leader*, in phase 3. */
-export type Leader = Followers & Leading;
+export type Leader = FollowerProgress & Leading;
 
 export interface ZabState extends LogState {
   role:
     | Looking
     | Follower
-    | Prospect
+    | ProspectiveLeader
     | Leader
     | { readonly name: 'stopped'; readonly reason: string };
   /** `election` exactly while it is looking or stopped. `leaderId` is set only in `broadcast`. */
   phase: (typeof phases)[number];
   /** Durable. The replica that was promised `currentTerm`, if any. Changes only when `currentTerm` rises (ZB2). */
   promisedTo: ReplicaId | null;
-  /** Durable. The label of the log; `currentEpoch <= currentTerm`. */
+  /** Durable. The last epoch whose leader supplied this log; `currentEpoch <= currentTerm`. */
   currentEpoch: number;
-  /** Its vote in the latest election. The round never falls while the replica runs. */
+  /** Its vote in the latest election. The round never decreases while the replica runs. */
   vote: Vote;
   readonly receivers: Receivers;
 }
@@ -97,7 +97,7 @@ export function initialLooking(): Looking {
     needsInvitation: false,
     wouldFollow: new Set(),
     isMajorityConfirmed: false,
-    interrupted: null,
+    pausedFollower: null,
   };
 }
 
@@ -115,11 +115,11 @@ export function initialState(context: ReplicaContext): ZabState {
 }
 
 const timers = [
-  // Its leader is silent, or its candidate does not win.
+  // Expires when the leader is silent, or the replica's candidate does not win.
   'election',
-  // Its candidate has a majority, and no better vote has come.
+  // Finalizes the election: the candidate has a majority, and no better vote has come.
   'quiet',
-  // It sends again what got no answer.
+  // Retransmits unanswered messages.
   'retry',
   'heartbeat',
   // A leader checks whether a majority follows it.
@@ -163,12 +163,12 @@ export function note({ effects }: Zab, event: ZabNote): void {
   effects.push({ type: 'note', note: event });
 }
 
-/** What an election and discovery compare of its log. */
+/** The summary of a log by which the election and discovery compare histories. */
 export function historyOf({ currentEpoch, log }: ZabState): History {
   return { currentEpoch, lastZxid: lastPositionOf(log) };
 }
 
-/** ZB2: from now on, the replica takes nothing from the leader of an older epoch. */
+/** Durably promises `epoch`, after which the replica ignores leaders of older epochs (ZB2). */
 export function acceptEpoch({ state, effects }: Zab, epoch: number, to: ReplicaId | null): void {
   state.currentTerm = epoch;
   state.promisedTo = to;
@@ -179,23 +179,23 @@ export function acceptEpoch({ state, effects }: Zab, epoch: number, to: ReplicaI
   effects.push({ type: 'persist', writes });
 }
 
-/**
- * ZB4: the log now is the history of `leader`. Writes its changes, `history`, with the new label, and acknowledges.
- */
+/** The log now is the history of `leader` (ZB4). Writes its changes, `history`, with the new `currentEpoch`, and acknowledges. */
 export function adoptHistory(zab: Zab, leader: ReplicaId, history: Write[]): void {
   const { state, rules, effects } = zab;
   const epoch = state.currentTerm;
   state.currentEpoch = epoch;
   const message = { type: 'AckNewLeader', epoch, index: lastIndexOf(state.log) } as const;
-  const label = { type: 'put', key: 'currentEpoch', value: epoch } as const;
-  effects.push(...rules.adoption(history, label, { type: 'send', to: [leader], message }));
+  const epochWrite = { type: 'put', key: 'currentEpoch', value: epoch } as const;
+  effects.push(
+    ...rules.persistThenAck(history, epochWrite, { type: 'send', to: [leader], message }),
+  );
 }
 
-/** Commits and executes up to `index`, as far as the log reaches. The commit index never falls. */
+/** Commits and executes up to `index`, as far as the log reaches. The commit index never decreases. */
 export function commitUpTo(zab: Zab, index: number): void {
   const { state } = zab;
-  const reached = Math.min(index, lastIndexOf(state.log));
-  if (reached <= state.commitIndex) return;
-  state.commitIndex = reached;
+  const commitIndex = Math.min(index, lastIndexOf(state.log));
+  if (commitIndex <= state.commitIndex) return;
+  state.commitIndex = commitIndex;
   applyCommitted(zab);
 }

@@ -1,4 +1,4 @@
-/** The lies OL1 to OL5, and the general lies that make sense without a leader and without clients. */
+/** Byzantine behaviours (lies) for Ben-Or, and the generic ones that make sense without a leader and without clients. */
 import { editSends, halfOf, send, split, victimsOf } from '#protocols/shared/byzantine/edits.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
 import { forge, type Mutator } from '#protocols/shared/byzantine/mutator.ts';
@@ -8,30 +8,31 @@ import { otherThan, type Bit } from '#protocols/shared/contract/instances.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { notYetSigned, toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
 import type { BenOrNote } from '../events.ts';
-import type { BenOrMessage, BenOrStatement, Said } from '../messages.ts';
+import type { BenOrMessage, BenOrStatement, SignedMessage } from '../messages.ts';
 import type { BenOrState } from '../state.ts';
+import { benOrLie } from './lie-ids.ts';
 
-type Kind = BehaviourKind<BenOrMessage, BenOrState, BenOrNote>;
+type LieKind = BehaviourKind<BenOrMessage, BenOrState, BenOrNote>;
 
 /** The message with these fields changed, signed again by its sender. */
-function changed(
-  message: Said,
+function withFields(
+  message: SignedMessage,
   fields: Partial<Record<'instance' | 'phase', number>> & { value?: Bit },
-): Said {
+): SignedMessage {
   const { signer, body, signature } = message.statement;
-  // Another lie has forged it, and the liar cannot sign in that name.
+  // Leave a message that another lie has forged: this replica cannot sign for the named signer.
   if (signature !== notYetSigned) return message;
   return { ...message, statement: toBeSigned(signer, { ...body, ...fields } as BenOrStatement) };
 }
 
-const forecast = (within: string, beyond: string) => (room: LiarsRoom) =>
+const forecast = (ifTolerated: string, ifTooMany: string) => (room: LiarsRoom) =>
   room.liars <= room.f
-    ? within
-    : `${beyond} These thresholds tolerate ${['no liar', 'one liar', 'two liars'][room.f]}.`;
+    ? ifTolerated
+    : `${ifTooMany} These thresholds tolerate ${['no liar', 'one liar', 'two liars'][room.f]}.`;
 
-/** Tells one half of the others 0, and the other half 1. */
-const twoFaced =
-  (type: Said['type']): Kind['begin'] =>
+/** Equivocation: sends 0 to one half of the other replicas, and 1 to the other half. */
+const equivocate =
+  (type: SignedMessage['type']): LieKind['begin'] =>
   (behaviour, liar) => {
     const half = halfOf(behaviour, liar);
     const others = victimsOf({ ...behaviour, to: null }, liar);
@@ -39,15 +40,15 @@ const twoFaced =
       if (message.type !== type) return send(to, message);
       const [inHalf, rest] = split(to, half);
       return [
-        ...send<BenOrMessage, BenOrNote>(inHalf, changed(message, { value: 1 })),
-        ...send<BenOrMessage, BenOrNote>(rest, changed(message, { value: 0 })),
+        ...send<BenOrMessage, BenOrNote>(inHalf, withFields(message, { value: 1 })),
+        ...send<BenOrMessage, BenOrNote>(rest, withFields(message, { value: 0 })),
       ];
     });
   };
 
-const own: readonly Kind[] = [
+const lies: readonly LieKind[] = [
   {
-    id: 'OL1',
+    id: benOrLie.equivocateReport,
     title: 'Report tea to some, and soup to the others',
     waitsFor: 'command',
     forecast: forecast(
@@ -55,10 +56,10 @@ const own: readonly Kind[] = [
       'Both values can be proposed in one phase, and then both can be decided.',
     ),
     convictedBy: ['E2'],
-    begin: twoFaced('REPORT'),
+    begin: equivocate('REPORT'),
   },
   {
-    id: 'OL2',
+    id: benOrLie.equivocateProposal,
     title: 'Propose tea to some, and soup to the others',
     waitsFor: 'command',
     forecast: forecast(
@@ -66,10 +67,10 @@ const own: readonly Kind[] = [
       'Each half can adopt what you tell it, even after a decision.',
     ),
     convictedBy: ['E2'],
-    begin: twoFaced('PROPOSAL'),
+    begin: equivocate('PROPOSAL'),
   },
   {
-    id: 'OL3',
+    id: benOrLie.proposeWithoutQuorum,
     title: 'Propose your own input without a majority',
     waitsFor: 'command',
     forecast: forecast(
@@ -81,11 +82,11 @@ const own: readonly Kind[] = [
       editSends(victimsOf(behaviour, liar), (message, to) => {
         const value = liar.state.series.open.input;
         const isChanged = message.type === 'PROPOSAL' && value !== null;
-        return send(to, isChanged ? changed(message, { value }) : message);
+        return send(to, isChanged ? withFields(message, { value }) : message);
       }),
   },
   {
-    id: 'OL4',
+    id: benOrLie.biasCoin,
     title: 'Load your coin: it always shows your input',
     waitsFor: 'nothing',
     forecast: () => 'Nothing false is decided, but it may take longer. Nobody can prove it.',
@@ -97,7 +98,7 @@ const own: readonly Kind[] = [
     },
   },
   {
-    id: 'OL5',
+    id: benOrLie.forgeDecision,
     title: 'Announce your own input as the decision',
     waitsFor: 'command',
     forecast: forecast(
@@ -128,12 +129,12 @@ const mutator: Mutator<BenOrMessage> = {
     const others = [{ value: otherThan(body.value ?? 0) }, { instance: body.instance + 1 }];
     const phases = 'phase' in body ? [body.phase + 1, Math.max(0, body.phase - 1)] : [];
     const all = [...others, ...phases.map((phase) => ({ phase }))];
-    return all.map((fields) => changed(message, fields));
+    return all.map((fields) => withFields(message, fields));
   },
   withHugeView(message) {
     const huge = limits.integerMax - 2;
     if (message.type === 'STATUS') return { ...message, phase: huge };
-    return changed(message, message.type === 'DECIDED' ? { instance: huge } : { phase: huge });
+    return withFields(message, message.type === 'DECIDED' ? { instance: huge } : { phase: huge });
   },
   forge,
   corrupt: () => null,
@@ -141,7 +142,7 @@ const mutator: Mutator<BenOrMessage> = {
 };
 
 /** The general lies, with the forecasts that hold here. */
-const general: Readonly<Record<string, Kind['forecast'] | null>> = {
+const genericForecasts: Readonly<Record<string, LieKind['forecast'] | null>> = {
   G1: ({ n, liars }) => `It counts as crashed: ${n - liars} of ${n} still answer.`,
   G2: () => 'The replicas that it ignores count the votes of others.',
   G3: () => 'Nothing false is decided. The others wait for you only if they need your votes.',
@@ -156,10 +157,10 @@ const general: Readonly<Record<string, Kind['forecast'] | null>> = {
   MU1: null,
 };
 
-export const behaviours: readonly Kind[] = [
-  ...own,
+export const behaviours: readonly LieKind[] = [
+  ...lies,
   ...genericBehaviours<BenOrMessage, BenOrState, BenOrNote>(mutator)
-    .filter(({ id }) => id in general)
-    .map((kind) => ({ ...kind, forecast: general[kind.id] ?? kind.forecast })),
+    .filter(({ id }) => id in genericForecasts)
+    .map((kind) => ({ ...kind, forecast: genericForecasts[kind.id] ?? kind.forecast })),
   ...tampering<BenOrMessage, BenOrState, BenOrNote>(),
 ];

@@ -1,4 +1,4 @@
-/** BOI1 to BOI7, checked from outside after every step of every honest replica. */
+/** The invariants of Ben-Or, checked from outside after every step of every honest replica. */
 import type { Checker, DiskOf, Violation } from '#protocols/shared/checking/checker.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
@@ -23,7 +23,7 @@ export class BenOrInvariants implements Checker<BenOrMessage, BenOrState, BenOrN
   readonly #shared = new InstanceInvariants({ agreement: 'BOI1', validity: 'BOI2' });
   readonly #diskOf: DiskOf;
   readonly #instances = new Map<number, Instance>();
-  /** By sender, instance, phase and kind. */
+  /** The value of every message sent, by sender, instance, phase and kind. */
   readonly #sent = new Map<string, Bit | null>();
   /** By replica: the last phase of an instance in which it asked for a flip since its start. */
   readonly #flipped = new Map<ReplicaId, string>();
@@ -37,23 +37,23 @@ export class BenOrInvariants implements Checker<BenOrMessage, BenOrState, BenOrN
     effects: readonly BenOrEffect[],
     event: Event<BenOrMessage>,
   ): Violation[] {
-    const found: Violation[] = [];
+    const violations: Violation[] = [];
     const { self } = state.series;
-    this.#shared.check(self, effects, found);
+    this.#shared.check(self, effects, violations);
     const isByProposals = event.type === 'receive' && event.message.type === 'PROPOSAL';
     for (const effect of effects) {
-      if (effect.type === 'ask') this.#checkFlip(state, found);
+      if (effect.type === 'ask') this.#checkFlip(state, violations);
       if (effect.type !== 'note' || effect.note.note !== 'instanceDecided') continue;
       if (!isByProposals) continue;
       const instance = this.#instance(effect.note.instance);
       if (effect.note.phase < (instance.decided?.phase ?? Infinity)) instance.decided = effect.note;
-      checkAfterDecision(instance, effect.note.instance, found);
+      checkAfterDecision(instance, effect.note.instance, violations);
     }
-    const kept = [...state.heard.values()];
-    if (kept.length > 2 || kept.some(({ size }) => size > phasesAhead + 1)) {
-      found.push({ id: 'K11', text: `${self} keeps votes of too many phases` });
+    const buffered = [...state.tallies.values()];
+    if (buffered.length > 2 || buffered.some(({ size }) => size > phasesAhead + 1)) {
+      violations.push({ id: 'K11', text: `${self} keeps votes of too many phases` });
     }
-    return found;
+    return violations;
   }
 
   checkSent(self: ReplicaId, effect: BenOrEffect): Violation[] {
@@ -61,9 +61,9 @@ export class BenOrInvariants implements Checker<BenOrMessage, BenOrState, BenOrN
     const { body } = effect.message.statement;
     const phase = body.kind === 'DECIDED' ? 0 : body.phase;
     const key = `${self} sent ${body.kind} in phase ${phase} of instance ${body.instance}`;
-    const before = this.#sent.get(key);
-    if (before !== undefined) {
-      return before === body.value ? [] : [{ id: 'BOI5', text: `${key} with two values` }];
+    const sentValue = this.#sent.get(key);
+    if (sentValue !== undefined) {
+      return sentValue === body.value ? [] : [{ id: 'BOI5', text: `${key} with two values` }];
     }
     this.#sent.set(key, body.value);
     if (body.kind === 'DECIDED') return [];
@@ -77,12 +77,12 @@ export class BenOrInvariants implements Checker<BenOrMessage, BenOrState, BenOrN
   }
 
   markByzantine(): void {
-    // What it said before was honest.
+    // Messages that the replica sent before it turned Byzantine remain valid.
   }
 
   #instance(number: number): Instance {
-    const known = this.#instances.get(number);
-    const instance = known ?? { REPORT: new Map(), PROPOSAL: new Map(), decided: null };
+    const existing = this.#instances.get(number);
+    const instance = existing ?? { REPORT: new Map(), PROPOSAL: new Map(), decided: null };
     this.#instances.set(number, instance);
     return instance;
   }
@@ -97,48 +97,52 @@ export class BenOrInvariants implements Checker<BenOrMessage, BenOrState, BenOrN
   }
 
   #checkVote({ kind, instance: number, phase, value }: Vote): Violation[] {
-    const found: Violation[] = [];
+    const violations: Violation[] = [];
     const instance = this.#instance(number);
     const values = instance[kind].get(phase) ?? new Set();
     instance[kind].set(phase, values.add(value));
     const where = `in phase ${phase} of instance ${number}`;
     if (kind === 'PROPOSAL' && values.has(0) && values.has(1)) {
-      found.push({ id: 'BOI3', text: `both values were proposed ${where}` });
+      violations.push({ id: 'BOI3', text: `both values were proposed ${where}` });
     }
-    checkAfterDecision(instance, number, found);
-    // BOI7: all hear enough proposals in the phase after the first decision, and then vote in one more.
+    checkAfterDecision(instance, number, violations);
+    // All hear enough proposals in the phase after the first decision, and then vote in one more (BOI7).
     if (instance.decided && phase > instance.decided.phase + 2) {
       const text = `a replica still votes ${where}, after a decision in phase ${instance.decided.phase}`;
-      found.push({ id: 'BOI7', text });
+      violations.push({ id: 'BOI7', text });
     }
-    return found;
+    return violations;
   }
 
-  #checkFlip({ series, own, heard, thresholds }: Readonly<BenOrState>, found: Violation[]): void {
+  #checkFlip(
+    { series, ownVotes, tallies, thresholds }: Readonly<BenOrState>,
+    violations: Violation[],
+  ): void {
     const { self, open } = series;
-    const where = `in phase ${own.length} of instance ${open.instance}`;
-    const tally = heard.get(open.instance)?.get(own.length)?.PROPOSAL ?? new Map<never, never>();
+    const where = `in phase ${ownVotes.length} of instance ${open.instance}`;
+    const tally =
+      tallies.get(open.instance)?.get(ownVotes.length)?.PROPOSAL ?? new Map<never, never>();
     const others = [...tally].filter(([id]) => id !== self).slice(0, thresholds.wait - 1);
-    const values = [own.at(-1)?.[1], ...others.map(([, { body }]) => body.value)];
-    const most = Math.max(...[0, 1].map((bit) => values.filter((one) => one === bit).length));
-    if (values.length < thresholds.wait || most >= thresholds.adopt) {
-      const text = `${self} flips after ${values.length} proposals, ${most} for a value, ${where}`;
-      found.push({ id: 'BOI6', text });
+    const values = [ownVotes.at(-1)?.[1], ...others.map(([, { body }]) => body.value)];
+    const topCount = Math.max(...[0, 1].map((bit) => values.filter((one) => one === bit).length));
+    if (values.length < thresholds.wait || topCount >= thresholds.adopt) {
+      const text = `${self} flips after ${values.length} proposals, ${topCount} for a value, ${where}`;
+      violations.push({ id: 'BOI6', text });
     }
     if (this.#flipped.get(self) === where) {
-      found.push({ id: 'BOI6', text: `${self} flips twice ${where}` });
+      violations.push({ id: 'BOI6', text: `${self} flips twice ${where}` });
     }
     this.#flipped.set(self, where);
   }
 }
 
-/** BOI4: in the phase after a decision, everybody reports and proposes its value. */
-function checkAfterDecision(instance: Instance, number: number, found: Violation[]): void {
+/** In the phase after a decision, everybody reports and proposes its value (BOI4). */
+function checkAfterDecision(instance: Instance, number: number, violations: Violation[]): void {
   if (!instance.decided) return;
   const { phase, value } = instance.decided;
   for (const kind of ['REPORT', 'PROPOSAL'] as const) {
     if ([...(instance[kind].get(phase + 1) ?? [])].every((one) => one === value)) continue;
     const text = `${value} was decided in phase ${phase} of instance ${number}, but a ${kind} of the next phase differs`;
-    found.push({ id: 'BOI4', text });
+    violations.push({ id: 'BOI4', text });
   }
 }

@@ -1,4 +1,4 @@
-/** The lies that a replica can tell. The store tolerates no liar. */
+/** Byzantine behaviours (lies) for the store, which tolerates none. */
 import { editSends, halfOf, send, victimsOf } from '#protocols/shared/byzantine/edits.ts';
 import type { BehaviourKind } from '#protocols/shared/checking/behaviour.ts';
 import { isStamped } from '#protocols/shared/contract/service/client.ts';
@@ -6,14 +6,15 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import type { StoreNote } from '../events.ts';
 import type { StoreMessage, Version } from '../messages.ts';
 import type { StoreEffect, StoreState } from '../state.ts';
+import { storeLie } from './lie-ids.ts';
 
-type Kind = BehaviourKind<StoreMessage, StoreState, StoreNote>;
+type LieKind = BehaviourKind<StoreMessage, StoreState, StoreNote>;
 
 const hourMs = 3_600_000;
 
-/** Changes the writes that the liar passes on to `receivers`. */
-const editing =
-  (receivers: typeof victimsOf, change: (version: Version) => Version): Kind['begin'] =>
+/** Changes the writes that the Byzantine replica passes on to `receivers`. */
+const tamperWith =
+  (receivers: typeof victimsOf, change: (version: Version) => Version): LieKind['begin'] =>
   (behaviour, liar) =>
     editSends(receivers(behaviour, liar), (message, to) =>
       send(
@@ -23,7 +24,7 @@ const editing =
     );
 
 /** Confirms the writes of replicas and the puts of clients, without a step. */
-const storingNothing: Kind['begin'] = () => (event, step) => {
+const storingNothing: LieKind['begin'] = () => (event, step) => {
   if (event.type === 'receive' && event.message.type === 'Write') {
     const { client, seq } = event.message.version;
     return send([event.from], { type: 'Written', client, seq });
@@ -39,9 +40,9 @@ const storingNothing: Kind['begin'] = () => (event, step) => {
   });
 };
 
-export const behaviours: readonly Kind[] = [
+export const behaviours: readonly LieKind[] = [
   {
-    id: 'NB1',
+    id: storeLie.ackWithoutStoring,
     title: 'Say “I stored it”, and store nothing',
     waitsFor: 'command',
     forecast: () =>
@@ -50,24 +51,24 @@ export const behaviours: readonly Kind[] = [
     begin: storingNothing,
   },
   {
-    id: 'NB2',
+    id: storeLie.futureTimestamps,
     title: 'Stamp your writes an hour ahead',
     waitsFor: 'command',
     forecast: () =>
       'For an hour, only a write through your replica can change a key that you wrote. Every write is still acknowledged.',
     convictedBy: [],
-    begin: editing(victimsOf, (version) => ({
+    begin: tamperWith(victimsOf, (version) => ({
       ...version,
       time: Math.min(version.time + hourMs, limits.integerMax),
     })),
   },
   {
-    id: 'NB3',
+    id: storeLie.forgeValue,
     title: 'Pass a false value on to half of the others',
     waitsFor: 'command',
     isForHalf: true,
     forecast: () => 'Repair spreads the false value to all, under the name of the true writer.',
     convictedBy: [],
-    begin: editing(halfOf, (version) => ({ ...version, value: 'false', seq: version.seq + 1 })),
+    begin: tamperWith(halfOf, (version) => ({ ...version, value: 'false', seq: version.seq + 1 })),
   },
 ];

@@ -1,15 +1,15 @@
-/** NCI1, NCI2 and NCI4 to NCI6. The simulator checks NCI3 after a healing. */
+/** The safety invariants of the store. The simulator checks convergence after the network heals (NCI3). */
 import type { Checker, DiskOf, Violation } from '#protocols/shared/checking/checker.ts';
 import { isStamped, type StampedRequest } from '#protocols/shared/contract/service/client.ts';
 import { definitionOf } from '#protocols/shared/contract/service/commands.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Event, Write } from '#protocols/shared/contract/replica.ts';
-import { recordOf } from '../durable.ts';
+import { recordKeyOf } from '../durable.ts';
 import type { StoreNote } from '../events.ts';
 import type { Stamp, StoreMessage, Version } from '../messages.ts';
-import { idOf, type StoreEffect, type StoreState } from '../state.ts';
+import { requestIdOf, type StoreEffect, type StoreState } from '../state.ts';
 
-/** NC1 once more, so that a mistake in the rules does not hide itself. */
+/** The timestamp order (NC1), implemented again so that a bug in the rules cannot hide itself. */
 function isBelow(a: Stamp, b: Stamp): boolean {
   if (a.time !== b.time) return a.time < b.time;
   return a.client === b.client ? a.seq < b.seq : a.client < b.client;
@@ -28,14 +28,14 @@ export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreN
   /** The first copy of each request that a replica got. */
   readonly #requests = new Map<string, StampedRequest>();
   /** By replica: its versions after its last step; after a crash, those on its disk. */
-  readonly #held = new Map<ReplicaId, Map<string, Version>>();
-  /** By replica: the requests that it got in this life and has not answered. */
+  readonly #stored = new Map<ReplicaId, Map<string, Version>>();
+  /** By replica: the requests that it got in this incarnation and has not answered. */
   readonly #unanswered = new Map<ReplicaId, Set<string>>();
-  /** By key: every version that a replica has held, and the highest stamp of an answered write. */
+  /** By key: every version that a replica has held, and the highest timestamp of an answered write. */
   readonly #versions = new Map<string, Version[]>();
-  readonly #answered = new Map<string, Stamp>();
-  /** By request: that stamp when its first copy arrived. */
-  readonly #floors = new Map<string, Stamp | undefined>();
+  readonly #ackedStamps = new Map<string, Stamp>();
+  /** By request: the highest acknowledged timestamp of its key when the request first arrived. */
+  readonly #minStamps = new Map<string, Stamp | undefined>();
   readonly #liars = new Set<ReplicaId>();
 
   constructor(diskOf: DiskOf) {
@@ -51,13 +51,14 @@ export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreN
     const unanswered = this.#unanswered.get(self) ?? new Set();
     this.#unanswered.set(self, unanswered);
     for (const request of event.type === 'request' ? event.requests.filter(isStamped) : []) {
-      const first = this.#requests.get(idOf(request)) ?? request;
-      this.#requests.set(idOf(request), first);
-      unanswered.add(idOf(request));
-      if (!this.#floors.has(idOf(request))) {
-        this.#floors.set(idOf(request), this.#answered.get(request.command.key));
+      const first = this.#requests.get(requestIdOf(request)) ?? request;
+      this.#requests.set(requestIdOf(request), first);
+      unanswered.add(requestIdOf(request));
+      if (!this.#minStamps.has(requestIdOf(request))) {
+        this.#minStamps.set(requestIdOf(request), this.#ackedStamps.get(request.command.key));
       }
-      if (first.time !== request.time) yield { id: 'NC2', text: `${idOf(request)} has two stamps` };
+      if (first.time !== request.time)
+        yield { id: 'NC2', text: `${requestIdOf(request)} has two stamps` };
     }
     if (event.type === 'start' || effects.some(({ type }) => type === 'persist')) {
       yield* this.#checkVersions(state);
@@ -65,7 +66,7 @@ export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreN
     for (const effect of effects) {
       if (effect.type === 'persist') this.#noteVersions(effect.writes);
       if (effect.type !== 'reply' || !('seq' in effect.reply)) continue;
-      const id = idOf({ client: effect.to, seq: effect.reply.seq });
+      const id = requestIdOf({ client: effect.to, seq: effect.reply.seq });
       unanswered.delete(id);
       const request = this.#requests.get(id);
       if (!request || effect.reply.type !== 'done' || !effect.reply.result.ok) continue;
@@ -73,7 +74,7 @@ export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreN
         yield* this.#checkRead(state, request, effect.reply.result.value);
       } else yield* this.#checkWrite(state, request);
     }
-    // A host hands a replica its own confirmations before its next timeout.
+    // A host hands a replica its own acknowledgements before its next timeout.
     if (event.type === 'timeout' && state.quorum === 1 && unanswered.size > 0) {
       yield { id: 'NCI5', text: `${self} lets ${[...unanswered][0]} wait, although W = 1` };
     }
@@ -85,7 +86,7 @@ export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreN
 
   markCrashed(self: ReplicaId): void {
     const stored = [...this.#diskOf(self).values()] as Version[];
-    this.#held.set(self, new Map(stored.map((version) => [version.key, version])));
+    this.#stored.set(self, new Map(stored.map((version) => [version.key, version])));
     this.#unanswered.delete(self);
   }
 
@@ -93,7 +94,7 @@ export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreN
     this.#liars.add(self);
   }
 
-  /** From the writes, because one step may store a version, read it, and replace it. */
+  /** Collects versions from the disk writes, because one step may store a version, read it, and replace it. */
   #noteVersions(writes: readonly Write[]): void {
     for (const write of writes) {
       if (write.type !== 'put') continue;
@@ -104,55 +105,64 @@ export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreN
   }
 
   *#checkVersions({ self, versions: { byKey } }: Readonly<StoreState>): Iterable<Violation> {
-    const before = this.#held.get(self) ?? new Map<string, Version>();
-    this.#held.set(self, new Map(byKey));
-    for (const [key, old] of before) {
-      const now = byKey.get(key);
-      if (!now || isBelow(now, old))
+    const previous = this.#stored.get(self) ?? new Map<string, Version>();
+    this.#stored.set(self, new Map(byKey));
+    for (const [key, old] of previous) {
+      const current = byKey.get(key);
+      if (!current || isBelow(current, old))
         yield { id: 'NCI1', text: `the stamp of ${key} fell at ${self}` };
     }
     for (const [key, version] of byKey) {
-      if (version !== before.get(key)) yield* this.#checkOrigin(self, version);
+      if (version !== previous.get(key)) yield* this.#checkOrigin(self, version);
     }
   }
 
   *#checkOrigin(self: ReplicaId, version: Version): Iterable<Violation> {
-    const request = this.#requests.get(idOf(version));
-    // Nobody checks which requests a liar gets.
+    const request = this.#requests.get(requestIdOf(version));
+    // Nobody checks which requests a Byzantine replica gets.
     if (!request && this.#liars.size > 0) return;
     if (!request || !mayWrite(request, version)) {
       yield { id: 'NCI4', text: `${self} holds a value of ${version.key} that nobody wrote` };
     } else if (request.time !== version.time) {
       yield {
         id: 'NC2',
-        text: `${self} holds ${idOf(request)} with a stamp that is not its client’s`,
+        text: `${self} holds ${requestIdOf(request)} with a stamp that is not its client’s`,
       };
     }
   }
 
-  /** NCI6. A liar, or a disk that has lost writes, may be the one replica that two majorities share. */
+  /**
+   * A majority read sees every write that was acknowledged before it (NCI6). This is not checked with a Byzantine
+   * replica or a disk that lost writes, which may be the one replica that two majorities share.
+   */
   *#checkRead(
     { voters, quorum }: StoreState,
     request: StampedRequest,
     value: string | null,
   ): Iterable<Violation> {
-    const floor = this.#floors.get(idOf(request));
-    if (!floor || 2 * quorum <= voters.length || this.#liars.size > 0) return;
+    const minStamp = this.#minStamps.get(requestIdOf(request));
+    if (!minStamp || 2 * quorum <= voters.length || this.#liars.size > 0) return;
     const versions = this.#versions.get(request.command.key) ?? [];
-    if (versions.findLast((one) => one.value === value && !isBelow(one, floor))) return;
-    yield { id: 'NCI6', text: `${idOf(request)} misses the answered write ${idOf(floor)}` };
+    if (versions.findLast((one) => one.value === value && !isBelow(one, minStamp))) return;
+    yield {
+      id: 'NCI6',
+      text: `${requestIdOf(request)} misses the answered write ${requestIdOf(minStamp)}`,
+    };
   }
 
   *#checkWrite({ voters, quorum }: StoreState, request: StampedRequest): Iterable<Violation> {
     const { key } = request.command;
-    const highest = this.#answered.get(key);
-    if (!highest || isBelow(highest, request)) this.#answered.set(key, request);
-    const record = recordOf(key);
+    const highest = this.#ackedStamps.get(key);
+    if (!highest || isBelow(highest, request)) this.#ackedStamps.set(key, request);
+    const record = recordKeyOf(key);
     const { length } = voters.filter((id) => {
       const stored = this.#diskOf(id).get(record) as Version | undefined;
       return this.#liars.has(id) || (stored && !isBelow(stored, request));
     });
     if (length >= quorum) return;
-    yield { id: 'NCI2', text: `${idOf(request)} is answered, but on ${length} of ${quorum} disks` };
+    yield {
+      id: 'NCI2',
+      text: `${requestIdOf(request)} is answered, but on ${length} of ${quorum} disks`,
+    };
   }
 }

@@ -9,25 +9,25 @@ import { cutIntoBatches } from '#protocols/shared/kit/requests/batches.ts';
 import { initialLeading } from '#protocols/shared/log/state.ts';
 import { learn } from '../execution.ts';
 import { noop, valueBytes, type Message, type Value, type Vote } from '../messages.ts';
-import { pickReported, promisesThatCount } from '../promises.ts';
+import { pickReported, validPromises } from '../promises.ts';
 import { nextOwnBallot } from '../proposer.ts';
 import {
   armTimer,
   cancelTimer,
   isFastSlot,
   note,
-  othersOf,
+  otherVoters,
   send,
   timers,
   type MultiProposer,
   type Paxos,
-  type Report,
+  type PromiseReport,
 } from '../state.ts';
 import { promiseIfHigher } from './acceptor.ts';
 import { announceDecisions } from './commits.ts';
 import { forgetLeader } from './leader-change.ts';
 
-/** Its next ballot, for all slots that it does not know; `null` if the numbers are used up (K7). */
+/** A proposer with a new ballot for all undecided slots; `null` if the ballot number would overflow (K7). */
 export function newProposer(
   paxos: Paxos,
   phase: MultiProposer['phase'],
@@ -41,17 +41,17 @@ export function newProposer(
     ballot,
     slot,
     classicSlots,
-    heard: new Set([paxos.state.self]),
+    responders: new Set([paxos.state.self]),
     reports: new Map(),
-    open: new NumberTable(),
-    last: 0,
+    proposals: new NumberTable(),
+    lastSlot: 0,
     recoveredUpTo: 0,
     overdueUpTo: 0,
-    beats: 0,
+    heartbeats: 0,
     leaseRound: 0,
-    rounds: new Map(),
-    toldUpTo: 0,
-    collidedAt: null,
+    ackedRounds: new Map(),
+    announcedUpTo: 0,
+    lastCollisionSlot: null,
     ...initialLeading(),
   };
 }
@@ -75,7 +75,7 @@ export function prepareAllSlots(paxos: Paxos, classicSlots = 0): void {
 export function leadIfPromised(paxos: Paxos, proposer: MultiProposer): void {
   const { state, rules } = paxos;
   if (proposer.phase !== 'preparing') return;
-  const promises = promisesThatCount(paxos, proposer);
+  const promises = validPromises(paxos, proposer);
   if (promises.length < rules.classicQuorum(state.voters.length)) return;
   proposer.phase = 'proposing';
   proposer.reports.clear();
@@ -83,7 +83,11 @@ export function leadIfPromised(paxos: Paxos, proposer: MultiProposer): void {
 }
 
 /** §3: every slot that may be chosen keeps its value, and the gaps between them get no-ops (MP4). */
-function becomeLeader(paxos: Paxos, leader: MultiProposer, promises: readonly Report[]): void {
+function becomeLeader(
+  paxos: Paxos,
+  leader: MultiProposer,
+  promises: readonly PromiseReport[],
+): void {
   const { state, rules, context } = paxos;
   const { decidedUpTo } = state;
   const reportedSlots = promises.flatMap(({ votes }) => [...votes.keys()]);
@@ -95,15 +99,15 @@ function becomeLeader(paxos: Paxos, leader: MultiProposer, promises: readonly Re
   }
 
   state.leaderId = state.self;
-  // FP1: above the recovered slots, and those that it orders itself, acceptors may vote for any value.
+  // Above the recovered slots, and those that it orders itself, acceptors may vote for any value (FP1).
   state.anyFrom = state.setting.fastSteps > 0 ? highest + 1 + leader.classicSlots : null;
   const gaps = values.filter(({ requests }) => requests.length === 0).length;
   note(paxos, { note: 'becameLeader', ballot: leader.ballot, kept: values.length - gaps, gaps });
   cancelTimer(paxos, timers.election);
   armTimer(paxos, timers.checkQuorum, context.timing.electionTicksMax);
   propose(paxos, leader, first, values);
-  leader.recoveredUpTo = rules.firstFree(decidedUpTo, highest) - 1;
-  leader.last = leader.recoveredUpTo;
+  leader.recoveredUpTo = rules.firstFreeSlot(decidedUpTo, highest) - 1;
+  leader.lastSlot = leader.recoveredUpTo;
   if (values.length === 0) beginRound(paxos, leader);
   armTimer(paxos, timers.heartbeat, context.timing.heartbeatTicks);
 }
@@ -123,15 +127,15 @@ export function propose(
     send(paxos, state.voters, acceptOf(paxos, leader, slot, batch));
     for (const value of batch) {
       const vote = { slot, ballot, step, value };
-      leader.open.set(slot, { vote, acceptors: [], sentInRound: leader.round });
-      leader.last = Math.max(leader.last, slot);
+      leader.proposals.set(slot, { vote, acceptors: [], sentInRound: leader.round });
+      leader.lastSlot = Math.max(leader.lastSlot, slot);
       slot++;
     }
-    leader.toldUpTo = state.decidedUpTo;
+    leader.announcedUpTo = state.decidedUpTo;
   }
 }
 
-/** The leader's Accept for `values` from `slot` on. It also carries the news of decisions (MP8). */
+/** The leader's Accept for `values` from `slot` on. It also carries the commit notification (MP8). */
 export function acceptOf(
   { state }: Paxos,
   leader: MultiProposer,
@@ -153,9 +157,9 @@ export function acceptOf(
 export function beginRound(paxos: Paxos, leader: MultiProposer): void {
   const { state } = paxos;
   leader.round++;
-  leader.rounds.set(state.self, leader.round);
-  leader.toldUpTo = state.decidedUpTo;
-  send(paxos, othersOf(state), acceptOf(paxos, leader, state.decidedUpTo + 1, []));
+  leader.ackedRounds.set(state.self, leader.round);
+  leader.announcedUpTo = state.decidedUpTo;
+  send(paxos, otherVoters(state), acceptOf(paxos, leader, state.decidedUpTo + 1, []));
 }
 
 /** §3: counts the acceptances of each slot, and learns the slots that a majority has accepted (SP6, MP6). */
@@ -167,22 +171,23 @@ export function onMultiAccepted(
 ): void {
   const { state, rules } = paxos;
   if (leader.phase !== 'proposing') return;
-  if (!rules.acceptanceCounts(leader.ballot, answer.ballot)) return;
-  // Only a liar answers a round that has not begun.
+  if (!rules.mayCountAccepted(leader.ballot, answer.ballot)) return;
+  // Only a Byzantine replica acknowledges a heartbeat round that has not begun.
   if (answer.round > leader.round) return;
 
-  leader.heard.add(from);
-  if (answer.round > (leader.rounds.get(from) ?? 0)) leader.rounds.set(from, answer.round);
+  leader.responders.add(from);
+  if (answer.round > (leader.ackedRounds.get(from) ?? 0))
+    leader.ackedRounds.set(from, answer.round);
   if (isFastSlot(state, answer.last)) {
     const lastInWindow = Math.min(answer.last, state.decidedUpTo + limits.slotsUndecidedMax);
-    leader.last = Math.max(leader.last, lastInWindow);
+    leader.lastSlot = Math.max(leader.lastSlot, lastInWindow);
   }
   const chosen = countAcceptances(paxos, leader, from, answer);
   if (chosen.length === 0) return;
-  const before = state.decidedUpTo;
+  const previous = state.decidedUpTo;
   learn(paxos, chosen);
-  // What it has learned may have deposed it (MP8).
-  if (state.multiProposer === leader) announceDecisions(paxos, leader, before);
+  // Learning a decision of a higher ballot may have deposed this leader (MP8).
+  if (state.multiProposer === leader) announceDecisions(paxos, leader, previous);
 }
 
 /** Adds `from` to the acceptors of each slot in `answer`. Returns the proposals that are chosen now. */
@@ -197,7 +202,7 @@ function countAcceptances(
   const chosen: Vote[] = [];
   for (let i = 0; i < count; i++) {
     const slot = answer.slot + i;
-    const proposal = leader.open.get(slot);
+    const proposal = leader.proposals.get(slot);
     if (!proposal || state.decided.has(slot)) continue;
     if (proposal.acceptors.includes(from)) continue;
     proposal.acceptors.push(from);
@@ -206,7 +211,7 @@ function countAcceptances(
   return chosen;
 }
 
-/** §2.4: an acceptor has promised a higher ballot, so the proposer steps down, and does not fight back (MP9). */
+/** §2.4: an acceptor has promised a higher ballot, so the proposer steps down, and starts no higher ballot at once (MP9). */
 export function onMultiRefused(
   paxos: Paxos,
   proposer: MultiProposer,
@@ -214,6 +219,6 @@ export function onMultiRefused(
 ): void {
   const { state } = paxos;
   if (refusal.ballot !== proposer.ballot || refusal.promised <= proposer.ballot) return;
-  state.seen = Math.max(state.seen, refusal.promised);
+  state.highestSeen = Math.max(state.highestSeen, refusal.promised);
   forgetLeader(paxos, refusal.promised);
 }

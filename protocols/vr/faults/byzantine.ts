@@ -1,4 +1,4 @@
-/** The lies that a replica can tell in VR, which tolerates no liar. */
+/** Byzantine behaviours (lies) for VR, which tolerates only crash faults. */
 import { editSends, halfOf, send, victimsOf } from '#protocols/shared/byzantine/edits.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
 import type { Mutator } from '#protocols/shared/byzantine/mutator.ts';
@@ -8,38 +8,42 @@ import { falsifiedEntries, withoutForwarded } from '#protocols/shared/log/faults
 import type { VrNote } from '../events.ts';
 import type { VrMessage } from '../messages.ts';
 import type { VrState } from '../state.ts';
+import { vrLie } from './lie-ids.ts';
 
-type Kind = BehaviourKind<VrMessage, VrState, VrNote>;
+type LieKind = BehaviourKind<VrMessage, VrState, VrNote>;
 
-const oneIsEnough = 'VR tolerates no liar: one is enough.';
+const noToleranceText = 'VR tolerates no liar: one is enough.';
 const noLog = { after: 0, entries: [], piece: null, last: 0, commit: 0 } as const;
 
 /** Sends its victims the changed messages. */
-const editing =
-  (change: (message: VrMessage) => VrMessage): Kind['begin'] =>
+const tamperWith =
+  (change: (message: VrMessage) => VrMessage): LieKind['begin'] =>
   (behaviour, liar) =>
     editSends(victimsOf(behaviour, liar), (message, to) => send(to, change(message)));
 
 /** Takes honest steps, but adds a message after every fourth. */
-const adding =
-  (word: (state: Readonly<VrState>) => VrMessage): Kind['begin'] =>
+const injectMessages =
+  (messageOf: (state: Readonly<VrState>) => VrMessage): LieKind['begin'] =>
   (behaviour, liar) => {
     let steps = 0;
     return (event, step) => {
       const effects = step(event);
       if (++steps % 4 !== 0) return effects;
-      return [...effects, ...send<VrMessage, VrNote>(victimsOf(behaviour, liar), word(liar.state))];
+      return [
+        ...effects,
+        ...send<VrMessage, VrNote>(victimsOf(behaviour, liar), messageOf(liar.state)),
+      ];
     };
   };
 
-/** The view of the next round of turns in which the liar is the primary. */
+/** A later view in which the Byzantine replica is the primary. */
 function laterOwnView({ currentTerm, voters, self }: Readonly<VrState>): number {
   const view = currentTerm - (currentTerm % voters.length) + voters.length + voters.indexOf(self);
   return Math.min(view, limits.integerMax);
 }
 
 /** Starts a view whose log ends with another command than the primary has just sent, and calls that committed. */
-const posingAsPrimary: Kind['begin'] = (behaviour, liar) => (event, step) => {
+const posingAsPrimary: LieKind['begin'] = (behaviour, liar) => (event, step) => {
   if (event.type !== 'receive' || event.message.type !== 'Prepare') return step(event);
   const { op } = event.message;
   const view = laterOwnView(liar.state);
@@ -49,36 +53,36 @@ const posingAsPrimary: Kind['begin'] = (behaviour, liar) => (event, step) => {
   return [...send<VrMessage, VrNote>(victims, { type: 'StartView', view, log }), ...step(event)];
 };
 
-const lies: readonly Omit<Kind, 'convictedBy'>[] = [
+const lies: readonly Omit<LieKind, 'convictedBy'>[] = [
   {
-    id: 'VB1',
+    id: vrLie.hideLog,
     title: 'Say “I stored it”, and store nothing',
     waitsFor: 'election',
     forecast: () =>
-      `It offers an empty log at a view change, so committed operations can vanish. ${oneIsEnough}`,
-    begin: editing((message) =>
+      `It offers an empty log at a view change, so committed operations can vanish. ${noToleranceText}`,
+    begin: tamperWith((message) =>
       message.type === 'DoViewChange' ? { ...message, log: noLog } : message,
     ),
   },
   {
-    id: 'VB2',
+    id: vrLie.claimNewestLog,
     title: 'Claim that your empty log is the newest',
     waitsFor: 'election',
     forecast: () =>
-      `The next view change chooses its log, which lacks all committed operations. Replicas that notice this stop. ${oneIsEnough}`,
-    // With the label of the view before, a longer log with the same label would still win.
-    begin: editing((message) =>
+      `The next view change chooses its log, which lacks all committed operations. Replicas that notice this stop. ${noToleranceText}`,
+    // It claims the new view: with the previous one, a longer log of the same view would still win.
+    begin: tamperWith((message) =>
       message.type === 'DoViewChange'
         ? { ...message, lastNormal: message.view, log: noLog }
         : message,
     ),
   },
   {
-    id: 'VB3',
+    id: vrLie.equivocate,
     title: 'When you lead, send a false command',
     waitsFor: 'leading',
     isForHalf: true,
-    forecast: () => `Replicas execute logs that differ. ${oneIsEnough}`,
+    forecast: () => `Replicas execute logs that differ. ${noToleranceText}`,
     begin: (behaviour, liar) =>
       editSends(halfOf(behaviour, liar), (message, to) =>
         send(
@@ -90,56 +94,57 @@ const lies: readonly Omit<Kind, 'convictedBy'>[] = [
       ),
   },
   {
-    id: 'VB4',
+    id: vrLie.forgeStartView,
     title: 'Act as the leader, although nobody asked for it',
     waitsFor: 'message',
     forecast: () =>
-      `Backups obey any later view, and drop what they have not executed. ${oneIsEnough}`,
-    begin: adding((state) => {
+      `Backups obey any later view, and drop what they have not executed. ${noToleranceText}`,
+    begin: injectMessages((state) => {
       const log = { ...noLog, after: state.commitIndex, last: state.commitIndex };
       return { type: 'StartView', view: laterOwnView(state), log };
     }),
   },
   {
-    id: 'VB5',
+    id: vrLie.requestViewChanges,
     title: 'Ask for a new leader all the time',
     waitsFor: 'message',
     forecast: () => 'Nothing happens: a replica leaves its view only if a majority asks for that.',
-    begin: adding(({ currentTerm }) => ({
+    begin: injectMessages(({ currentTerm }) => ({
       type: 'StartViewChange',
       view: Math.min(currentTerm + 1, limits.integerMax),
       entered: false,
     })),
   },
   {
-    id: 'VB6',
+    id: vrLie.forceViewChanges,
     title: 'Force a new leader all the time',
     waitsFor: 'message',
     forecast: () =>
-      `It claims to have left the view, so all must follow: endless view changes. ${oneIsEnough}`,
-    begin: adding(({ currentTerm }) => ({
+      `It claims to have left the view, so all must follow: endless view changes. ${noToleranceText}`,
+    begin: injectMessages(({ currentTerm }) => ({
       type: 'StartViewChange',
       view: Math.min(currentTerm + 1, limits.integerMax),
       entered: true,
     })),
   },
   {
-    id: 'VB7',
+    id: vrLie.poseAsPrimary,
     title: 'Pose as the leader, and send a false command',
     isForFollowers: true,
     waitsFor: 'following',
-    forecast: () => `The other backups believe you, and commit the false command. ${oneIsEnough}`,
+    forecast: () =>
+      `The other backups believe you, and commit the false command. ${noToleranceText}`,
     isSkippedByRandomRuns: true,
     begin: posingAsPrimary,
   },
 ];
 
 const mutator: Mutator<VrMessage> = {
-  mutations(message, heard) {
-    const borrowed = heard.filter((other) => other.type === message.type);
-    if (!('view' in message)) return borrowed;
+  mutations(message, received) {
+    const sameType = received.filter((other) => other.type === message.type);
+    if (!('view' in message)) return sameType;
     const views = [message.view + 1, Math.max(0, message.view - 1)];
-    return [...views.map((view) => ({ ...message, view })), ...borrowed];
+    return [...views.map((view) => ({ ...message, view })), ...sameType];
   },
   withHugeView: (message) =>
     'view' in message ? { ...message, view: limits.integerMax } : message,
@@ -152,7 +157,7 @@ const mutator: Mutator<VrMessage> = {
   withoutClient: withoutForwarded,
 };
 
-export const behaviours: readonly Kind[] = [
+export const behaviours: readonly LieKind[] = [
   ...lies.map((lie) => ({ ...lie, convictedBy: [] })),
   ...genericBehaviours<VrMessage, VrState, VrNote>(mutator),
 ];

@@ -1,4 +1,4 @@
-/** The lies that a replica can tell in Zab, which tolerates no liar. */
+/** Byzantine behaviours (lies) for Zab, which tolerates only crash faults. */
 import { editSends, halfOf, send, victimsOf } from '#protocols/shared/byzantine/edits.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
 import type { Mutator } from '#protocols/shared/byzantine/mutator.ts';
@@ -8,20 +8,25 @@ import { falsifiedEntries, withoutForwarded } from '#protocols/shared/log/faults
 import type { ZabNote } from '../events.ts';
 import type { ZabMessage } from '../messages.ts';
 import type { ZabState } from '../state.ts';
+import { zabLie } from './lie-ids.ts';
 
-type Kind = BehaviourKind<ZabMessage, ZabState, ZabNote>;
-type About = Pick<Kind, 'id' | 'title' | 'waitsFor' | 'isForHalf'>;
+type LieKind = BehaviourKind<ZabMessage, ZabState, ZabNote>;
+type LieInfo = Pick<LieKind, 'id' | 'title' | 'waitsFor' | 'isForHalf'>;
 
-const lie = (about: About, effect: string, begin: Kind['begin']): Kind => ({
+const lie = (about: LieInfo, effect: string, begin: LieKind['begin']): LieKind => ({
   ...about,
   begin,
   convictedBy: [],
   forecast: () => `${effect} Zab tolerates no liar: one is enough.`,
 });
 
-const own: readonly Kind[] = [
+const lies: readonly LieKind[] = [
   lie(
-    { id: 'ZL1', title: 'Acknowledge commands, and throw them away', waitsFor: 'following' },
+    {
+      id: zabLie.ackWithoutStoring,
+      title: 'Acknowledge commands, and throw them away',
+      waitsFor: 'following',
+    },
     'A committed command may vanish with the next leader.',
     (behaviour, liar) => (event, step) => {
       if (event.type !== 'receive') return step(event);
@@ -34,7 +39,11 @@ const own: readonly Kind[] = [
     },
   ),
   lie(
-    { id: 'ZL2', title: 'Claim the best history in the next election', waitsFor: 'election' },
+    {
+      id: zabLie.claimBestHistory,
+      title: 'Claim the best history in the next election',
+      waitsFor: 'election',
+    },
     'You are elected, and the others remove what your log lacks.',
     (behaviour, liar) => {
       const history = { currentEpoch: limits.integerMax, lastZxid: { index: 0, term: 0 } };
@@ -52,7 +61,7 @@ const own: readonly Kind[] = [
   ),
   lie(
     {
-      id: 'ZL3',
+      id: zabLie.equivocate,
       title: 'When you lead, send a false command to half of the others',
       waitsFor: 'leading',
       isForHalf: true,
@@ -70,9 +79,9 @@ const inEpoch = (message: ZabMessage, epoch: (old: number) => number): ZabMessag
   'epoch' in message ? { ...message, epoch: epoch(message.epoch) } : message;
 
 const mutator: Mutator<ZabMessage> = {
-  mutations: (message, heard) => [
+  mutations: (message, received) => [
     ...[1, -1].map((by) => inEpoch(message, (epoch) => Math.max(0, epoch + by))),
-    ...heard.filter(({ type }) => type === message.type),
+    ...received.filter(({ type }) => type === message.type),
   ],
   withHugeView: (message) => inEpoch(message, () => limits.integerMax),
   forge: () => null,
@@ -84,4 +93,4 @@ const mutator: Mutator<ZabMessage> = {
   withoutClient: withoutForwarded,
 };
 
-export const behaviours = [...own, ...genericBehaviours<ZabMessage, ZabState, ZabNote>(mutator)];
+export const behaviours = [...lies, ...genericBehaviours<ZabMessage, ZabState, ZabNote>(mutator)];

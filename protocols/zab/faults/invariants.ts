@@ -19,12 +19,12 @@ import type { ZabEffect, ZabState } from '../state.ts';
 
 export class ZabInvariants implements Checker<ZabMessage, ZabState, ZabNote> {
   readonly #diskOf: DiskOf;
-  readonly #found = new Violations();
+  readonly #violations = new Violations();
   readonly #service = new ServiceInvariants('ZBI1');
   readonly #liars = new Set<ReplicaId>();
   /** The epochs whose discovery has succeeded. */
-  readonly #discovered = new Set<number>();
-  /** By index, then by epoch. */
+  readonly #discoveredEpochs = new Set<number>();
+  /** Every proposed transaction, by index and then by epoch. */
   readonly #proposed: Map<number, LogEntry>[] = [];
   /** From index 1: the epoch of each committed transaction, and the epoch in which it was committed. */
   readonly #committed: { readonly term: number; readonly inEpoch: number }[] = [];
@@ -45,16 +45,16 @@ export class ZabInvariants implements Checker<ZabMessage, ZabState, ZabNote> {
     }
     while (this.#committed.length < commitIndex) this.#checkCommitted(state);
     const known = this.#committed[commitIndex - 1];
-    const own = termAt(log, commitIndex);
-    if (known && known.term !== own) {
-      this.#found.fail('ZBI1', `${self} has committed another entry ${commitIndex}`);
+    const ownEpoch = termAt(log, commitIndex);
+    if (known && known.term !== ownEpoch) {
+      this.#violations.fail('ZBI1', `${self} has committed another entry ${commitIndex}`);
     }
     if (currentEpoch > currentTerm) {
-      this.#found.fail('ZBI7', `the label of ${self} is above its promise`);
+      this.#violations.fail('ZBI7', `the label of ${self} is above its promise`);
     }
-    if (role.name === 'stopped') this.#found.fail('A1', `${self} saw that ${role.reason}`);
-    this.#service.check(self, effects, this.#found.list);
-    return this.#found.drain();
+    if (role.name === 'stopped') this.#violations.fail('A1', `${self} saw that ${role.reason}`);
+    this.#service.check(self, effects, this.#violations.list);
+    return this.#violations.drain();
   }
 
   checkSent(self: ReplicaId, effect: ZabEffect): readonly Violation[] {
@@ -64,17 +64,17 @@ export class ZabInvariants implements Checker<ZabMessage, ZabState, ZabNote> {
     return [{ id: 'ZBI6', text }];
   }
 
-  /** ZBI6: whether the disk has what `message` promises or acknowledges, or is in a later epoch already. */
+  /** Whether the disk has what `message` promises or acknowledges, or is in a later epoch already (ZBI6). */
   #isOnDisk(self: ReplicaId, message: ZabMessage): boolean {
     switch (message.type) {
       case 'NewEpoch':
       case 'AckEpoch':
-        return this.#epochOn(self, 'acceptedEpoch') >= message.epoch;
+        return this.#storedEpoch(self, 'acceptedEpoch') >= message.epoch;
       case 'AckNewLeader':
       case 'Ack': {
-        const label = this.#epochOn(self, 'currentEpoch');
-        if (label !== message.epoch) return label > message.epoch;
-        return this.#holds(self, message.index);
+        const currentEpoch = this.#storedEpoch(self, 'currentEpoch');
+        if (currentEpoch !== message.epoch) return currentEpoch > message.epoch;
+        return this.#hasEntry(self, message.index);
       }
       default:
         return true;
@@ -89,16 +89,20 @@ export class ZabInvariants implements Checker<ZabMessage, ZabState, ZabNote> {
 
   /** An epoch has one leader (ZBI2), which holds all that older epochs committed (ZBI4). */
   #checkDiscovered({ self, currentTerm: epoch, log }: ZabState): void {
-    if (this.#discovered.has(epoch)) this.#found.fail('ZBI2', `two leaders in epoch ${epoch}`);
-    this.#discovered.add(epoch);
+    if (this.#discoveredEpochs.has(epoch))
+      this.#violations.fail('ZBI2', `two leaders in epoch ${epoch}`);
+    this.#discoveredEpochs.add(epoch);
     // Equal zxids mean equal histories up to there, so the last transaction stands for all.
     const index = 1 + this.#committed.findLastIndex(({ inEpoch }) => inEpoch < epoch);
     if (index > log.baseIndex && termAt(log, index) !== this.#committed[index - 1]?.term) {
-      this.#found.fail('ZBI4', `${self} begins epoch ${epoch}, and lacks committed entry ${index}`);
+      this.#violations.fail(
+        'ZBI4',
+        `${self} begins epoch ${epoch}, and lacks committed entry ${index}`,
+      );
     }
   }
 
-  /** A zxid names one transaction, made by the leader of its epoch (ZBI3). Epochs never fall along a log (ZBI7). */
+  /** A zxid names one transaction, made by the leader of its epoch (ZBI3). Epochs never decrease along a log (ZBI7). */
   #checkWritten({ self, role, currentTerm, log }: ZabState, index: number): void {
     const entry = entryAt(log, index);
     if (!entry) return;
@@ -106,21 +110,21 @@ export class ZabInvariants implements Checker<ZabMessage, ZabState, ZabNote> {
     const known = byEpoch.get(entry.term) ?? entry;
     const isOwn = role.name === 'leader' && entry.term === currentTerm;
     if (!byEpoch.has(entry.term) && !isOwn && this.#liars.size === 0) {
-      this.#found.fail(
+      this.#violations.fail(
         'ZBI3',
         `${self} made entry ${index} of epoch ${entry.term}, which it does not lead`,
       );
     }
     byEpoch.set(entry.term, known);
     if (!isSame(known, entry)) {
-      this.#found.fail('ZBI3', `two entries ${index} in epoch ${entry.term}`);
+      this.#violations.fail('ZBI3', `two entries ${index} in epoch ${entry.term}`);
     }
     if (entry.term < (termAt(log, index - 1) ?? 0)) {
-      this.#found.fail('ZBI7', `entry ${index} of ${self} follows one of a newer epoch`);
+      this.#violations.fail('ZBI7', `entry ${index} of ${self} follows one of a newer epoch`);
     }
   }
 
-  /** The next index, which no replica has known as committed before. */
+  /** Records the next newly committed transaction, and checks that a majority of disks holds it (ZBI5). */
   #checkCommitted({ self, currentTerm: inEpoch, log }: ZabState): void {
     const index = this.#committed.length + 1;
     const term = termAt(log, index) ?? this.#proposed[index]?.keys().next().value ?? 0;
@@ -130,20 +134,20 @@ export class ZabInvariants implements Checker<ZabMessage, ZabState, ZabNote> {
     const holders = voters.filter(
       (id) =>
         this.#liars.has(id) ||
-        (this.#epochOn(id, 'currentEpoch') >= inEpoch && this.#holds(id, index, term)),
+        (this.#storedEpoch(id, 'currentEpoch') >= inEpoch && this.#hasEntry(id, index, term)),
     );
     if (holders.length >= majority(voters.length)) return;
-    this.#found.fail(
+    this.#violations.fail(
       'ZBI5',
       `${self} commits entry ${index}, which no majority holds with label ${inEpoch}`,
     );
   }
 
-  #epochOn(id: ReplicaId, key: string): number {
+  #storedEpoch(id: ReplicaId, key: string): number {
     return Number(this.#diskOf(id).get(key) ?? 0);
   }
 
-  #holds(id: ReplicaId, index: number, term?: number): boolean {
+  #hasEntry(id: ReplicaId, index: number, term?: number): boolean {
     const disk = this.#diskOf(id);
     const entry = disk.get(logKey(index)) as { readonly term: number } | undefined;
     if (!entry) return index <= (snapshotPositionOf(disk)?.index ?? 0);

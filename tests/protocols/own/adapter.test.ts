@@ -11,18 +11,18 @@ import type { OpenFile } from '#protocols/own/calls.ts';
 import { compileRaft } from '#protocols/own/file.ts';
 import type { OwnMessage } from '#protocols/own/messages.ts';
 import { type OwnNote, ownOutline } from '#protocols/own/protocol.ts';
-import { lengthIn } from '#protocols/own/records.ts';
+import { logLengthIn } from '#protocols/own/records.ts';
 import { sampleSource } from '#protocols/own/sample.ts';
 import type { OwnState } from '#protocols/own/state.ts';
 import { numberedMemberId } from '../../runtime/room/guard/guard-fixture.ts';
 import { sandbox } from '../../runtime/sandbox/sandbox-fixtures.ts';
 import { isFullSize, bySuiteSize } from '../../setup/suite-size.ts';
 
-function run(open: OpenFile, seed: number, isTraced = false) {
+function run(open: OpenFile, seed: number) {
   const unused = () => Promise.reject(new Error('not used'));
   const protocol: Protocol<OwnMessage, OwnState, OwnNote> = {
     ...ownOutline,
-    create: (context) => new OwnReplica(context, { open, isTraced }),
+    create: (context) => new OwnReplica(context, { open }),
     guide: unused,
     harness: unused,
   };
@@ -76,7 +76,7 @@ test('a repeated request becomes one entry in each term that its replica leads',
     const command = { op: 'put', key: 'lunch', value: 'soup' } as const;
     const requests = [{ client: clientId(other, '0'.repeat(8)), seq, ackedBelow: 1, command }];
     replica.step({ type: 'request', requests });
-    return lengthIn(replica.state.records);
+    return logLengthIn(replica.state.records);
   };
   const vote = (term: number, granted: boolean) =>
     replica.step({ type: 'receive', from: other, message: { type: 'Vote', term, granted } });
@@ -93,7 +93,7 @@ test('a repeated request becomes one entry in each term that its replica leads',
 
 if (isFullSize) {
   test('tracing changes nothing in a run', () => {
-    const traced = run(sample, 2, true);
+    const traced = run((setting) => sample({ ...setting, isTraced: true }), 2);
     expect(traced.commits).toBeGreaterThan(5);
     expect(traced).toEqual(run(sample, 2));
   });

@@ -1,4 +1,4 @@
-/** What a form of Paxos consists of; and the first form, single-decree Paxos. `multi/form.ts` has the other two. */
+/** The interface of a Paxos variant, and single-decree Paxos. `multi/variant.ts` has Multi-Paxos and Fast Paxos. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { onAccept, onPrepare } from './acceptor.ts';
 import { onRefused, onRetryTimeout } from './back-off.ts';
@@ -12,21 +12,21 @@ import {
 } from './proposer.ts';
 import { timers, type Paxos } from './state.ts';
 
-/** `replica.ts` handles these messages, in the same way for all forms. */
-type Shared = { readonly type: 'Decided' | 'Fetch' | 'Snapshot' | 'Help' };
+/** `replica.ts` handles these messages, in the same way for all variants. */
+type CommonMessage = { readonly type: 'Decided' | 'Fetch' | 'Snapshot' | 'Help' };
 
-export interface Form {
+export interface PaxosVariant {
   /** The timer that a replica sets when it starts. */
   readonly firstTimer: string;
   /** Passes a message of another voter, or of the replica itself, to its handler. */
-  receive(paxos: Paxos, from: ReplicaId, message: Exclude<PaxosMessage, Shared>): void;
+  receive(paxos: Paxos, from: ReplicaId, message: Exclude<PaxosMessage, CommonMessage>): void;
   /** Passes a timer that has expired to its handler, if it has one. */
   timeout(paxos: Paxos, timer: string): void;
-  /** Continues with what the step has made possible. */
+  /** Runs after every event, and starts any phase or proposal that has become possible. */
   afterStep(paxos: Paxos): void;
 }
 
-export const singleDecree: Form = {
+export const singleDecree: PaxosVariant = {
   firstTimer: timers.poll,
 
   receive(paxos, from, message) {

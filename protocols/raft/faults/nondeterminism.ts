@@ -10,14 +10,14 @@ import * as honest from '../rules.ts';
 import type { RaftState } from '../state.ts';
 import { oneRandomCall } from './schedules.ts';
 
-export const ownDice: Bug<RaftMessage, RaftState, RaftNote> = {
+export const nondeterminismBug: Bug<RaftMessage, RaftState, RaftNote> = {
   name: 'each-replica-rolls',
   title: 'Each replica draws its own number when it executes “put ticket = random()”',
   seenIn: 'rqlite before 7.7.0',
   breaks: 'safety',
   scripts: [oneRandomCall],
   create(context, snapshots) {
-    /** It comes from the host as an event, after each start. So the core stays pure, and a recording has it. */
+    /** The random seed comes from the host as an event, after each start. So the core stays pure, and a recording has it. */
     let seed = 0;
     const execute: honest.Rules['execute'] = (service, request, index) => {
       if (!callsRandom(request.command)) return honest.execute(service, request, index);

@@ -17,7 +17,6 @@ import {
   watchAddresses,
   type AddressWatcher,
 } from './network/lan-addresses.ts';
-import { mountPeerServer } from './network/peer-server.ts';
 import { createSiteHandler } from './network/site.ts';
 import { openStunServer, type StunServer } from './network/stun.ts';
 import { createTlsServer } from './network/tls.ts';
@@ -96,10 +95,8 @@ async function main(): Promise<void> {
     origins,
     isProxy,
     firstLetters,
-    otherUpgrades: options.peerjs ? 'leave' : 'end',
     ...iceOptionsOf(options, addresses, stun, log),
   });
-  const peers = options.peerjs ? await mountPeerServer({ server, origins, isProxy }) : null;
   const folder = fileURLToPath(new URL('../build', import.meta.url));
   const scheme = tls ? 'https' : 'http';
   const lanAddresses = (port: number) => lanAddressesOf(addresses.current, scheme, port);
@@ -112,7 +109,6 @@ async function main(): Promise<void> {
     log.info('stopping', { connections: signaling.stats().connections });
     server.close();
     stun?.close();
-    peers?.close();
     await signaling.close();
     server.closeAllConnections();
     log.info('stopped');

@@ -18,7 +18,6 @@ export interface ServerOptions {
   /** `null`: plain HTTP. */
   readonly tls: TlsFiles | null;
   readonly json: boolean;
-  readonly peerjs: boolean;
   readonly isProxy: ProxyPredicate;
   readonly origins: OriginRule;
   readonly ice: IceConfig;
@@ -36,11 +35,14 @@ Builds the page if needed, and serves it with the signaling server in one proces
   --cert F --key F     serves https with this certificate and its key
   --stun-port 3479     the UDP port of its STUN server; by default 3478
   --no-stun            runs no STUN server
-  --behind-proxy       believes X-Forwarded-For from this machine, or from PROXIES
+  --behind-proxy       trusts X-Forwarded-For from this machine, or from PROXIES
   --log json           one JSON object a line, instead of sentences
-  --peerjs             also runs a PeerServer at /peerjs/
 
 src/docs/hosting.md explains ORIGINS, ICE_SERVERS, TURN_SECRET, SIGNALING_BUS and ROOM_LETTERS.`;
+
+const peerServerRemovedText =
+  'Synod no longer runs a PeerServer: remove --peerjs and PEERJS. Pages from this server do not need one. ' +
+  'For a page on a static host, see "Your own PeerServer" in src/docs/hosting.md.';
 
 function argumentsOf(args: string[]) {
   const text = { type: 'string' } as const;
@@ -54,7 +56,6 @@ function argumentsOf(args: string[]) {
     key: text,
     log: text,
     'behind-proxy': isSet,
-    peerjs: isSet,
   };
   try {
     return parseArgs({ args, options }).values;
@@ -67,6 +68,7 @@ const isPort = (text: string): boolean => /^\d*$/.test(text) && Number(text) <= 
 
 /** @returns the options, or a sentence about what is wrong */
 export function parseServerOptions(args: string[], env: NodeJS.ProcessEnv): ServerOptions | string {
+  if (env['PEERJS'] || args.some((arg) => /^--peerjs(=|$)/.test(arg))) return peerServerRemovedText;
   const given = argumentsOf(args);
   if (!given) return serverUsage;
   const { port = env['PORT'] ?? '', 'stun-port': stunPort = '', cert, key, log = 'words' } = given;
@@ -92,7 +94,6 @@ export function parseServerOptions(args: string[], env: NodeJS.ProcessEnv): Serv
     stunPort: given['no-stun'] ? null : Number(stunPort || defaultStunPort),
     tls: cert === undefined || key === undefined ? null : { cert, key },
     json: log === 'json',
-    peerjs: given.peerjs ?? env['PEERJS'] === '1',
     isProxy,
     origins,
     ice,

@@ -82,6 +82,7 @@ hold('imports point one way', importFindings, {
     ['protocols/shared/kit/x.ts', `import type { A } from '#protocols/raft/messages.ts';`],
     ['protocols/shared/kit/x.ts', `import { protocols } from '#protocols/registry.ts';`],
     ['signaling/rules/room.ts', `import express from 'express';`],
+    ['signaling/main.ts', `await import('peer');`],
     ['signaling/main.ts', `import { a } from '#protocols/registry.ts';`],
     ['src/lib/runtime/room/x.ts', `import { a } from '#protocols/raft/replica.ts';`],
     ['src/lib/runtime/room/x.ts', `import type { A } from '#features/own-code/judge/judge.ts';`],

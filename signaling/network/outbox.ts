@@ -45,7 +45,7 @@ export class SocketOutbox {
   constructor(
     private readonly socket: WebSocket,
     private readonly stream: Duplex,
-    private readonly sent: (bytes: number) => void = () => undefined,
+    private readonly sent: (bytes: number) => void,
   ) {}
 
   get waitingBytes(): number {

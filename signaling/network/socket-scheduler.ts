@@ -7,6 +7,7 @@
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer, type WebSocket } from 'ws';
+import { signalingLimits } from '../rules/messages.ts';
 import { workCostsInBytes, type SocketMeter } from '../server/budgets.ts';
 
 /** The budgets are checked after each slice. It holds at most 85 frames. */
@@ -28,22 +29,17 @@ export interface UpgradeRequest {
 }
 
 export class SocketScheduler {
-  readonly #server: WebSocketServer;
+  readonly #server = new WebSocketServer({
+    noServer: true,
+    clientTracking: false,
+    maxPayload: signalingLimits.messageBytesMax,
+    maxFragments: fragmentsMax,
+    maxBufferedChunks: piecesMax,
+    perMessageDeflate: false,
+  });
   /** By the meter's queue: the sockets that have bytes and may read them, longest waiting first. */
   readonly #queues = new Map<string, (() => void)[]>();
   #isScheduled = false;
-
-  /** @param messageBytesMax a larger message closes its socket before it is read */
-  constructor(messageBytesMax: number) {
-    this.#server = new WebSocketServer({
-      noServer: true,
-      clientTracking: false,
-      maxPayload: messageBytesMax,
-      maxFragments: fragmentsMax,
-      maxBufferedChunks: piecesMax,
-      perMessageDeflate: false,
-    });
-  }
 
   /** Completes the handshake, unless it is invalid. `opened` returns the meter that pays for the socket. */
   accept(upgrade: UpgradeRequest, opened: (socket: WebSocket) => SocketMeter): void {

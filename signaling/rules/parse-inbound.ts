@@ -14,13 +14,13 @@ function hasPrototypeKey(value: unknown, depth = 0): boolean {
 }
 
 /** The longest policy has some 600 values, and a batch of 128 guests some 640. */
-const valuesOfMessageMax = 1_024;
+const valuesMax = 1_024;
 
 /**
  * Parses JSON with at most `valuesMax` values; `undefined` for any other text. Budgets count bytes, and 64 KiB of tiny
  * values take hundreds of times as long to parse and check as one string of that size.
  */
-export function parseSmallJson(text: string, valuesMax = valuesOfMessageMax): unknown {
+export function parseSmallJson(text: string): unknown {
   let values = 0;
   let isInString = false;
   for (let at = 0; at < text.length; at++) {

@@ -145,13 +145,6 @@ export function takeAddressToken(
   return spendTokens(bucketFor(all, address, now), all.shape, now, cost);
 }
 
-/** Whether one token is there; takes none. */
-export function hasAddressToken(all: AddressBuckets, address: string, now: number): boolean {
-  const bucket = bucketFor(all, address, now);
-  refill(bucket, all.shape, now);
-  return bucket.tokens >= 1;
-}
-
 /** Returns one token that {@link takeAddressToken} took. */
 export function refundAddressToken(all: AddressBuckets, address: string, now: number): void {
   const bucket = bucketFor(all, address, now);

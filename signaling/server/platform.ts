@@ -11,8 +11,8 @@ export interface ServerPlatform {
   readonly after: (ms: number, run: () => void) => () => void;
   /** An unpredictable whole number in [0, `n`). */
   readonly randomBelow: (n: number) => number;
-  /** Turns upgrade requests into WebSockets. A message above `messageBytesMax` closes its socket. */
-  createSockets(messageBytesMax: number): Pick<SocketScheduler, 'accept' | 'refuse'>;
+  /** Turns upgrade requests into WebSockets. */
+  createSockets(): Pick<SocketScheduler, 'accept' | 'refuse'>;
 }
 
 export const nodePlatform: ServerPlatform = {
@@ -23,7 +23,7 @@ export const nodePlatform: ServerPlatform = {
     return () => clearTimeout(timer);
   },
   randomBelow: (n) => randomInt(n),
-  createSockets: (messageBytesMax) => new SocketScheduler(messageBytesMax),
+  createSockets: () => new SocketScheduler(),
 };
 
 /** Calls `run` every `ms`. Returns a function that stops this. */

@@ -23,7 +23,6 @@ import { textLog, type ServerLog } from './log.ts';
 import {
   roomCodeAlphabet,
   socketCloseCodes,
-  signalingLimits,
   signalingSocketPath,
   type IceServers,
   type MessageToTab,
@@ -151,7 +150,7 @@ function createContext(options: SignalingServerOptions): SocketsContext {
     log: options.log ?? textLog,
     options,
     platform,
-    sockets: platform.createSockets(signalingLimits.messageBytesMax),
+    sockets: platform.createSockets(),
     quota: new SocketQuota<ConnectedClient>({
       isInRoom: ({ room }) => room !== null,
       evict: (client) => terminateClient(client, 'evicted'),

@@ -1,4 +1,5 @@
 /** Defines which folder may import which, and how an import is written. */
+import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import ts from 'typescript';
 import { findingAt, syntaxNodesOf, type ParsedSource } from './parsed-sources.ts';
@@ -134,7 +135,13 @@ export function importFindings(source: ParsedSource): string[] {
   });
 }
 
+const manifest = JSON.parse(readFileSync('package.json', 'utf8')) as { devDependencies: object };
+/** A production install lacks these packages. */
+const devPackages = Object.keys(manifest.devDependencies);
+
 function packageProblem(from: string, name: string): string | null {
+  const isDevPackage = devPackages.some((dev) => `${name}/`.startsWith(`${dev}/`));
+  if (isDevPackage && layerOf(from)) return `imports ${name}, a development dependency`;
   return portable.files.test(from) && !portable.packages.test(name) ? `imports ${name}` : null;
 }
 

@@ -10,7 +10,7 @@ declare module 'vitest' {
 }
 
 export default async function setup(project: TestProject): Promise<() => Promise<void>> {
-  const server = await ServerProcess.start({ PEERJS: '1', ORIGINS: '*' });
-  project.provide('peerServer', `${server.url}/peerjs/`);
+  const server = await ServerProcess.startPeerServer();
+  project.provide('peerServer', `${server.url}/`);
   return () => server.kill();
 }

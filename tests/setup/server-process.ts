@@ -1,9 +1,12 @@
-/** A Synod server in its own process, which a test can kill without warning. */
+/** A Synod server or a PeerServer in its own process, which a test can kill without warning. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
+import { createRequire } from 'node:module';
 import { createServer } from 'node:net';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
+const require = createRequire(import.meta.url);
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const readyMs = 20_000;
 const pollMs = 50;
@@ -22,12 +25,18 @@ export async function freePort(): Promise<number> {
 /** Environment variables for one server. */
 export type ServerEnv = Readonly<Record<string, string>>;
 
-/** Runs signaling/main.ts with `args`; stdout and stderr together are in `output`. */
-export function spawnServer(
-  args: readonly string[],
-  settings: ServerEnv = {},
-): { child: ChildProcess; output: string[] } {
-  const command = ['--import', '@oxc-node/core/register', 'signaling/main.ts', ...args];
+interface SpawnedProcess {
+  readonly child: ChildProcess;
+  /** stdout and stderr together. */
+  readonly output: string[];
+}
+
+/** Runs signaling/main.ts with `args`. */
+export function spawnServer(args: readonly string[], settings: ServerEnv = {}): SpawnedProcess {
+  return spawnNode(['--import', '@oxc-node/core/register', 'signaling/main.ts', ...args], settings);
+}
+
+function spawnNode(command: readonly string[], settings: ServerEnv = {}): SpawnedProcess {
   const env = { ...process.env, PORT: '', ...settings };
   const child = spawn(process.execPath, command, { cwd: root, env, stdio: 'pipe' });
   const output: string[] = [];
@@ -41,15 +50,26 @@ export class ServerProcess {
 
   private constructor(
     readonly port: number,
-    private readonly settings: ServerEnv,
-    private readonly args: readonly string[],
+    private readonly spawnAt: (port: string) => SpawnedProcess,
+    private readonly healthPath: string,
   ) {}
 
   static async start(
     settings: ServerEnv = {},
     args: readonly string[] = [],
   ): Promise<ServerProcess> {
-    const server = new ServerProcess(await freePort(), settings, args);
+    const spawnAt = (port: string) => spawnServer(['--port', port, ...args], settings);
+    const server = new ServerProcess(await freePort(), spawnAt, '/health');
+    await server.restart();
+    return server;
+  }
+
+  /** Runs the `peerjs` command of the package `peer`. */
+  static async startPeerServer(): Promise<ServerProcess> {
+    const command = join(require.resolve('peer'), '../bin/peerjs.js');
+    // Its default host needs IPv6.
+    const spawnAt = (port: string) => spawnNode([command, '--host', '127.0.0.1', '--port', port]);
+    const server = new ServerProcess(await freePort(), spawnAt, '/');
     await server.restart();
     return server;
   }
@@ -77,10 +97,7 @@ export class ServerProcess {
   /** Starts it again on the same port, after {@link kill} or {@link stop}, or instead of the running one. */
   async restart(): Promise<void> {
     await this.kill();
-    const { child, output } = spawnServer(
-      ['--port', String(this.port), ...this.args],
-      this.settings,
-    );
+    const { child, output } = this.spawnAt(String(this.port));
     this.#child = child;
     const deadline = Date.now() + readyMs;
     while (!(await this.#isHealthy())) {
@@ -94,7 +111,7 @@ export class ServerProcess {
 
   async #isHealthy(): Promise<boolean> {
     try {
-      return (await fetch(`http://127.0.0.1:${this.port}/health`)).ok;
+      return (await fetch(`http://127.0.0.1:${this.port}${this.healthPath}`)).ok;
     } catch {
       return false;
     }

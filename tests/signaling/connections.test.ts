@@ -96,7 +96,7 @@ describe('requests', () => {
     test('[T8] neither broken upgrades nor an error of our own end the process', async () => {
       const throwing = `process.on('SIGUSR2', () => void Promise.reject(new Error('our mistake')))`;
       const preload = `--import=data:text/javascript,${encodeURIComponent(throwing)}`;
-      const server = await ServerProcess.start({ NODE_OPTIONS: preload, PEERJS: '1' });
+      const server = await ServerProcess.start({ NODE_OPTIONS: preload });
       undo.push(() => server.kill());
       process.kill(server.pid, 'SIGUSR2');
       const upgrade =
@@ -106,7 +106,7 @@ describe('requests', () => {
       const requests = [
         `GET /signal HTTP/1.1\r\nHost: x\r\n${headers}${upgrade}`,
         `GET /signal HTTP/1.1\r\nHost: x\r\n${upgrade}\xff\xff0123456789abcdef`,
-        `GET //[/peerjs/peerjs?id=%&token HTTP/1.1\r\nHost: x\r\n${upgrade}`,
+        `GET //[/other?room=%&x HTTP/1.1\r\nHost: x\r\n${upgrade}`,
         'CONNECT x:1 HTTP/1.1\r\n\r\n',
       ];
       for (const request of requests) await closed(write(server.port, request).end());

@@ -4,6 +4,7 @@ import { createServer } from 'node:net';
 import type { ChildProcess } from 'node:child_process';
 import { networkInterfaces } from 'node:os';
 import { afterEach, expect, test } from 'vitest';
+import { parseServerOptions } from '#signaling/options.ts';
 import { spawnServer, type ServerEnv } from '../setup/server-process.ts';
 import { isFullSize } from '../setup/suite-size.ts';
 
@@ -81,6 +82,14 @@ if (isFullSize) {
     expect(entries.find(({ level }) => level === 40)?.['msg']).toMatch(/^The bus is down/);
   });
 }
+
+test.each([
+  [['--peerjs'], {}],
+  [['--port', '0', '--peerjs=1'], {}],
+  [[], { PEERJS: '1' }],
+])('asking for a PeerServer with %j and %j is an error that says what to do', (args, env) => {
+  expect(parseServerOptions(args, env)).toMatch(/no longer runs a PeerServer.*hosting\.md/);
+});
 
 test('it names the LAN address and draws it as a QR code, and ends well when asked to', async () => {
   const { child, text } = await start(['--port', '0'], 'Ctrl+C');

@@ -6,7 +6,7 @@ import { signalingLimits } from '#signaling/rules/messages.ts';
 
 test('[T8] a hall of flooders keeps neither a vote nor a member from a facilitator who reads nothing', () => {
   const socket = { readyState: 1, OPEN: 1, send: () => undefined } as unknown as WebSocket;
-  const outbox = new SocketOutbox(socket, new PassThrough());
+  const outbox = new SocketOutbox(socket, new PassThrough(), () => undefined);
   const frame = Buffer.alloc(signalingLimits.guestFrameBytesMax);
   for (let i = 0; i < 10 * (signalingLimits.hallGuestsMax - 1); i += 1) {
     outbox.forwardFromHall(`eve ${Math.floor(i / 10)}`, frame);

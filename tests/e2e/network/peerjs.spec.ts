@@ -47,7 +47,7 @@ test(
     consoleErrors.expect(/404.*\/addresses/);
     const host = await startStaticHost('/some/sub/path/');
     atEnd(host.close);
-    const peers = await ServerProcess.start({ PEERJS: '1', ORIGINS: host.origin });
+    const peers = await ServerProcess.startPeerServer();
     atEnd(() => peers.kill());
     // The tabs of one browser would not need the PeerServer.
     const otherDevice = async () => {
@@ -63,7 +63,7 @@ test(
 
     await ana.page.goto(`${host.url}/#/rooms`);
     await expect(ana.page.getByText('No Synod server answers here')).toBeVisible();
-    await ana.page.getByLabel('PeerServer', { exact: true }).fill(`${peers.url}/peerjs`);
+    await ana.page.getByLabel('PeerServer', { exact: true }).fill(peers.url);
     await ana.page.getByLabel('STUN').fill('');
     const start = ana.page.locator('form', {
       has: ana.page.getByRole('button', { name: 'Start' }),
@@ -99,7 +99,7 @@ test(
     const late = await otherDevice();
     // A typed code does not name the PeerServer, so the guest chooses it.
     await late.goto(`${host.url}/#/rooms`);
-    await late.getByLabel('PeerServer', { exact: true }).fill(`${peers.url}/peerjs`);
+    await late.getByLabel('PeerServer', { exact: true }).fill(peers.url);
     await late.getByLabel('STUN').fill('');
     await enterCode(late, /#\/r\/(\w+)/.exec(ben.page.url())?.[1] ?? '');
     await enterName(late, namesWithJoiners[1]);
@@ -119,11 +119,11 @@ test(
     consoleErrors.expect(/404.*\/addresses|WebSocket connection/);
     const host = await startStaticHost('/');
     atEnd(host.close);
-    const peers = await ServerProcess.start({ PEERJS: '1', ORIGINS: host.origin });
+    const peers = await ServerProcess.startPeerServer();
     atEnd(() => peers.kill());
     await peers.kill();
     await page.goto(`${host.url}/#/rooms`);
-    await page.getByLabel('PeerServer', { exact: true }).fill(`${peers.url}/peerjs`);
+    await page.getByLabel('PeerServer', { exact: true }).fill(peers.url);
     await page.getByLabel('STUN').fill('');
     const tabs = await runDemo(page, 'raft');
     await waitForFirstCommit(page);

@@ -10,7 +10,6 @@ import {
   parsePeerServerParams,
   roomHash,
   rendezvousFor,
-  hasOwnPeerServer,
 } from '#ui/base/addresses/addresses.ts';
 import { SiteAddress } from '#ui/base/addresses/site-address.svelte.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
@@ -20,8 +19,11 @@ const publicPlace: PeerServerConfig = {
   server: 'https://0.peerjs.com/',
   ice: 'stun:stun.l.google.com:19302',
 };
-/** The optional PeerServer of our own server, relative to the page. */
-const ownPlace: PeerServerConfig = { server: 'peerjs/', ice: '' };
+/**
+ * A placeholder on the page's own site, where no PeerServer has to answer. In a PeerServer room, the tabs of one browser
+ * find each other without any server.
+ */
+const offlinePlace: PeerServerConfig = { server: 'peerjs/', ice: '' };
 
 /** A network that drops all packets lets a request wait for minutes. A demo waits this long, in ms. */
 const siteAnswerMsMax = 10_000;
@@ -73,13 +75,13 @@ export class RendezvousChoice {
   }
 
   /**
-   * If this page's site does not answer now, chooses its PeerServer: the tabs of one browser do not wait for that. The
-   * public one would be a third party that nobody has asked for.
+   * If this page's site does not answer now, chooses {@link offlinePlace}, so that a demo still runs. The public
+   * PeerServer would be a third party that nobody has asked for.
    */
   async allowWithoutServer(): Promise<void> {
     if (this.place === null)
       await Promise.race([this.#discover(), delay(this.#platform.clock, siteAnswerMsMax)]);
-    if (this.hasOwnServer === null) this.place ??= ownPlace;
+    if (this.hasOwnServer === null) this.place ??= offlinePlace;
   }
 
   /** Why no room can be entered at the chosen place; empty if one can. With a PeerServer, another tab may let this one in. */
@@ -105,8 +107,7 @@ export class RendezvousChoice {
 
   /** Goes back to the default. */
   reset(): void {
-    // A demo may have chosen the site's own PeerServer, which a static host does not have.
-    const chosen = this.place?.server === ownPlace.server ? null : this.place;
+    const chosen = this.place?.server === offlinePlace.server ? null : this.place;
     this.place = this.hasOwnServer === false ? (chosen ?? publicPlace) : null;
   }
 
@@ -114,7 +115,9 @@ export class RendezvousChoice {
     useOwnServer: (): void => {
       this.place = null;
     },
-    usePeerServer: (): void => void this.#usePeerServer(),
+    usePeerServer: (): void => {
+      this.place = publicPlace;
+    },
     choose: (place: PeerServerConfig): void => {
       this.place = place;
     },
@@ -124,10 +127,5 @@ export class RendezvousChoice {
   get problem(): string | null {
     const outcome = rendezvousFor(this.#platform, this.place);
     return outcome.ok ? null : outcome.error;
-  }
-
-  /** Chooses the PeerServer of our own server if it has one, else the public one. */
-  async #usePeerServer(): Promise<void> {
-    this.place = (await hasOwnPeerServer(this.#platform)) ? ownPlace : publicPlace;
   }
 }

@@ -7,7 +7,7 @@ import { roomCodeAlphabet, roomCodeLength, type IceServers } from '#signaling/ru
 
 /** A PeerServer as people enter it, and as invitations contain it. */
 export const peerServerConfigSchema = v.strictObject({
-  /** An address, or one relative to the page's: `peerjs/` is our own server's. */
+  /** A URL, which may be relative to the page. */
   server: v.pipe(v.string(), v.minLength(1), v.maxLength(256)),
   /** STUN and TURN servers, separated by commas: `stun:host:port`, `turn:user:secret@host:port`. Empty: none. */
   ice: v.pipe(v.string(), v.maxLength(512)),

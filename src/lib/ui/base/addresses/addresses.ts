@@ -123,16 +123,6 @@ export async function fetchLanAddresses(
 export const pageUrlAt = (page: Page, { url }: LanAddress): string =>
   new URL(url).origin + new URL(page.href()).pathname;
 
-/** Whether the page's own server also runs a PeerServer. */
-export async function hasOwnPeerServer(page: Page): Promise<boolean> {
-  try {
-    const answer: unknown = await (await page.fetch(new URL('peerjs/', pageUrl(page)))).json();
-    return typeof answer === 'object' && answer !== null && 'name' in answer;
-  } catch {
-    return false;
-  }
-}
-
 /** Whether `url` works on this machine only. Others need another address. */
 export const isLocalhostUrl = (url: string): boolean =>
   /^(.+\.)?localhost$|^127\.|^\[::1\]$|^0\.0\.0\.0$/.test(new URL(url).hostname);

@@ -5,18 +5,17 @@ import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { TLSSocket } from 'node:tls';
+import type { Registry } from 'prom-client';
 import sirv from 'sirv';
 import type { LanAddress } from '../rules/lan-address.ts';
 import { momentQuery } from '../rules/moment-query.ts';
-import { metricsContentType } from '../server/metrics.ts';
 import { isLocalRequest, isPrivateRequest } from './client-address.ts';
 
 export interface SiteOptions {
   /** The folder that `npm run build` writes. */
   readonly folder: string;
   readonly stats: () => object;
-  /** In Prometheus' text format. */
-  readonly metrics: () => string;
+  readonly registry: Registry;
   /** Where other devices reach this server at `port`. */
   readonly lanAddresses: (port: number) => readonly LanAddress[];
 }
@@ -56,7 +55,7 @@ const immutablePrefix = '/_app/immutable/';
 export function createSiteHandler({
   folder,
   stats,
-  metrics,
+  registry,
   lanAddresses,
 }: SiteOptions): RequestListener {
   // `dev` looks at the disk for each request, so that a new build is served without a restart.
@@ -86,9 +85,9 @@ export function createSiteHandler({
     if (path === '/metrics') {
       if (!isPrivateRequest(request))
         return answer(response, 403, 'Metrics are for the private network.');
-      response.setHeader('Content-Type', metricsContentType);
+      response.setHeader('Content-Type', registry.contentType);
       response.setHeader('Cache-Control', 'no-store');
-      return void response.end(metrics());
+      return void registry.metrics().then((text) => response.end(text));
     }
     const own = path.replace(proxyPath, '');
     if (own === serverAddressesPath) {

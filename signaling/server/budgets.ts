@@ -8,7 +8,7 @@
  *
  * The guests in the halls of an address have a budget of their own. So they take nothing from members and facilitators.
  */
-import { incrementCount, type LabelledCounts } from './metrics.ts';
+import type { Counter } from 'prom-client';
 import {
   createTokenBucket,
   spendWithCappedDebt,
@@ -106,7 +106,7 @@ export class ServerBudgets {
    */
   constructor(
     readonly now: () => number,
-    readonly waits: LabelledCounts,
+    readonly waits: Counter<'budget'>,
   ) {
     this.server = createTokenBucket(signalingRates.bytesOfServer, now());
   }
@@ -200,7 +200,7 @@ class BucketMeter implements SocketMeter {
     const now = this.budgets.now();
     this.charged += bytes;
     this.#debtMs = spendWithDebt(this.#ofMember.bytes, signalingRates.bytesPerMember, now, bytes);
-    if (this.#debtMs > 0) incrementCount(waits, 'member');
+    if (this.#debtMs > 0) waits.inc({ budget: 'member' });
     const price = spendWithCappedDebt(server, signalingRates.bytesOfServer, now, bytes)
       ? bytes
       : bytes * scarcityFactor;
@@ -209,7 +209,7 @@ class BucketMeter implements SocketMeter {
     const shareMs = Math.max(addressMs, roomMs);
     this.#shareDebtMs = spendWithDebt(this.#savedShare, signalingRates.savedShareMs, now, shareMs);
     if (shareMs > 0 && this.#shareDebtMs > 0) {
-      incrementCount(waits, addressMs >= roomMs ? 'address' : 'room');
+      waits.inc({ budget: addressMs >= roomMs ? 'address' : 'room' });
     }
   }
 
@@ -237,7 +237,7 @@ class BucketMeter implements SocketMeter {
     const price = isPlenty ? cost : cost * scarcityFactor;
     this.charged += cost * guests;
     this.#hallDebtMs = spendWithDebt(toHall, signalingRates.bytesToEachGuest, now, price);
-    if (this.#hallDebtMs > 0) incrementCount(waits, 'hall');
+    if (this.#hallDebtMs > 0) waits.inc({ budget: 'hall' });
     return true;
   }
 

@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import type { WebSocket } from 'ws';
 import type { RoomIdentity } from '../rules/signed-policy.ts';
 import type { SocketMeter } from './budgets.ts';
-import { incrementCount, type ServerCounts } from './metrics.ts';
+import type { ServerCounters } from './metrics.ts';
 import {
   socketCloseCodes,
   relayHeaderBytes,
@@ -33,7 +33,7 @@ export interface ConnectedClient {
   readonly id: ConnectionId;
   readonly socket: WebSocket;
   readonly address: string;
-  readonly counts: ServerCounts;
+  readonly counters: ServerCounters;
   /** 32 hex digits, fresh for each connection: a proof cannot be used twice. */
   readonly nonce: string;
   readonly meter: SocketMeter;
@@ -58,20 +58,20 @@ export interface ConnectedClient {
   sentTooFastAt: number;
 }
 
-type ClientOptions = Pick<ConnectedClient, 'id' | 'meter' | 'outbox' | 'counts' | 'onJoined'> & {
+type ClientOptions = Pick<ConnectedClient, 'id' | 'meter' | 'outbox' | 'counters' | 'onJoined'> & {
   platform: ServerPlatform;
 };
 
 export function createConnectedClient(
   socket: WebSocket,
-  { id, meter, outbox, counts, onJoined, platform }: ClientOptions,
+  { id, meter, outbox, counters, onJoined, platform }: ClientOptions,
 ): ConnectedClient {
   const now = platform.now();
   const client: ConnectedClient = {
     id,
     socket,
     address: meter.address,
-    counts,
+    counters,
     nonce: randomBytes(16).toString('hex'),
     meter,
     outbox,
@@ -101,13 +101,13 @@ export type TerminationReason =
   | 'our-mistake';
 
 export function terminateClient(client: ConnectedClient, why: TerminationReason): void {
-  incrementCount(client.counts.hangUps, why);
+  client.counters.hangUps.inc({ reason: why });
   client.socket.terminate();
 }
 
 /** Ends a connection with a reason that its tab can read. */
 function closeClient(client: ConnectedClient, why: keyof typeof socketCloseCodes): void {
-  incrementCount(client.counts.hangUps, why);
+  client.counters.hangUps.inc({ reason: why });
   client.socket.close(socketCloseCodes[why]);
 }
 
@@ -123,8 +123,8 @@ export function sendRelayedFrame(
   const isSent = room.hall.has(sender)
     ? outbox.forwardFromHall(sender, frame)
     : outbox.forward(sender, frame);
-  if (isSent) client.counts.relayedBytes += frame.length;
-  else incrementCount(client.counts.messages, 'unread');
+  if (isSent) client.counters.relayedBytes.inc(frame.length);
+  else client.counters.messages.inc({ type: 'unread' });
 }
 
 /** Sends `message` if the socket is open; cuts a socket that has stopped reading. Never throws. */
@@ -136,11 +136,11 @@ export function sendToClient(
   if (message.type === 'hall') return client.hallUpdates.add(message);
   // A guest has left the hall before it arrives as a member.
   if (message.type === 'arrived' || message.type === 'joined') client.hallUpdates.flush();
-  if (message.type === 'error') incrementCount(client.counts.refusals, message.error);
+  if (message.type === 'error') client.counters.refusals.inc({ reason: message.error });
   if (message.type === 'joined' || message.type === 'inHall') client.onJoined(message);
   if (message.type === 'signal') {
     if (!client.outbox.forward(message.from, text))
-      incrementCount(client.counts.messages, 'unread');
+      client.counters.messages.inc({ type: 'unread' });
   } else sendOwn(client, text);
 }
 
@@ -153,7 +153,7 @@ export const sendErrorToClient = (client: ConnectedClient, error: SignalingError
 
 /** Answers and counts a malformed message. Closes the socket after {@link connectedClientLimits.badMessagesMax} of them. */
 export function rejectMalformed(client: ConnectedClient): void {
-  incrementCount(client.counts.messages, 'malformed');
+  client.counters.messages.inc({ type: 'malformed' });
   client.badMessages += 1;
   sendErrorToClient(client, 'bad-message');
   if (client.badMessages >= connectedClientLimits.badMessagesMax) closeClient(client, 'misbehaved');
@@ -161,7 +161,7 @@ export function rejectMalformed(client: ConnectedClient): void {
 
 /** Counts a message that was dropped for coming too fast. */
 export function rejectTooFast(client: ConnectedClient, now: number): void {
-  incrementCount(client.counts.messages, 'dropped');
+  client.counters.messages.inc({ type: 'dropped' });
   client.dropped += 1;
   if (client.dropped >= connectedClientLimits.droppedMax) return closeClient(client, 'misbehaved');
   if (now - client.sentTooFastAt < connectedClientLimits.tooFastEveryMs) return;

@@ -1,7 +1,7 @@
 /** Takes a message from the raw socket to the room: checks rate and form. */
 import type { RawData } from 'ws';
 import { handleEntryMessage, handlePolicyMessage } from './admission.ts';
-import { incrementCount, type ServerCounts } from './metrics.ts';
+import type { ServerCounters } from './metrics.ts';
 import type { RoomDirectory } from '../rules/directory.ts';
 import {
   rejectMalformed,
@@ -20,7 +20,7 @@ export interface ServerContext {
   readonly directory: RoomDirectory;
   readonly rooms: RoomService;
   readonly clients: Map<ConnectionId, ConnectedClient>;
-  readonly counts: ServerCounts;
+  readonly counters: ServerCounters;
   readonly guessRate: AddressBuckets;
   readonly now: () => number;
 }
@@ -36,12 +36,12 @@ export function dispatchMessage(
   client.receivedAt = now;
   // The socket is closing: ignore what was still in flight.
   if (client.socket.readyState !== client.socket.OPEN || !Buffer.isBuffer(data)) return;
-  client.counts.receivedBytes += data.length;
+  client.counters.receivedBytes.inc(data.length);
   if (isBinary) return relayFrame(context, client, data);
   if (!client.meter.takeMessages(messageTokenCost(data.length))) return rejectTooFast(client, now);
   const message = parseMessageToServer(data.toString('utf8'));
   if (!message) return rejectMalformed(client);
-  incrementCount(client.counts.messages, message.type);
+  client.counters.messages.inc({ type: message.type });
   switch (message.type) {
     case 'create':
     case 'join':

@@ -1,128 +1,70 @@
-/** What a server has counted since its start, and the same as Prometheus' text. */
-import type { BusStatus } from '../cluster/bus.ts';
+/** The Prometheus metrics of one server. Label values come from closed sets: untrusted text must never become one. */
+import { Counter, Gauge, type Registry } from 'prom-client';
+import type { RoomBus } from '../cluster/bus.ts';
+import { totalWaitingBytes } from '../network/outbox.ts';
+import type { ServerContext } from './dispatch.ts';
 
-/** Counts by label. Labels come from a closed set: no text from outside may become one. */
-export type LabelledCounts = Map<string, number>;
+export type ServerCounters = ReturnType<typeof registerCounters>;
 
-export interface ServerCounts {
-  /**
-   * Messages received, by type; frames as `relayed`, `from-hall` or `to-hall`; also `malformed`, `dropped` (too fast)
-   * and `unread` (too many wait for the receiver).
-   */
-  readonly messages: LabelledCounts;
-  /** Errors sent to tabs, by name. */
-  readonly refusals: LabelledCounts;
-  /** Connections that the server ended, by reason. */
-  readonly hangUps: LabelledCounts;
-  /** Charges after which a socket had to wait, by the budget that was empty. */
-  readonly waits: LabelledCounts;
-  /** WebSockets accepted. */
-  connections: number;
-  /** Of all messages, without the headers of WebSocket and TCP. */
-  receivedBytes: number;
-  sentBytes: number;
-  relayedBytes: number;
-  busMessagesBad: number;
-}
-
-export function createServerCounts(): ServerCounts {
+export function registerCounters(registry: Registry) {
+  const counter = <Label extends string = never>(
+    name: string,
+    help: string,
+    ...labelNames: Label[]
+  ) => new Counter({ name, help, labelNames, registers: [registry] });
   return {
-    messages: new Map(),
-    refusals: new Map(),
-    hangUps: new Map(),
-    waits: new Map(),
-    connections: 0,
-    receivedBytes: 0,
-    sentBytes: 0,
-    relayedBytes: 0,
-    busMessagesBad: 0,
+    connections: counter('synod_connections_total', 'WebSockets accepted.'),
+    /**
+     * `type` is the type of a JSON message, or `relayed`, `from-hall` or `to-hall` for a frame. Discarded messages count as
+     * `malformed`, `dropped` (rate limit) or `unread` (the receiver's outbox is full).
+     */
+    messages: counter('synod_messages_total', 'Messages received.', 'type'),
+    refusals: counter('synod_refusals_total', 'Errors sent to tabs.', 'reason'),
+    hangUps: counter('synod_hang_ups_total', 'Connections closed by the server.', 'reason'),
+    waits: counter('synod_waits_total', 'Times that a socket was throttled.', 'budget'),
+    receivedBytes: counter('synod_received_bytes_total', 'Payload bytes received.'),
+    sentBytes: counter('synod_sent_bytes_total', 'Payload bytes sent.'),
+    relayedBytes: counter('synod_relayed_bytes_total', 'Bytes relayed for links and halls.'),
+    busMalformed: counter('synod_bus_malformed_total', 'Malformed messages on the bus.'),
   };
 }
 
-export function incrementCount(tally: LabelledCounts, label: string): void {
-  tally.set(label, (tally.get(label) ?? 0) + 1);
-}
+/** Registers the metrics that are computed at each scrape. */
+export function registerCollectors(
+  registry: Registry,
+  { directory, clients }: ServerContext,
+  bus: RoomBus,
+): void {
+  const gauge = (name: string, help: string, read: () => number) =>
+    new Gauge({
+      name,
+      help,
+      registers: [registry],
+      collect() {
+        this.set(read());
+      },
+    });
+  const people = (where: 'present' | 'hall'): number =>
+    [...directory.rooms.values()].reduce((sum, room) => sum + room[where].size, 0);
+  gauge('synod_rooms', 'Rooms known to this process.', () => directory.rooms.size);
+  gauge('synod_members', 'Members of these rooms, at any process.', () => people('present'));
+  gauge('synod_hall_guests', 'Hall guests of these rooms, at any process.', () => people('hall'));
+  gauge('synod_sockets', 'WebSockets open at this process.', () => clients.size);
+  gauge('synod_waiting_bytes', 'Bytes queued for tabs.', () => totalWaitingBytes(clients.values()));
+  gauge('synod_bus_connected', 'Whether the bus is connected.', () => Number(bus.status.connected));
+  gauge('synod_bus_others', 'Other processes with a recent heartbeat.', () => bus.status.others);
 
-/** The current levels. */
-export interface ServerGauges {
-  readonly rooms: number;
-  readonly members: number;
-  readonly hallGuests: number;
-  readonly sockets: number;
-  /** Bytes that wait for tabs to read them. */
-  readonly waitingBytes: number;
-  readonly bus: BusStatus;
-}
-
-interface Metric {
-  readonly name: string;
-  readonly help: string;
-  readonly type: 'counter' | 'gauge';
-  readonly value: number | Readonly<Record<string, LabelledCounts>>;
-}
-
-/** Prometheus' text format, version 0.0.4. */
-export function metricsText(counts: ServerCounts, gauges: ServerGauges): string {
-  return metricsOf(counts, gauges).map(linesOf).join('');
-}
-
-export const metricsContentType = 'text/plain; version=0.0.4; charset=utf-8';
-
-function metricsOf(
-  counts: ServerCounts,
-  { rooms, members, hallGuests, sockets, waitingBytes, bus }: ServerGauges,
-): Metric[] {
-  const { heapUsed, rss } = process.memoryUsage();
-  const { user, system } = process.cpuUsage();
-  const gauge = (name: string, help: string, value: number): Metric => ({
-    name,
-    help,
-    type: 'gauge',
-    value,
+  // Any guest on the LAN can scrape us, and `collectDefaultMetrics` would list all file descriptors each time.
+  gauge('process_resident_memory_bytes', 'Resident memory.', () => process.memoryUsage.rss());
+  gauge('nodejs_heap_size_used_bytes', 'Heap in use.', () => process.memoryUsage().heapUsed);
+  const cpuSeconds: Counter = new Counter({
+    name: 'process_cpu_seconds_total',
+    help: 'User and system CPU time.',
+    registers: [registry],
+    collect() {
+      const { user, system } = process.cpuUsage();
+      cpuSeconds.reset();
+      cpuSeconds.inc((user + system) / 1e6);
+    },
   });
-  const counter = (name: string, help: string, value: Metric['value']): Metric => ({
-    name,
-    help,
-    type: 'counter',
-    value,
-  });
-  return [
-    gauge('synod_rooms', 'Rooms known to this process', rooms),
-    gauge('synod_members', 'Members of these rooms whose tab is connected to any process', members),
-    gauge('synod_hall_guests', 'Guests in the halls of these rooms, at any process', hallGuests),
-    gauge('synod_sockets', 'WebSockets open at this process', sockets),
-    gauge('synod_waiting_bytes', 'Bytes waiting for tabs to read them', waitingBytes),
-    counter('synod_connections_total', 'WebSockets accepted', counts.connections),
-    counter('synod_messages_total', 'Messages heard', { type: counts.messages }),
-    counter('synod_refusals_total', 'Errors told to tabs', { reason: counts.refusals }),
-    counter('synod_hang_ups_total', 'Connections ended by the server', { reason: counts.hangUps }),
-    counter('synod_waits_total', 'Times that a budget slowed a socket', { budget: counts.waits }),
-    counter('synod_received_bytes_total', 'Bytes of all messages heard', counts.receivedBytes),
-    counter('synod_sent_bytes_total', 'Bytes of all messages sent', counts.sentBytes),
-    counter(
-      'synod_relayed_bytes_total',
-      'Bytes relayed for pairs without a direct link, and for halls',
-      counts.relayedBytes,
-    ),
-    gauge('synod_bus_connected', 'Whether other processes can be reached', Number(bus.connected)),
-    gauge('synod_bus_others', 'Other processes heard recently', bus.others),
-    counter(
-      'synod_bus_malformed_total',
-      'Malformed messages of other processes',
-      counts.busMessagesBad,
-    ),
-    counter('process_cpu_seconds_total', 'Processor time of the process', (user + system) / 1e6),
-    gauge('process_resident_memory_bytes', 'Memory of the process', rss),
-    gauge('nodejs_heap_size_used_bytes', 'Memory of its JavaScript', heapUsed),
-  ];
-}
-
-function linesOf({ name, help, type, value }: Metric): string {
-  const samples =
-    typeof value === 'number'
-      ? [`${name} ${value}`]
-      : Object.entries(value).flatMap(([label, tally]) =>
-          [...tally].map(([key, times]) => `${name}{${label}="${key}"} ${times}`),
-        );
-  return [`# HELP ${name} ${help}.`, `# TYPE ${name} ${type}`, ...samples, ''].join('\n');
 }

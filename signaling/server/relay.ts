@@ -5,7 +5,6 @@
  * A frame is a binary message: 16 bytes of a member id, then the payload. The id is the receiver's on the way in and
  * the sender's on the way out.
  */
-import { incrementCount } from './metrics.ts';
 import {
   rejectMalformed,
   sendErrorToClient,
@@ -31,12 +30,12 @@ export function relayFrame(
   frame.write(from, 'hex');
   if (to !== hallBroadcastId) {
     if (room.hall.has(to) && isFacilitator(room, from)) client.meter.refundAnswer(frame.length);
-    incrementCount(client.counts.messages, room.hall.has(from) ? 'from-hall' : 'relayed');
+    client.counters.messages.inc({ type: room.hall.has(from) ? 'from-hall' : 'relayed' });
     return rooms.forward(client, to, { frame });
   }
   if (!isFacilitator(room, from)) return sendErrorToClient(client, 'not-allowed');
   if (!client.meter.takeToHall(frame.length, room.hall.size)) return rejectTooFast(client, now());
-  incrementCount(client.counts.messages, 'to-hall');
+  client.counters.messages.inc({ type: 'to-hall' });
   rooms.forwardToHall(room, frame);
 }
 

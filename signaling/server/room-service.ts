@@ -9,7 +9,7 @@ import { policyOutranks, type SignedPolicy, type RoomIdentity } from '../rules/s
 import type { BusPayload, BusEnvelope } from '../cluster/bus-messages.ts';
 import { RoomReplication } from '../cluster/replication.ts';
 import type { RoomBus } from '../cluster/bus.ts';
-import type { ServerCounts } from './metrics.ts';
+import type { ServerCounters } from './metrics.ts';
 import {
   dropRoom,
   expireRooms,
@@ -50,7 +50,7 @@ export interface RoomServiceOptions {
   readonly directory: RoomDirectory;
   readonly clients: ReadonlyMap<ConnectionId, ConnectedClient>;
   readonly bus: RoomBus;
-  readonly counts: ServerCounts;
+  readonly counters: ServerCounters;
   /** What the codes of rooms opened here begin with. */
   readonly firstLetters: string;
   readonly platform: ServerPlatform;
@@ -73,7 +73,7 @@ export class RoomService {
   readonly #pendingEntries = new Map<string, number>();
 
   constructor(options: RoomServiceOptions) {
-    const { directory, bus, counts, platform } = options;
+    const { directory, bus, counters, platform } = options;
     this.#options = options;
     this.#quota = new RoomQuota(directory, (room) => {
       dropRoom(directory, room);
@@ -89,7 +89,7 @@ export class RoomService {
       onEnvelope: (envelope) => this.#onEnvelope(envelope),
       onOutput: (output) => this.#deliver(output),
       onMerged: (room) => this.#disconnectClosed(room, connectionsOf(room)),
-      onBadMessage: () => counts.busMessagesBad++,
+      onBadMessage: () => counters.busMalformed.inc(),
       isInUse: (code) => directory.byCode.has(code) || this.#pendingEntries.has(code),
     });
   }

@@ -5,10 +5,11 @@
  */
 import type { IncomingMessage, Server } from 'node:http';
 import type { Duplex } from 'node:stream';
+import { Registry } from 'prom-client';
 import type { WebSocket } from 'ws';
 import { ServerBudgets, workCostsInBytes } from './budgets.ts';
 import { MemoryBusHub, type BusStatus, type RoomBus } from '../cluster/bus.ts';
-import { incrementCount, createServerCounts, metricsText, type ServerGauges } from './metrics.ts';
+import { registerCollectors, registerCounters } from './metrics.ts';
 import { createRoomDirectory, roomDirectoryKey, findRoom } from '../rules/directory.ts';
 import {
   createConnectedClient,
@@ -30,12 +31,7 @@ import {
 import { clientAddressOf, trustNoProxy, type ProxyPredicate } from '../network/client-address.ts';
 import { turnLimits } from '../network/ice.ts';
 import type { OriginRule } from '../network/origin.ts';
-import {
-  readersToEvict,
-  SocketOutbox,
-  totalWaitingBytes,
-  outboxBytesMax,
-} from '../network/outbox.ts';
+import { readersToEvict, SocketOutbox, outboxBytesMax } from '../network/outbox.ts';
 import { SocketQuota } from '../network/socket-quota.ts';
 import {
   closeGraceMs,
@@ -86,9 +82,8 @@ export interface SignalingServerOptions {
 }
 
 export interface SignalingServer {
-  stats(): { rooms: number; connections: number; relayedBytes: number; bus: BusStatus };
-  /** For Prometheus. */
-  metrics(): string;
+  stats(): { rooms: number; connections: number; bus: BusStatus };
+  readonly registry: Registry;
   /** Closes all sockets, waits a second at most, and cuts the rest. */
   close(): Promise<void>;
 }
@@ -97,8 +92,10 @@ const defaults = { pingEveryMs: 20_000, silenceMs: 150_000 } as const;
 const shedEveryMs = 1_000;
 
 export function createSignalingServer(options: SignalingServerOptions): SignalingServer {
-  const context = createContext(options);
-  const { directory, clients, counts, platform } = context;
+  const registry = new Registry();
+  const context = createContext(options, registry);
+  registerCollectors(registry, context, context.bus);
+  const { directory, clients, platform } = context;
   const onUpgrade = (request: IncomingMessage, stream: Duplex, head: Buffer) => {
     if (request.url?.split('?')[0]?.endsWith(signalingSocketPath)) {
       receive(context, { request, stream, head });
@@ -120,10 +117,9 @@ export function createSignalingServer(options: SignalingServerOptions): Signalin
     stats: () => ({
       rooms: directory.rooms.size,
       connections: clients.size,
-      relayedBytes: counts.relayedBytes,
       bus: context.bus.status,
     }),
-    metrics: () => metricsText(counts, gaugesOf(context)),
+    registry,
     async close() {
       for (const stop of stops) stop();
       options.server.off('upgrade', onUpgrade);
@@ -133,20 +129,20 @@ export function createSignalingServer(options: SignalingServerOptions): Signalin
   };
 }
 
-function createContext(options: SignalingServerOptions): SocketsContext {
+function createContext(options: SignalingServerOptions, registry: Registry): SocketsContext {
   const { platform = nodePlatform } = options;
   const { now } = platform;
   const bus = options.bus ?? new MemoryBusHub().bus();
   const directory = createRoomDirectory(options.roomsMax, { hasHalls: true });
   const clients = new Map<ConnectionId, ConnectedClient>();
-  const counts = createServerCounts();
+  const counters = registerCounters(registry);
   const firstLetters = options.firstLetters ?? roomCodeAlphabet;
   return {
     directory,
     clients,
-    counts,
+    counters,
     bus,
-    rooms: new RoomService({ directory, clients, bus, counts, firstLetters, platform }),
+    rooms: new RoomService({ directory, clients, bus, counters, firstLetters, platform }),
     log: options.log ?? textLog,
     options,
     platform,
@@ -156,7 +152,8 @@ function createContext(options: SignalingServerOptions): SocketsContext {
       evict: (client) => terminateClient(client, 'evicted'),
       now,
     }),
-    budgets: new ServerBudgets(now, counts.waits),
+    budgets: new ServerBudgets(now, counters.waits),
+    lastConnectionNumber: 0,
     guessRate: createAddressBuckets(signalingRates.guessesPerAddress),
     now,
   };
@@ -170,23 +167,7 @@ interface SocketsContext extends ServerContext {
   readonly sockets: Pick<SocketScheduler, 'accept' | 'refuse'>;
   readonly quota: SocketQuota<ConnectedClient>;
   readonly budgets: ServerBudgets;
-}
-
-function gaugesOf({ directory, clients, bus }: SocketsContext): ServerGauges {
-  let members = 0;
-  let hallGuests = 0;
-  for (const { present, hall } of directory.rooms.values()) {
-    members += present.size;
-    hallGuests += hall.size;
-  }
-  return {
-    rooms: directory.rooms.size,
-    members,
-    hallGuests,
-    sockets: clients.size,
-    waitingBytes: totalWaitingBytes(clients.values()),
-    bus: bus.status,
-  };
+  lastConnectionNumber: number;
 }
 
 function receive(context: SocketsContext, upgrade: UpgradeRequest): void {
@@ -215,17 +196,18 @@ function addClient(
   stream: Duplex,
   address: string,
 ): ConnectedClient {
-  const { clients, quota, budgets, counts, bus } = context;
+  const { clients, quota, budgets, counters, bus } = context;
   const client: ConnectedClient = createConnectedClient(socket, {
-    id: `${bus.process}.${++counts.connections}`,
+    id: `${bus.process}.${++context.lastConnectionNumber}`,
     meter: budgets.open(address),
-    outbox: new SocketOutbox(socket, stream, (bytes) => (counts.sentBytes += bytes)),
-    counts,
+    outbox: new SocketOutbox(socket, stream, (bytes) => counters.sentBytes.inc(bytes)),
+    counters,
     onJoined: (joined) => onJoined(context, client, joined),
     platform: context.platform,
   });
   clients.set(client.id, client);
   quota.add(client);
+  counters.connections.inc();
   socket.on('pong', () => (client.receivedAt = context.now()));
   socket.on('message', (data, isBinary) =>
     guarded(context, client, () => dispatchMessage(context, client, data, isBinary)),
@@ -268,12 +250,12 @@ interface Refusal {
 
 /** Refuses a connection before it becomes a client. */
 function refuseUpgrade(
-  { sockets, counts }: SocketsContext,
+  { sockets, counters }: SocketsContext,
   upgrade: UpgradeRequest,
   why: Refusal,
 ): void {
-  incrementCount(counts.refusals, why.error);
-  incrementCount(counts.hangUps, why.close);
+  counters.refusals.inc({ reason: why.error });
+  counters.hangUps.inc({ reason: why.close });
   sockets.refuse(upgrade, (socket) => {
     socket.send(JSON.stringify({ type: 'error', error: why.error } satisfies MessageToTab));
     socket.close(socketCloseCodes[why.close]);

@@ -1,6 +1,8 @@
 /** Who waits when a budget is empty, by a manual clock. */
+import { Registry } from 'prom-client';
 import { beforeEach, expect, test } from 'vitest';
 import { ServerBudgets, workCostsInBytes, type SocketMeter } from '#signaling/server/budgets.ts';
+import { registerCounters } from '#signaling/server/metrics.ts';
 import { signalingLimits } from '#signaling/rules/messages.ts';
 import { signalingRates } from '#signaling/rules/token-bucket.ts';
 
@@ -8,8 +10,12 @@ let now: number;
 let budgets: ServerBudgets;
 beforeEach(() => {
   now = 0;
-  budgets = new ServerBudgets(() => now, new Map());
+  budgets = new ServerBudgets(() => now, registerCounters(new Registry()).waits);
 });
+
+/** The budgets that have throttled a socket. */
+const exhaustedBudgets = async () =>
+  (await budgets.waits.get()).values.map(({ labels }) => labels.budget);
 
 function member(address: string, room: string, name: string): SocketMeter {
   const meter = budgets.open(address);
@@ -40,12 +46,12 @@ function waitAfterFrame(meter: SocketMeter): number {
   return meter.takeWaitMs();
 }
 
-test('[T8] one guest cannot spend the budget of its room or its hall', () => {
+test('[T8] one guest cannot spend the budget of its room or its hall', async () => {
   const eve = member('hall', 'A', 'eve');
   const ben = member('hall', 'A', 'ben');
   expect(flood([eve], 30)).toBeLessThan(1.05 * signalingRates.bytesPerMember.perSecond);
   expect(waitAfterFrame(ben)).toBe(0);
-  expect([...budgets.waits.keys()]).toEqual(['member']);
+  expect(await exhaustedBudgets()).toEqual(['member']);
 });
 
 test('[T8] a member that reconnects keeps its debt, until it is paid', () => {
@@ -80,12 +86,12 @@ test('[T8] many addresses together are held to the budget of the server, and a q
   expect(waitAfterFrame(member('hall', 'A', 'ben'))).toBe(0);
 });
 
-test('[T8] 64 people behind one address may each relay 150 small frames a second for ever', () => {
+test('[T8] 64 people behind one address may each relay 150 small frames a second for ever', async () => {
   const hall = many(64, (i) => member('hall', 'A', `person ${i}`));
   for (; now < 60_000; now += 100) {
     for (const meter of hall) meter.charge(15 * (workCostsInBytes.frame + 300));
   }
-  expect(budgets.waits).toEqual(new Map());
+  expect(await exhaustedBudgets()).toEqual([]);
 });
 
 /** A guest who has paid for its connection and its signature. */
@@ -96,9 +102,9 @@ function guest(address: string, name: string): SocketMeter {
   return meter;
 }
 
-test('a full hall enters from one address in one moment, and nobody waits', () => {
+test('a full hall enters from one address in one moment, and nobody waits', async () => {
   many(signalingLimits.hallGuestsMax, (i) => guest('hall', `guest ${i}`));
-  expect(budgets.waits).toEqual(new Map());
+  expect(await exhaustedBudgets()).toEqual([]);
 });
 
 test('[T8] flooders in the hall take nothing from the members, and delay a vote by less than a second', () => {
@@ -157,7 +163,7 @@ test('[T8] a room sends each guest no more than its budget, also from new socket
   expect([ana.takeToHall(16_384, 1_000), ana.takeWaitMs()]).toEqual([true, 0]);
 });
 
-test('[T8] a facilitator may answer every guest of a full hall twice a second for ever', () => {
+test('[T8] a facilitator may answer every guest of a full hall twice a second for ever', async () => {
   const ana = member('hall', 'A', 'ana');
   for (; now < 30_000; now += 500) {
     for (let i = 0; i < signalingLimits.hallGuestsMax; i += 1) {
@@ -165,5 +171,5 @@ test('[T8] a facilitator may answer every guest of a full hall twice a second fo
       ana.charge(1_000 + workCostsInBytes.frame);
     }
   }
-  expect(budgets.waits).toEqual(new Map());
+  expect(await exhaustedBudgets()).toEqual([]);
 });

@@ -6,6 +6,7 @@ import { connect, type AddressInfo, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
+import { Registry } from 'prom-client';
 import { afterEach, describe, expect, test } from 'vitest';
 import {
   clientAddressOf,
@@ -78,7 +79,7 @@ describe('requests', () => {
     const site = createSiteHandler({
       folder,
       stats: () => ({}),
-      metrics: () => '',
+      registry: new Registry(),
       lanAddresses: () => [],
     });
     const files: Readable[] = [];

@@ -7,6 +7,7 @@ import { nodePlatform } from '#signaling/server/platform.ts';
 import { openFlooder, repeatFrame, type Flooder } from './flooder.ts';
 import { testIdentity, type TestIdentity } from './test-identity.ts';
 import {
+  readMetric,
   behindProxy,
   joinedRoomCode,
   fromAddress,
@@ -65,11 +66,6 @@ export async function joinRoomAs(
 const frameTo = ({ member }: TestIdentity, bytes = 100): Buffer =>
   Buffer.concat([Buffer.from(member.id, 'hex'), Buffer.alloc(bytes)]);
 
-export function readMetric({ signaling }: LiveServer, name: string): number {
-  const lines = signaling.metrics().split('\n');
-  return Number(lines.find((line) => line.startsWith(`synod_${name} `))?.split(' ')[1] ?? 0);
-}
-
 const nextTurn = () => new Promise((resolve) => setImmediate(resolve));
 
 async function nextSignal(tab: TestTab): Promise<string> {
@@ -88,14 +84,14 @@ function floodsOfStrangers(openPair: OpenServerPair): void {
       trackedFlooders.push(await openFlooder(signalingUrlOf(one), strangerAddress));
     const framesEach = 16_000;
     for (const { wire, frame } of trackedFlooders) wire.write(repeatFrame(frame, framesEach));
-    const relayed = () => one.signaling.stats().relayedBytes / 17;
-    for (let before = 0; before < 5_000; before = relayed()) {
+    const relayed = async () => (await readMetric(one, 'relayed_bytes_total')) / 17;
+    for (let before = 0; before < 5_000; before = await relayed()) {
       await nextTurn();
-      expect(relayed() - before).toBeLessThan(200);
+      expect((await relayed()) - before).toBeLessThan(200);
     }
     anas.socket.send(frameTo(ben));
     await bens.relayed(1);
-    expect(relayed()).toBeLessThan((trackedFlooders.length * framesEach) / 2);
+    expect(await relayed()).toBeLessThan((trackedFlooders.length * framesEach) / 2);
   });
 }
 
@@ -130,12 +126,13 @@ function floodsOfGuests(openPair: OpenServerPair): void {
     const bens = await joinRoomAs(two, code, ben);
     bens.socket.pause();
     const frame = frameTo(ben, 16_000);
-    const unreadBytes = () => frame.length * readMetric(two, 'messages_total{type="unread"}');
-    while (unreadBytes() < outboxLimits.bytesMax) {
+    const unreadBytes = async () =>
+      frame.length * (await readMetric(two, 'messages_total{type="unread"}'));
+    while ((await unreadBytes()) < outboxLimits.bytesMax) {
       await new Promise((resolve) => eves.socket.send(frame, resolve));
       await nextTurn();
     }
-    expect(readMetric(two, 'waiting_bytes')).toBeLessThan(2 * outboxLimits.senderBytesMax);
+    expect(await readMetric(two, 'waiting_bytes')).toBeLessThan(2 * outboxLimits.senderBytesMax);
     anas.send({ type: 'signal', to: ben.member.id, data: 'of Ana' });
     await expect
       .poll(() => readMetric(one, 'messages_total{type="signal"}'), slowPollOptions)
@@ -170,7 +167,9 @@ function honestHall(openPair: OpenServerPair): void {
     }
     for (const tab of hall) await tab.relayed(others.length);
     for (const { signaling } of [one, two]) {
-      expect(signaling.metrics()).not.toMatch(/(waits|refusals|hang_ups)_total\{|unread|dropped/);
+      expect(await signaling.registry.metrics()).not.toMatch(
+        /(waits|refusals|hang_ups)_total\{|unread|dropped/,
+      );
     }
   });
 }

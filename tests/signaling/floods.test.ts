@@ -12,7 +12,6 @@ import {
   joinRoomAs,
   trackedFlooders,
   floodSuite,
-  readMetric,
   openTrackedServer,
   slowPollOptions,
   strangerAddress,
@@ -20,7 +19,7 @@ import {
   signalingUrlOf,
   type OpenServerPair,
 } from './floods-suite.ts';
-import { behindProxy, joinedRoomCode } from './live-server.ts';
+import { readMetric, behindProxy, joinedRoomCode } from './live-server.ts';
 import { testIdentity } from './test-identity.ts';
 import { isFullSize } from '../setup/suite-size.ts';
 
@@ -85,8 +84,8 @@ describe('sockets of one address', () => {
         room.push(await joinRoomAs(server, code, testIdentity(`Student ${i}`)));
       for (let i = 0; i < 200; i += 1) await connectTab(server);
       for (const tab of room) await tab.settle();
-      expect(readMetric(server, 'hang_ups_total{reason="evicted"}')).toBeGreaterThan(0);
-      expect(readMetric(server, 'members')).toBe(2_000 + room.length);
+      expect(await readMetric(server, 'hang_ups_total{reason="evicted"}')).toBeGreaterThan(0);
+      expect(await readMetric(server, 'members')).toBe(2_000 + room.length);
     });
   }
 });

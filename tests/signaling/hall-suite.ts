@@ -69,7 +69,7 @@ export function hallSuite(newBus: () => RoomBus): void {
     await Promise.all([cysTab.relayed(1), deesTab.relayed(2), bensTab.settle()]);
     const texts = [cysTab, deesTab, bensTab].map(({ frames }) => frames.map(({ text }) => text));
     expect(texts).toEqual([['question'], ['counted', 'question'], []]);
-    expect(one.signaling.metrics()).toContain('synod_hall_guests 2');
+    expect(await one.signaling.registry.metrics()).toContain('synod_hall_guests 2');
   });
 
   test('[T8] the frames of a guest are small and rare, also after it reconnects', async () => {

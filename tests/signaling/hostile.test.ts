@@ -15,7 +15,13 @@ import { outboxLimits } from '#signaling/network/outbox.ts';
 import { parseOriginRule, type OriginRule } from '#signaling/network/origin.ts';
 import { nodePlatform } from '#signaling/server/platform.ts';
 import { testIdentity } from './test-identity.ts';
-import { joinedRoomCode, openLiveServer, TestTab, type LiveServer } from './live-server.ts';
+import {
+  readMetric,
+  joinedRoomCode,
+  openLiveServer,
+  TestTab,
+  type LiveServer,
+} from './live-server.ts';
 import { nonEmpty } from '../setup/present.ts';
 import { isFullSize } from '../setup/suite-size.ts';
 
@@ -164,23 +170,20 @@ describe('slow clients', () => {
       const senders = tabs.slice(0, 6);
       const lazy = tabs.slice(6);
       for (const { socket } of lazy) socket.pause();
-      const read = (name: RegExp): number =>
-        Number(name.exec(server.signaling.metrics())?.[1] ?? 0);
-      const waiting = (): number => read(/^synod_waiting_bytes (\d+)/m);
-      const received = (): number => read(/messages_total\{type="signal"\} (\d+)/);
+      const waiting = () => readMetric(server, 'waiting_bytes');
+      const received = () => readMetric(server, 'messages_total{type="signal"}');
       const data = 'x'.repeat(signalingLimits.signalCharactersMax);
       // The kernel takes some MiB for each before anything waits here.
-      for (let sent = 0; waiting() <= bytesMax;) {
+      for (let sent = 0; (await waiting()) <= bytesMax;) {
         const to = people[6 + (sent % 2)]?.member.id;
         senders[sent % 6]?.send({ type: 'signal', to, data });
         sent += 1;
-        while (received() < sent) await new Promise((resolve) => setImmediate(resolve));
+        while ((await received()) < sent) await new Promise((resolve) => setImmediate(resolve));
       }
       // Far below what one alone may have waiting.
-      expect(waiting()).toBeLessThan(outboxLimits.forwardedBytesMax);
-      const cutOff = () =>
-        server.signaling.metrics().includes('hang_ups_total{reason="not-reading"}');
-      while (!cutOff()) await new Promise((resolve) => setTimeout(resolve, 50));
+      expect(await waiting()).toBeLessThan(outboxLimits.forwardedBytesMax);
+      const cutOff = () => readMetric(server, 'hang_ups_total{reason="not-reading"}');
+      while ((await cutOff()) === 0) await new Promise((resolve) => setTimeout(resolve, 50));
       // What waited for somebody counts until their socket has gone.
       await expect.poll(waiting).toBeLessThanOrEqual(bytesMax);
       expect(senders.map(({ closeCode }) => closeCode)).toEqual(senders.map(() => null));
@@ -196,7 +199,7 @@ describe('metrics', () => {
     await tab.next();
     tab.send({ type: 'signal', to: ben.member.id, data: 'x' });
     await tab.next();
-    const text = server.signaling.metrics();
+    const text = await server.signaling.registry.metrics();
     const lines = [
       'synod_rooms 1',
       'synod_members 1',
@@ -212,9 +215,10 @@ describe('metrics', () => {
     ];
     for (const line of lines) expect(text.split('\n')).toContain(line);
     expect(text).not.toMatch(new RegExp(`evil|${code}|${ana.member.id}`));
-    for (const line of nonEmpty(text.trimEnd().split('\n'))) {
+    for (const line of nonEmpty(text.trimEnd().split(/\n+/))) {
       expect(line).toMatch(/^(# (HELP|TYPE) \w+ .+|\w+(\{\w+="[a-z-]+"\})? \d+(\.\d+)?)$/);
     }
+    expect(text).toMatch(/^process_cpu_seconds_total [\d.]*[1-9]/m);
     expect(text).toMatch(/^process_resident_memory_bytes \d{7,}$/m);
   });
 });

@@ -49,6 +49,12 @@ export async function openLiveServer(
   };
 }
 
+/** The value of `synod_<name>`; 0 if it has no sample yet. */
+export async function readMetric({ signaling }: LiveServer, name: string): Promise<number> {
+  const lines = (await signaling.registry.metrics()).split('\n');
+  return Number(lines.find((line) => line.startsWith(`synod_${name} `))?.split(' ')[1] ?? 0);
+}
+
 /**
  * Options for a connection from another address, as a proxy names it. Its server needs {@link behindProxy}. macOS has
  * only one loopback address, so a test cannot bind a second one.

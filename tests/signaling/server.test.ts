@@ -18,7 +18,13 @@ import {
 import { signalingRates } from '#signaling/rules/token-bucket.ts';
 import { nodePlatform } from '#signaling/server/platform.ts';
 import { testIdentity } from './test-identity.ts';
-import { joinedRoomCode, openLiveServer, TestTab, type LiveServer } from './live-server.ts';
+import {
+  readMetric,
+  joinedRoomCode,
+  openLiveServer,
+  TestTab,
+  type LiveServer,
+} from './live-server.ts';
 import { isFullSize } from '../setup/suite-size.ts';
 
 const ana = testIdentity('Ana');
@@ -112,7 +118,7 @@ describe('refusals', () => {
     expect(await came).toEqual(frame(ana.member.id));
     stranger.socket.send(frame(ben.member.id));
     expect(await stranger.next()).toEqual({ ...error('not-there'), about: ben.member.id });
-    expect(server.signaling.stats().relayedBytes).toBe(21);
+    expect(await readMetric(server, 'relayed_bytes_total')).toBe(21);
   });
 
   test('a signal for somebody who is not there', async () => {

@@ -2,6 +2,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { Registry } from 'prom-client';
 import { expect, onTestFinished, test } from 'vitest';
 import { findAddresses } from '#signaling/network/lan-addresses.ts';
 import { createSiteHandler } from '#signaling/network/site.ts';
@@ -14,7 +15,7 @@ test.skipIf(!own)(
     const site = createSiteHandler({
       folder: 'static',
       stats: () => ({ rooms: 0, connections: 0 }),
-      metrics: () => '',
+      registry: new Registry(),
       lanAddresses: (port) => [{ url: `http://192.0.2.1:${port}/`, name: 'wlan0', kind: 'wifi' }],
     });
     const server = createServer(site).listen(0);

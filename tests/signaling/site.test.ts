@@ -5,11 +5,13 @@ import { once } from 'node:events';
 import { connect, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Gauge, Registry } from 'prom-client';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { createSiteHandler } from '#signaling/network/site.ts';
 
 const stats = () => ({ rooms: 2, connections: 3 });
-const metrics = () => 'synod_rooms 2\n';
+const registry = new Registry();
+new Gauge({ name: 'synod_rooms', help: 'Rooms.', registers: [registry] }).set(2);
 const lanAddresses = (at: number) => [
   { url: `http://192.0.2.1:${at}/`, name: 'wlan0', kind: 'wifi' } as const,
 ];
@@ -38,7 +40,7 @@ beforeAll(async () => {
   writeFileSync(`${script}.br`, 'in brotli');
   writeFileSync(join(parent, 'secret.txt'), 'SECRET');
   writeFileSync(join(parent, 'build-secret/secret.txt'), 'SECRET');
-  server = createServer(createSiteHandler({ folder, stats, metrics, lanAddresses }));
+  server = createServer(createSiteHandler({ folder, stats, registry, lanAddresses }));
   server.listen(0);
   await once(server, 'listening');
   port = (server.address() as AddressInfo).port;
@@ -219,7 +221,7 @@ test.each(['tunnel.example', 'localhost.example', '127.0.0.1.example'])(
 
 test('without a build, a sentence says what to do', async () => {
   const bare = createServer(
-    createSiteHandler({ folder: join(parent, 'nowhere'), stats, metrics, lanAddresses }),
+    createSiteHandler({ folder: join(parent, 'nowhere'), stats, registry, lanAddresses }),
   ).listen(0);
   await once(bare, 'listening');
   const response = await fetch(`http://localhost:${(bare.address() as AddressInfo).port}/`);

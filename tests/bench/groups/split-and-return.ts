@@ -128,10 +128,11 @@ async function callBack(room: SimulatedRoom, { situation }: SplitSetup): Promise
 }
 
 /** How often the server has refused something, hung up, or slowed a socket, each with its reason. */
-const limitsHitIn = ({ world }: SimulatedRoom): string[] =>
-  [
-    ...world.server.metrics().matchAll(/^synod_(?:refusals|hang_ups|waits)_total.*"(.+)"} (\d+)/gm),
-  ].map(([, reason, times]) => `${reason}: ${times}`);
+async function limitsHitIn({ world }: SimulatedRoom): Promise<string[]> {
+  const metrics = await world.server.registry.metrics();
+  const hits = metrics.matchAll(/^synod_(?:refusals|hang_ups|waits)_total.*"(.+)"} (\d+)/gm);
+  return [...hits].map(([, reason, times]) => `${reason}: ${times}`);
+}
 
 export function splitAndReturn(setup: SplitSetup) {
   const { seed, code, progress } = setup;
@@ -147,7 +148,7 @@ export function splitAndReturn(setup: SplitSetup) {
     const inGroups = await split(room, setup);
     progress('people return');
     const backMs = await callBack(room, setup);
-    return { ...inGroups, prefetchMs, backMs, limitsHit: limitsHitIn(room) };
+    return { ...inGroups, prefetchMs, backMs, limitsHit: await limitsHitIn(room) };
   };
   return SimulatedRoom.play(seed, story, { ...venues.classroom, code });
 }

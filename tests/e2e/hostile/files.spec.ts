@@ -5,6 +5,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { Registry } from 'prom-client';
 import type { Page } from '@playwright/test';
 import { codeLink } from '#features/own-code/judge/code-link.ts';
 import { sampleSource } from '#protocols/own/sample.ts';
@@ -55,7 +56,7 @@ async function serveSite() {
   const site = createSiteHandler({
     folder: 'build',
     stats: () => ({}),
-    metrics: () => '',
+    registry: new Registry(),
     lanAddresses: () => [],
   });
   const server = createServer((request, response) => {

@@ -2,6 +2,7 @@
 import { EventEmitter } from 'node:events';
 import type { IncomingMessage, Server as HttpServer } from 'node:http';
 import type { Duplex } from 'node:stream';
+import { Registry } from 'prom-client';
 import type { WebSocket } from 'ws';
 import type { UpgradeRequest } from '#signaling/network/socket-scheduler.ts';
 import type { LanAddress } from '#signaling/rules/lan-address.ts';
@@ -155,7 +156,7 @@ export class SimulatedServer {
   addresses: readonly LanAddress[] = [];
   thread: SimulatedThread;
   /** Those of the running process, for Prometheus. */
-  metrics: () => string = () => '';
+  registry = new Registry();
   #http = new EventEmitter();
   #sockets: SimulatedSocket[] = [];
 
@@ -210,7 +211,7 @@ export class SimulatedServer {
       platform: platformOf(thread),
       log: { info: () => undefined, warn: noteError, error: (_, error) => noteError(error) },
     });
-    this.metrics = () => server.metrics();
+    this.registry = server.registry;
     return thread;
   }
 }

@@ -9,7 +9,7 @@ import type { FrameRelay } from '#runtime/mesh/signaling.ts';
 import { newRelayKeyPair, RelayCipher } from '#runtime/mesh/relay/relay-cipher.ts';
 import { SignalingClient } from '#runtime/room/entry/signaling-client.ts';
 import { PlainClock } from '#runtime/platform/clock.ts';
-import { openLiveServer, type LiveServer } from '../../signaling/live-server.ts';
+import { readMetric, openLiveServer, type LiveServer } from '../../signaling/live-server.ts';
 import { present } from '../../setup/present.ts';
 import { meshLimits } from '#runtime/mesh/limits.ts';
 import { nodeSocketOpener } from '../../signaling/node-socket.ts';
@@ -109,12 +109,12 @@ describe('through the server', () => {
   }
 
   test('the path is reported, and the server counts the relayed bytes', async () => {
-    const before = signaling.signaling.stats().relayedBytes;
+    const before = await readMetric(signaling, 'relayed_bytes_total');
     const [a, b] = await pair();
     expect(a.link(b)?.path).toBe('relayed');
     a.mesh.send(b.id, [sectionOfKind('consensus', patternBytes(100_000, 1))]);
     await waitUntil('it arrived', () => b.received.length === 1);
-    expect(signaling.signaling.stats().relayedBytes - before).toBeGreaterThan(100_000);
+    expect((await readMetric(signaling, 'relayed_bytes_total')) - before).toBeGreaterThan(100_000);
   });
 
   test('a slow reader slows down its sender, and nobody else', async () => {
@@ -130,13 +130,13 @@ describe('through the server', () => {
     await waitUntil('they are linked', () => [b, c].every((m) => a.link(m)?.state === 'up'));
     const reader = present(sockets.get(b.id));
     reader.pause();
-    const before = signaling.signaling.stats().relayedBytes;
+    const before = await readMetric(signaling, 'relayed_bytes_total');
     for (let i = 0; i < 40; i++)
       a.mesh.send(b.id, [sectionOfKind('consensus', patternBytes(16_000, i))]);
     a.mesh.send(c.id, [sectionOfKind('consensus', patternBytes(10, 0))]);
     await waitUntil('the other is not held back', () => c.received.length === 1);
     // One window is in flight, and the rest waits here.
-    const inFlight = signaling.signaling.stats().relayedBytes - before;
+    const inFlight = (await readMetric(signaling, 'relayed_bytes_total')) - before;
     expect(inFlight).toBeLessThan(2 * meshLimits.relayWindowBytes);
     expect(a.link(b)?.bufferedBytes).toBeGreaterThan(40 * 16_000);
     expect(b.received).toHaveLength(0);

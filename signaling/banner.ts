@@ -2,7 +2,7 @@
 import { renderUnicodeCompact } from 'uqr';
 import { addressWarning, describeInterface, type LanAddress } from './rules/lan-address.ts';
 
-/** `local`: the URL for this machine. `lan`: best first. */
+/** `local` is the URL for this machine. `lan` has the addresses for other devices, best first. */
 export function bannerOf(local: string, lan: readonly LanAddress[]): string {
   return [
     '',

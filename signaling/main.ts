@@ -43,7 +43,7 @@ async function openBus(url: string, log: ServerLog): Promise<RoomBus> {
   return new RedisBus({ url, log });
 }
 
-async function stunOf(
+async function startStunServer(
   { stunPort, host }: ServerOptions,
   log: ServerLog,
 ): Promise<StunServer | null> {
@@ -62,7 +62,7 @@ function iceOptionsOf(
   log: ServerLog,
 ): IceOptions {
   const iceServersFor = (request: IncomingMessage): IceServers => {
-    // Any guest can claim that it has opened `localhost`.
+    // The `Host` header alone is not enough: any client can set it to `localhost`.
     const lan = isLocalRequest(request) ? addresses.current[0]?.address : undefined;
     return stun ? [...stunServersAt(stun.port, request.headers.host, lan), ...ice.stun] : ice.stun;
   };
@@ -78,14 +78,14 @@ async function main(): Promise<void> {
   if (args.includes('--help') || args.includes('-h')) return console.log(serverUsage);
   const options = parseServerOptions(args, process.env);
   if (typeof options === 'string') fail(options);
-  // Small buffers share blocks of 8 KiB. A frame's header would keep its whole block while a tab does not read it.
+  // Node pools small buffers in blocks of 8 KiB. One queued frame header would keep its whole block in memory.
   Buffer.poolSize = 0;
   const { host, tls, origins, isProxy, firstLetters } = options;
   const log = options.json ? await openJsonLog() : textLog;
   const server = tls ? createTlsServer(tls, log) : createServer(httpServerOptions);
   if (typeof server === 'string') fail(server);
   limitConnections(server, isProxy);
-  const stun = await stunOf(options, log);
+  const stun = await startStunServer(options, log);
   const addresses = await watchAddresses(host);
   const bus = await openBus(options.bus, log);
   const signaling = createSignalingServer({
@@ -114,11 +114,11 @@ async function main(): Promise<void> {
     log.info('stopped');
     process.exit(0);
   };
-  // Before the server listens: a signal may come at once after that.
+  // Register these before listening, because a signal may arrive immediately afterwards.
   process.on('SIGINT', () => void stop());
   process.on('SIGTERM', () => void stop());
   const port = await listenOrFail(server, { port: options.port, host, print: log.warn });
-  // The last resort: a mistake that one request finds must not end all rooms. Rejections come here too.
+  // A bug that one request triggers must not take down all rooms. This also catches unhandled rejections.
   process.on('uncaughtException', (error) =>
     log.error('The server goes on after an error:', error),
   );

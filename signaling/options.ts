@@ -1,4 +1,4 @@
-/** What the operator asks for, by arguments and environment variables. src/docs/hosting.md explains each. */
+/** Parses the server's flags and environment variables. src/docs/hosting.md explains each. */
 import { parseArgs } from 'node:util';
 import { parseRoomCodeFirstLetters } from './server/room-code.ts';
 import { roomCodeAlphabet } from './rules/messages.ts';
@@ -22,7 +22,7 @@ export interface ServerOptions {
   readonly origins: OriginRule;
   readonly ice: IceConfig;
   readonly firstLetters: string;
-  /** The address of a Redis; empty for a lone process. */
+  /** The Redis URL; empty for a single process. */
   readonly bus: string;
 }
 
@@ -44,7 +44,7 @@ const peerServerRemovedText =
   'Synod no longer runs a PeerServer: remove --peerjs and PEERJS. Pages from this server do not need one. ' +
   'For a page on a static host, see "Your own PeerServer" in src/docs/hosting.md.';
 
-function argumentsOf(args: string[]) {
+function parseFlags(args: string[]) {
   const text = { type: 'string' } as const;
   const isSet = { type: 'boolean' } as const;
   const options = {
@@ -66,10 +66,10 @@ function argumentsOf(args: string[]) {
 
 const isPort = (text: string): boolean => /^\d*$/.test(text) && Number(text) <= 65_535;
 
-/** @returns the options, or a sentence about what is wrong */
+/** @returns the options, or an error message */
 export function parseServerOptions(args: string[], env: NodeJS.ProcessEnv): ServerOptions | string {
   if (env['PEERJS'] || args.some((arg) => /^--peerjs(=|$)/.test(arg))) return peerServerRemovedText;
-  const given = argumentsOf(args);
+  const given = parseFlags(args);
   if (!given) return serverUsage;
   const { port = env['PORT'] ?? '', 'stun-port': stunPort = '', cert, key, log = 'words' } = given;
   if (log !== 'words' && log !== 'json') return serverUsage;

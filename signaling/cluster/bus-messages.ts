@@ -72,10 +72,10 @@ const roomSnapshotSchema = v.strictObject({
 /** A whole room as one process sees it. */
 export type RoomSnapshot = v.InferOutput<typeof roomSnapshotSchema>;
 
-/** On the topic of a code. */
+/** The messages on a room code's topic. */
 const roomMessageSchema = v.variant('type', [
   v.strictObject({ type: v.literal('event'), event: directoryEventSchema }),
-  /** `from` takes part from here on, and asks for the rooms with this code. */
+  /** The process `from` has subscribed, and requests the rooms with this code. */
   v.strictObject({ type: v.literal('ask'), from: processSchema }),
   /** The answer: those rooms at the time of the request. Empty: the sender has none either. */
   v.strictObject({
@@ -83,7 +83,7 @@ const roomMessageSchema = v.variant('type', [
     to: processSchema,
     rooms: v.array(roomSnapshotSchema),
   }),
-  /** Processes that were cut off from each other merge what they have. */
+  /** After a partition, processes exchange snapshots and merge them. `answer` requests a snapshot in return. */
   v.strictObject({
     type: v.literal('merge'),
     from: processSchema,
@@ -95,7 +95,7 @@ export type RoomBusMessage = v.InferOutput<typeof roomMessageSchema>;
 
 export const busTopicOf = (code: string): string => `room/${code}`;
 
-/** `null` when it is none; never throws. */
+/** `null` if it is malformed; never throws. */
 export function parseRoomBusMessage(text: string): RoomBusMessage | null {
   return parse(roomMessageSchema, text);
 }
@@ -109,11 +109,11 @@ function parse<T>(schema: v.GenericSchema<unknown, T>, text: string): T | null {
   }
 }
 
-/** `frame`: as relay.ts sends it out. */
+/** A signal, or a frame that begins with its sender's id (relay.ts). */
 export type BusPayload =
   | { readonly signal: v.InferOutput<typeof webRtcSignalSchema> }
   | { readonly frame: Buffer };
-/** For one person or for `hallBroadcastId`, sent to the process that has the connection. */
+/** A payload for one person or for `hallBroadcastId`. It goes to the process that has the receiver's connection. */
 export type BusEnvelope = RoomIdentity & { readonly to: string } & BusPayload;
 
 const envelopeHeaderBytes = roomCodeLength + 2 * relayHeaderBytes + 1;
@@ -131,7 +131,7 @@ export function encodeBusEnvelope(envelope: BusEnvelope): Buffer {
   ]);
 }
 
-/** `null` when it is none; never throws. */
+/** `null` if it is malformed; never throws. */
 export function decodeBusEnvelope(bytes: Buffer): BusEnvelope | null {
   if (bytes.length <= envelopeHeaderBytes) return null;
   const code = bytes.toString('latin1', 0, roomCodeLength);

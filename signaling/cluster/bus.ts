@@ -1,7 +1,7 @@
 /**
- * Connects the processes of one signaling server. All events of a room go through its topic, in one order for
- * everybody, so that each process steps the same events. Signals and relayed frames go only to the process that has the
- * receiver. A lone process needs no server for that: its bus is in its memory.
+ * Connects the processes of one signaling server. A room's events use total order broadcast on its topic, so every
+ * process applies the same sequence. Signals and relayed frames go only to the receiver's process. A single process
+ * uses an in-memory bus.
  */
 import { randomBytes } from 'node:crypto';
 
@@ -15,12 +15,12 @@ export interface RoomBus {
   listen(topic: string, receive: (text: string) => void, listening: () => void): void;
   leave(topic: string): void;
   /**
-   * Sends `text` to all processes that listen on `topic`, this one too, in one order for all of them. `reached` gets
-   * how many they are, usually before this process receives the text itself, or is not called at all.
+   * Sends `text` to all subscribers of `topic`, including this process, in total order. `reached` gets the number of
+   * subscribers, usually before the local delivery. It may never be called.
    */
   publish(topic: string, text: string, reached?: (processes: number) => void): void;
   /** Sends `bytes` to one process; `reached` gets whether it is connected. */
-  sendTo(process: string, bytes: Buffer, reached: (was: boolean) => void): void;
+  sendTo(process: string, bytes: Buffer, reached: (isReached: boolean) => void): void;
   /** Notifies the others, and disconnects. */
   close(): Promise<void>;
 }
@@ -38,18 +38,18 @@ export interface BusEvents {
   received(bytes: Buffer): void;
   /** `process` can no longer be reached, nor can its members; `null`: all other processes. */
   lost(process: string | null): void;
-  /** Lost processes can be reached again. Each side may have gone on alone. */
+  /** A partition has healed. The two sides' rooms may have diverged. */
   found(): void;
 }
 
 export const newProcessName = (): string => randomBytes(4).toString('hex');
 
 /** Runs tasks one after the other: one that is added during another runs after it. */
-export function createSerialQueue(): (act: () => void) => void {
+export function createSerialQueue(): (task: () => void) => void {
   const queue: (() => void)[] = [];
   let busy = false;
-  return (act) => {
-    queue.push(act);
+  return (task) => {
+    queue.push(task);
     if (busy) return;
     busy = true;
     try {
@@ -60,7 +60,7 @@ export function createSerialQueue(): (act: () => void) => void {
   };
 }
 
-/** Several buses in one process; with one, the bus of a lone process. */
+/** Connects in-memory buses. A single server uses one, and tests connect several. */
 export class MemoryBusHub {
   readonly #buses = new Map<string, MemoryBus>();
   readonly inOrder = createSerialQueue();
@@ -119,7 +119,7 @@ class MemoryBus implements RoomBus {
     });
   }
 
-  sendTo(process: string, bytes: Buffer, reached: (was: boolean) => void): void {
+  sendTo(process: string, bytes: Buffer, reached: (isReached: boolean) => void): void {
     const other = this.hub.member(process);
     reached(other !== undefined);
     other?.events?.received(bytes);

@@ -1,10 +1,9 @@
 /**
- * A bus over the pub/sub of Redis or Valkey, by ioredis, which is loaded only with this file. Redis delivers what is
- * published in one order, and to each subscriber over one connection. Nothing is stored there.
+ * A bus over the pub/sub of Redis or Valkey, which delivers messages in total order. Only this file loads ioredis.
  *
- * Pub/sub keeps nothing: a process that was cut off for a moment has missed messages and does not know which. So when
- * either connection breaks, or our own heartbeat does not come back, this process gives up the others, goes on alone,
- * and logs that. When Redis is back, it asks for the rooms to be merged (`found`).
+ * Delivery is at most once: a process that was disconnected cannot tell what it has missed. So when a connection
+ * breaks, or its own heartbeat does not come back, this process treats all others as lost and continues alone. When
+ * Redis is back, it triggers a merge of the rooms (`found`).
  */
 import { Redis } from 'ioredis';
 import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
@@ -21,14 +20,14 @@ export interface RedisBusOptions {
   /** `redis://` or `rediss://`. */
   readonly url: string;
   readonly log: ServerLog;
-  /** How often each process sends a heartbeat, ms. A process that is silent for three of our own beats is given up. */
+  /** The heartbeat interval. Another process counts as lost after three intervals of silence. */
   readonly beatMs?: number;
 }
 
 const prefix = 'synod/1/';
-const beats = `${prefix}processes`;
-const addressOf = (process: string): string => `${prefix}process/${process}`;
-const silentBeats = 3;
+const heartbeatChannel = `${prefix}processes`;
+const channelOf = (process: string): string => `${prefix}process/${process}`;
+const missedBeatsMax = 3;
 const reconnectMsMax = 2_000;
 /** Bytes on the way to Redis. More than this means that it does not keep up. */
 const pendingBytesMax = 64 * 1_048_576;
@@ -63,7 +62,7 @@ export class RedisBus implements RoomBus {
   readonly #topics = new Map<string, (text: string) => void>();
   /** Messages published and not yet received back, by number. */
   readonly #inFlight = new Map<number, InFlightMessage>();
-  /** By other process: our own beats since its last one. With times, a pause of this process would look like theirs. */
+  /** Heartbeats that each process has missed. With timestamps, a pause of this process would look like their failure. */
   readonly #missedBeats = new Map<string, number>();
   readonly #lost = new Set<string>();
   readonly #inOrder = createSerialQueue();
@@ -131,15 +130,15 @@ export class RedisBus implements RoomBus {
     );
   }
 
-  sendTo(process: string, bytes: Buffer, reached: (was: boolean) => void): void {
+  sendTo(process: string, bytes: Buffer, reached: (isReached: boolean) => void): void {
     const isFull = this.#pendingBytes + bytes.length > pendingBytesMax;
     if (this.#state !== 'up' || isFull) return reached(false);
     this.#pendingBytes += bytes.length;
-    const done = (was: boolean): void => {
+    const done = (isReached: boolean): void => {
       this.#pendingBytes -= bytes.length;
-      reached(was);
+      reached(isReached);
     };
-    this.#publisher.publish(addressOf(process), bytes).then(
+    this.#publisher.publish(channelOf(process), bytes).then(
       (processes) => done(processes > 0),
       () => done(false),
     );
@@ -148,7 +147,7 @@ export class RedisBus implements RoomBus {
   async close(): Promise<void> {
     const wasUp = this.#state === 'up';
     if (this.#timer) clearInterval(this.#timer);
-    const goodbye = wasUp ? this.#publisher.publish(beats, `${this.process} bye`) : null;
+    const goodbye = wasUp ? this.#publisher.publish(heartbeatChannel, `${this.process} bye`) : null;
     this.#state = 'closed';
     const timeout = new Promise((resolve) => setTimeout(resolve, goodbyeMs).unref());
     await Promise.race([goodbye?.catch(noop), timeout]);
@@ -163,7 +162,7 @@ export class RedisBus implements RoomBus {
     this.#state = 'subscribing';
     const topics = [...this.#topics.keys()];
     try {
-      await this.#subscriber.subscribe(beats, addressOf(this.process));
+      await this.#subscriber.subscribe(heartbeatChannel, channelOf(this.process));
       for (const topic of topics) await this.#subscriber.subscribe(prefix + topic);
     } catch {
       return this.#onDown('it let nobody listen');
@@ -217,10 +216,10 @@ export class RedisBus implements RoomBus {
 
   #receive(channel: string, message: Buffer): void {
     if (this.#state !== 'up') return;
-    if (channel === addressOf(this.process)) return this.#events?.received(message);
+    if (channel === channelOf(this.process)) return this.#events?.received(message);
     const text = message.toString('utf8');
     const [process = '', number = ''] = text.split(' ', 2);
-    if (channel === beats) return this.#onBeat(process, number);
+    if (channel === heartbeatChannel) return this.#onBeat(process, number);
     if (process === this.process && !this.#inFlight.delete(Number(number))) return;
     const receive = this.#topics.get(channel.slice(prefix.length));
     this.#inOrder(() => receive?.(text.slice(process.length + number.length + 2)));
@@ -230,7 +229,7 @@ export class RedisBus implements RoomBus {
     if (process === this.process) {
       this.#beatsUnanswered = 0;
     } else if (word === 'bye') {
-      this.#giveUp(process);
+      this.#markLost(process);
       this.#lost.delete(process);
     } else {
       this.#missedBeats.set(process, 0);
@@ -240,15 +239,15 @@ export class RedisBus implements RoomBus {
 
   #beat(): void {
     if (this.#state !== 'up') return;
-    if (this.#beatsUnanswered++ >= silentBeats) return this.#onDown('it does not answer');
+    if (this.#beatsUnanswered++ >= missedBeatsMax) return this.#onDown('it does not answer');
     for (const [process, silent] of this.#missedBeats) {
-      if (silent >= silentBeats) this.#giveUp(process);
+      if (silent >= missedBeatsMax) this.#markLost(process);
       else this.#missedBeats.set(process, silent + 1);
     }
-    this.#publisher.publish(beats, `${this.process} lives`).catch(noop);
+    this.#publisher.publish(heartbeatChannel, `${this.process} lives`).catch(noop);
   }
 
-  #giveUp(process: string): void {
+  #markLost(process: string): void {
     if (!this.#missedBeats.delete(process)) return;
     this.#lost.add(process);
     evictOldest(this.#lost, lostMax);

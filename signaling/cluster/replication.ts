@@ -1,10 +1,10 @@
 /**
- * Keeps a room equal in all processes that have members of it. A room is a replicated state machine: every process gets
- * the room's events from the bus in one order, and steps them.
+ * State machine replication of rooms: every process with members in a room receives its events in total order from the
+ * bus, and applies them.
  *
- * A process that joins later asks for the room on its topic, gets its state, and steps later events on top. If the bus
- * fails, each process goes on alone; when it is back, they merge their rooms (room-snapshots.ts). When a process dies, its
- * members are dropped after some silence, and its tabs come back through another process.
+ * A process that joins later gets a snapshot (state transfer), and applies later events on top. If the bus fails, each
+ * process continues alone (split brain), and they merge their rooms afterwards (room-snapshots.ts). When a process
+ * crashes, its members are dropped after a timeout, and their tabs reconnect to another process.
  */
 import {
   addRoom,
@@ -55,7 +55,7 @@ export interface ReplicationOptions {
 /** This process has asked the others for their rooms with one code. */
 interface SyncRequest {
   /** Messages since we asked; `null`: our own request has not come back yet. */
-  since: RoomBusMessage[] | null;
+  buffered: RoomBusMessage[] | null;
   /** Answers to wait for; `null` while unknown. */
   expected: number | null;
   answers: number;
@@ -64,13 +64,13 @@ interface SyncRequest {
 }
 
 /** How long to wait for answers, in ms: a process may die before it answers. */
-const answerMs = 2_000;
+const syncTimeoutMs = 2_000;
 
 export class RoomReplication {
   readonly #options: ReplicationOptions;
   /** The codes whose topics this process listens to. All rooms with one code share a topic. */
   readonly #codes = new Set<string>();
-  /** By code. Without an open request, this process has all rooms with a code that it listens to. */
+  /** State transfers in progress, by code. A subscribed code without one is up to date. */
   readonly #requests = new Map<string, SyncRequest>();
 
   constructor(options: ReplicationOptions) {
@@ -95,9 +95,9 @@ export class RoomReplication {
     if (this.#codes.has(code)) return onSynced();
 
     const { bus } = this.#options;
-    const cancelTimer = this.#options.after(answerMs, () => this.#finishRequest(code, []));
+    const cancelTimer = this.#options.after(syncTimeoutMs, () => this.#finishRequest(code, []));
     const request: SyncRequest = {
-      since: null,
+      buffered: null,
       expected: null,
       answers: 0,
       waiting: [onSynced],
@@ -149,20 +149,21 @@ export class RoomReplication {
       return this.#send(code, { type: 'state', to: message.from, rooms: [] });
     }
     if (message.type === 'ask') {
-      request.since = [];
+      request.buffered = [];
       return this.#countAnswers(code, request);
     }
     // The answers include everything that came before our request.
-    if (request.since === null) return;
-    if (message.type !== 'state') return void request.since.push(message);
+    if (request.buffered === null) return;
+    if (message.type !== 'state') return void request.buffered.push(message);
     if (message.to !== self) return;
     if (message.rooms.length > 0) return this.#finishRequest(code, message.rooms);
     request.answers++;
     this.#countAnswers(code, request);
   }
 
-  #countAnswers(code: string, { since, expected, answers }: SyncRequest): void {
-    if (since !== null && expected !== null && answers >= expected) this.#finishRequest(code, []);
+  #countAnswers(code: string, { buffered, expected, answers }: SyncRequest): void {
+    if (buffered !== null && expected !== null && answers >= expected)
+      this.#finishRequest(code, []);
   }
 
   /** @param rooms all rooms with this code, at the time of the request */
@@ -173,7 +174,7 @@ export class RoomReplication {
     request.cancelTimer();
     this.#requests.delete(code);
     for (const state of rooms) addRoom(directory, roomFromSnapshot(code, state, now()));
-    for (const message of request.since ?? []) this.#handle(code, message);
+    for (const message of request.buffered ?? []) this.#handle(code, message);
     for (const onSynced of request.waiting) onSynced();
     this.unsubscribeIfUnused(code);
   }

@@ -65,10 +65,9 @@ export function roomFromSnapshot(code: string, state: RoomSnapshot, now: number)
 }
 
 /**
- * Merges into `room` the snapshot of the process `from`, which went on without us. The newer policy and version hold,
- * for the people of both sides. If somebody has two connections, the later one counts. The result is the same whichever
- * side is merged into the other. A guest who waited there and is admitted now comes with the next snapshot: each
- * process answers its own.
+ * Merges the snapshot of process `from` into `room` after a partition. The newer policy and version win, and so does
+ * the later of a person's two connections. The merge is commutative. Each process admits its own waiting guests, so
+ * those appear only in its next snapshot.
  */
 export function mergeRoomSnapshot(
   room: SignalingRoom,

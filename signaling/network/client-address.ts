@@ -1,4 +1,4 @@
-/** Whose limits a request counts against, and which proxies may say so. */
+/** Finds a request's client address for rate limiting, also behind trusted proxies. */
 import type { IncomingMessage } from 'node:http';
 import { BlockList, isIP } from 'node:net';
 import { rateLimitKeyOfAddress } from '../rules/token-bucket.ts';
@@ -10,8 +10,8 @@ export const trustNoProxy: ProxyPredicate = () => false;
 
 const familyOf = (address: string) => (isIP(address) === 6 ? 'ipv6' : 'ipv4');
 
-/** Tests for the addresses and networks in `entries`, such as `10.0.0.0/8`; `null` if one is neither. */
-function networksOf(entries: readonly string[]): ProxyPredicate | null {
+/** A predicate that matches the IP addresses and CIDR ranges in `entries`; `null` if an entry is invalid. */
+function networkMatcher(entries: readonly string[]): ProxyPredicate | null {
   const list = new BlockList();
   for (const entry of entries) {
     const [, address = '', prefix] = /^([^/]+)(?:\/(\d{1,3}))?$/.exec(entry) ?? [];
@@ -25,14 +25,14 @@ function networksOf(entries: readonly string[]): ProxyPredicate | null {
 const loopback = ['127.0.0.0/8', '::1'];
 
 /**
- * `10.0.0.7,172.17.0.0/16`: where the operator's proxies connect from. If the text is empty: from this machine.
+ * Parses PROXIES, such as `10.0.0.7,172.17.0.0/16`. Without entries, only this machine is trusted.
  *
- * @returns the test, or a sentence about what is wrong
+ * @returns the predicate, or an error message
  */
 export function parseProxies(text: string | undefined): ProxyPredicate | string {
   const named = (text ?? '').split(/[\s,]+/).filter(Boolean);
   return (
-    networksOf(named.length > 0 ? named : loopback) ??
+    networkMatcher(named.length > 0 ? named : loopback) ??
     'PROXIES is a list of addresses or networks, such as 10.0.0.7,172.17.0.0/16.'
   );
 }
@@ -51,7 +51,7 @@ export function clientAddressOf(
 }
 
 const comesFrom = (entries: readonly string[]) => {
-  const includes = networksOf(entries) ?? trustNoProxy;
+  const includes = networkMatcher(entries) ?? trustNoProxy;
   return ({ headers, socket }: IncomingMessage): boolean =>
     headers['x-forwarded-for'] === undefined && includes(socket.remoteAddress);
 };
@@ -60,8 +60,8 @@ const comesFromLoopback = comesFrom(loopback);
 const loopbackHost = /^(([\w-]+\.)*localhost|127(\.\d+){3}|0\.0\.0\.0|\[::1\])(:\d+)?$/i;
 
 /**
- * Whether a request comes from this machine, and not through a proxy on it. A tunnel adds no header, and neither does
- * a foreign page whose name resolves to this machine, but both name another host.
+ * Whether a request comes directly from this machine. Tunnels and DNS rebinding also connect from loopback without
+ * `X-Forwarded-For`, so the `Host` header must be local too.
  */
 export const isLocalRequest = (request: IncomingMessage): boolean =>
   comesFromLoopback(request) && loopbackHost.test(request.headers.host ?? '');

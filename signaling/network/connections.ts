@@ -12,19 +12,16 @@ import {
 import { clientAddressOf, type ProxyPredicate } from './client-address.ts';
 
 export const connectionLimits = {
-  /** 1,000 browsers of one hall open six connections each for files at once, beside all WebSockets of their address. */
+  /** Allows 1,000 browsers behind one NAT six HTTP connections each, plus their WebSockets. */
   perAddressMax: 8_192,
-  /**
-   * While more than `crowded` are open in all, an address gets only this many: three addresses must not fill the
-   * server.
-   */
+  /** The lower limit while over `crowded` connections are open, so that three addresses cannot fill the server. */
   crowdedPerAddressMax: 2_560,
   crowded: 12_000,
-  /** Of all addresses together. Nearly every system lets a process open more files than that. */
+  /** The total over all addresses. It is below the file descriptor limit of nearly every system. */
   allMax: 25_000,
   /** A TLS handshake or a request that takes longer than this loses its connection. */
   requestMs: 10_000,
-  /** How often that is checked. */
+  /** How often Node checks `requestMs`. */
   checkEveryMs: 2_000,
   /** A connection that neither sends nor reads for this long is closed, unless it is a WebSocket. */
   idleMs: 30_000,
@@ -38,22 +35,23 @@ export const httpServerOptions = {
   headersTimeout: connectionLimits.requestMs,
   requestTimeout: connectionLimits.requestMs,
   connectionsCheckingInterval: connectionLimits.checkEveryMs,
-  // Node would answer requests without it by itself, past the limits below.
+  // Otherwise Node itself answers requests without `Host`, which bypasses our rate limit.
   requireHostHeader: false,
 } as const;
 
-/** Names a connection. With TLS, the `connection` event and the request have different sockets. */
-const nameOf = ({ remoteAddress, remotePort }: Socket): string => `${remoteAddress} ${remotePort}`;
+/** Identifies a connection. The socket object cannot: with TLS, a request has another one than `connection`. */
+const connectionKeyOf = ({ remoteAddress, remotePort }: Socket): string =>
+  `${remoteAddress} ${remotePort}`;
 
 interface Connection {
   readonly socket: Socket;
-  /** The stream of its WebSocket, if it is one. */
+  /** Set once the connection has been upgraded to a WebSocket. */
   upgraded: Duplex | null;
 }
 
 /**
- * Bounds the connections of each address but a proxy's. For one more, the oldest that is no open WebSocket is closed:
- * if the new one were refused, one guest could keep a hall out.
+ * Limits the connections per address, except for trusted proxies. At the limit, it closes the oldest connection that is
+ * not a WebSocket. Refusing the new one would let one attacker lock out everybody behind the same NAT.
  */
 export function limitConnections(
   server: Server,
@@ -67,47 +65,49 @@ export function limitConnections(
   server.on('connection', (socket: Socket) => {
     if (isProxy(socket.remoteAddress)) return;
     const address = rateLimitKeyOfAddress(socket.remoteAddress);
-    const name = nameOf(socket);
-    const own = open.get(address) ?? new Map<string, Connection>();
-    open.set(address, own.set(name, { socket, upgraded: null }));
+    const name = connectionKeyOf(socket);
+    const ofAddress = open.get(address) ?? new Map<string, Connection>();
+    open.set(address, ofAddress.set(name, { socket, upgraded: null }));
     all++;
     socket.once('close', () => {
       all--;
-      if (own.get(name)?.socket === socket) own.delete(name);
-      if (own.size === 0 && open.get(address) === own) open.delete(address);
+      if (ofAddress.get(name)?.socket === socket) ofAddress.delete(name);
+      if (ofAddress.size === 0 && open.get(address) === ofAddress) open.delete(address);
     });
     const { crowded, crowdedPerAddressMax } = connectionLimits;
     const allowed = all > crowded ? Math.min(perAddressMax, crowdedPerAddressMax) : perAddressMax;
-    for (const [oldest, connection] of own) {
-      if (own.size <= allowed) break;
+    for (const [oldest, connection] of ofAddress) {
+      if (ofAddress.size <= allowed) break;
       if (connection.upgraded?.writable) continue;
-      own.delete(oldest);
+      ofAddress.delete(oldest);
       connection.socket.destroy();
     }
   });
   server.on('upgrade', ({ socket }: IncomingMessage, stream: Duplex) => {
-    const connection = open.get(rateLimitKeyOfAddress(socket.remoteAddress))?.get(nameOf(socket));
+    const connection = open
+      .get(rateLimitKeyOfAddress(socket.remoteAddress))
+      ?.get(connectionKeyOf(socket));
     if (connection) connection.upgraded = stream;
   });
 }
 
-const forgetEveryMs = 20_000;
+const pruneEveryMs = 20_000;
 
 /**
- * Lets `answer` answer the requests of `server`. Beyond the budget of an address its requests wait for each other, and
- * none is refused. A connection is closed if it sends a body, which nothing here reads, or many requests at once.
+ * Passes the requests of `server` to `handler`, and delays those that exceed their address's rate limit. Closes a
+ * connection that sends a body, pipelines too many requests, or finds its address's queue full.
  */
 export function serveWithRateLimit(
   server: Server,
   isProxy: ProxyPredicate,
-  answer: RequestListener,
+  handler: RequestListener,
 ): void {
   const rate = createAddressBuckets(signalingRates.requestsPerAddress);
-  const forgetting = setInterval(
+  const pruneTimer = setInterval(
     () => pruneAddressBuckets(rate, performance.now()),
-    forgetEveryMs,
+    pruneEveryMs,
   ).unref();
-  server.once('close', () => clearInterval(forgetting));
+  server.once('close', () => clearInterval(pruneTimer));
   const unanswered = new WeakMap<Socket, number>();
   const delayed = new Map<string, number>();
   server.on('checkExpectation', ({ socket }: IncomingMessage) => abort(socket));
@@ -119,21 +119,24 @@ export function serveWithRateLimit(
     unanswered.set(socket, before + 1);
     response.once('finish', () => unanswered.set(socket, (unanswered.get(socket) ?? 1) - 1));
     const address = clientAddressOf(request, isProxy);
-    if (takeAddressToken(rate, address, performance.now())) return answer(request, response);
-    const place = (delayed.get(address) ?? 0) + 1;
-    if (place > connectionLimits.perAddressMax) return abort(socket);
-    delayed.set(address, place);
+    if (takeAddressToken(rate, address, performance.now())) return handler(request, response);
+    const queuePosition = (delayed.get(address) ?? 0) + 1;
+    if (queuePosition > connectionLimits.perAddressMax) return abort(socket);
+    delayed.set(address, queuePosition);
     const answerLate = (): void => {
       const left = (delayed.get(address) ?? 1) - 1;
       if (left > 0) delayed.set(address, left);
       else delayed.delete(address);
-      if (!socket.destroyed) answer(request, response);
+      if (!socket.destroyed) handler(request, response);
     };
-    setTimeout(answerLate, (1_000 * place) / signalingRates.requestsPerAddress.perSecond).unref();
+    setTimeout(
+      answerLate,
+      (1_000 * queuePosition) / signalingRates.requestsPerAddress.perSecond,
+    ).unref();
   });
 }
 
-/** What Node's parser of HTTP takes as "read no further". */
+/** The return value of `onIncoming` that stops Node's HTTP parser. */
 const stopParsing = 2;
 
 /** Closes a connection. Node would still parse all requests that it has read, and has no public way to stop that. */

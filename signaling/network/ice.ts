@@ -14,21 +14,21 @@ export interface IceConfig {
 }
 
 export const turnLimits = {
-  /** A credential opens new relays for this long, in s. A removed guest, or one who copied it, has no more. */
+  /** How long a credential can allocate relays. This bounds its use after a removal or a leak. */
   lifetimeSeconds: 3_600,
-  /** Members get a new one after this long, in ms: well before a phone that slept would miss it. */
+  /** Members get a fresh credential this often, so that it does not expire while a phone sleeps. */
   renewEveryMs: 20 * 60_000,
-  /** Anybody in a room can test guesses at the secret against their credential. */
+  /** Any member can brute-force a short secret offline, using their own credential. */
   secretCharactersMin: 32,
 } as const;
 
-/** With our own STUN server they must fit into one message. */
+/** A message holds eight ICE servers, and one of them is our own STUN server. */
 const serversMax = 7;
 
 /**
  * @param text ICE_SERVERS: `[{"urls":"stun:stun.example:3478"},{"urls":"turn:turn.example:3478"}]`
  * @param secret TURN_SECRET
- * @returns the servers, or a sentence about what is wrong
+ * @returns the servers, or an error message
  */
 export function parseIceConfig(text: string | undefined, secret = ''): IceConfig | string {
   let given: unknown;
@@ -82,7 +82,7 @@ export function turnServersFor(
   return turn.map(({ urls }) => ({ urls, username, credential }));
 }
 
-const ownNames = ['localhost', '127.0.0.1', '[::1]'];
+const loopbackNames = ['localhost', '127.0.0.1', '[::1]'];
 
 /**
  * Our own STUN server, at the address by which the tab reached us. A tab on this machine gets the network address
@@ -96,6 +96,6 @@ export function stunServersAt(
   lan: string | undefined,
 ): IceServers {
   const name = (host ?? '').replace(/:\d+$/, '');
-  const reached = name === '' || ownNames.includes(name) ? lan : name;
+  const reached = name === '' || loopbackNames.includes(name) ? lan : name;
   return reached === undefined ? [] : [{ urls: `stun:${reached}:${port}` }];
 }

@@ -1,6 +1,6 @@
 /**
- * The addresses of this machine, with the one first that guests most likely reach. Node does not say what an interface
- * is, so its name and its MAC address decide. The default route only breaks a tie, because a VPN often owns it.
+ * Ranks this machine's addresses by how likely phones are to reach them. Node does not report an interface's type, so
+ * we guess it from its name and MAC address. The default route only breaks ties, because a VPN often owns it.
  */
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
@@ -35,7 +35,7 @@ function kindOf(name: string, { address, mac, netmask }: NetworkInterfaceInfo): 
     kindsByMac.find(([pattern]) => pattern.test(mac)) ??
     kindsByName.find(([pattern]) => pattern.test(name));
   if (known) return known[1];
-  // A tunnel can have any name, but it has no hardware, or no neighbours.
+  // A VPN tunnel can have any name, but it usually has no MAC address, or a /32 netmask.
   return mac === '00:00:00:00:00:00' || netmask === '255.255.255.255' ? 'vpn' : 'unknown';
 }
 
@@ -65,13 +65,13 @@ export function rankAddresses(
 }
 
 /** Reserved for documentation (RFC 5737), so only the default route leads there. */
-const distantAddress = '203.0.113.1';
+const routeProbeAddress = '203.0.113.1';
 
 /** Connecting a UDP socket chooses a route, and sends nothing. */
 async function findRoutedAddress(): Promise<string | null> {
   const socket = createSocket('udp4');
   try {
-    socket.connect(9, distantAddress);
+    socket.connect(9, routeProbeAddress);
     await once(socket, 'connect');
     return socket.address().address;
   } catch {
@@ -81,18 +81,19 @@ async function findRoutedAddress(): Promise<string | null> {
   }
 }
 
-const anyHost = ['0.0.0.0', '::'];
-const ownHost = ['localhost', '127.0.0.1', '::1'];
+const wildcardHosts = ['0.0.0.0', '::'];
+const loopbackHosts = ['localhost', '127.0.0.1', '::1'];
 
 /** Where others reach a server that listens at `host`, best first. Empty if only this machine can connect. */
 export async function findAddresses(host = '::'): Promise<InterfaceAddress[]> {
-  if (ownHost.includes(host)) return [];
-  if (!anyHost.includes(host)) return [{ address: host, name: '--host', kind: 'unknown' }];
+  if (loopbackHosts.includes(host)) return [];
+  if (!wildcardHosts.includes(host)) return [{ address: host, name: '--host', kind: 'unknown' }];
   return rankAddresses(networkInterfaces(), await findRoutedAddress());
 }
 
 /** The name by which this machine reaches a server that listens at `host`. */
-export const localNameOf = (host = '::'): string => (anyHost.includes(host) ? 'localhost' : host);
+export const localNameOf = (host = '::'): string =>
+  wildcardHosts.includes(host) ? 'localhost' : host;
 
 export const serverUrlOf = (scheme: string, name: string, port: number): string =>
   `${scheme}://${name.includes(':') ? `[${name}]` : name}:${port}/`;
@@ -112,7 +113,7 @@ export const lanAddressesOf = (
 const refreshMs = 3_000;
 
 export interface AddressWatcher {
-  /** As from {@link findAddresses}. */
+  /** The latest result of {@link findAddresses}. */
   current: readonly InterfaceAddress[];
   /** Called when another address has become the best, or none is left. */
   onChange: () => void;

@@ -5,7 +5,7 @@ import { createServer } from 'node:net';
 const defaultPort = 3000;
 /** How many ports are tried, before the system chooses one. */
 const portsTried = 50;
-/** Connections that the system holds until we accept them. With Node's 511, a part of a hall would wait for seconds. */
+/** The length of the kernel's accept queue. With Node's default of 511, part of a large audience waits for seconds. */
 const backlog = 4_096;
 
 export interface ListenOptions {

@@ -1,24 +1,24 @@
-/** Which pages may use this server: those that it serves itself, and those that its operator names. */
+/** Decides which web origins may connect: the server's own, and those in ORIGINS. */
 export interface OriginRule {
-  /** Whether to admit a page of `origin` that reached us under the name `host`. Both are headers. */
+  /** Whether to accept a request with these `Origin` and `Host` headers. */
   readonly admits: (origin: string | undefined, host: string | undefined) => boolean;
 }
 
-/** Browsers send the true origin of a page. A client without one is no page, so nobody can be lured into running it. */
-function isOwn(origin: string | undefined, host: string | undefined): boolean {
+/** Browsers always send `Origin`. A request without it cannot be a cross-site attack, so it passes. */
+function isSameOrigin(origin: string | undefined, host: string | undefined): boolean {
   if (origin === undefined) return true;
   try {
     return host !== undefined && new URL(origin).host === host.toLowerCase();
   } catch {
-    // `null`: a file, a sandbox.
+    // Local files and sandboxed frames send the origin `null`, which is not a URL.
     return false;
   }
 }
 
 /**
- * `https://synod.example,http://10.0.0.5:8080`: pages of these origins besides our own. `*`: all.
+ * Parses ORIGINS, such as `https://synod.example,http://10.0.0.5:8080`. `*` allows all origins.
  *
- * @returns the rule, or a sentence about what is wrong
+ * @returns the rule, or an error message
  */
 export function parseOriginRule(text: string | undefined): OriginRule | string {
   const named = (text ?? '')
@@ -33,6 +33,7 @@ export function parseOriginRule(text: string | undefined): OriginRule | string {
   }
   const allowed = new Set(named.map((entry) => entry.toLowerCase()));
   return {
-    admits: (origin, host) => isOwn(origin, host) || allowed.has((origin ?? '').toLowerCase()),
+    admits: (origin, host) =>
+      isSameOrigin(origin, host) || allowed.has((origin ?? '').toLowerCase()),
   };
 }

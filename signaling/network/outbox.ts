@@ -1,30 +1,30 @@
 /**
- * What waits for one socket to read it. Anybody in a room can send faster than a phone reads. So what others send is
- * dropped when too much of it waits, the flooder's first, and it can never get the reader cut off.
+ * The send queue of one socket. Any member can send faster than a phone reads, so each sender has a quota, beyond which
+ * its messages are dropped. A flood therefore cannot get the receiver disconnected.
  */
 import type { Duplex } from 'node:stream';
 import type { WebSocket } from 'ws';
 
 export const outboxLimits = {
-  /** Of one sender. An honest tab has at most 48 KiB of frames in flight to another, and a few signals. */
+  /** Queued bytes per sender. An honest tab has at most 48 KiB of frames in flight to a peer, and a few signals. */
   senderBytesMax: 256 * 1_024,
-  /** Of all senders. All introductions of a full room fit in three times. Stops a flooder with many keys. */
+  /** Queued bytes from all senders: three times the signals of a full room. Stops a flood from Sybil identities. */
   forwardedBytesMax: 4 * 1_048_576,
   /**
-   * What waits from the hall counts apart from all that. A guest's frame passes if no other of that guest waits. So
-   * flooders cannot keep a vote from a slow facilitator. This much is enough for one frame of each guest.
+   * A separate quota for the hall, large enough for one frame per guest. Each guest can always queue one frame, so a
+   * flood cannot keep a vote from a slow facilitator.
    */
   hallBytesMax: 4 * 1_048_576,
-  /** Further frames of a guest pass only while less than this waits from the whole hall. */
+  /** A guest may queue more than one frame only while the whole hall has less than this queued. */
   hallSpareBytes: 256 * 1_024,
-  /** With the server's own messages. Beyond this the tab has stopped reading, and must not fill the memory. */
+  /** The limit including the server's own messages. A tab that exceeds it has stopped reading, and is disconnected. */
   bytesMax: 6 * 1_048_576,
 } as const;
 
-/** The memory of a waiting message besides its bytes. */
+/** The memory that a queued message needs in addition to its payload. */
 const overheadBytes = 256;
 
-/** A frame is a part of a whole TCP read, and would keep all 64 KiB of that in memory while it waits. */
+/** A frame may be a view into a 64 KiB read buffer. Queueing a copy lets that buffer be freed. */
 export function copyFrameIfShared(frame: Buffer): Buffer {
   if (frame.length === frame.buffer.byteLength) return frame;
   const copy = Buffer.allocUnsafeSlow(frame.length);
@@ -34,18 +34,18 @@ export function copyFrameIfShared(frame: Buffer): Buffer {
 
 export class SocketOutbox {
   #waitingBytes = 0;
-  /** The part of them that guests in the hall have sent. */
+  /** The part of `#waitingBytes` that came from hall guests. */
   #hallBytes = 0;
   readonly #bySender = new Map<string, number>();
 
   /**
    * @param stream the connection under `socket`
-   * @param sent called with the size of each message that is not dropped
+   * @param onSent called with the size of each message that is not dropped
    */
   constructor(
     private readonly socket: WebSocket,
     private readonly stream: Duplex,
-    private readonly sent: (bytes: number) => void,
+    private readonly onSent: (bytes: number) => void,
   ) {}
 
   get waitingBytes(): number {
@@ -69,7 +69,7 @@ export class SocketOutbox {
     return true;
   }
 
-  /** The same for a frame of a guest in the hall. */
+  /** Like {@link forward}, but uses the hall's quota. */
   forwardFromHall(sender: string, frame: Buffer): boolean {
     const { hallBytesMax, hallSpareBytes } = outboxLimits;
     if (this.#hallBytes > (this.#bySender.has(sender) ? hallSpareBytes : hallBytesMax))
@@ -87,13 +87,13 @@ export class SocketOutbox {
     else this.#bySender.delete(sender);
   }
 
-  #write(data: string | Buffer, changed: (bytes: number) => void): void {
+  #write(data: string | Buffer, onQueuedBytes: (bytes: number) => void): void {
     if (this.socket.readyState !== this.socket.OPEN) return;
     const bytes = Buffer.byteLength(data) + overheadBytes;
-    this.sent(bytes - overheadBytes);
+    this.onSent(bytes - overheadBytes);
     this.#waitingBytes += bytes;
-    changed(bytes);
-    // What one turn sends to a socket goes out in one write: a write costs more than all else about a small frame.
+    onQueuedBytes(bytes);
+    // Batch all sends of this tick into one write, because the system call dominates the cost of a small frame.
     if (this.stream.writableCorked === 0) {
       this.stream.cork();
       process.nextTick(() => this.stream.uncork());
@@ -101,7 +101,7 @@ export class SocketOutbox {
     // If the socket fails during the write, its close event follows.
     this.socket.send(typeof data === 'string' ? data : copyFrameIfShared(data), () => {
       this.#waitingBytes -= bytes;
-      changed(-bytes);
+      onQueuedBytes(-bytes);
     });
   }
 }
@@ -110,7 +110,7 @@ interface Reader {
   readonly outbox: SocketOutbox;
 }
 
-/** Bytes that may wait for all sockets together: thousands may stop reading, each just below its own limit. */
+/** The limit for all outboxes together. Thousands of sockets could each stay just below their own limit. */
 export const outboxBytesMax = 256 * 1_048_576;
 
 export function totalWaitingBytes(readers: Iterable<Reader>): number {
@@ -119,7 +119,7 @@ export function totalWaitingBytes(readers: Iterable<Reader>): number {
   return bytes;
 }
 
-/** The readers with the fullest outboxes, without which all others together hold at most `bytesMax`. */
+/** Picks the readers to disconnect, fullest outbox first, until at most `bytesMax` remain queued. */
 export function readersToEvict<T extends Reader>(readers: Iterable<T>, bytesMax: number): T[] {
   const all = [...readers];
   let waiting = totalWaitingBytes(all);

@@ -27,9 +27,9 @@ export interface SiteOptions {
  */
 export const serverAddressesPath = '/addresses';
 
-/** Our longest path has some 60 characters, and a proxy may add its own. Patterns take long over thousands. */
+/** Bounds the time spent in regular expressions. Our longest path has about 60 characters, plus a proxy's prefix. */
 const pathCharactersMax = 512;
-/** The paths of our files: no escapes, and no part that begins with a dot. sirv sees no others. */
+/** Only paths without escapes and without dot segments or dotfiles are passed to sirv. */
 const filePath = /^(\/[\w-][\w.-]*)+$/;
 
 const securityHeaders = {
@@ -47,7 +47,7 @@ const httpsHeaders = {
 };
 
 /** The path that a proxy may put before our own paths. */
-const proxyPath = /^.*?(?=\/_app\/|\/pictures\/[^/]+$|\/[^/]*$)/;
+const proxyPrefix = /^.*?(?=\/_app\/|\/pictures\/[^/]+$|\/[^/]*$)/;
 
 /** File names under here carry a digest of their content. */
 const immutablePrefix = '/_app/immutable/';
@@ -71,11 +71,12 @@ export function createSiteHandler({
     for (const [name, value] of Object.entries(headers)) response.setHeader(name, value);
     if (request.method !== 'GET' && request.method !== 'HEAD') {
       response.setHeader('Allow', 'GET, HEAD');
-      return answer(response, 405, 'This server answers GET and HEAD only.');
+      return respondWithText(response, 405, 'This server answers GET and HEAD only.');
     }
     const path = pathOf(request);
     if (request.url === path + momentQuery) response.removeHeader('Cross-Origin-Opener-Policy');
-    if (path.length > pathCharactersMax) return answer(response, 414, 'This address is too long.');
+    if (path.length > pathCharactersMax)
+      return respondWithText(response, 414, 'This address is too long.');
     if (path === '/health') {
       return respondWithJson(
         response,
@@ -84,28 +85,32 @@ export function createSiteHandler({
     }
     if (path === '/metrics') {
       if (!isPrivateRequest(request))
-        return answer(response, 403, 'Metrics are for the private network.');
+        return respondWithText(response, 403, 'Metrics are for the private network.');
       response.setHeader('Content-Type', registry.contentType);
       response.setHeader('Cache-Control', 'no-store');
       return void registry.metrics().then((text) => response.end(text));
     }
-    const own = path.replace(proxyPath, '');
-    if (own === serverAddressesPath) {
+    const localPath = path.replace(proxyPrefix, '');
+    if (localPath === serverAddressesPath) {
       return respondWithJson(
         response,
         isLocalRequest(request) ? lanAddresses(request.socket.localPort ?? 0) : [],
       );
     }
     if (!existsSync(join(folder, 'index.html'))) {
-      return answer(response, 503, 'The page is not built yet. Run "npm run build", then reload.');
+      return respondWithText(
+        response,
+        503,
+        'The page is not built yet. Run "npm run build", then reload.',
+      );
     }
     if (!isSimpleRange(request.headers.range)) delete request.headers.range;
-    const missing = (): void => answerMissing(request, response, folder);
+    const missing = (): void => respondNotFound(request, response, folder);
     // A path without a file extension is the page, which finds its files by relative addresses.
-    const isPage = !own.includes('.', own.lastIndexOf('/'));
-    if (!isPage && !filePath.test(own)) return missing();
-    request.url = isPage ? '/' : own;
-    response.once('pipe', (file: Readable) => closeTogether(file, request));
+    const isPage = !localPath.includes('.', localPath.lastIndexOf('/'));
+    if (!isPage && !filePath.test(localPath)) return missing();
+    request.url = isPage ? '/' : localPath;
+    response.once('pipe', (file: Readable) => closeFileWithSocket(file, request));
     serveFile(request, response, missing);
   };
 }
@@ -116,17 +121,17 @@ function isSimpleRange(range = ''): boolean {
   return first !== undefined && Number(first) <= Number(last ?? first);
 }
 
-/** A person who has opened the address gets a page with ways to go on. */
-function answerMissing(request: IncomingMessage, response: ServerResponse, folder: string): void {
-  const asPlainText = (): void => answer(response, 404, 'There is no such file.');
+/** Responds with 404: a page with links for a browser's navigation, and plain text otherwise. */
+function respondNotFound(request: IncomingMessage, response: ServerResponse, folder: string): void {
+  const asPlainText = (): void => respondWithText(response, 404, 'There is no such file.');
   if (!request.headers.accept?.includes('text/html')) return asPlainText();
   readFile(join(folder, '404.html')).then((page) => {
     response.writeHead(404, { 'Content-Type': 'text/html; charset=utf-8' }).end(page);
   }, asPlainText);
 }
 
-/** sirv leaves a file open if its reader goes, and does not listen for its errors: each would end the process. */
-function closeTogether(file: Readable, { socket }: IncomingMessage): void {
+/** sirv leaks the file descriptor if the client disconnects, and ignores read errors. Either could crash the process. */
+function closeFileWithSocket(file: Readable, { socket }: IncomingMessage): void {
   const close = (): void => void file.destroy();
   if (socket.destroyed) close();
   socket.once('close', close);
@@ -136,7 +141,7 @@ function closeTogether(file: Readable, { socket }: IncomingMessage): void {
 
 const pathOf = (request: IncomingMessage): string => request.url?.split('?')[0] ?? '';
 
-/** Workers have the policy of their script, not of the page. Most need only their own modules. */
+/** A worker gets its Content Security Policy from its script's response. Most need only their own modules. */
 const workerPolicy = "default-src 'none'; script-src 'self'";
 /** Without WebCrypto, the workers of client and replica compile libsodium. */
 const webAssemblyPolicy = `${workerPolicy} 'wasm-unsafe-eval'`;
@@ -154,7 +159,7 @@ const embedPolicy =
   'sandbox allow-scripts allow-forms allow-downloads allow-popups allow-popups-to-escape-sandbox';
 const embedPath = '/embed.html';
 
-function policyOf(path: string): string {
+function contentSecurityPolicyOf(path: string): string {
   if (path === embedPath) return embedPolicy;
   if (path === '/service-worker.js') return serviceWorkerPolicy;
   if (!path.endsWith('.js')) return pagePolicy;
@@ -163,15 +168,15 @@ function policyOf(path: string): string {
 }
 
 function setHeaders(response: ServerResponse, path: string): void {
-  response.setHeader('Content-Security-Policy', policyOf(path));
-  // By its ending, a `.ts` file would be a video.
+  response.setHeader('Content-Security-Policy', contentSecurityPolicyOf(path));
+  // The default MIME type of `.ts` is MPEG video.
   if (path.endsWith('.ts')) response.setHeader('Content-Type', 'text/plain; charset=utf-8');
   const immutable = path.startsWith(immutablePrefix);
   response.setHeader(
     'Cache-Control',
     immutable ? 'public, max-age=31536000, immutable' : 'no-cache',
   );
-  // For a sandboxed document, even our own files come from another origin. They are the same for everybody.
+  // The sandboxed embed has an opaque origin, so it needs CORS for our own files. These files are public.
   if (immutable) response.setHeader('Access-Control-Allow-Origin', '*');
   if (immutable || path === embedPath) {
     response.setHeader('Cross-Origin-Resource-Policy', 'cross-origin');
@@ -186,7 +191,7 @@ export function respondWithJson(response: ServerResponse, value: unknown): void 
   response.end(JSON.stringify(value));
 }
 
-function answer(response: ServerResponse, status: number, sentence: string): void {
+function respondWithText(response: ServerResponse, status: number, sentence: string): void {
   response.statusCode = status;
   response.setHeader('Content-Type', 'text/plain; charset=utf-8');
   response.end(`${sentence}\n`);

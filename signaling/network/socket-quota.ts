@@ -1,7 +1,6 @@
 /**
- * How many WebSockets an address may have open. A socket in a room never gives up its place: the server cannot tell a
- * script's room from a lecture, whoever came first. So a newcomer takes the place of a socket of its own address that
- * is in no room, or it is refused.
+ * Limits the open WebSockets per address. At the limit, a new socket evicts one of the same address that is in no room,
+ * or is refused. A socket in a room is never evicted, because the server cannot tell an attacker's room from a lecture.
  */
 import {
   createTokenBucket,
@@ -14,17 +13,17 @@ export const socketQuotaLimits = {
   /** A full room with a full hall, and some smaller rooms. */
   perAddressMax: 2_048,
   /**
-   * An address gets another socket only while it has fewer than this part of the server's free places. So each leaves
-   * most of them to the others, and it takes forty addresses to fill the server.
+   * An address gets another socket only while it holds less than this fraction of the server's free capacity. So it
+   * takes about forty addresses to fill the server.
    */
   freeShareMax: 1 / 4,
-  /** Sockets of one address that are in no room: a tab enters at once. Stops sockets that are only held open. */
+  /** Limits idle sockets that are in no room. An honest tab enters a room immediately. */
   outsidePerAddressMax: 1_024,
-  /** Of all addresses. More are refused, before memory runs out. */
+  /** The total over all addresses. It bounds the server's memory. */
   allMax: 20_000,
 } as const;
 
-interface Address<T> {
+interface AddressSockets<T> {
   /** Oldest first. */
   readonly holders: Set<T>;
   readonly evictions: TokenBucket;
@@ -40,8 +39,8 @@ export interface SocketQuotaOptions<T> {
 }
 
 export class SocketQuota<T extends { readonly address: string }> {
-  readonly #addresses = new Map<string, Address<T>>();
-  #taken = 0;
+  readonly #addresses = new Map<string, AddressSockets<T>>();
+  #socketCount = 0;
 
   constructor(private readonly options: SocketQuotaOptions<T>) {}
 
@@ -51,7 +50,7 @@ export class SocketQuota<T extends { readonly address: string }> {
     const holders = [...(own?.holders ?? [])];
     const outside = holders.filter((holder) => !this.options.isInRoom(holder));
     const { perAddressMax, freeShareMax, outsidePerAddressMax, allMax } = socketQuotaLimits;
-    const allowed = Math.min(perAddressMax, freeShareMax * (allMax - this.#taken));
+    const allowed = Math.min(perAddressMax, freeShareMax * (allMax - this.#socketCount));
     if (holders.length < allowed && outside.length < outsidePerAddressMax) return true;
     const [victim] = outside;
     if (!own || !victim) return false;
@@ -76,13 +75,13 @@ export class SocketQuota<T extends { readonly address: string }> {
     };
     this.#addresses.set(holder.address, own);
     own.holders.add(holder);
-    this.#taken++;
+    this.#socketCount++;
   }
 
   remove(holder: T): void {
     const own = this.#addresses.get(holder.address);
     if (!own?.holders.delete(holder)) return;
-    this.#taken--;
+    this.#socketCount--;
     if (own.holders.size === 0) this.#addresses.delete(holder.address);
   }
 }

@@ -1,8 +1,9 @@
 /**
- * WebSockets that take turns. One TCP read may hold ten thousand frames, and `ws` would handle them all at once. So it
- * gets the bytes in slices, and only while the socket's budgets allow (budgets.ts). In each turn of the event loop,
- * one socket of each address is read: an address with 500 sockets delays the others no more than an address with one.
- * The guests in its halls have a queue of their own, so that no member waits behind a thousand votes.
+ * Reads WebSockets fairly. One TCP read may hold ten thousand frames, which `ws` would handle without yielding. So we
+ * feed it small slices, as the socket's rate limits allow (budgets.ts).
+ *
+ * Addresses are served round-robin, one socket each per turn of the event loop, so more sockets gain an address
+ * nothing. Hall guests have a separate queue, so that no member waits behind a thousand votes.
  */
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
@@ -14,11 +15,11 @@ import { workCostsInBytes, type SocketMeter } from '../server/budgets.ts';
 const sliceBytes = 512;
 /** A turn ends after this cost: one relayed frame of the largest size, or 32 small ones. */
 const turnCost = 16_384;
-/** Browsers send a message of ours in one or two fragments. Stops messages of thousands of empty ones. */
+/** Stops messages made of thousands of empty fragments. Browsers send ours in one or two. */
 const fragmentsMax = 32;
-/** Pieces of an unfinished frame: the largest comes in some 200. Stops frames sent byte by byte, each kept by itself. */
-const piecesMax = 2_048;
-/** A socket that was refused may read why for this long. */
+/** Buffered chunks of an incomplete frame; the largest honest one has about 200. Stops frames sent byte by byte. */
+const chunksMax = 2_048;
+/** How long a client has to read the close reason before its connection is destroyed. */
 export const closeGraceMs = 1_000;
 
 /** The arguments of an HTTP server's `upgrade` event. */
@@ -34,10 +35,10 @@ export class SocketScheduler {
     clientTracking: false,
     maxPayload: signalingLimits.messageBytesMax,
     maxFragments: fragmentsMax,
-    maxBufferedChunks: piecesMax,
+    maxBufferedChunks: chunksMax,
     perMessageDeflate: false,
   });
-  /** By the meter's queue: the sockets that have bytes and may read them, longest waiting first. */
+  /** For each `SocketMeter.queue`: the turns of the sockets that are ready to be read, in FIFO order. */
   readonly #queues = new Map<string, (() => void)[]>();
   #isScheduled = false;
 
@@ -78,23 +79,23 @@ export class SocketScheduler {
 
   /** A stream with a listener for `readable` passes its bytes to `ws` only when `read` is called. */
   #read(stream: Duplex, meter: SocketMeter): void {
-    let isDue = false;
+    let isQueued = false;
     const queue = (): void => this.#queue(meter.queue, turn);
-    const rest = (waitMs: number): void => void setTimeout(queue, waitMs).unref();
+    const queueAfter = (waitMs: number): void => void setTimeout(queue, waitMs).unref();
     const turn = (): void => {
       for (const end = meter.charged + turnCost; meter.charged < end;) {
         const waitMs = meter.takeWaitMs();
-        if (waitMs > 0) return rest(waitMs);
+        if (waitMs > 0) return queueAfter(waitMs);
         const bytes = Math.min(sliceBytes, stream.readableLength);
-        // Reading an empty stream asks for more, or finds its end.
-        if (stream.destroyed || stream.read(bytes) === null) return void (isDue = false);
+        // On an empty stream, `read` requests more data or detects the end.
+        if (stream.destroyed || stream.read(bytes) === null) return void (isQueued = false);
         meter.charge(bytes);
       }
       queue();
     };
     stream.on('readable', () => {
-      if (isDue) return;
-      isDue = true;
+      if (isQueued) return;
+      isQueued = true;
       queue();
     });
   }

@@ -1,10 +1,9 @@
 /**
- * STUN binding over UDP (RFC 8489, section 3): tells a tab the address from which its request came. Browsers hide their
- * addresses behind mDNS names, which need multicast. Some Wi-Fi networks filter multicast; the address from this server
- * works there.
+ * A STUN server (RFC 8489, section 3): tells a tab the source address of its request. Browsers hide their local
+ * addresses behind mDNS names, which fail on Wi-Fi networks that filter multicast. The address from STUN works there.
  *
- * Anybody can forge the sender of a request. So an answer is only 12 bytes longer than the shortest request, goes to no
- * port of a well-known service, and counts against a budget.
+ * UDP source addresses can be spoofed. To limit reflection attacks, a response is only 12 bytes longer than the
+ * shortest request, never goes to a well-known port, and is rate-limited.
  */
 import { createSocket, type RemoteInfo, type Socket } from 'node:dgram';
 import { once } from 'node:events';
@@ -27,7 +26,7 @@ const bindingSuccess = 0x0101;
 const xorMappedAddress = 0x0020;
 /** No browser sends from a lower port. Nothing can be sent to port 0. */
 const senderPortMin = 1_024;
-const forgetEveryMs = 20_000;
+const pruneEveryMs = 20_000;
 
 export interface StunServer {
   /** Where it listens; `0.0.0.0` for all addresses. */
@@ -44,10 +43,10 @@ export interface StunServer {
  */
 export async function openStunServer(port: number, host?: string): Promise<StunServer> {
   const address = host === '::' ? undefined : host;
-  return serveStunOn(await bound(port, address).catch(() => bound(0, address)));
+  return serveStunOn(await bindUdpSocket(port, address).catch(() => bindUdpSocket(0, address)));
 }
 
-/** Answers the requests that `socket`, which is bound, receives. */
+/** Serves STUN on a bound socket. */
 export function serveStunOn(socket: Socket): StunServer {
   const rate = createAddressBuckets(signalingRates.bindingsPerAddress);
   const rateOfAll = createTokenBucket(signalingRates.bindingsOfServer, performance.now());
@@ -63,21 +62,21 @@ export function serveStunOn(socket: Socket): StunServer {
     }
   });
   socket.on('error', () => undefined);
-  const quiet = setInterval(
+  const pruneTimer = setInterval(
     () => pruneAddressBuckets(rate, performance.now()),
-    forgetEveryMs,
+    pruneEveryMs,
   ).unref();
   return {
     address: socket.address().address,
     port: socket.address().port,
     close() {
-      clearInterval(quiet);
+      clearInterval(pruneTimer);
       socket.close();
     },
   };
 }
 
-async function bound(port: number, address: string | undefined): Promise<Socket> {
+async function bindUdpSocket(port: number, address: string | undefined): Promise<Socket> {
   const socket = createSocket('udp4');
   // `once` rejects on an error.
   const listening = once(socket, 'listening');

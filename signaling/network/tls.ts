@@ -20,7 +20,7 @@ interface Certificate {
   readonly validTo: Date;
 }
 
-/** @returns the certificate, or a sentence about what is wrong */
+/** @returns the certificate, or an error message */
 function readCertificate(files: TlsFiles): Certificate | string {
   const cert = attempt(() => readFileSync(files.cert));
   if (!cert) return `Cannot read the certificate ${files.cert}.`;
@@ -46,7 +46,7 @@ function attempt<T>(act: () => T): T | null {
  * A server that reads its files again on SIGHUP. Open connections stay, and so does the old certificate if the new one
  * is wrong.
  *
- * @returns the server, or a sentence about what is wrong with the files
+ * @returns the server, or an error message
  */
 export function createTlsServer(files: TlsFiles, log: ServerLog): Server | string {
   const first = readCertificate(files);

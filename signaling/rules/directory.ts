@@ -1,10 +1,9 @@
 /**
- * All rooms that this process takes part in. Pure like `room.ts`: no sockets, no clock, no randomness; events carry
- * what is needed of them. Where several processes share rooms, all of them step the room's events in one order, and so
- * agree about it. Nothing here checks signatures: the server has done that before it passes an event on.
+ * All rooms of this process, as a deterministic state machine without sockets, clock or randomness. Processes that
+ * share a room apply its events in the same order. The caller must have verified all signatures.
  *
- * A room is named by its code and its founder. So a stranger who resumes a code under another founder only gets a room
- * of their own, and learns nothing of other rooms with that code.
+ * A room is identified by its code and its founder. An attacker who resumes a code under another founder gets a
+ * separate room, and learns nothing about other rooms with that code.
  */
 import { unpackShortIds, type SignedPolicy, type RoomIdentity } from './signed-policy.ts';
 import { signalingLimits } from './messages.ts';
@@ -27,9 +26,9 @@ import {
 /** An empty room is kept this long, so that phones that all went to sleep find it when they wake. */
 export const emptyRoomKeptMs = 30 * 60_000;
 /**
- * So many unused rooms that tabs have rebuilt with one code are given up, and `resume` makes them again. Stops a script
- * with many keys from growing the message in which one process sends another all rooms of a code. Other rooms do not
- * count: the script would learn from the loss of its own rooms that the code is in use.
+ * When a code has this many empty rebuilt rooms, they are all dropped; `resume` can rebuild them. This stops Sybil
+ * identities from inflating the bus message that lists a code's rooms. Other rooms do not count, or an early eviction
+ * would tell the attacker that the code is in use.
  */
 export const roomsPerCodeMax = 8;
 
@@ -77,23 +76,25 @@ export function createRoomDirectory(
 
 export const roomDirectoryKey = ({ code, founder }: RoomIdentity): string => `${code} ${founder}`;
 
-export const findRoom = (directory: RoomDirectory, name: RoomIdentity): SignalingRoom | undefined =>
-  directory.rooms.get(roomDirectoryKey(name));
+export const findRoom = (
+  directory: RoomDirectory,
+  identity: RoomIdentity,
+): SignalingRoom | undefined => directory.rooms.get(roomDirectoryKey(identity));
 
 export const roomsWithCode = (directory: RoomDirectory, code: string): readonly SignalingRoom[] =>
   directory.byCode.get(code) ?? [];
 
 /**
- * The room that a typed code means: the one for which a server drew it. After a restart nothing tells a stranger's
- * room from the right one, so the code means none if there are several.
+ * Resolves a typed code, and prefers the room for which a server generated it. After a restart all rooms are rebuilt,
+ * and an attacker's room looks like the real one. Several of them make the code ambiguous.
  */
 export function roomForTypedCode(
   directory: RoomDirectory,
   code: string,
 ): SignalingRoom | 'no-such-room' | 'ambiguous-code' {
   const all = roomsWithCode(directory, code);
-  const drawn = all.filter(({ rebuilt }) => !rebuilt);
-  const [room, other] = drawn.length > 0 ? drawn : all;
+  const generated = all.filter(({ rebuilt }) => !rebuilt);
+  const [room, other] = generated.length > 0 ? generated : all;
   if (!room) return 'no-such-room';
   return other ? 'ambiguous-code' : room;
 }
@@ -111,7 +112,7 @@ export function dropRoom(directory: RoomDirectory, room: SignalingRoom): void {
   else directory.byCode.delete(room.code);
 }
 
-/** Whether `entry` makes its room if there is none. That takes the founder's signature: of the entry, or of a policy. */
+/** Whether the entry may create a missing room. It must come from the founder, or carry a signed policy. */
 export function mayCreateRoom({ type, member, founder, policy }: RoomEntryEvent): boolean {
   return type !== 'join' && (member.id === founder || policy !== null);
 }
@@ -147,7 +148,7 @@ function stepEntry(directory: RoomDirectory, event: RoomEntryEvent, now: number)
   const { type, member, connection, at, version, wiped, policy, followsPolicy = false } = event;
   const room = findRoom(directory, event) ?? makeRoom(directory, event, now);
   if (!room) return errorOutput(connection, 'no-such-room');
-  // The policy comes first: those whom it puts out must not learn of this member.
+  // Apply the policy first, so that the people whom it expels do not learn of this member.
   const applied = policy ? applyPolicy(room, policy, now) : [];
   const how = type === 'resume' ? 'returning' : 'new';
   return [
@@ -187,15 +188,15 @@ export function expireRooms(directory: RoomDirectory, now: number): string[] {
 }
 
 /**
- * The empty one of `rooms` to give up; `resume` makes it again. It is the one with the fewest absent members,
- * as the rooms of a script are, and of those the one that has been empty longest.
+ * Picks an empty room to evict; `resume` can rebuild it. It prefers the fewest former members, which is typical of an
+ * attacker's rooms, and then the room that has been empty longest.
  */
 export function roomToEvict(rooms: Iterable<SignalingRoom>): SignalingRoom | null {
-  let least: SignalingRoom | null = null;
+  let victim: SignalingRoom | null = null;
   for (const room of rooms) {
-    if (isUnused(room) && (least === null || isEvictedBefore(room, least))) least = room;
+    if (isUnused(room) && (victim === null || isEvictedBefore(room, victim))) victim = room;
   }
-  return least;
+  return victim;
 }
 
 const isEvictedBefore = (a: SignalingRoom, b: SignalingRoom): boolean =>

@@ -20,7 +20,7 @@ export const verifyWithNoble: SignedTextVerifier = ({ publicKey, text, signature
 
 export interface KeyClaim {
   readonly member: PresentMember;
-  /** As the tab signed it: empty when it opens a room. */
+  /** The room code that the tab signed; empty for `create`. */
   readonly code: string;
   /** Ed25519 signature of {@link keyProofText}, 128 hex digits. */
   readonly proof: string;
@@ -44,8 +44,8 @@ export const isPolicySigned = (
   signedTextsOf(policy).every((one) => isValid(one, verify));
 
 /**
- * With a key of small order, one signature is valid for every text, and proves nothing. The links also refuse keys of
- * mixed order; that check costs ten signatures, and here such a key gains nothing. Never throws.
+ * Also rejects small-order keys, for which one signature is valid for every message. Peers reject mixed-order keys too,
+ * but that check costs as much as ten signatures, and such a key gains nothing here. Never throws.
  */
 function isValid(signed: SignedText, verify: SignedTextVerifier): boolean {
   try {

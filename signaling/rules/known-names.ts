@@ -4,14 +4,11 @@ import { nameSkeletonsOf } from './names.ts';
 export interface KnownName {
   /** The first name of this key. It gets no other one in this room. */
   readonly name: string;
-  /** `false`: the person has left or was put out, and others may take the name. */
+  /** `false`: the person has left or was expelled, and others may take the name. */
   readonly holdsName: boolean;
 }
 
-/**
- * By member id, oldest first. It also knows who holds each skeleton (names.ts), so that a check takes no longer in a
- * full hall.
- */
+/** Maps member ids to names, oldest first. An index by skeleton (names.ts) finds look-alike names in constant time. */
 export class KnownNames extends Map<string, KnownName> {
   readonly #holders = new Map<string, Set<string>>();
 
@@ -28,7 +25,7 @@ export class KnownNames extends Map<string, KnownName> {
     return super.delete(id);
   }
 
-  /** Whether somebody other than `id` holds a name that looks like `name`. A person who is asleep still holds theirs. */
+  /** Whether somebody other than `id` holds a name that looks like `name`. A disconnected person keeps their name. */
   isTaken(name: string, id: string): boolean {
     return nameSkeletonsOf(name).some((skeleton) => {
       const holders = this.#holders.get(skeleton);

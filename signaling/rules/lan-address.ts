@@ -9,7 +9,7 @@ export const lanAddressSchema = v.object({
   url: v.pipe(v.string(), v.url()),
   /** The network interface, such as `wlan0`. Its further addresses are `wlan0 #2` and so on. */
   name: v.string(),
-  /** A guess. */
+  /** Guessed from the interface's name and MAC address. */
   kind: v.picklist(networkKinds),
 });
 export type LanAddress = Readonly<v.InferOutput<typeof lanAddressSchema>>;
@@ -24,12 +24,12 @@ const unreachableKindLabels: Partial<Record<NetworkKind, string>> = {
 export const describeInterface = ({ name, kind }: LanAddress): string =>
   [name, unreachableKindLabels[kind]].filter(Boolean).join(', ');
 
-/** Empty if nothing speaks against `address`. */
+/** A warning if phones are unlikely to reach this address; otherwise empty. */
 export function addressWarning({ kind }: LanAddress): string {
   const label = unreachableKindLabels[kind];
   return label ? `This address seems to belong to ${label}. Phones may not reach it.` : '';
 }
 
-/** A browser keeps its keys apart for each address. */
+/** Browser storage is per origin, so guests get new keys at a new address. */
 export const addressChangedText =
   'The address has changed. People who scan again come as new guests.';

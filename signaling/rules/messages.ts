@@ -1,15 +1,13 @@
 /**
- * Messages between a tab and the signaling server: JSON texts, one per WebSocket message, and binary messages for pairs
- * without a direct link (relay.ts). The server introduces tabs. It orders nothing and holds no log, and direct links
- * survive its death.
+ * The JSON messages between a tab and the signaling server. relay.ts describes the binary frames.
  *
- * A tab proves its key once per connection: it signs {@link keyProofText} with the nonce of `welcome`. So nobody can take
- * another member's seat, and a member that comes back replaces its own stale connection.
+ * A tab authenticates by challenge and response: it signs {@link keyProofText} with the nonce from `welcome`. So nobody
+ * can impersonate a member, and a member that reconnects replaces its own stale connection.
  *
- * A room has members, who link with each other, and it may have a hall. A guest in the hall has only its socket, and
- * exchanges binary messages with the facilitators.
+ * A room has members, who link with each other, and may have a hall. A hall guest has only its socket, and exchanges
+ * frames with the facilitators.
  *
- * A room is named by its code and its founder's id together. People type the code alone; links carry both.
+ * A room is identified by its code and its founder's id. People type only the code; links carry both.
  */
 import * as v from 'valibot';
 import {
@@ -30,11 +28,11 @@ export const signalingLimits = {
   hallGuestsMax: 1_500,
   /** Guests who wait for approval in one room. One more displaces the one that has waited longest, who asks again. */
   waitingPerRoomMax: 128,
-  /** People who came, and people who left, in one message to a facilitator. */
+  /** The most arrivals, and the most departures, in one message to a facilitator. */
   presenceBatchMax: 128,
-  /** One for each socket of a server, so that rooms in use never fill it. */
+  /** Equals the server's socket limit, so that rooms in use cannot exhaust it. */
   roomsMax: 20_000,
-  /** One link frame with its seal and its two headers. */
+  /** One link frame with its authentication tag and its two headers. */
   relayBytesMax: 16_512,
   /** A frame of a guest in the hall, with its header. A facilitator's frame to the hall may be as long as any message. */
   guestFrameBytesMax: 2_048,
@@ -62,7 +60,7 @@ const codeInLink = /#\/(?:r|watch)\/([^/?#\s]+)/i;
  * that hosts signaling, the others are for members, lowest first.
  */
 export const peerIdOf = (code: string, slot: number): string => `synod-${code}-${slot}`;
-/** Each slot has one spelling: the holder of `…-01` could spend the budgets of slot 1, and call in its name. */
+/** Rejects leading zeros: the holder of `…-01` could otherwise impersonate slot 1 and spend its budgets. */
 export const peerIdPattern = new RegExp(
   `^synod-[${roomCodeAlphabet}]{${roomCodeLength}}-([1-9]?\\d)$`,
 );
@@ -102,7 +100,7 @@ export type PresentMember = v.InferOutput<typeof presentSchema>;
 const applicantSchema = v.strictObject({
   id: memberIdSchema,
   name: nameSchema,
-  /** By its own word: it was a member, and has a new key because it wiped its disk. */
+  /** The tab's unverified claim that it was a member, and has a new key because it wiped its disk. */
   wiped: v.boolean(),
 });
 export type DoorApplicant = v.InferOutput<typeof applicantSchema>;
@@ -152,11 +150,11 @@ export const messageToServerSchema = v.variant('type', [
     to: memberIdSchema,
     data: v.pipe(v.string(), v.maxLength(signalingLimits.signalCharactersMax)),
   }),
-  /** A policy of the sender's room. Its signatures count, not who sends it. */
+  /** A policy for the sender's room. Any member may deliver it, because its signatures authorize it. */
   v.strictObject({ type: v.literal('policy'), policy: signedPolicySchema }),
   /**
-   * From a facilitator: all who have made a link, and the `guests` who have sent it a message from the hall. In a full room
-   * they keep their places; others may lose theirs.
+   * A facilitator reports the `members` who have made a link, and the hall `guests` who have sent it a message. A full
+   * room evicts only others.
    */
   v.strictObject({
     type: v.literal('linked'),
@@ -229,7 +227,7 @@ export const messageToTabSchema = v.variant('type', [
   v.strictObject({
     type: v.literal('welcome'),
     nonce: nonceSchema,
-    /** No TURN server of ours is among them. Empty where host candidates have to suffice. */
+    /** STUN servers; our TURN servers follow in `turn`. If it is empty, tabs use only host candidates. */
     iceServers: iceServersSchema,
     /** Whether the members of a room get a TURN server. */
     hasTurn: v.boolean(),
@@ -242,7 +240,7 @@ export const messageToTabSchema = v.variant('type', [
     founder: memberIdSchema,
     /** Everybody whose connection to the server is open, the receiver included. */
     members: v.pipe(v.array(presentSchema), v.maxLength(signalingLimits.membersPerRoomMax)),
-    /** The newest one, if the founder has ever changed it. A former deputy may be the first member that a tab meets. */
+    /** The current list of deputies, if it has ever changed. It keeps a revoked deputy from misleading a new tab. */
     delegation: v.exactOptional(delegationSchema),
   }),
   /**
@@ -255,13 +253,12 @@ export const messageToTabSchema = v.variant('type', [
     founder: memberIdSchema,
     /** As in `joined`. */
     delegation: v.exactOptional(delegationSchema),
-    /** To a tab that was a member: the room's policy, by which it can check that it belongs there. */
+    /** Sent to a former member, as proof that a facilitator has moved it to the hall. */
     policy: v.exactOptional(signedPolicySchema),
   }),
   /**
-   * For facilitators: guests who came into the hall or came back on a new connection, and guests who are no longer
-   * there. Nobody is in both lists. The hall is empty at each `joined`, and then all its guests come. A guest comes
-   * before its first frame.
+   * Tells facilitators which guests have entered the hall or reconnected, and which have left. The lists are disjoint.
+   * After each `joined`, all guests are announced again. A guest is always announced before its first frame.
    */
   v.strictObject({
     type: v.literal('hall'),
@@ -296,7 +293,7 @@ export type MessageToTab = v.InferOutput<typeof messageToTabSchema>;
 export const socketCloseCodes = {
   /** Another connection of the same member took over. Do not reconnect: that would only replace it in turn. */
   replaced: 4001,
-  /** The member or waiting guest has lost its place. The error before says why. */
+  /** The client was expelled from the room or its waiting list. A preceding error may give the reason. */
   putOut: 4002,
   /** Too many malformed messages, or too many at once. */
   misbehaved: 4003,

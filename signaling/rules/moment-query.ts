@@ -1,6 +1,6 @@
 /**
- * The query of the address that a workshop's file opens for *Watch this moment*. That page asks its opener for the run,
- * and `Cross-Origin-Opener-Policy` would take the opener away. A server never sees the route behind `#`, so it leaves
- * the header off for this query. In return, the page shows no other route under it (src/routes/+layout.ts).
+ * The URL query for *Watch this moment* in a saved workshop. That page gets its run from `window.opener`, so servers
+ * must omit `Cross-Origin-Opener-Policy` for it. It is a query because servers never see the route after `#`. The page
+ * shows no other route under this query (src/routes/+layout.ts).
  */
 export const momentQuery = '?moment';

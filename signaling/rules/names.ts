@@ -13,7 +13,7 @@ export const nameLimits = {
 
 /** More marks on one letter than any script uses: they would run into the lines above and below. */
 const marksTooMany = /((?:\p{M}\p{Cf}*){6})[\p{M}\p{Cf}]+/gu;
-/** Accents fit every letter, and each stands on the one before. No language needs three after a composed letter. */
+/** Generic accents stack on any letter. No language needs more than two after a precomposed letter. */
 const accentsTooMany =
   /((?:(?=\p{M})\p{Script=Inherited}\p{Cf}*){2})(?:(?=\p{M})\p{Script=Inherited})+/gu;
 const markRepeated = /(\p{M})(?:\p{Cf}*\1)+/gu;
@@ -26,19 +26,19 @@ const tooWide = /[\u0bf5\u0bf8\u2e3a\u2e3b\ua9c1-\ua9c5\ufdfa-\ufdfd\p{Script=Cu
 const invisible =
   /(?![\p{Join_Control}\p{Variation_Selector}\u{e0020}-\u{e007f}])[\p{Cc}\p{Cs}\p{Noncharacter_Code_Point}\p{Default_Ignorable_Code_Point}]/gu;
 const spaces = /[\s\u2800]+/gu;
-const outside = /^[\s\p{Join_Control}]+|[\s\p{Join_Control}]+$/gu;
+const edgePadding = /^[\s\p{Join_Control}]+|[\s\p{Join_Control}]+$/gu;
 
-/** `text` without towers of marks, which would cover the lines around it. */
+/** Removes excess combining marks ("Zalgo text"), which would cover the neighbouring lines. */
 export const withoutStackedMarks = (text: string): string =>
   text.replace(markRepeated, '$1').replace(accentsTooMany, '$1').replace(marksTooMany, '$1');
 
 /**
- * Repeats until nothing changes. A name is parsed at every hop, and a signed room config must not change by that: one
- * guest's name would make every tab refuse the next epoch.
+ * Cleans a name until it no longer changes. This must be idempotent: every hop parses the name again, and a change
+ * would invalidate the signature of the room config.
  */
 function clean(text: string): string {
   const visible = text.normalize('NFC').replace(spaces, ' ').replace(invisible, '');
-  const cleaned = withoutStackedMarks(visible.replace(tooWide, '')).replace(outside, '');
+  const cleaned = withoutStackedMarks(visible.replace(tooWide, '')).replace(edgePadding, '');
   return cleaned === text ? text : clean(cleaned);
 }
 
@@ -54,7 +54,7 @@ export const nameSchema = v.pipe(
   v.check((name) => new TextEncoder().encode(name).length <= nameLimits.bytesMax),
 );
 
-/** Shown for any other input. */
+/** The error message for an invalid name. */
 export const nameRuleText = `A name has up to ${nameLimits.lettersMax} letters, of any script. Type yours.`;
 
 /** What somebody typed as a name; `null` if it cannot be one. */
@@ -97,12 +97,13 @@ const skeletonOf = (name: string): string =>
     .trim();
 
 /** Replaces Latin letters and digits that look alike in many fonts; this needs their original case. */
-const strokes = (shape: string): string => shape.replace(/[I1|]/g, 'l').replace(/0/g, 'O');
+const foldLatinLookalikes = (shape: string): string =>
+  shape.replace(/[I1|]/g, 'l').replace(/0/g, 'O');
 
 /** Two names that people would confuse have one of these skeletons in common. Case makes no difference; accents do. */
 export function nameSkeletonsOf(name: string): readonly string[] {
   const shape = skeletonOf(name);
-  return [`lower ${shape.toLowerCase()}`, `strokes ${strokes(shape)}`];
+  return [`lower ${shape.toLowerCase()}`, `strokes ${foldLatinLookalikes(shape)}`];
 }
 
 /** Whether people would confuse the two names. */

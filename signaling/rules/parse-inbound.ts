@@ -1,4 +1,4 @@
-/** Parses the WebSocket texts that tabs send, at a cost that fits their size. */
+/** Parses the JSON messages that tabs send, and bounds the CPU time per byte. */
 import * as v from 'valibot';
 import { messageToServerSchema, type MessageToServer } from './messages.ts';
 
@@ -24,10 +24,10 @@ export function parseSmallJson(text: string): unknown {
   let values = 0;
   let isInString = false;
   for (let at = 0; at < text.length; at++) {
-    const sign = text[at];
-    if (sign === '\\') at++;
-    else if (sign === '"') isInString = !isInString;
-    else if (!isInString && (sign === ',' || sign === '[' || sign === '{')) values++;
+    const character = text[at];
+    if (character === '\\') at++;
+    else if (character === '"') isInString = !isInString;
+    else if (!isInString && (character === ',' || character === '[' || character === '{')) values++;
     if (values > valuesMax) return undefined;
   }
   try {
@@ -37,7 +37,7 @@ export function parseSmallJson(text: string): unknown {
   }
 }
 
-/** The message in `text`, or `null` when it is none. Never throws; `text` is bounded by the socket. */
+/** The message in `text`, or `null` if it is malformed. Never throws; `text` is bounded by the socket. */
 export function parseMessageToServer(text: string): MessageToServer | null {
   const value = parseSmallJson(text);
   if (hasPrototypeKey(value)) return null;

@@ -1,4 +1,4 @@
-/** Splits long lists of who came and who left into messages of the size that tabs read. */
+/** Splits long lists of arrivals and departures into batches that fit the message schema. */
 import { signalingLimits } from './messages.ts';
 
 export interface PresenceChanges<Person> {

@@ -1,4 +1,4 @@
-/** What is known of one room, and the questions that its rules (room.ts) and the server ask about it. */
+/** The state of one room, and read-only queries on it. room.ts has the transitions. */
 import {
   admissionOf,
   facilitatorsOf,
@@ -12,7 +12,7 @@ import { KnownNames } from './known-names.ts';
 import { signalingLimits, type PresentMember, type MessageToTab } from './messages.ts';
 import { signalingRates, type TokenBucket } from './token-bucket.ts';
 
-/** Names one open socket: the process that has it, a dot, and a number never used twice there. */
+/** Identifies a socket as `<process>.<number>`. A process never reuses a number. */
 export type ConnectionId = string;
 
 export const serverProcessOf = (connection: ConnectionId): string =>
@@ -28,25 +28,23 @@ export type RoomOutput =
 export interface RoomPresence {
   readonly member: PresentMember;
   readonly connection: ConnectionId;
-  /**
-   * When it came in, by the clock of its process, ms since 1970. Of two connections of a member, the later one counts.
-   */
+  /** The time of entry by its process's clock, in ms since 1970. If a member has two connections, the later one wins. */
   readonly at: number;
-  /** The version of its tab, by its own word. */
+  /** The build version that the tab claims. */
   readonly version: string;
 }
 
-/** The version that a facilitator has brought, and when. */
+/** The build version that a facilitator's entry has set for the room, and when. */
 export type RoomVersion = Pick<RoomPresence, 'version' | 'at'>;
 
-/** Somebody at the door. */
+/** A person who asks to enter the room. */
 export interface RoomEntrant extends RoomPresence {
-  /** By its own word: it was a member, and has wiped its disk. */
+  /** The tab's unverified claim that it was a member, and has wiped its disk. */
   readonly wiped: boolean;
 }
 
 export interface SignalingRoom extends RoomIdentity {
-  /** Made from a `resume`, so its code is a tab's choice. `false`: a server drew the code for this room. */
+  /** Whether a `resume` created the room, so that a tab chose its code. Otherwise a server generated the code. */
   rebuilt: boolean;
   /** The newest policy that a tab has brought. `null`: none yet, and the door is open. */
   policy: SignedPolicy | null;
@@ -64,22 +62,22 @@ export interface SignalingRoom extends RoomIdentity {
   readonly guestsByConnection: Map<ConnectionId, string>;
   /** Guests who wait for approval, by member id, earliest first. Disjoint from `present` and `hall`. */
   readonly waiting: Map<string, RoomEntrant>;
-  /** All who were in. Holds everybody of `present` and `hall`. */
+  /** The names of current and former participants. It includes everybody in `present` and `hall`. */
   readonly known: KnownNames;
   /** Ids of those who have made a link, as a facilitator last reported. */
   linked: ReadonlySet<string>;
   /** Short ids of those who have sent a message from the hall, as a facilitator last reported. */
   activeGuests: ReadonlySet<string>;
-  /** Entries of people whom no facilitator knows. It runs by the events' own times, so all processes agree. */
+  /** Rate-limits entries of people unknown to the facilitators. It uses the events' timestamps, so all processes agree. */
   newcomers: TokenBucket;
   /** Time in ms at which the last person left; `null` while somebody is in. */
   emptySince: number | null;
 }
 
-/** New keys cost nothing: without a limit, one person could fill a room's memory with former members. */
+/** Stops Sybil identities from filling the memory with the names of former members. */
 export const knownNamesMax = 4 * signalingLimits.membersPerRoomMax;
 
-/** A hall adds a name for each guest, and one for somebody who has left. */
+/** Each hall guest raises the limit by two: its own name, and that of a former guest. */
 export const knownNamesMaxFor = (guests: number): number => knownNamesMax + 2 * guests;
 
 export function createRoom(
@@ -114,13 +112,13 @@ export const isFacilitator = (room: SignalingRoom, id: string): boolean =>
 export const facilitatorConnections = (room: SignalingRoom): readonly ConnectionId[] =>
   facilitatorsIn(room).flatMap((id) => room.present.get(id)?.connection ?? []);
 
-/** The facilitators who are present have equal parts of the hall. 0 for the connection of anybody else. */
+/** The hall's size divided by the connected facilitators; 0 if `connection` is not a facilitator's. */
 export function guestsServedAt(room: SignalingRoom, connection: ConnectionId): number {
   const facilitators = facilitatorConnections(room);
   return facilitators.includes(connection) ? room.hall.size / facilitators.length : 0;
 }
 
-/** Whether a facilitator knows this person as more than a socket. */
+/** Whether this person is a facilitator, is listed in the policy, or was reported as linked or active. */
 export function isKnownToFacilitator(room: SignalingRoom, id: string): boolean {
   const door = room.policy?.door;
   if (room.linked.has(id) || room.activeGuests.has(shortIdOf(id)) || isFacilitator(room, id))
@@ -142,7 +140,7 @@ export const waitingEntrantAt = (
   connection: ConnectionId,
 ): RoomEntrant | undefined => [...waiting.values()].find((one) => one.connection === connection);
 
-/** Whom `from` may send something to: members each other, and the facilitators and the hall each other. */
+/** The receiver, if `from` may send to it. Members reach each other; hall guests talk only with facilitators. */
 export function allowedReceiverOf(
   room: SignalingRoom,
   from: string,

@@ -1,8 +1,7 @@
 /**
- * The rules of one room: who is a member, who is in the hall, who waits, who is notified, who is refused. Pure:
- * connections are ids, time is passed in, and the messages to send are returned as a list. The door is what the newest
- * signed policy says (signed-policy.ts); no unsigned message changes it. Only tabs of the facilitator's version are
- * introduced to each other.
+ * The state machine of one room: admission, the hall, the waiting list and notifications. It does no I/O: connections
+ * are ids, time is passed in, and outgoing messages are returned. Only the newest signed policy decides who may enter
+ * (signed-policy.ts). All tabs in a room must run the facilitator's version.
  */
 import { admissionOf, isInHall, policyOutranks, type SignedPolicy } from './signed-policy.ts';
 import {
@@ -35,7 +34,7 @@ import {
 
 const { membersPerRoomMax, hallGuestsMax, waitingPerRoomMax } = signalingLimits;
 
-/** What a newcomer to the hall costs of the room's budget. A member costs 1, since every tab makes a link with it. */
+/** A hall guest's cost in the rate limit on newcomers. A member costs 1, because every tab must link with it. */
 const hallEntryCost = 1 / 16;
 
 const errorOf = { removed: 'removed', locked: 'room-locked' } as const;
@@ -43,7 +42,7 @@ const errorOf = { removed: 'removed', locked: 'room-locked' } as const;
 interface Entry {
   /** Whether the tab says that it was in before. */
   readonly how: 'new' | 'returning';
-  /** Whether it says that it follows a policy, as a member does. It may have links then. */
+  /** Whether the tab sent a policy. If so, it was a member and may still have links. */
   readonly followsPolicy?: boolean;
   readonly now: number;
 }
@@ -58,16 +57,16 @@ export function enterSignalingRoom(
   const changed = setsVersion(room, member.id)
     ? setRoomVersion(room, { version, at }, entry.now)
     : [];
-  return [...changed, ...answer(room, arrival, entry)];
+  return [...changed, ...decideEntry(room, arrival, entry)];
 }
 
-/** The founder always decides, also after a reload. A deputy decides only as the sole facilitator who is present. */
+/** Whether this person's entry sets the room's version. A deputy's does only if no other facilitator is present. */
 function setsVersion(room: SignalingRoom, id: string): boolean {
   const isAlone = !facilitatorsIn(room).some((other) => other !== id && room.present.has(other));
   return id === room.founder || (isAlone && isFacilitator(room, id));
 }
 
-/** Puts out the people with another version. They keep their names and their links, and come back after a reload. */
+/** Expels the people with another version. They keep their names and their links, and come back after a reload. */
 export function setRoomVersion(
   room: SignalingRoom,
   roomVersion: RoomVersion,
@@ -82,7 +81,7 @@ export function setRoomVersion(
   ]);
 }
 
-function answer(
+function decideEntry(
   room: SignalingRoom,
   arrival: RoomEntrant,
   { how, followsPolicy, now }: Entry,
@@ -99,15 +98,15 @@ function answer(
   }
   if (!matchesRoomVersion(room, arrival)) return errorOutput(connection, 'other-version');
   if (admission === 'waiting') {
-    return [...disconnectFromRoom(room, connection, now), ...wait(room, arrival)];
+    return [...disconnectFromRoom(room, connection, now), ...startWaiting(room, arrival)];
   }
   const name = room.known.get(member.id)?.name ?? member.name;
-  // A rebuilt room has lost its names, and the first to return may have taken another's. Tabs tell such doubles apart.
+  // In a rebuilt room, somebody may have taken a returning member's name. Allow the duplicate: tabs disambiguate it.
   const wasIn = room.known.has(member.id) || room.rebuilt;
   const keepsName = isFacilitator(room, member.id) || (how === 'returning' && wasIn);
   if (!keepsName && room.known.isTaken(name, member.id))
     return errorOutput(connection, 'name-taken');
-  // After the name: entries that are refused for it show on no screen, and must not use up the budget of the room.
+  // Charge after the name check. Otherwise refused entries, which no screen shows, could drain the room's budget.
   const at = Math.max(arrival.at, room.newcomers.at);
   const cost = goesToHall(room, member.id) ? hallEntryCost : 1;
   if (
@@ -125,8 +124,8 @@ const policyFieldOf = ({ policy }: SignalingRoom): { policy?: SignedPolicy } =>
   policy ? { policy } : {};
 
 /**
- * A member leaves its links only for a signed policy, and may have no link with anybody who has it. So it gets the policy
- * with its `inHall`. The guests of the hall get none: they are too many, and have no links.
+ * Attaches the policy to each `inHall` message. A member closes its links only for a signed policy, and may have no
+ * peer that can supply it. Ordinary hall guests have no links, and need no copy.
  */
 const withPolicy = (room: SignalingRoom, outgoing: readonly RoomOutput[]): RoomOutput[] =>
   outgoing.map((output) =>
@@ -142,8 +141,8 @@ const isFullFor = ({ present }: SignalingRoom, id: string): boolean =>
   !present.has(id) && present.size >= membersPerRoomMax;
 
 /**
- * Whether `id` belongs into the hall: by policy, or because it finds no place as a member. Where there is a hall, a
- * stranger displaces no member: each of hundreds who come at once would push out one who came a moment earlier.
+ * Whether `id` goes to the hall, by policy or because the room is full. In a room with a hall, an unknown newcomer
+ * evicts no member. Otherwise hundreds of simultaneous arrivals would keep evicting each other.
  */
 function goesToHall(room: SignalingRoom, id: string): boolean {
   if (isPutInHall(room, id)) return true;
@@ -212,25 +211,25 @@ function displacedBy(room: SignalingRoom, id: string): RoomPresence | undefined 
 }
 
 /**
- * Who of the full `places` is a mere socket, and may lose its place to `id`. It is the earliest of the latest half. So a
- * script must come very often to displace a newcomer before a facilitator knows it, and cannot displace those who came
- * long before.
+ * Picks whom to evict from the full `places` for `id`. The candidates are the newest people unknown to the
+ * facilitators, up to half of the places; the oldest candidate goes. So an honest newcomer has time to become known,
+ * and an attacker cannot evict those who came long before.
  */
 function displaceableIn(
   room: SignalingRoom,
   places: ReadonlyMap<string, RoomPresence>,
   id: string,
 ): RoomPresence | undefined {
-  // Without a facilitator nobody reports links, and honest newcomers look like sockets.
+  // Without a facilitator nobody reports links, so honest newcomers look like idle Sybil identities.
   if (facilitatorConnections(room).length === 0 && !isKnownToFacilitator(room, id))
     return undefined;
-  const sockets = [...places.values()].filter(
+  const candidates = [...places.values()].filter(
     ({ member }) => !isKnownToFacilitator(room, member.id),
   );
-  return sockets.slice(-places.size / 2)[0];
+  return candidates.slice(-places.size / 2)[0];
 }
 
-function wait(room: SignalingRoom, arrival: RoomEntrant): RoomOutput[] {
+function startWaiting(room: SignalingRoom, arrival: RoomEntrant): RoomOutput[] {
   return [
     ...addToWaitingList(room, arrival),
     { to: arrival.connection, message: { type: 'wait' } },
@@ -245,7 +244,7 @@ export function addToWaitingList(room: SignalingRoom, arrival: RoomEntrant): Roo
   const waitingMax = isPutInHall(room, arrival.member.id) ? hallGuestsMax : waitingPerRoomMax;
   if (stale) outgoing.push({ to: stale.connection, close: 'replaced' });
   else if (earliest && room.waiting.size >= waitingMax) {
-    // If newcomers were refused instead, sockets that stay would shut everybody out.
+    // Evict the oldest. Refusing the newcomer would let idle sockets block the waiting list for ever.
     outgoing.push(...expel(earliest.connection, 'too-fast'), ...stopWaiting(room, earliest));
   }
   room.waiting.set(arrival.member.id, arrival);
@@ -283,23 +282,23 @@ function sendGuestLists({ waiting, hall }: SignalingRoom, to: ConnectionId): Roo
 }
 
 /**
- * Applies `policy` if it is newer than the room's: puts out those whom it does not admit, moves people between hall and
+ * Applies `policy` if it is newer than the room's: expels those whom it does not admit, moves people between hall and
  * members, and answers those who wait. Its signatures have been checked.
  */
 export function applyPolicy(room: SignalingRoom, policy: SignedPolicy, now: number): RoomOutput[] {
   if (!policyOutranks(policy, room.policy)) return [];
   const informed = facilitatorConnections(room);
-  const isDelegated = policy.delegation.edition !== (room.policy?.delegation.edition ?? 0);
+  const hasNewDelegation = policy.delegation.edition !== (room.policy?.delegation.edition ?? 0);
   room.policy = policy;
   return [
     ...changeFacilitators(room, informed),
     ...expelUnadmitted(room, policy, now),
-    ...movePeople(room, isDelegated, now),
+    ...movePeople(room, hasNewDelegation, now),
     ...answerWaiting(room, now),
   ];
 }
 
-/** New facilitators learn the guests, and former ones forget the hall. */
+/** Sends the guest lists to new facilitators, and clears the hall's list at former ones. */
 function changeFacilitators(room: SignalingRoom, before: readonly ConnectionId[]): RoomOutput[] {
   const after = facilitatorConnections(room);
   const former = before.filter((to) => !after.includes(to));
@@ -314,7 +313,7 @@ function expelUnadmitted(room: SignalingRoom, policy: SignedPolicy, now: number)
   for (const { member, connection } of [...room.present.values(), ...room.hall.values()]) {
     const admission = admissionOf(policy, member.id);
     if (admission === 'admitted') continue;
-    // A person who needs approval now comes back by itself, and waits.
+    // The tab reconnects automatically, and then joins the waiting list.
     if (admission === 'waiting') outgoing.push({ to: connection, close: 'putOut' });
     else outgoing.push(...expel(connection, errorOf[admission], { policy }));
     outgoing.push(...disconnectFromRoom(room, connection, now));
@@ -325,8 +324,8 @@ function expelUnadmitted(room: SignalingRoom, policy: SignedPolicy, now: number)
   return outgoing;
 }
 
-/** Members go first, so that their places are free for guests. @param isDelegated whether the delegation is new */
-function movePeople(room: SignalingRoom, isDelegated: boolean, now: number): RoomOutput[] {
+/** Moves members to the hall, and then guests to the freed places. Tells remaining guests of a new delegation. */
+function movePeople(room: SignalingRoom, hasNewDelegation: boolean, now: number): RoomOutput[] {
   const guests = [...room.hall.values()];
   const leaving = [...room.present.values()].filter(({ member }) => isPutInHall(room, member.id));
   const outgoing = leaving.flatMap((person) => withPolicy(room, admitToHall(room, person, now)));
@@ -335,7 +334,7 @@ function movePeople(room: SignalingRoom, isDelegated: boolean, now: number): Roo
     const { id } = guest.member;
     if (!room.hall.has(id)) continue;
     if (!goesToHall(room, id)) outgoing.push(...admitAsMember(room, guest, now));
-    else if (isDelegated) outgoing.push({ to: guest.connection, message });
+    else if (hasNewDelegation) outgoing.push({ to: guest.connection, message });
   }
   return outgoing;
 }
@@ -375,7 +374,7 @@ export function addRoomMember(room: SignalingRoom, person: RoomPresence): RoomOu
   const outgoing = [...replaceStale(room, person), ...vacateHall(room, member.id)];
   room.present.set(member.id, person);
   room.membersByConnection.set(connection, member.id);
-  remember(room, member);
+  rememberName(room, member);
   return outgoing;
 }
 
@@ -385,7 +384,7 @@ export function addHallGuest(room: SignalingRoom, person: RoomPresence): RoomOut
   const outgoing = [...replaceStale(room, person), ...vacateMember(room, member.id)];
   room.hall.set(member.id, person);
   room.guestsByConnection.set(connection, member.id);
-  remember(room, member);
+  rememberName(room, member);
   return [...outgoing, ...sendToFacilitators(room, { type: 'hall', came: [member], left: [] })];
 }
 
@@ -413,12 +412,12 @@ function vacateHall(room: SignalingRoom, id: string): RoomOutput[] {
   return sendToFacilitators(room, { type: 'hall', came: [], left: [id] });
 }
 
-function remember(room: SignalingRoom, member: PresentMember): void {
+function rememberName(room: SignalingRoom, member: PresentMember): void {
   room.emptySince = null;
   const wasKnown = room.known.delete(member.id);
   room.known.set(member.id, { name: member.name, holdsName: true });
   if (wasKnown || room.known.size <= knownNamesMaxFor(room.hall.size)) return;
-  // Keys that never made a link go first: a script must not free the name of somebody who is asleep.
+  // Forget unknown keys first, so that Sybil identities cannot free the name of a disconnected member.
   const absent = [...room.known.keys()].filter((id) => !roomPresenceOf(room, id));
   const forgotten = absent.find((id) => !isKnownToFacilitator(room, id)) ?? absent[0];
   if (forgotten !== undefined) room.known.delete(forgotten);
@@ -435,7 +434,7 @@ export function broadcastToMembers(
     .map(({ connection }) => ({ to: connection, message }));
 }
 
-/** The connection of a member, of a guest in the hall or of a waiting guest is gone. The first two keep their names. */
+/** Removes a closed connection from the room. A member or hall guest keeps its name for a later return. */
 export function disconnectFromRoom(
   room: SignalingRoom,
   connection: ConnectionId,

@@ -25,9 +25,9 @@ export const policyLimits = {
   admittedMax: 256,
   /** A full hall, and a third more who have left. */
   admittedGuestsMax: 2_000,
-  /** The places of a room's members. */
+  /** Equals the most members that a room can have. */
   hallMembersMax: 64,
-  /** A script can make keys without end. Against that, a door has `allowListOnly`. */
+  /** Sybil identities can overflow any deny list. The door then switches to `allowListOnly`. */
   removedMax: 256,
   /** The founder begins a new edition when a deputy has used up the numbers. */
   numberMax: 2 ** 32 - 1,
@@ -39,22 +39,19 @@ const idsSchema = (max: number): v.GenericSchema<MemberId[]> =>
   v.pipe(v.array(hexSchema(32) as v.GenericSchema<MemberId>), v.maxLength(max));
 const countSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
-/**
- * A list of a whole hall has only the first digits of each id. To make a key that fits one of 2,000 such ids takes 2^53
- * tries.
- */
+/** Lists of hall guests use 64-bit prefixes of ids. Finding a key that matches one of 2,000 takes 2^53 attempts. */
 const shortIdDigits = 16;
 
 export const shortIdOf = (id: string): string => id.slice(0, shortIdDigits);
 
-/** Short ids in one text, without anything between them. */
+/** Concatenated short ids, without separators. */
 export const shortIdsSchema = v.pipe(
   v.string(),
   v.maxLength(policyLimits.admittedGuestsMax * shortIdDigits),
   v.regex(new RegExp(`^(?:[0-9a-f]{${shortIdDigits}})*$`)),
 );
 
-/** Writes ids or short ids for {@link shortIdsSchema}, each once. Of too many, the last ones stay. */
+/** Encodes ids for {@link shortIdsSchema}, without duplicates. If there are too many, it keeps the last ones. */
 export const packShortIds = (ids: readonly string[]): string =>
   [...new Set(ids.map(shortIdOf))].slice(-policyLimits.admittedGuestsMax).join('');
 
@@ -84,11 +81,11 @@ export const doorSchema = v.strictObject({
   /** More people who may enter when the door is not open: those who were in the hall. See {@link packShortIds}. */
   admittedGuests: shortIdsSchema,
   /**
-   * Set for good by the first removal of many. Whoever is not in `admitted` or `admittedGuests` then counts as removed,
-   * so no key is forgotten. An `open` door lets newcomers wait until a facilitator's tab has listed them.
+   * Set permanently by the first mass removal. Every key outside `admitted` and `admittedGuests` then counts as
+   * removed, so `removed` cannot overflow. At an `open` door, newcomers wait until a facilitator's tab has listed them.
    */
   allowListOnly: v.exactOptional(v.literal(true)),
-  /** While it is there, only the facilitators and these people are members. All others are guests in the hall. */
+  /** If set, only the facilitators and these people are members. All others are hall guests. */
   hall: v.exactOptional(v.strictObject({ members: idsSchema(policyLimits.hallMembersMax) })),
 });
 export type Door = v.InferOutput<typeof doorSchema>;
@@ -115,7 +112,7 @@ export const signedPolicySchema = v.strictObject({
 });
 export type SignedPolicy = v.InferOutput<typeof signedPolicySchema>;
 
-/** A tab asks for its facilitators with nearly every message, and an id is a hash. */
+/** Caches the founder's id, because it costs a hash and is needed for nearly every message. */
 const founders = new WeakMap<Delegation, MemberId>();
 
 export function founderOf(delegation: Delegation): MemberId {
@@ -151,10 +148,10 @@ export function admissionOf(policy: SignedPolicy | null, id: string): Admission 
 export const hasAllowList = ({ entry, allowListOnly }: Door): boolean =>
   entry !== 'open' || allowListOnly === true;
 
-/** The server asks for each guest of a hall. */
+/** Caches each allow list as a set, because the server looks up every hall guest. */
 const lists = new WeakMap<Door, ReadonlySet<string>>();
 
-/** Whether `door` admits this person by name. */
+/** Whether this person is on the allow list. */
 export function isOnDoorList(door: Door, id: string): boolean {
   const list =
     lists.get(door) ?? new Set([...door.admitted, ...unpackShortIds(door.admittedGuests)]);
@@ -162,7 +159,7 @@ export function isOnDoorList(door: Door, id: string): boolean {
   return list.has(id) || list.has(shortIdOf(id));
 }
 
-/** Whether `policy` puts this person into the hall, if it admits them. Those who find no place as members are there too. */
+/** Whether `policy` assigns this person to the hall. It considers neither admission nor overflow from a full room. */
 export function isInHall(policy: SignedPolicy | null, id: string): boolean {
   if (!policy?.door.hall) return false;
   return ![...facilitatorsOf(policy), ...policy.door.hall.members].includes(id as MemberId);
@@ -182,10 +179,7 @@ export function policyOutranks(a: SignedPolicy, b: SignedPolicy | null): boolean
 const isByFounder = (policy: SignedPolicy): boolean =>
   policy.signerKey === policy.delegation.founderKey;
 
-/**
- * Why `policy` cannot hold in the room with this code and founder, in words, or `null`. It holds if also its
- * {@link signedTextsOf} are all signed.
- */
+/** Why `policy` is invalid for `room`, or `null`. The caller must also verify its {@link signedTextsOf}. */
 export function policyProblem(policy: SignedPolicy, room: RoomIdentity): string | null {
   // With a key of small order, one signature is valid for every text.
   const keys = [...new Set([policy.delegation.founderKey, policy.signerKey])];

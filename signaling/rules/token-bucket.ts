@@ -18,30 +18,30 @@ export interface TokenBucket {
 
 export const signalingRates = {
   /**
-   * Typed codes without a room: every sixth of a full hall mistypes. Stops guessing: with 1,000 rooms
-   * open, it takes 84 days to find one of 30^6 codes.
+   * Wrong typed codes. The burst lets a sixth of a full hall mistype. With 1,000 open rooms among 30^6 codes, a
+   * brute-force search takes 84 days on average.
    */
   guessesPerAddress: { burst: 256, perSecond: 0.1 },
   /** Entries and policies: a facilitator approves guests one by one. Stops signatures sent to burn the CPU. */
   entriesPerSocket: { burst: 12, perSecond: 0.5 },
-  /** A full room enters four times over. Stops a script with new keys: every tab makes a connection for each. */
+  /** Allows four times a full room at once. Limits Sybil identities, each of which costs every tab a connection. */
   newcomersPerRoom: { burst: 256, perSecond: 2 },
   /** 63 links with about ten messages each, twice. Stops a tab that floods its room. */
   messagesPerMember: { burst: 2_000, perSecond: 100 },
-  /** What one member sends (budgets.ts). A relayed snapshot of 4 MiB at once; a replica needs a few KiB/s. */
+  /** Bytes from one member (budgets.ts). The burst allows a relayed snapshot of 4 MiB; a replica needs a few KiB/s. */
   bytesPerMember: { burst: 10 * 1_048_576, perSecond: 1_048_576 },
   /** Eight members at their limit, or 64 that relay 12,000 small frames a second. Stops a room of flooders. */
   bytesPerRoom: { burst: 64 * 1_048_576, perSecond: 8 * 1_048_576 },
   /**
-   * The same rate, since a room may be behind one address: a quarter of the server. A full hall enters at once. Stops a
-   * flooder with many rooms.
+   * As fast as one room, because a whole room may share an address. The burst lets a full hall enter at once. Limits a
+   * flooder with many rooms to a quarter of the server.
    */
   bytesPerAddress: { burst: 144 * 1_048_576, perSecond: 8 * 1_048_576 },
-  /** What the guests in the halls of one address send. A full hall votes at once. Stops a hall of flooders. */
+  /** Bytes from all hall guests of one address. The burst lets a full hall vote at once. */
   bytesOfGuestsPerAddress: { burst: 16 * 1_048_576, perSecond: 2 * 1_048_576 },
   /**
-   * Of a socket's share of an empty budget (budgets.ts), in ms: it saves up the last minute that it has not used. At the
-   * smallest share, that pays for a signed policy.
+   * How much unused fair share a socket can save (budgets.ts), in ms. Even at the smallest share, one minute is enough
+   * to send a signed policy.
    */
   savedShareMs: { burst: 60_000, perSecond: 1_000 },
   /**
@@ -49,37 +49,32 @@ export const signalingRates = {
    * each frame before its page sees it, so a full hall at this rate takes a twentieth of the facilitator's thread.
    */
   framesPerGuest: { burst: 10, perSecond: 0.5 },
-  /** What the facilitators send to the whole hall, counted once. Stops a room that is opened to multiply bytes. */
+  /** Bytes broadcast to the hall, counted for one copy. Stops the use of a room for traffic amplification. */
   bytesToEachGuest: { burst: 256 * 1_024, perSecond: 16 * 1_024 },
-  /** About what one processor handles in small frames. */
+  /** About the throughput of one CPU core with small frames. */
   bytesOfServer: { burst: 256 * 1_048_576, perSecond: 32 * 1_048_576 },
-  /** Sockets that give up their place to a newcomer (socket-quota.ts): a full room at once. More are a flood. */
+  /** Evictions of idle sockets (socket-quota.ts). The burst allows a full room at once; more counts as a flood. */
   evictionsPerAddress: { burst: 64, perSecond: 16 },
   /** 1,500 browsers load a hundred files each. Stops requests in a loop. */
   requestsPerAddress: { burst: 150_000, perSecond: 500 },
   /** STUN: a full mesh of 64 in one conference asks some 8,000 times within seconds. Stops reflected floods. */
   bindingsPerAddress: { burst: 20_000, perSecond: 200 },
-  /** Ten such halls. Senders can be forged: without this, a flood could be reflected at a whole network. */
+  /** STUN responses in total: ten times the limit per address. Stops reflection at a whole network by spoofed sources. */
   bindingsOfServer: { burst: 200_000, perSecond: 2_000 },
 } as const satisfies Record<string, BucketRate>;
 
-/** A message costs one token, and one more for each of these: large messages use up the budget sooner. */
+/** A message costs one token, plus one per this many bytes. */
 const bytesPerToken = 4_096;
 
 export const messageTokenCost = (bytes: number): number => 1 + Math.floor(bytes / bytesPerToken);
 
-export function createTokenBucket(shape: BucketRate, now: number): TokenBucket {
-  return { tokens: shape.burst, at: now };
+export function createTokenBucket(rate: BucketRate, now: number): TokenBucket {
+  return { tokens: rate.burst, at: now };
 }
 
 /** Takes `cost` tokens if they are there. A refusal takes none, so a client that slows down is served again. */
-export function spendTokens(
-  bucket: TokenBucket,
-  shape: BucketRate,
-  now: number,
-  cost = 1,
-): boolean {
-  refill(bucket, shape, now);
+export function spendTokens(bucket: TokenBucket, rate: BucketRate, now: number, cost = 1): boolean {
+  refill(bucket, rate, now);
   if (bucket.tokens < cost) return false;
   bucket.tokens -= cost;
   return true;
@@ -88,52 +83,50 @@ export function spendTokens(
 /** Takes `cost` tokens even if they are not there. Returns the ms until the debt is paid back; 0 without a debt. */
 export function spendWithDebt(
   bucket: TokenBucket,
-  shape: BucketRate,
+  rate: BucketRate,
   now: number,
   cost: number,
 ): number {
-  refill(bucket, shape, now);
+  refill(bucket, rate, now);
   bucket.tokens -= cost;
-  return bucket.tokens >= 0 ? 0 : (-bucket.tokens / shape.perSecond) * 1_000;
+  return bucket.tokens >= 0 ? 0 : (-bucket.tokens / rate.perSecond) * 1_000;
 }
 
-/** Like {@link spendWithDebt}, but the debt is never more than a second's tokens. Returns whether there is none. */
+/** Like {@link spendWithDebt}, but caps the debt at one second's tokens. Returns `true` if there is no debt. */
 export function spendWithCappedDebt(
   bucket: TokenBucket,
-  shape: BucketRate,
+  rate: BucketRate,
   now: number,
   cost: number,
 ): boolean {
-  refill(bucket, shape, now);
-  bucket.tokens = Math.max(-shape.perSecond, bucket.tokens - cost);
+  refill(bucket, rate, now);
+  bucket.tokens = Math.max(-rate.perSecond, bucket.tokens - cost);
   return bucket.tokens >= 0;
 }
 
-export function isBucketFull(bucket: TokenBucket, shape: BucketRate, now: number): boolean {
-  refill(bucket, shape, now);
-  return bucket.tokens >= shape.burst;
+export function isBucketFull(bucket: TokenBucket, rate: BucketRate, now: number): boolean {
+  refill(bucket, rate, now);
+  return bucket.tokens >= rate.burst;
 }
 
-function refill(bucket: TokenBucket, shape: BucketRate, now: number): void {
+function refill(bucket: TokenBucket, rate: BucketRate, now: number): void {
   const seconds = Math.max(0, now - bucket.at) / 1_000;
-  bucket.tokens = Math.min(shape.burst, bucket.tokens + seconds * shape.perSecond);
+  bucket.tokens = Math.min(rate.burst, bucket.tokens + seconds * rate.perSecond);
   bucket.at = now;
 }
 
 /** One bucket for each address. Full buckets are forgotten, so memory grows only with active addresses. */
 export interface AddressBuckets {
-  readonly shape: BucketRate;
+  readonly rate: BucketRate;
   readonly buckets: Map<string, TokenBucket>;
 }
 
-/**
- * Beyond this many, all new addresses share one bucket: somebody with a whole network of them could fill the memory.
- */
+/** Further addresses share one bucket, so that an attacker with a large address range cannot fill the memory. */
 export const addressBucketsMax = 20_000;
-const everybodyElse = '*';
+const overflowKey = '*';
 
-export function createAddressBuckets(shape: BucketRate): AddressBuckets {
-  return { shape, buckets: new Map() };
+export function createAddressBuckets(rate: BucketRate): AddressBuckets {
+  return { rate, buckets: new Map() };
 }
 
 export function takeAddressToken(
@@ -142,19 +135,19 @@ export function takeAddressToken(
   now: number,
   cost = 1,
 ): boolean {
-  return spendTokens(bucketFor(all, address, now), all.shape, now, cost);
+  return spendTokens(bucketFor(all, address, now), all.rate, now, cost);
 }
 
 /** Returns one token that {@link takeAddressToken} took. */
 export function refundAddressToken(all: AddressBuckets, address: string, now: number): void {
   const bucket = bucketFor(all, address, now);
-  bucket.tokens = Math.min(all.shape.burst, bucket.tokens + 1);
+  bucket.tokens = Math.min(all.rate.burst, bucket.tokens + 1);
 }
 
 function bucketFor(all: AddressBuckets, address: string, now: number): TokenBucket {
   const key =
-    all.buckets.has(address) || all.buckets.size < addressBucketsMax ? address : everybodyElse;
-  const bucket = all.buckets.get(key) ?? createTokenBucket(all.shape, now);
+    all.buckets.has(address) || all.buckets.size < addressBucketsMax ? address : overflowKey;
+  const bucket = all.buckets.get(key) ?? createTokenBucket(all.rate, now);
   all.buckets.set(key, bucket);
   return bucket;
 }
@@ -162,7 +155,7 @@ function bucketFor(all: AddressBuckets, address: string, now: number): TokenBuck
 /** Forgets addresses whose buckets are full again. */
 export function pruneAddressBuckets(all: AddressBuckets, now: number): void {
   for (const [address, bucket] of all.buckets) {
-    if (isBucketFull(bucket, all.shape, now)) all.buckets.delete(address);
+    if (isBucketFull(bucket, all.rate, now)) all.buckets.delete(address);
   }
 }
 

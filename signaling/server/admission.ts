@@ -1,6 +1,6 @@
 /**
- * Takes entries and policies from a socket to the rooms, after it has checked their signatures. A hall shares one address,
- * so only typed codes are ever refused for what others there did.
+ * Verifies the signatures of entry requests and policies, and passes them to the rooms. A whole audience may share one
+ * address, so the per-address limit here applies only to typed codes.
  */
 import { createPublicKey, verify } from 'node:crypto';
 import type { SignedPolicy, RoomIdentity } from '../rules/signed-policy.ts';
@@ -33,7 +33,7 @@ export function handleEntryMessage(
 ): void {
   const { rooms } = context;
   const now = context.now();
-  if (client.entering || !spendTokens(client.entries, signalingRates.entriesPerSocket, now)) {
+  if (client.entering || !spendTokens(client.entryBucket, signalingRates.entriesPerSocket, now)) {
     return rejectTooFast(client, now);
   }
   client.meter.charge(workCostsInBytes.signature);
@@ -44,20 +44,20 @@ export function handleEntryMessage(
   }
   const entry: EntryRequest = { type, member, version, wiped: 'wiped' in message, policy: null };
   if (type === 'create') return rooms.create(client, entry);
-  if (message.founder === undefined) return admitTyped(context, client, code, entry);
-  const name = { code, founder: message.founder };
-  // A room that returns brings the same policy 64 times.
+  if (message.founder === undefined) return admitByTypedCode(context, client, code, entry);
+  const identity = { code, founder: message.founder };
+  // After a restart, all 64 members send the same policy. Only a newer one is worth verifying.
   const policy = type === 'resume' && message.policy;
-  if (!policy) return rooms.enter(client, name, entry);
-  const ofMember = { ...entry, followsPolicy: true };
-  if (!rooms.isNewerPolicy(name, policy)) return rooms.enter(client, name, ofMember);
-  if (isSignedAtCost(context, client, policy, name))
-    rooms.enter(client, name, { ...ofMember, policy });
+  if (!policy) return rooms.enter(client, identity, entry);
+  const memberEntry = { ...entry, followsPolicy: true };
+  if (!rooms.isNewerPolicy(identity, policy)) return rooms.enter(client, identity, memberEntry);
+  if (chargeAndVerifyPolicy(context, client, policy, identity))
+    rooms.enter(client, identity, { ...memberEntry, policy });
   else sendErrorToClient(client, 'bad-proof');
 }
 
-/** After too many wrong codes an address has to wait, also with a right one: any other answer would tell them apart. */
-function admitTyped(
+/** Rate-limits typed codes. Beyond the limit even a correct code is refused, or the answer would confirm the guess. */
+function admitByTypedCode(
   context: ServerContext,
   client: ConnectedClient,
   code: string,
@@ -66,8 +66,8 @@ function admitTyped(
   const { rooms, guessRate, now } = context;
   if (!takeAddressToken(guessRate, client.address, now()))
     return sendErrorToClient(client, 'too-many-codes');
-  rooms.enterTyped(client, code, entry, ({ rebuilt }) => {
-    // Anybody can rebuild a room with any code. If finding it were free, so would be the test for another room there.
+  rooms.enterByTypedCode(client, code, entry, ({ rebuilt }) => {
+    // No refund for a rebuilt room: an attacker could rebuild one under any code, and then probe that code for free.
     if (!rebuilt) refundAddressToken(guessRate, client.address, now());
   });
 }
@@ -81,14 +81,15 @@ export function handlePolicyMessage(
   const { rooms, now } = context;
   const { room } = client;
   if (!room || rooms.memberOf(client) === null) return sendErrorToClient(client, 'not-allowed');
-  if (!spendTokens(client.entries, signalingRates.entriesPerSocket, now()))
+  if (!spendTokens(client.entryBucket, signalingRates.entriesPerSocket, now()))
     return rejectTooFast(client, now());
   if (!rooms.isNewerPolicy(room, policy)) return;
-  if (isSignedAtCost(context, client, policy, room)) rooms.act(client, { type: 'policy', policy });
+  if (chargeAndVerifyPolicy(context, client, policy, room))
+    rooms.publishEvent(client, { type: 'policy', policy });
   else sendErrorToClient(client, 'bad-proof');
 }
 
-function isSignedAtCost(
+function chargeAndVerifyPolicy(
   { directory }: ServerContext,
   client: ConnectedClient,
   policy: SignedPolicy,
@@ -96,7 +97,7 @@ function isSignedAtCost(
 ): boolean {
   client.meter.charge(2 * workCostsInBytes.signature);
   if (!isPolicySigned(policy, room, verifyNatively)) return false;
-  // The policy is applied to each guest in the hall, who may also be notified.
+  // Charge for the work of checking and notifying each hall guest.
   client.meter.charge((findRoom(directory, room)?.hall.size ?? 0) * workCostsInBytes.text);
   return true;
 }

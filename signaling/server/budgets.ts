@@ -1,12 +1,12 @@
 /**
- * How fast each socket is read. Everything that a socket sends costs bytes of four budgets: of its member, its room,
- * its address and the server. Nothing is refused for that: a socket that has overspent waits, and TCP slows its sender.
+ * Rate limits for inbound bytes. Each byte is charged to four token buckets ("budgets"): those of the member, the room,
+ * the address and the server. Nothing is dropped: the server pauses reading, and TCP backpressure slows the sender.
  *
- * A hall shares one address, so a shared budget must not punish all for one. While it is empty, each of its sockets is
- * held to an equal share of its rate. A script with 2,000 sockets makes that share small. So a socket saves up the
- * share that it does not use, and a facilitator gets more for each guest that it has to answer.
+ * A whole audience may share one address, so one flooder must not starve the others. While a shared budget is empty,
+ * each socket gets an equal share of its rate. An attacker with 2,000 sockets makes that share small. So a socket saves
+ * up its unused share, and a facilitator gets extra for each guest that it serves.
  *
- * The guests in the halls of an address have a budget of their own. So they take nothing from members and facilitators.
+ * The hall guests of an address have a separate budget, so they cannot starve members and facilitators.
  */
 import type { Counter } from 'prom-client';
 import {
@@ -20,63 +20,63 @@ import {
   type BucketRate,
 } from '../rules/token-bucket.ts';
 
-/** What work costs besides its bytes. 512 bytes stand for about 15 µs of processor time. */
+/** The CPU cost of each operation, charged as extra bytes. 512 bytes stand for about 15 µs. */
 export const workCostsInBytes = {
   /** A relayed frame, a ping or a pong. Stops floods of tiny frames. */
   frame: 512,
-  /** A text, which is parsed and checked. */
+  /** Parsing and validating a JSON message. */
   text: 1_024,
   /** Stops sockets opened in a loop. */
   connection: 16_384,
-  /** With the check of its key. Stops signatures sent to keep the processor busy. */
+  /** Verifying a signature and its public key. Stops CPU exhaustion by signatures. */
   signature: 65_536,
 } as const;
 
 /**
- * While the server's budget is empty, addresses pay this many times as much. So it slows the addresses that use more
- * than an eighth of their own rate, and no others.
+ * Multiplies the charge to each address while the server's budget is empty. This throttles only the addresses that use
+ * more than an eighth of their own rate.
  */
-const scarcityFactor = 8;
+const overloadCostFactor = 8;
 
 /** What one guest adds to its facilitator's share, in bytes a second: about one answer. */
 const sharePerGuest = 1_024;
 
-/** A socket waits for its room's debt to the hall. A larger debt comes from new sockets, which have not waited. */
+/** Hall broadcasts are dropped beyond this debt. Only a sender that reconnects to evade throttling can reach it. */
 const hallDebtMsMax = 5_000;
 
 interface Budget {
-  readonly shape: BucketRate;
+  readonly rate: BucketRate;
   readonly bytes: TokenBucket;
-  /** Open sockets that pay from it. */
+  /** The number of open sockets that are charged to this budget. */
   sockets: number;
 }
 
 interface RoomBudget extends Budget {
-  /** What its facilitators send to the whole hall. */
+  /** Limits the bytes that facilitators broadcast to the hall. */
   readonly toHall: TokenBucket;
 }
 
 interface MemberBudget extends Budget {
   readonly messages: TokenBucket;
-  /** What it sends from the hall. */
+  /** Limits the member's frames while it is a hall guest. */
   readonly frames: TokenBucket;
 }
 
-/** Charges one socket. */
+/** Charges one socket's traffic to its budgets, and computes how long to throttle it. */
 export interface SocketMeter {
   readonly address: string;
-  /** The sockets of one queue take turns (socket-scheduler.ts): an address, or the guests in its halls. */
+  /** The socket's queue in socket-scheduler.ts. Each address has one for hall guests and one for all others. */
   readonly queue: string;
   /** Bytes charged since the socket opened. */
   readonly charged: number;
   charge(bytes: number): void;
   /**
-   * A facilitator's frame of `bytes` to one guest costs only its room, its address and the server. Otherwise a script
-   * with many keys could ask for so many answers that the facilitator has to wait.
+   * Refunds a frame for one guest to the facilitator's member budget; the room, the address and the server still pay.
+   * Otherwise Sybil identities could request so many answers that the facilitator is throttled.
    */
   refundAnswer(bytes: number): void;
   /** Charges a facilitator for a frame of `bytes` that goes to each of `guests`. `false`: it must be dropped. */
-  takeToHall(bytes: number, guests: number): boolean;
+  chargeBroadcast(bytes: number, guests: number): boolean;
   /** How long the socket has to wait for what was charged since the last call, in ms. */
   takeWaitMs(): number;
   /** Whether the member may send texts of this cost now; see `messageTokenCost`. */
@@ -84,12 +84,12 @@ export interface SocketMeter {
   /** Whether a guest in the hall may send a frame now. */
   takeFrame(): boolean;
   /**
-   * From now on it pays as this member, whose budget outlasts the socket: reconnecting refills nothing.
+   * Charges further traffic to this member's budget. The budget outlives the socket, so reconnecting refills nothing.
    *
-   * @param guestsServed how many guests of the hall it has to answer at the moment; none, if absent
+   * @param guestsServed returns how many hall guests this member currently serves; 0 by default
    */
   enter(room: string, member: string, guestsServed?: () => number): void;
-  /** The same for a guest in the hall. */
+  /** Like {@link enter}, for a hall guest. */
   enterHall(room: string, guest: string): void;
   close(): void;
 }
@@ -111,39 +111,39 @@ export class ServerBudgets {
     this.server = createTokenBucket(signalingRates.bytesOfServer, now());
   }
 
-  /** The meter of a new socket, which has paid for its connection. */
+  /** Creates the meter of a new socket, and charges it for the connection. */
   open(address: string): SocketMeter {
     const meter = new BucketMeter(this, address);
     meter.charge(workCostsInBytes.connection);
     return meter;
   }
 
-  ofQueue(queue: string, shape: BucketRate): Budget {
-    return getOrCreate(this.#queues, queue, () => this.#fresh(shape));
+  queueBudget(queue: string, rate: BucketRate): Budget {
+    return getOrCreate(this.#queues, queue, () => this.#createBudget(rate));
   }
 
-  ofRoom(room: string): RoomBudget {
+  roomBudget(room: string): RoomBudget {
     return getOrCreate(this.#rooms, room, () => ({
-      ...this.#fresh(signalingRates.bytesPerRoom),
+      ...this.#createBudget(signalingRates.bytesPerRoom),
       toHall: createTokenBucket(signalingRates.bytesToEachGuest, this.now()),
     }));
   }
 
-  ofMember(room: string, member: string): MemberBudget {
-    return getOrCreate(this.#members, `${room} ${member}`, () => this.ofNewcomer());
+  memberBudget(room: string, member: string): MemberBudget {
+    return getOrCreate(this.#members, `${room} ${member}`, () => this.createMemberBudget());
   }
 
-  ofNewcomer(): MemberBudget {
+  createMemberBudget(): MemberBudget {
     const messages = createTokenBucket(signalingRates.messagesPerMember, this.now());
     const frames = createTokenBucket(signalingRates.framesPerGuest, this.now());
-    return { ...this.#fresh(signalingRates.bytesPerMember), messages, frames };
+    return { ...this.#createBudget(signalingRates.bytesPerMember), messages, frames };
   }
 
   /** Forgets the budgets that are full and have no socket. */
-  forgetUnused(): void {
+  pruneUnused(): void {
     const now = this.now();
-    const isUnused = ({ sockets, bytes, shape }: Budget): boolean =>
-      sockets === 0 && isBucketFull(bytes, shape, now);
+    const isUnused = ({ sockets, bytes, rate }: Budget): boolean =>
+      sockets === 0 && isBucketFull(bytes, rate, now);
     for (const [queue, budget] of this.#queues) {
       if (isUnused(budget)) this.#queues.delete(queue);
     }
@@ -158,8 +158,8 @@ export class ServerBudgets {
     }
   }
 
-  #fresh(shape: BucketRate): Budget {
-    return { shape, bytes: createTokenBucket(shape, this.now()), sockets: 0 };
+  #createBudget(rate: BucketRate): Budget {
+    return { rate, bytes: createTokenBucket(rate, this.now()), sockets: 0 };
   }
 }
 
@@ -174,11 +174,11 @@ const noGuests = (): number => 0;
 class BucketMeter implements SocketMeter {
   charged = 0;
   queue: string;
-  #ofAddress: Budget;
-  #ofMember: MemberBudget;
-  #ofRoom: RoomBudget | null = null;
+  #addressBudget: Budget;
+  #memberBudget: MemberBudget;
+  #roomBudget: RoomBudget | null = null;
   #guestsServed = noGuests;
-  /** Empty at first: reconnecting saves up nothing. */
+  /** The socket's unused fair share, in ms. It starts empty, so that reconnecting gains nothing. */
   readonly #savedShare: TokenBucket;
   #debtMs = 0;
   #hallDebtMs = 0;
@@ -189,8 +189,8 @@ class BucketMeter implements SocketMeter {
     readonly address: string,
   ) {
     this.queue = address;
-    this.#ofAddress = budgets.ofQueue(address, signalingRates.bytesPerAddress);
-    this.#ofMember = budgets.ofNewcomer();
+    this.#addressBudget = budgets.queueBudget(address, signalingRates.bytesPerAddress);
+    this.#memberBudget = budgets.createMemberBudget();
     this.#savedShare = { tokens: 0, at: budgets.now() };
     this.#countSocket(1);
   }
@@ -199,13 +199,18 @@ class BucketMeter implements SocketMeter {
     const { server, waits } = this.budgets;
     const now = this.budgets.now();
     this.charged += bytes;
-    this.#debtMs = spendWithDebt(this.#ofMember.bytes, signalingRates.bytesPerMember, now, bytes);
+    this.#debtMs = spendWithDebt(
+      this.#memberBudget.bytes,
+      signalingRates.bytesPerMember,
+      now,
+      bytes,
+    );
     if (this.#debtMs > 0) waits.inc({ budget: 'member' });
     const price = spendWithCappedDebt(server, signalingRates.bytesOfServer, now, bytes)
       ? bytes
-      : bytes * scarcityFactor;
-    const addressMs = this.#payShared(this.#ofAddress, now, price);
-    const roomMs = this.#ofRoom ? this.#payShared(this.#ofRoom, now, bytes) : 0;
+      : bytes * overloadCostFactor;
+    const addressMs = this.#payShared(this.#addressBudget, now, price);
+    const roomMs = this.#roomBudget ? this.#payShared(this.#roomBudget, now, bytes) : 0;
     const shareMs = Math.max(addressMs, roomMs);
     this.#shareDebtMs = spendWithDebt(this.#savedShare, signalingRates.savedShareMs, now, shareMs);
     if (shareMs > 0 && this.#shareDebtMs > 0) {
@@ -215,7 +220,7 @@ class BucketMeter implements SocketMeter {
 
   refundAnswer(bytes: number): void {
     spendWithDebt(
-      this.#ofMember.bytes,
+      this.#memberBudget.bytes,
       signalingRates.bytesPerMember,
       this.budgets.now(),
       -(bytes + workCostsInBytes.frame),
@@ -223,18 +228,23 @@ class BucketMeter implements SocketMeter {
   }
 
   /**
-   * The room pays for one copy. So what a room can send grows only with the sockets that it holds, and no other room
-   * of its address can use up its budget. The server pays for all copies.
+   * The room is charged for one copy, and the server for all copies. The address is not charged for them, so another
+   * room behind the same NAT cannot block this room's broadcasts.
    */
-  takeToHall(bytes: number, guests: number): boolean {
+  chargeBroadcast(bytes: number, guests: number): boolean {
     const { server, waits } = this.budgets;
     const now = this.budgets.now();
-    const toHall = this.#ofRoom?.toHall;
+    const toHall = this.#roomBudget?.toHall;
     if (!toHall || spendWithDebt(toHall, signalingRates.bytesToEachGuest, now, 0) > hallDebtMsMax)
       return false;
     const cost = bytes + workCostsInBytes.frame;
-    const isPlenty = spendWithCappedDebt(server, signalingRates.bytesOfServer, now, cost * guests);
-    const price = isPlenty ? cost : cost * scarcityFactor;
+    const hasCapacity = spendWithCappedDebt(
+      server,
+      signalingRates.bytesOfServer,
+      now,
+      cost * guests,
+    );
+    const price = hasCapacity ? cost : cost * overloadCostFactor;
     this.charged += cost * guests;
     this.#hallDebtMs = spendWithDebt(toHall, signalingRates.bytesToEachGuest, now, price);
     if (this.#hallDebtMs > 0) waits.inc({ budget: 'hall' });
@@ -251,7 +261,7 @@ class BucketMeter implements SocketMeter {
 
   takeMessages(cost: number): boolean {
     return spendTokens(
-      this.#ofMember.messages,
+      this.#memberBudget.messages,
       signalingRates.messagesPerMember,
       this.budgets.now(),
       cost,
@@ -259,16 +269,20 @@ class BucketMeter implements SocketMeter {
   }
 
   takeFrame(): boolean {
-    return spendTokens(this.#ofMember.frames, signalingRates.framesPerGuest, this.budgets.now());
+    return spendTokens(
+      this.#memberBudget.frames,
+      signalingRates.framesPerGuest,
+      this.budgets.now(),
+    );
   }
 
   enter(room: string, member: string, guestsServed = noGuests): void {
     this.#countSocket(-1);
     this.#guestsServed = guestsServed;
     this.queue = this.address;
-    this.#ofAddress = this.budgets.ofQueue(this.queue, signalingRates.bytesPerAddress);
-    this.#ofRoom = this.budgets.ofRoom(room);
-    this.#ofMember = this.budgets.ofMember(room, member);
+    this.#addressBudget = this.budgets.queueBudget(this.queue, signalingRates.bytesPerAddress);
+    this.#roomBudget = this.budgets.roomBudget(room);
+    this.#memberBudget = this.budgets.memberBudget(room, member);
     this.#countSocket(1);
   }
 
@@ -276,9 +290,12 @@ class BucketMeter implements SocketMeter {
     this.#countSocket(-1);
     this.#guestsServed = noGuests;
     this.queue = `${this.address} hall`;
-    this.#ofAddress = this.budgets.ofQueue(this.queue, signalingRates.bytesOfGuestsPerAddress);
-    this.#ofRoom = null;
-    this.#ofMember = this.budgets.ofMember(room, guest);
+    this.#addressBudget = this.budgets.queueBudget(
+      this.queue,
+      signalingRates.bytesOfGuestsPerAddress,
+    );
+    this.#roomBudget = null;
+    this.#memberBudget = this.budgets.memberBudget(room, guest);
     this.#countSocket(1);
   }
 
@@ -286,15 +303,15 @@ class BucketMeter implements SocketMeter {
     this.#countSocket(-1);
   }
 
-  /** Pays from a shared budget. If that is empty: how long `bytes` take at this socket's share of its rate, in ms. */
-  #payShared({ bytes: bucket, shape, sockets }: Budget, now: number, bytes: number): number {
-    if (spendWithCappedDebt(bucket, shape, now, bytes)) return 0;
-    return (1_000 * bytes) / (shape.perSecond / sockets + sharePerGuest * this.#guestsServed());
+  /** Charges a shared budget. Returns 0, or if it is empty, the ms that `bytes` take at this socket's fair share. */
+  #payShared({ bytes: bucket, rate, sockets }: Budget, now: number, bytes: number): number {
+    if (spendWithCappedDebt(bucket, rate, now, bytes)) return 0;
+    return (1_000 * bytes) / (rate.perSecond / sockets + sharePerGuest * this.#guestsServed());
   }
 
   #countSocket(change: 1 | -1): void {
-    this.#ofAddress.sockets += change;
-    this.#ofMember.sockets += change;
-    if (this.#ofRoom) this.#ofRoom.sockets += change;
+    this.#addressBudget.sockets += change;
+    this.#memberBudget.sockets += change;
+    if (this.#roomBudget) this.#roomBudget.sockets += change;
   }
 }

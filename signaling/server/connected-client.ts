@@ -1,4 +1,4 @@
-/** The open sockets of a server: what is counted for each, and how messages are sent to it. */
+/** The server's state for one open socket, and the functions that send to it or close it. */
 import { randomBytes } from 'node:crypto';
 import type { WebSocket } from 'ws';
 import type { RoomIdentity } from '../rules/signed-policy.ts';
@@ -21,7 +21,7 @@ export const connectedClientLimits = {
   badMessagesMax: 16,
   /** Messages dropped for coming too fast before a socket is closed. */
   droppedMax: 2_000,
-  /** A tab enters a room at once. A socket that has not after this long is closed. */
+  /** A socket that has entered no room after this long is closed. */
   enterWithinMs: 60_000,
   /** `too-fast` is sent at most this often: a flood is not answered message by message. */
   tooFastEveryMs: 1_000,
@@ -38,19 +38,19 @@ export interface ConnectedClient {
   readonly nonce: string;
   readonly meter: SocketMeter;
   readonly outbox: SocketOutbox;
-  readonly entries: TokenBucket;
-  /** Only a facilitator gets any. */
+  readonly entryBucket: TokenBucket;
+  /** Batches the hall's arrivals and departures. Only facilitators receive them. */
   readonly hallUpdates: HallUpdateBatcher;
   /** Called before it gets `joined` or `inHall`. */
   readonly onJoined: (joined: JoinedMessage) => void;
   /** When it connected, ms. */
-  readonly since: number;
+  readonly connectedAt: number;
   /** The room that last let it in, or let it wait; `null` before the first one. */
   room: RoomIdentity | null;
-  /** Whether it is entering a room, which another process may have. */
+  /** Whether an entry request is in progress. It may have to wait for another process. */
   entering: boolean;
   /** When it last got TURN credentials, ms. */
-  turnAt: number;
+  turnIssuedAt: number;
   /** Time of the last sign of life, ms. */
   receivedAt: number;
   badMessages: number;
@@ -75,15 +75,15 @@ export function createConnectedClient(
     nonce: randomBytes(16).toString('hex'),
     meter,
     outbox,
-    entries: createTokenBucket(signalingRates.entriesPerSocket, now),
+    entryBucket: createTokenBucket(signalingRates.entriesPerSocket, now),
     hallUpdates: new HallUpdateBatcher(platform, (message) =>
-      sendOwn(client, JSON.stringify(message)),
+      sendOrTerminate(client, JSON.stringify(message)),
     ),
     onJoined,
-    since: now,
+    connectedAt: now,
     room: null,
     entering: false,
-    turnAt: now,
+    turnIssuedAt: now,
     receivedAt: now,
     badMessages: 0,
     dropped: 0,
@@ -92,7 +92,7 @@ export function createConnectedClient(
   return client;
 }
 
-/** Why a connection is cut without a close code: its tab could not read one anyway. */
+/** Reasons to drop a connection without a close handshake. They are label values of `synod_hang_ups_total`. */
 export type TerminationReason =
   | 'not-reading'
   | 'silent'
@@ -111,7 +111,7 @@ function closeClient(client: ConnectedClient, why: keyof typeof socketCloseCodes
   client.socket.close(socketCloseCodes[why]);
 }
 
-/** Sends a frame of somebody else in `room`, which begins with that person's id. */
+/** Forwards a relayed frame to `client`. The frame begins with its sender's id. */
 export function sendRelayedFrame(
   client: ConnectedClient,
   frame: Buffer,
@@ -119,7 +119,7 @@ export function sendRelayedFrame(
 ): void {
   const { outbox, hallUpdates } = client;
   const sender = frame.toString('hex', 0, relayHeaderBytes);
-  if (hallUpdates.isAbout(sender)) hallUpdates.flush();
+  if (hallUpdates.hasPendingChange(sender)) hallUpdates.flush();
   const isSent = room.hall.has(sender)
     ? outbox.forwardFromHall(sender, frame)
     : outbox.forward(sender, frame);
@@ -134,17 +134,17 @@ export function sendToClient(
   text = JSON.stringify(message),
 ): void {
   if (message.type === 'hall') return client.hallUpdates.add(message);
-  // A guest has left the hall before it arrives as a member.
+  // Keep the order: a promoted guest must leave the hall before it arrives as a member.
   if (message.type === 'arrived' || message.type === 'joined') client.hallUpdates.flush();
   if (message.type === 'error') client.counters.refusals.inc({ reason: message.error });
   if (message.type === 'joined' || message.type === 'inHall') client.onJoined(message);
   if (message.type === 'signal') {
     if (!client.outbox.forward(message.from, text))
       client.counters.messages.inc({ type: 'unread' });
-  } else sendOwn(client, text);
+  } else sendOrTerminate(client, text);
 }
 
-function sendOwn(client: ConnectedClient, text: string): void {
+function sendOrTerminate(client: ConnectedClient, text: string): void {
   if (!client.outbox.send(text)) terminateClient(client, 'not-reading');
 }
 
@@ -182,7 +182,7 @@ export function deliverRoomOutput(
       closeClient(client, item.close);
       continue;
     }
-    // One message often goes to everybody in a room.
+    // Serialize a broadcast only once.
     const text = texts.get(item.message) ?? JSON.stringify(item.message);
     texts.set(item.message, text);
     sendToClient(client, item.message, text);

@@ -1,4 +1,4 @@
-/** Takes a message from the raw socket to the room: checks rate and form. */
+/** Rate-limits and validates each inbound message, and calls its handler. */
 import type { RawData } from 'ws';
 import { handleEntryMessage, handlePolicyMessage } from './admission.ts';
 import type { ServerCounters } from './metrics.ts';
@@ -58,6 +58,6 @@ export function dispatchMessage(
       return sendToClient(client, { type: 'pong' });
     case 'linked':
     case 'leave':
-      return context.rooms.act(client, message);
+      return context.rooms.publishEvent(client, message);
   }
 }

@@ -1,9 +1,9 @@
-/** Collects who came into the hall and who left, so that a facilitator's tab gets a few messages a second. */
+/** Batches the hall's arrivals and departures, so that a facilitator's tab gets only a few messages a second. */
 import type { PresentMember, MessageToTab } from '../rules/messages.ts';
 import { batchPresenceChanges, type PresenceChanges } from '../rules/presence-changes.ts';
 import type { ServerPlatform } from './platform.ts';
 
-/** How long a change waits for more, in ms. */
+/** How long changes are collected before a batch is sent. */
 const collectMs = 100;
 
 export class HallUpdateBatcher {
@@ -24,7 +24,7 @@ export class HallUpdateBatcher {
   }
 
   /** Whether a change about this guest has not been sent yet. */
-  isAbout(id: string): boolean {
+  hasPendingChange(id: string): boolean {
     return this.#changes.has(id);
   }
 

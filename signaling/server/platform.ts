@@ -1,4 +1,4 @@
-/** What the signaling server gets from outside. Node implements it, and so does the simulation of whole rooms. */
+/** The server's clocks, randomness and sockets. There are two implementations: Node, and the room simulation. */
 import { randomInt } from 'node:crypto';
 import { SocketScheduler } from '../network/socket-scheduler.ts';
 

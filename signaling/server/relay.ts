@@ -1,9 +1,9 @@
 /**
- * Passes on frames between two members of a room who have no direct link, and between facilitators and the hall. The
- * tabs seal them end to end. A tab that exceeds its budget is read more slowly (budgets.ts).
+ * Relays end-to-end encrypted frames between members without a direct link, and between facilitators and the hall. A
+ * tab that exceeds its budget is throttled (budgets.ts).
  *
- * A frame is a binary message: 16 bytes of a member id, then the payload. The id is the receiver's on the way in and
- * the sender's on the way out.
+ * A frame is a binary message: a member id of 16 bytes, then the payload. An inbound frame names its receiver, and an
+ * outbound frame its sender.
  */
 import {
   rejectMalformed,
@@ -34,7 +34,8 @@ export function relayFrame(
     return rooms.forward(client, to, { frame });
   }
   if (!isFacilitator(room, from)) return sendErrorToClient(client, 'not-allowed');
-  if (!client.meter.takeToHall(frame.length, room.hall.size)) return rejectTooFast(client, now());
+  if (!client.meter.chargeBroadcast(frame.length, room.hall.size))
+    return rejectTooFast(client, now());
   client.counters.messages.inc({ type: 'to-hall' });
   rooms.forwardToHall(room, frame);
 }

@@ -9,9 +9,7 @@ export function randomRoomCode(first: string, randomBelow: (n: number) => number
   return letters.join('');
 }
 
-/**
- * `23456789`: codes of rooms opened here begin with one of these, by which a proxy finds this server. All, if absent.
- */
+/** Parses ROOM_LETTERS, the first characters by which a proxy routes rooms here. Empty means all; `null` if invalid. */
 export function parseRoomCodeFirstLetters(text: string | undefined): string | null {
   const letters = (text ?? '').toUpperCase();
   if (letters === '') return roomCodeAlphabet;

@@ -1,17 +1,17 @@
 /**
- * Which address brought each room to this process. A room outlasts its sockets, so a script could open rooms without
- * end. Instead it loses its own empty rooms, and never those of an address that has fewer.
+ * Limits the rooms per address. A room outlives its sockets, so an attacker could otherwise fill the memory with rooms.
+ * An address evicts its own empty rooms, and never those of an address that has fewer.
  */
 import type { RoomIdentity } from '../rules/signed-policy.ts';
 import { roomDirectoryKey, roomToEvict, findRoom, type RoomDirectory } from '../rules/directory.ts';
 import type { SignalingRoom } from '../rules/room-state.ts';
 
-/** Beyond these, an address loses an empty room for each new one. Rooms in use never keep it from opening another. */
+/** Beyond this number, each new room evicts an empty room of the same address. If none is empty, it opens anyway. */
 export const roomsPerAddressMax = 512;
 
 export class RoomQuota {
   /** By address, then by the room's key. */
-  readonly #shares = new Map<string, Map<string, RoomIdentity>>();
+  readonly #roomsByAddress = new Map<string, Map<string, RoomIdentity>>();
   readonly #counted = new Set<string>();
 
   /** @param drop takes an empty room out of `directory` */
@@ -24,34 +24,37 @@ export class RoomQuota {
   add(address: string, { code, founder }: RoomIdentity): void {
     const key = roomDirectoryKey({ code, founder });
     if (this.#counted.has(key)) return;
-    const share = this.#shares.get(address) ?? new Map<string, RoomIdentity>();
+    const share = this.#roomsByAddress.get(address) ?? new Map<string, RoomIdentity>();
     if (share.size >= roomsPerAddressMax) this.#dropOneOf(share);
-    this.#shares.set(address, share.set(key, { code, founder }));
+    this.#roomsByAddress.set(address, share.set(key, { code, founder }));
     this.#counted.add(key);
   }
 
-  /** Whether `address` may make one more room. If it has its share, or the server is full, an empty room goes. */
-  makePlace(address: string): boolean {
-    const own = this.#shares.get(address) ?? new Map<string, RoomIdentity>();
+  /** Evicts an empty room if `address` or the server is at its limit. Returns whether a new room fits. */
+  makeSpace(address: string): boolean {
+    const own = this.#roomsByAddress.get(address) ?? new Map<string, RoomIdentity>();
     if (own.size >= roomsPerAddressMax && this.#dropOneOf(own)) return true;
     if (this.directory.rooms.size < this.directory.roomsMax) return true;
-    const larger = [...this.#shares.values()].filter(({ size }) => size > own.size);
+    const larger = [...this.#roomsByAddress.values()].filter(({ size }) => size > own.size);
     larger.sort((a, b) => b.size - a.size);
     return [...larger, own].some((share) => this.#dropOneOf(share));
   }
 
-  /** Forgets the rooms that are not in the directory, unless an entry that may make them is under way. */
-  forgetGone(isPending: (code: string) => boolean): void {
-    for (const [address, share] of this.#shares) {
-      for (const name of share.values()) {
-        if (!findRoom(this.directory, name) && !isPending(name.code)) this.#forget(share, name);
+  /** Stops counting rooms that have left the directory, unless a pending entry may create them. */
+  pruneDropped(isPending: (code: string) => boolean): void {
+    for (const [address, share] of this.#roomsByAddress) {
+      for (const identity of share.values()) {
+        if (!findRoom(this.directory, identity) && !isPending(identity.code))
+          this.#forget(share, identity);
       }
-      if (share.size === 0) this.#shares.delete(address);
+      if (share.size === 0) this.#roomsByAddress.delete(address);
     }
   }
 
   #dropOneOf(share: Map<string, RoomIdentity>): boolean {
-    const rooms = [...share.values()].flatMap((name) => findRoom(this.directory, name) ?? []);
+    const rooms = [...share.values()].flatMap(
+      (identity) => findRoom(this.directory, identity) ?? [],
+    );
     const room = roomToEvict(rooms);
     if (room === null) return false;
     this.#forget(share, room);
@@ -59,8 +62,8 @@ export class RoomQuota {
     return true;
   }
 
-  #forget(share: Map<string, RoomIdentity>, name: RoomIdentity): void {
-    share.delete(roomDirectoryKey(name));
-    this.#counted.delete(roomDirectoryKey(name));
+  #forget(share: Map<string, RoomIdentity>, identity: RoomIdentity): void {
+    share.delete(roomDirectoryKey(identity));
+    this.#counted.delete(roomDirectoryKey(identity));
   }
 }

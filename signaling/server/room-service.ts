@@ -1,9 +1,9 @@
 /**
- * The rooms of this process. It turns what a client does into an event, steps the room's rules with it (rules/room.ts),
- * and sends their output to the sockets.
+ * The rooms of this process. Turns a client's request into an event, applies it to the room's state machine
+ * (rules/room.ts), and sends the output to the sockets.
  *
- * Events pass through a {@link RoomReplication}, so that several processes can share a room. In a lone process, that
- * changes nothing: `subscribe` calls back at once, and a published event or an envelope comes straight back.
+ * Events pass through a {@link RoomReplication}, so that several processes can share a room. In a single process, all
+ * its callbacks are synchronous.
  */
 import { policyOutranks, type SignedPolicy, type RoomIdentity } from '../rules/signed-policy.ts';
 import type { BusPayload, BusEnvelope } from '../cluster/bus-messages.ts';
@@ -51,16 +51,16 @@ export interface RoomServiceOptions {
   readonly clients: ReadonlyMap<ConnectionId, ConnectedClient>;
   readonly bus: RoomBus;
   readonly counters: ServerCounters;
-  /** What the codes of rooms opened here begin with. */
+  /** The characters with which new room codes may begin. */
   readonly firstLetters: string;
   readonly platform: ServerPlatform;
 }
 
 type OmitInEach<E, Keys extends PropertyKey> = E extends unknown ? Omit<E, Keys> : never;
-/** What a client claims about itself at the door. */
+/** A client's request to create, join or resume a room. */
 export type EntryRequest = Omit<RoomEntryEvent, keyof RoomIdentity | 'at' | 'connection'>;
-/** What a client does in a room, or while it waits for one. */
-type Act = OmitInEach<
+/** Any other event that a client causes, without the fields that the server fills in. */
+type ClientEvent = OmitInEach<
   Exclude<DirectoryEvent, RoomEntryEvent>,
   keyof RoomIdentity | 'at' | 'connection'
 >;
@@ -77,7 +77,7 @@ export class RoomService {
     this.#options = options;
     this.#quota = new RoomQuota(directory, (room) => {
       dropRoom(directory, room);
-      // Later, since the entry that needs the place may be for the same code.
+      // Deferred, because the entry that caused this eviction may need the same topic.
       queueMicrotask(() => this.#replication.unsubscribeIfUnused(room.code));
     });
     this.#replication = new RoomReplication({
@@ -104,12 +104,12 @@ export class RoomService {
   }
 
   /** Admits `client`, whichever process has its room, or sends it an error. Other rooms with its code do not matter. */
-  enter(client: ConnectedClient, name: RoomIdentity, entry: EntryRequest): void {
-    this.#lookUp(client, name.code, () => this.#publishEntry(client, name, entry));
+  enter(client: ConnectedClient, identity: RoomIdentity, entry: EntryRequest): void {
+    this.#lookUp(client, identity.code, () => this.#publishEntry(client, identity, entry));
   }
 
   /** Like {@link enter}, for a code that a person typed. Calls `found` first if it names a room. */
-  enterTyped(
+  enterByTypedCode(
     client: ConnectedClient,
     code: string,
     entry: EntryRequest,
@@ -124,10 +124,10 @@ export class RoomService {
   }
 
   /** Publishes what `client` does in the room it is in. */
-  act(client: ConnectedClient, act: Act): void {
+  publishEvent(client: ConnectedClient, event: ClientEvent): void {
     if (!client.room) return;
     this.#replication.publish({
-      ...act,
+      ...event,
       ...client.room,
       connection: client.id,
       at: this.#options.platform.wallClock(),
@@ -135,8 +135,8 @@ export class RoomService {
   }
 
   /** Whether `policy` would replace the one that this process knows for that room. */
-  isNewerPolicy(name: RoomIdentity, policy: SignedPolicy): boolean {
-    return policyOutranks(policy, findRoom(this.#options.directory, name)?.policy ?? null);
+  isNewerPolicy(identity: RoomIdentity, policy: SignedPolicy): boolean {
+    return policyOutranks(policy, findRoom(this.#options.directory, identity)?.policy ?? null);
   }
 
   /** The room that last let `client` in, or let it wait. */
@@ -156,7 +156,7 @@ export class RoomService {
     const from = room && personIdAt(room, client.id);
     if (!room || !from) return notThere();
     const target = allowedReceiverOf(room, from, to);
-    // Signals make links, and the hall has none.
+    // Hall guests have no WebRTC links, so only members may exchange signals.
     const isAllowed = 'frame' in payload || (room.present.has(from) && room.present.has(to));
     if (!target || !isAllowed) return notThere();
     const envelope: BusEnvelope = { code: room.code, founder: room.founder, to, ...payload };
@@ -176,7 +176,7 @@ export class RoomService {
     for (const code of expireRooms(this.#options.directory, this.#options.platform.now())) {
       this.#replication.unsubscribeIfUnused(code);
     }
-    this.#quota.forgetGone((code) => this.#pendingEntries.has(code));
+    this.#quota.pruneDropped((code) => this.#pendingEntries.has(code));
   }
 
   #onEnvelope(envelope: BusEnvelope): void {
@@ -199,19 +199,19 @@ export class RoomService {
   }
 
   /** Publishes the entry, if its room exists or may be made. */
-  #publishEntry(client: ConnectedClient, name: RoomIdentity, entry: EntryRequest): void {
+  #publishEntry(client: ConnectedClient, identity: RoomIdentity, entry: EntryRequest): void {
     const event = {
       ...entry,
-      ...name,
+      ...identity,
       connection: client.id,
       at: this.#options.platform.wallClock(),
     };
-    if (!findRoom(this.#options.directory, name)) {
+    if (!findRoom(this.#options.directory, identity)) {
       if (!mayCreateRoom(event)) return this.#refuse(client, 'no-such-room');
-      if (!this.#quota.makePlace(client.address)) return this.#refuse(client, 'server-full');
-      this.#quota.add(client.address, name);
+      if (!this.#quota.makeSpace(client.address)) return this.#refuse(client, 'server-full');
+      this.#quota.add(client.address, identity);
     }
-    this.#countEntry(name.code, 1);
+    this.#countEntry(identity.code, 1);
     this.#replication.publish(event);
   }
 
@@ -220,7 +220,7 @@ export class RoomService {
     this.#deliver(errorOutput(client.id, why));
   }
 
-  /** Begins an entry. The rooms that other processes send for it take memory here, so they count for its address. */
+  /** Fetches the rooms with `code` from other processes. They use memory here, so they count towards the client's quota. */
   #lookUp(client: ConnectedClient, code: string, onSynced: () => void): void {
     client.entering = true;
     this.#replication.subscribe(code, () => {
@@ -241,11 +241,11 @@ export class RoomService {
     const { directory, bus, platform } = this.#options;
     this.#deliver(stepRoomDirectory(directory, event, platform.now()));
     if ('member' in event && serverProcessOf(event.connection) === bus.process)
-      this.#entered(event);
+      this.#finishEntry(event);
   }
 
-  /** An entry of this process has been stepped: the client is in, or waits, or has got an error. */
-  #entered({ code, founder, connection }: RoomEntryEvent): void {
+  /** Completes a local client's entry, after the room has admitted, queued or refused it. */
+  #finishEntry({ code, founder, connection }: RoomEntryEvent): void {
     this.#countEntry(code, -1);
     const client = this.#options.clients.get(connection);
     const room = findRoom(this.#options.directory, { code, founder });
@@ -255,8 +255,8 @@ export class RoomService {
     if (client) {
       client.entering = false;
       // A tab may change rooms on one connection.
-      if (hasPlace && !isAt(client, room)) {
-        this.act(client, { type: 'disconnect' });
+      if (hasPlace && !isInRoom(client, room)) {
+        this.publishEvent(client, { type: 'disconnect' });
         client.room = { code, founder };
       }
     }
@@ -264,12 +264,12 @@ export class RoomService {
     this.#replication.unsubscribeIfUnused(code);
   }
 
-  /** Gives up places whose sockets, of this process, have closed or moved to another room. */
+  /** Publishes `disconnect` for each local connection that has closed or moved to another room. */
   #disconnectClosed(room: SignalingRoom, connections: readonly ConnectionId[]): void {
     const { clients, bus } = this.#options;
     const { code, founder } = room;
     for (const connection of connections) {
-      if (serverProcessOf(connection) !== bus.process || isAt(clients.get(connection), room))
+      if (serverProcessOf(connection) !== bus.process || isInRoom(clients.get(connection), room))
         continue;
       this.#replication.publish({
         type: 'disconnect',
@@ -286,5 +286,5 @@ export class RoomService {
   }
 }
 
-const isAt = (client: ConnectedClient | undefined, room: RoomIdentity): boolean =>
+const isInRoom = (client: ConnectedClient | undefined, room: RoomIdentity): boolean =>
   client?.room?.code === room.code && client.room.founder === room.founder;

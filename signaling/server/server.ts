@@ -1,7 +1,6 @@
 /**
- * The sockets of the signaling server: accepts connections, keeps them alive and closes them. Messages go through
- * `dispatch.ts` and `room-service.ts` to `directory.ts`, which decides. It holds no log and orders nothing: direct links
- * survive its death.
+ * Accepts the signaling server's WebSockets, keeps them alive and closes them. Messages pass through `dispatch.ts` and
+ * `room-service.ts` to the state machine in `directory.ts`.
  */
 import type { IncomingMessage, Server } from 'node:http';
 import type { Duplex } from 'node:stream';
@@ -57,27 +56,27 @@ export interface SignalingServerOptions {
   readonly server: Server;
   /** What to do with other upgrades: end them, or leave them to others on the same server (Vite's hot reload). */
   readonly otherUpgrades?: 'end' | 'leave';
-  /** The STUN servers for the tab that sent `request`; none, if absent. */
+  /** The STUN servers for the tab that sent `request`; none by default. */
   readonly iceServersFor?: (request: IncomingMessage) => IceServers;
-  /** The TURN servers for a member of a room, with fresh credentials; none, if absent. */
+  /** The TURN servers for a member of a room, with fresh credentials; none by default. */
   readonly turnFor?: (member: string) => IceServers;
-  /** Which pages may connect; all, if absent. */
+  /** Which pages may connect; all by default. */
   readonly origins?: OriginRule;
-  /** Joins this process with others; one of its own, if absent. Closed with the signaling server. */
+  /** Connects this process to others; an in-memory bus by default. It is closed with the server. */
   readonly bus?: RoomBus;
   readonly log?: ServerLog;
-  /** The proxies that may name their clients; none, if absent. */
+  /** The proxies whose `X-Forwarded-For` is trusted; none by default. */
   readonly isProxy?: ProxyPredicate;
-  /** What the codes of rooms opened here begin with; any letter, if absent. */
+  /** The characters with which new room codes may begin; all by default. */
   readonly firstLetters?: string;
   readonly roomsMax?: number;
-  /** Bytes that may wait for all tabs together. */
+  /** The limit for all send queues together. */
   readonly waitingBytesMax?: number;
   /** Pause between pings, in ms. They keep middleboxes awake and find dead connections. */
   readonly pingEveryMs?: number;
   /** A connection silent for longer is ended, ms. A phone may sleep two minutes. */
   readonly silenceMs?: number;
-  /** Node's, if absent. */
+  /** `nodePlatform` by default. */
   readonly platform?: ServerPlatform;
 }
 
@@ -89,7 +88,7 @@ export interface SignalingServer {
 }
 
 const defaults = { pingEveryMs: 20_000, silenceMs: 150_000 } as const;
-const shedEveryMs = 1_000;
+const evictEveryMs = 1_000;
 
 export function createSignalingServer(options: SignalingServerOptions): SignalingServer {
   const registry = new Registry();
@@ -98,20 +97,20 @@ export function createSignalingServer(options: SignalingServerOptions): Signalin
   const { directory, clients, platform } = context;
   const onUpgrade = (request: IncomingMessage, stream: Duplex, head: Buffer) => {
     if (request.url?.split('?')[0]?.endsWith(signalingSocketPath)) {
-      receive(context, { request, stream, head });
+      handleUpgrade(context, { request, stream, head });
     } else if (options.otherUpgrades !== 'leave') stream.destroy();
   };
   options.server.on('upgrade', onUpgrade);
   const silenceMs = options.silenceMs ?? defaults.silenceMs;
   const heartbeat = () => onHeartbeat(context, silenceMs);
-  const shed = () => {
+  const evictSlowReaders = () => {
     const bytesMax = options.waitingBytesMax ?? outboxBytesMax;
     for (const client of readersToEvict(clients.values(), bytesMax))
       terminateClient(client, 'not-reading');
   };
   const stops = [
     repeatEvery(platform, options.pingEveryMs ?? defaults.pingEveryMs, heartbeat),
-    repeatEvery(platform, shedEveryMs, shed),
+    repeatEvery(platform, evictEveryMs, evictSlowReaders),
   ];
   return {
     stats: () => ({
@@ -170,7 +169,7 @@ interface SocketsContext extends ServerContext {
   lastConnectionNumber: number;
 }
 
-function receive(context: SocketsContext, upgrade: UpgradeRequest): void {
+function handleUpgrade(context: SocketsContext, upgrade: UpgradeRequest): void {
   const { options, sockets, quota, log } = context;
   const { host, origin } = upgrade.request.headers;
   const address = clientAddressOf(upgrade.request, options.isProxy ?? trustNoProxy);
@@ -210,12 +209,12 @@ function addClient(
   counters.connections.inc();
   socket.on('pong', () => (client.receivedAt = context.now()));
   socket.on('message', (data, isBinary) =>
-    guarded(context, client, () => dispatchMessage(context, client, data, isBinary)),
+    closeOnError(context, client, () => dispatchMessage(context, client, data, isBinary)),
   );
   socket.on('close', () => {
     clients.delete(client.id);
     quota.remove(client);
-    guarded(context, client, () => context.rooms.act(client, { type: 'disconnect' }));
+    closeOnError(context, client, () => context.rooms.publishEvent(client, { type: 'disconnect' }));
   });
   return client;
 }
@@ -226,7 +225,7 @@ function onJoined(context: SocketsContext, client: ConnectedClient, joined: Join
   if (!room || id === undefined) return;
   if (joined.type === 'inHall') return client.meter.enterHall(roomDirectoryKey(room), id);
   client.meter.enter(roomDirectoryKey(room), id, () => guestsServedAt(room, client.id));
-  // Every member is notified of it, and a facilitator of every guest.
+  // Charge for the fan-out: every member is notified, and a joining facilitator receives the list of guests.
   const guests = isFacilitator(room, id) ? room.hall.size : 0;
   client.meter.charge(
     joined.members.length * workCostsInBytes.text + guests * workCostsInBytes.frame,
@@ -239,7 +238,7 @@ function sendTurnCredentials(
   client: ConnectedClient,
   member: string,
 ): void {
-  client.turnAt = now();
+  client.turnIssuedAt = now();
   if (options.turnFor) sendToClient(client, { type: 'turn', iceServers: options.turnFor(member) });
 }
 
@@ -263,7 +262,7 @@ function refuseUpgrade(
 }
 
 /** If a message triggers an internal error, only its connection is closed. */
-function guarded({ log }: SocketsContext, client: ConnectedClient, act: () => void): void {
+function closeOnError({ log }: SocketsContext, client: ConnectedClient, act: () => void): void {
   try {
     act();
   } catch (error) {
@@ -277,16 +276,19 @@ function onHeartbeat(context: SocketsContext, silenceMs: number): void {
   const now = context.now();
   for (const client of context.clients.values()) {
     if (now - client.receivedAt > silenceMs) terminateClient(client, 'silent');
-    else if (client.room === null && now - client.since > connectedClientLimits.enterWithinMs) {
+    else if (
+      client.room === null &&
+      now - client.connectedAt > connectedClientLimits.enterWithinMs
+    ) {
       terminateClient(client, 'never-entered');
     } else if (client.socket.readyState === client.socket.OPEN) client.socket.ping(() => undefined);
     const member = context.rooms.memberOf(client);
-    if (member !== null && now - client.turnAt >= turnLimits.renewEveryMs) {
+    if (member !== null && now - client.turnIssuedAt >= turnLimits.renewEveryMs) {
       sendTurnCredentials(context, client, member);
     }
   }
   context.rooms.expire();
-  context.budgets.forgetUnused();
+  context.budgets.pruneUnused();
   pruneAddressBuckets(context.guessRate, now);
 }
 

@@ -58,7 +58,7 @@ test('[T8] a member that reconnects keeps its debt, until it is paid', () => {
   const eve = member('hall', 'A', 'eve');
   eve.charge(signalingRates.bytesPerMember.burst + signalingRates.bytesPerMember.perSecond);
   eve.close();
-  budgets.forgetUnused();
+  budgets.pruneUnused();
   expect(waitAfterFrame(member('elsewhere', 'A', 'eve'))).toBeGreaterThan(1_000);
   now += 2_000;
   expect(waitAfterFrame(member('hall', 'A', 'eve'))).toBe(0);
@@ -155,12 +155,12 @@ test('[T8] the script saves up a minute of its share, however long it waits', ()
 test('[T8] a room sends each guest no more than its budget, also from new sockets, and other rooms do not notice', () => {
   const { burst } = signalingRates.bytesToEachGuest;
   const sent = many(100, () => member('hall', 'B', 'eve')).filter((eve) =>
-    eve.takeToHall(16_384, 100),
+    eve.chargeBroadcast(16_384, 100),
   );
   expect(sent.length * 16_384).toBeLessThan(2 * burst);
   expect(sent.at(-1)?.takeWaitMs()).toBeGreaterThan(1_000);
   const ana = member('hall', 'A', 'ana');
-  expect([ana.takeToHall(16_384, 1_000), ana.takeWaitMs()]).toEqual([true, 0]);
+  expect([ana.chargeBroadcast(16_384, 1_000), ana.takeWaitMs()]).toEqual([true, 0]);
 });
 
 test('[T8] a facilitator may answer every guest of a full hall twice a second for ever', async () => {

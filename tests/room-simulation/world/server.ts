@@ -155,7 +155,7 @@ export class SimulatedServer {
   /** What it tells a page on its own machine, best first. */
   addresses: readonly LanAddress[] = [];
   thread: SimulatedThread;
-  /** Those of the running process, for Prometheus. */
+  /** The metrics of the running process. */
   registry = new Registry();
   #http = new EventEmitter();
   #sockets: SimulatedSocket[] = [];

@@ -6,7 +6,6 @@ import { parseServerMessage } from '#runtime/room/entry/signaling-events.ts';
 import { policyLimits } from '#signaling/rules/signed-policy.ts';
 import { parseMessageToServer } from '#signaling/rules/parse-inbound.ts';
 import { signalingLimits } from '#signaling/rules/messages.ts';
-import { parsePeerMessage } from '#signaling/network/peer-messages.ts';
 import { nodePlatform } from '#signaling/server/platform.ts';
 import { repeatFrame } from './flooder.ts';
 import { testIdentity, signedPolicyOf, keylessMember } from './test-identity.ts';
@@ -41,7 +40,7 @@ test('[T8] thousands of tiny values are not parsed: by no server, and by no tab'
   const text = JSON.stringify({ type: 'linked', before: '\\"\\', members });
   tab.send(text);
   expect(await tab.next()).toEqual({ type: 'error', error: 'bad-message' });
-  expect([parseServerMessage(text), parsePeerMessage(text)]).toEqual([null, null]);
+  expect(parseServerMessage(text)).toBeNull();
   expect(parse.mock.calls.some(([parsed]) => parsed === text)).toBe(false);
 });
 

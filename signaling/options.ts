@@ -1,4 +1,4 @@
-/** What the operator asks for, by arguments and environment variables. src/docs/hosting.md explains each. */
+/** Parses the server's flags and environment variables. src/docs/hosting.md explains each. */
 import { parseArgs } from 'node:util';
 import { parseRoomCodeFirstLetters } from './server/room-code.ts';
 import { roomCodeAlphabet } from './rules/messages.ts';
@@ -18,12 +18,11 @@ export interface ServerOptions {
   /** `null`: plain HTTP. */
   readonly tls: TlsFiles | null;
   readonly json: boolean;
-  readonly peerjs: boolean;
   readonly isProxy: ProxyPredicate;
   readonly origins: OriginRule;
   readonly ice: IceConfig;
   readonly firstLetters: string;
-  /** The address of a Redis; empty for a lone process. */
+  /** The Redis URL; empty for a single process. */
   readonly bus: string;
 }
 
@@ -36,13 +35,16 @@ Builds the page if needed, and serves it with the signaling server in one proces
   --cert F --key F     serves https with this certificate and its key
   --stun-port 3479     the UDP port of its STUN server; by default 3478
   --no-stun            runs no STUN server
-  --behind-proxy       believes X-Forwarded-For from this machine, or from PROXIES
+  --behind-proxy       trusts X-Forwarded-For from this machine, or from PROXIES
   --log json           one JSON object a line, instead of sentences
-  --peerjs             also runs a PeerServer at /peerjs/
 
 src/docs/hosting.md explains ORIGINS, ICE_SERVERS, TURN_SECRET, SIGNALING_BUS and ROOM_LETTERS.`;
 
-function argumentsOf(args: string[]) {
+const peerServerRemovedText =
+  'Synod no longer runs a PeerServer: remove --peerjs and PEERJS. Pages from this server do not need one. ' +
+  'For a page on a static host, see "Your own PeerServer" in src/docs/hosting.md.';
+
+function parseFlags(args: string[]) {
   const text = { type: 'string' } as const;
   const isSet = { type: 'boolean' } as const;
   const options = {
@@ -54,7 +56,6 @@ function argumentsOf(args: string[]) {
     key: text,
     log: text,
     'behind-proxy': isSet,
-    peerjs: isSet,
   };
   try {
     return parseArgs({ args, options }).values;
@@ -65,9 +66,10 @@ function argumentsOf(args: string[]) {
 
 const isPort = (text: string): boolean => /^\d*$/.test(text) && Number(text) <= 65_535;
 
-/** @returns the options, or a sentence about what is wrong */
+/** @returns the options, or an error message */
 export function parseServerOptions(args: string[], env: NodeJS.ProcessEnv): ServerOptions | string {
-  const given = argumentsOf(args);
+  if (env['PEERJS'] || args.some((arg) => /^--peerjs(=|$)/.test(arg))) return peerServerRemovedText;
+  const given = parseFlags(args);
   if (!given) return serverUsage;
   const { port = env['PORT'] ?? '', 'stun-port': stunPort = '', cert, key, log = 'words' } = given;
   if (log !== 'words' && log !== 'json') return serverUsage;
@@ -92,7 +94,6 @@ export function parseServerOptions(args: string[], env: NodeJS.ProcessEnv): Serv
     stunPort: given['no-stun'] ? null : Number(stunPort || defaultStunPort),
     tls: cert === undefined || key === undefined ? null : { cert, key },
     json: log === 'json',
-    peerjs: given.peerjs ?? env['PEERJS'] === '1',
     isProxy,
     origins,
     ice,

@@ -1,9 +1,9 @@
-/** The open sockets of a server: what is counted for each, and how messages are sent to it. */
+/** The server's state for one open socket, and the functions that send to it or close it. */
 import { randomBytes } from 'node:crypto';
 import type { WebSocket } from 'ws';
 import type { RoomIdentity } from '../rules/signed-policy.ts';
 import type { SocketMeter } from './budgets.ts';
-import { incrementCount, type ServerCounts } from './metrics.ts';
+import type { ServerCounters } from './metrics.ts';
 import {
   socketCloseCodes,
   relayHeaderBytes,
@@ -21,7 +21,7 @@ export const connectedClientLimits = {
   badMessagesMax: 16,
   /** Messages dropped for coming too fast before a socket is closed. */
   droppedMax: 2_000,
-  /** A tab enters a room at once. A socket that has not after this long is closed. */
+  /** A socket that has entered no room after this long is closed. */
   enterWithinMs: 60_000,
   /** `too-fast` is sent at most this often: a flood is not answered message by message. */
   tooFastEveryMs: 1_000,
@@ -33,24 +33,24 @@ export interface ConnectedClient {
   readonly id: ConnectionId;
   readonly socket: WebSocket;
   readonly address: string;
-  readonly counts: ServerCounts;
+  readonly counters: ServerCounters;
   /** 32 hex digits, fresh for each connection: a proof cannot be used twice. */
   readonly nonce: string;
   readonly meter: SocketMeter;
   readonly outbox: SocketOutbox;
-  readonly entries: TokenBucket;
-  /** Only a facilitator gets any. */
+  readonly entryBucket: TokenBucket;
+  /** Batches the hall's arrivals and departures. Only facilitators receive them. */
   readonly hallUpdates: HallUpdateBatcher;
   /** Called before it gets `joined` or `inHall`. */
   readonly onJoined: (joined: JoinedMessage) => void;
   /** When it connected, ms. */
-  readonly since: number;
+  readonly connectedAt: number;
   /** The room that last let it in, or let it wait; `null` before the first one. */
   room: RoomIdentity | null;
-  /** Whether it is entering a room, which another process may have. */
+  /** Whether an entry request is in progress. It may have to wait for another process. */
   entering: boolean;
   /** When it last got TURN credentials, ms. */
-  turnAt: number;
+  turnIssuedAt: number;
   /** Time of the last sign of life, ms. */
   receivedAt: number;
   badMessages: number;
@@ -58,32 +58,32 @@ export interface ConnectedClient {
   sentTooFastAt: number;
 }
 
-type ClientOptions = Pick<ConnectedClient, 'id' | 'meter' | 'outbox' | 'counts' | 'onJoined'> & {
+type ClientOptions = Pick<ConnectedClient, 'id' | 'meter' | 'outbox' | 'counters' | 'onJoined'> & {
   platform: ServerPlatform;
 };
 
 export function createConnectedClient(
   socket: WebSocket,
-  { id, meter, outbox, counts, onJoined, platform }: ClientOptions,
+  { id, meter, outbox, counters, onJoined, platform }: ClientOptions,
 ): ConnectedClient {
   const now = platform.now();
   const client: ConnectedClient = {
     id,
     socket,
     address: meter.address,
-    counts,
+    counters,
     nonce: randomBytes(16).toString('hex'),
     meter,
     outbox,
-    entries: createTokenBucket(signalingRates.entriesPerSocket, now),
+    entryBucket: createTokenBucket(signalingRates.entriesPerSocket, now),
     hallUpdates: new HallUpdateBatcher(platform, (message) =>
-      sendOwn(client, JSON.stringify(message)),
+      sendOrTerminate(client, JSON.stringify(message)),
     ),
     onJoined,
-    since: now,
+    connectedAt: now,
     room: null,
     entering: false,
-    turnAt: now,
+    turnIssuedAt: now,
     receivedAt: now,
     badMessages: 0,
     dropped: 0,
@@ -92,7 +92,7 @@ export function createConnectedClient(
   return client;
 }
 
-/** Why a connection is cut without a close code: its tab could not read one anyway. */
+/** Reasons to drop a connection without a close handshake. They are label values of `synod_hang_ups_total`. */
 export type TerminationReason =
   | 'not-reading'
   | 'silent'
@@ -101,17 +101,17 @@ export type TerminationReason =
   | 'our-mistake';
 
 export function terminateClient(client: ConnectedClient, why: TerminationReason): void {
-  incrementCount(client.counts.hangUps, why);
+  client.counters.hangUps.inc({ reason: why });
   client.socket.terminate();
 }
 
 /** Ends a connection with a reason that its tab can read. */
 function closeClient(client: ConnectedClient, why: keyof typeof socketCloseCodes): void {
-  incrementCount(client.counts.hangUps, why);
+  client.counters.hangUps.inc({ reason: why });
   client.socket.close(socketCloseCodes[why]);
 }
 
-/** Sends a frame of somebody else in `room`, which begins with that person's id. */
+/** Forwards a relayed frame to `client`. The frame begins with its sender's id. */
 export function sendRelayedFrame(
   client: ConnectedClient,
   frame: Buffer,
@@ -119,12 +119,12 @@ export function sendRelayedFrame(
 ): void {
   const { outbox, hallUpdates } = client;
   const sender = frame.toString('hex', 0, relayHeaderBytes);
-  if (hallUpdates.isAbout(sender)) hallUpdates.flush();
+  if (hallUpdates.hasPendingChange(sender)) hallUpdates.flush();
   const isSent = room.hall.has(sender)
     ? outbox.forwardFromHall(sender, frame)
     : outbox.forward(sender, frame);
-  if (isSent) client.counts.relayedBytes += frame.length;
-  else incrementCount(client.counts.messages, 'unread');
+  if (isSent) client.counters.relayedBytes.inc(frame.length);
+  else client.counters.messages.inc({ type: 'unread' });
 }
 
 /** Sends `message` if the socket is open; cuts a socket that has stopped reading. Never throws. */
@@ -134,17 +134,17 @@ export function sendToClient(
   text = JSON.stringify(message),
 ): void {
   if (message.type === 'hall') return client.hallUpdates.add(message);
-  // A guest has left the hall before it arrives as a member.
+  // Keep the order: a promoted guest must leave the hall before it arrives as a member.
   if (message.type === 'arrived' || message.type === 'joined') client.hallUpdates.flush();
-  if (message.type === 'error') incrementCount(client.counts.refusals, message.error);
+  if (message.type === 'error') client.counters.refusals.inc({ reason: message.error });
   if (message.type === 'joined' || message.type === 'inHall') client.onJoined(message);
   if (message.type === 'signal') {
     if (!client.outbox.forward(message.from, text))
-      incrementCount(client.counts.messages, 'unread');
-  } else sendOwn(client, text);
+      client.counters.messages.inc({ type: 'unread' });
+  } else sendOrTerminate(client, text);
 }
 
-function sendOwn(client: ConnectedClient, text: string): void {
+function sendOrTerminate(client: ConnectedClient, text: string): void {
   if (!client.outbox.send(text)) terminateClient(client, 'not-reading');
 }
 
@@ -153,7 +153,7 @@ export const sendErrorToClient = (client: ConnectedClient, error: SignalingError
 
 /** Answers and counts a malformed message. Closes the socket after {@link connectedClientLimits.badMessagesMax} of them. */
 export function rejectMalformed(client: ConnectedClient): void {
-  incrementCount(client.counts.messages, 'malformed');
+  client.counters.messages.inc({ type: 'malformed' });
   client.badMessages += 1;
   sendErrorToClient(client, 'bad-message');
   if (client.badMessages >= connectedClientLimits.badMessagesMax) closeClient(client, 'misbehaved');
@@ -161,7 +161,7 @@ export function rejectMalformed(client: ConnectedClient): void {
 
 /** Counts a message that was dropped for coming too fast. */
 export function rejectTooFast(client: ConnectedClient, now: number): void {
-  incrementCount(client.counts.messages, 'dropped');
+  client.counters.messages.inc({ type: 'dropped' });
   client.dropped += 1;
   if (client.dropped >= connectedClientLimits.droppedMax) return closeClient(client, 'misbehaved');
   if (now - client.sentTooFastAt < connectedClientLimits.tooFastEveryMs) return;
@@ -182,7 +182,7 @@ export function deliverRoomOutput(
       closeClient(client, item.close);
       continue;
     }
-    // One message often goes to everybody in a room.
+    // Serialize a broadcast only once.
     const text = texts.get(item.message) ?? JSON.stringify(item.message);
     texts.set(item.message, text);
     sendToClient(client, item.message, text);

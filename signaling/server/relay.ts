@@ -1,11 +1,10 @@
 /**
- * Passes on frames between two members of a room who have no direct link, and between facilitators and the hall. The
- * tabs seal them end to end. A tab that exceeds its budget is read more slowly (budgets.ts).
+ * Relays end-to-end encrypted frames between members without a direct link, and between facilitators and the hall. A
+ * tab that exceeds its budget is throttled (budgets.ts).
  *
- * A frame is a binary message: 16 bytes of a member id, then the payload. The id is the receiver's on the way in and
- * the sender's on the way out.
+ * A frame is a binary message: a member id of 16 bytes, then the payload. An inbound frame names its receiver, and an
+ * outbound frame its sender.
  */
-import { incrementCount } from './metrics.ts';
 import {
   rejectMalformed,
   sendErrorToClient,
@@ -31,12 +30,13 @@ export function relayFrame(
   frame.write(from, 'hex');
   if (to !== hallBroadcastId) {
     if (room.hall.has(to) && isFacilitator(room, from)) client.meter.refundAnswer(frame.length);
-    incrementCount(client.counts.messages, room.hall.has(from) ? 'from-hall' : 'relayed');
+    client.counters.messages.inc({ type: room.hall.has(from) ? 'from-hall' : 'relayed' });
     return rooms.forward(client, to, { frame });
   }
   if (!isFacilitator(room, from)) return sendErrorToClient(client, 'not-allowed');
-  if (!client.meter.takeToHall(frame.length, room.hall.size)) return rejectTooFast(client, now());
-  incrementCount(client.counts.messages, 'to-hall');
+  if (!client.meter.chargeBroadcast(frame.length, room.hall.size))
+    return rejectTooFast(client, now());
+  client.counters.messages.inc({ type: 'to-hall' });
   rooms.forwardToHall(room, frame);
 }
 

@@ -1,14 +1,14 @@
 /**
- * The sockets of the signaling server: accepts connections, keeps them alive and closes them. Messages go through
- * `dispatch.ts` and `room-service.ts` to `directory.ts`, which decides. It holds no log and orders nothing: direct links
- * survive its death.
+ * Accepts the signaling server's WebSockets, keeps them alive and closes them. Messages pass through `dispatch.ts` and
+ * `room-service.ts` to the state machine in `directory.ts`.
  */
 import type { IncomingMessage, Server } from 'node:http';
 import type { Duplex } from 'node:stream';
+import { Registry } from 'prom-client';
 import type { WebSocket } from 'ws';
 import { ServerBudgets, workCostsInBytes } from './budgets.ts';
 import { MemoryBusHub, type BusStatus, type RoomBus } from '../cluster/bus.ts';
-import { incrementCount, createServerCounts, metricsText, type ServerGauges } from './metrics.ts';
+import { registerCollectors, registerCounters } from './metrics.ts';
 import { createRoomDirectory, roomDirectoryKey, findRoom } from '../rules/directory.ts';
 import {
   createConnectedClient,
@@ -23,7 +23,6 @@ import { textLog, type ServerLog } from './log.ts';
 import {
   roomCodeAlphabet,
   socketCloseCodes,
-  signalingLimits,
   signalingSocketPath,
   type IceServers,
   type MessageToTab,
@@ -31,12 +30,7 @@ import {
 import { clientAddressOf, trustNoProxy, type ProxyPredicate } from '../network/client-address.ts';
 import { turnLimits } from '../network/ice.ts';
 import type { OriginRule } from '../network/origin.ts';
-import {
-  readersToEvict,
-  SocketOutbox,
-  totalWaitingBytes,
-  outboxBytesMax,
-} from '../network/outbox.ts';
+import { readersToEvict, SocketOutbox, outboxBytesMax } from '../network/outbox.ts';
 import { SocketQuota } from '../network/socket-quota.ts';
 import {
   closeGraceMs,
@@ -62,69 +56,69 @@ export interface SignalingServerOptions {
   readonly server: Server;
   /** What to do with other upgrades: end them, or leave them to others on the same server (Vite's hot reload). */
   readonly otherUpgrades?: 'end' | 'leave';
-  /** The STUN servers for the tab that sent `request`; none, if absent. */
+  /** The STUN servers for the tab that sent `request`; none by default. */
   readonly iceServersFor?: (request: IncomingMessage) => IceServers;
-  /** The TURN servers for a member of a room, with fresh credentials; none, if absent. */
+  /** The TURN servers for a member of a room, with fresh credentials; none by default. */
   readonly turnFor?: (member: string) => IceServers;
-  /** Which pages may connect; all, if absent. */
+  /** Which pages may connect; all by default. */
   readonly origins?: OriginRule;
-  /** Joins this process with others; one of its own, if absent. Closed with the signaling server. */
+  /** Connects this process to others; an in-memory bus by default. It is closed with the server. */
   readonly bus?: RoomBus;
   readonly log?: ServerLog;
-  /** The proxies that may name their clients; none, if absent. */
+  /** The proxies whose `X-Forwarded-For` is trusted; none by default. */
   readonly isProxy?: ProxyPredicate;
-  /** What the codes of rooms opened here begin with; any letter, if absent. */
+  /** The characters with which new room codes may begin; all by default. */
   readonly firstLetters?: string;
   readonly roomsMax?: number;
-  /** Bytes that may wait for all tabs together. */
+  /** The limit for all send queues together. */
   readonly waitingBytesMax?: number;
   /** Pause between pings, in ms. They keep middleboxes awake and find dead connections. */
   readonly pingEveryMs?: number;
   /** A connection silent for longer is ended, ms. A phone may sleep two minutes. */
   readonly silenceMs?: number;
-  /** Node's, if absent. */
+  /** `nodePlatform` by default. */
   readonly platform?: ServerPlatform;
 }
 
 export interface SignalingServer {
-  stats(): { rooms: number; connections: number; relayedBytes: number; bus: BusStatus };
-  /** For Prometheus. */
-  metrics(): string;
+  stats(): { rooms: number; connections: number; bus: BusStatus };
+  readonly registry: Registry;
   /** Closes all sockets, waits a second at most, and cuts the rest. */
   close(): Promise<void>;
 }
 
 const defaults = { pingEveryMs: 20_000, silenceMs: 150_000 } as const;
-const shedEveryMs = 1_000;
+const evictEveryMs = 1_000;
 
 export function createSignalingServer(options: SignalingServerOptions): SignalingServer {
-  const context = createContext(options);
-  const { directory, clients, counts, platform } = context;
+  const registry = new Registry();
+  const context = createContext(options, registry);
+  registerCollectors(registry, context, context.bus);
+  const { directory, clients, platform } = context;
   const onUpgrade = (request: IncomingMessage, stream: Duplex, head: Buffer) => {
     if (request.url?.split('?')[0]?.endsWith(signalingSocketPath)) {
-      receive(context, { request, stream, head });
+      handleUpgrade(context, { request, stream, head });
     } else if (options.otherUpgrades !== 'leave') stream.destroy();
   };
   options.server.on('upgrade', onUpgrade);
   const silenceMs = options.silenceMs ?? defaults.silenceMs;
   const heartbeat = () => onHeartbeat(context, silenceMs);
-  const shed = () => {
+  const evictSlowReaders = () => {
     const bytesMax = options.waitingBytesMax ?? outboxBytesMax;
     for (const client of readersToEvict(clients.values(), bytesMax))
       terminateClient(client, 'not-reading');
   };
   const stops = [
     repeatEvery(platform, options.pingEveryMs ?? defaults.pingEveryMs, heartbeat),
-    repeatEvery(platform, shedEveryMs, shed),
+    repeatEvery(platform, evictEveryMs, evictSlowReaders),
   ];
   return {
     stats: () => ({
       rooms: directory.rooms.size,
       connections: clients.size,
-      relayedBytes: counts.relayedBytes,
       bus: context.bus.status,
     }),
-    metrics: () => metricsText(counts, gaugesOf(context)),
+    registry,
     async close() {
       for (const stop of stops) stop();
       options.server.off('upgrade', onUpgrade);
@@ -134,30 +128,31 @@ export function createSignalingServer(options: SignalingServerOptions): Signalin
   };
 }
 
-function createContext(options: SignalingServerOptions): SocketsContext {
+function createContext(options: SignalingServerOptions, registry: Registry): SocketsContext {
   const { platform = nodePlatform } = options;
   const { now } = platform;
   const bus = options.bus ?? new MemoryBusHub().bus();
   const directory = createRoomDirectory(options.roomsMax, { hasHalls: true });
   const clients = new Map<ConnectionId, ConnectedClient>();
-  const counts = createServerCounts();
+  const counters = registerCounters(registry);
   const firstLetters = options.firstLetters ?? roomCodeAlphabet;
   return {
     directory,
     clients,
-    counts,
+    counters,
     bus,
-    rooms: new RoomService({ directory, clients, bus, counts, firstLetters, platform }),
+    rooms: new RoomService({ directory, clients, bus, counters, firstLetters, platform }),
     log: options.log ?? textLog,
     options,
     platform,
-    sockets: platform.createSockets(signalingLimits.messageBytesMax),
+    sockets: platform.createSockets(),
     quota: new SocketQuota<ConnectedClient>({
       isInRoom: ({ room }) => room !== null,
       evict: (client) => terminateClient(client, 'evicted'),
       now,
     }),
-    budgets: new ServerBudgets(now, counts.waits),
+    budgets: new ServerBudgets(now, counters.waits),
+    lastConnectionNumber: 0,
     guessRate: createAddressBuckets(signalingRates.guessesPerAddress),
     now,
   };
@@ -171,26 +166,10 @@ interface SocketsContext extends ServerContext {
   readonly sockets: Pick<SocketScheduler, 'accept' | 'refuse'>;
   readonly quota: SocketQuota<ConnectedClient>;
   readonly budgets: ServerBudgets;
+  lastConnectionNumber: number;
 }
 
-function gaugesOf({ directory, clients, bus }: SocketsContext): ServerGauges {
-  let members = 0;
-  let hallGuests = 0;
-  for (const { present, hall } of directory.rooms.values()) {
-    members += present.size;
-    hallGuests += hall.size;
-  }
-  return {
-    rooms: directory.rooms.size,
-    members,
-    hallGuests,
-    sockets: clients.size,
-    waitingBytes: totalWaitingBytes(clients.values()),
-    bus: bus.status,
-  };
-}
-
-function receive(context: SocketsContext, upgrade: UpgradeRequest): void {
+function handleUpgrade(context: SocketsContext, upgrade: UpgradeRequest): void {
   const { options, sockets, quota, log } = context;
   const { host, origin } = upgrade.request.headers;
   const address = clientAddressOf(upgrade.request, options.isProxy ?? trustNoProxy);
@@ -216,25 +195,26 @@ function addClient(
   stream: Duplex,
   address: string,
 ): ConnectedClient {
-  const { clients, quota, budgets, counts, bus } = context;
+  const { clients, quota, budgets, counters, bus } = context;
   const client: ConnectedClient = createConnectedClient(socket, {
-    id: `${bus.process}.${++counts.connections}`,
+    id: `${bus.process}.${++context.lastConnectionNumber}`,
     meter: budgets.open(address),
-    outbox: new SocketOutbox(socket, stream, (bytes) => (counts.sentBytes += bytes)),
-    counts,
+    outbox: new SocketOutbox(socket, stream, (bytes) => counters.sentBytes.inc(bytes)),
+    counters,
     onJoined: (joined) => onJoined(context, client, joined),
     platform: context.platform,
   });
   clients.set(client.id, client);
   quota.add(client);
+  counters.connections.inc();
   socket.on('pong', () => (client.receivedAt = context.now()));
   socket.on('message', (data, isBinary) =>
-    guarded(context, client, () => dispatchMessage(context, client, data, isBinary)),
+    closeOnError(context, client, () => dispatchMessage(context, client, data, isBinary)),
   );
   socket.on('close', () => {
     clients.delete(client.id);
     quota.remove(client);
-    guarded(context, client, () => context.rooms.act(client, { type: 'disconnect' }));
+    closeOnError(context, client, () => context.rooms.publishEvent(client, { type: 'disconnect' }));
   });
   return client;
 }
@@ -245,7 +225,7 @@ function onJoined(context: SocketsContext, client: ConnectedClient, joined: Join
   if (!room || id === undefined) return;
   if (joined.type === 'inHall') return client.meter.enterHall(roomDirectoryKey(room), id);
   client.meter.enter(roomDirectoryKey(room), id, () => guestsServedAt(room, client.id));
-  // Every member is notified of it, and a facilitator of every guest.
+  // Charge for the fan-out: every member is notified, and a joining facilitator receives the list of guests.
   const guests = isFacilitator(room, id) ? room.hall.size : 0;
   client.meter.charge(
     joined.members.length * workCostsInBytes.text + guests * workCostsInBytes.frame,
@@ -258,7 +238,7 @@ function sendTurnCredentials(
   client: ConnectedClient,
   member: string,
 ): void {
-  client.turnAt = now();
+  client.turnIssuedAt = now();
   if (options.turnFor) sendToClient(client, { type: 'turn', iceServers: options.turnFor(member) });
 }
 
@@ -269,12 +249,12 @@ interface Refusal {
 
 /** Refuses a connection before it becomes a client. */
 function refuseUpgrade(
-  { sockets, counts }: SocketsContext,
+  { sockets, counters }: SocketsContext,
   upgrade: UpgradeRequest,
   why: Refusal,
 ): void {
-  incrementCount(counts.refusals, why.error);
-  incrementCount(counts.hangUps, why.close);
+  counters.refusals.inc({ reason: why.error });
+  counters.hangUps.inc({ reason: why.close });
   sockets.refuse(upgrade, (socket) => {
     socket.send(JSON.stringify({ type: 'error', error: why.error } satisfies MessageToTab));
     socket.close(socketCloseCodes[why.close]);
@@ -282,7 +262,7 @@ function refuseUpgrade(
 }
 
 /** If a message triggers an internal error, only its connection is closed. */
-function guarded({ log }: SocketsContext, client: ConnectedClient, act: () => void): void {
+function closeOnError({ log }: SocketsContext, client: ConnectedClient, act: () => void): void {
   try {
     act();
   } catch (error) {
@@ -296,16 +276,19 @@ function onHeartbeat(context: SocketsContext, silenceMs: number): void {
   const now = context.now();
   for (const client of context.clients.values()) {
     if (now - client.receivedAt > silenceMs) terminateClient(client, 'silent');
-    else if (client.room === null && now - client.since > connectedClientLimits.enterWithinMs) {
+    else if (
+      client.room === null &&
+      now - client.connectedAt > connectedClientLimits.enterWithinMs
+    ) {
       terminateClient(client, 'never-entered');
     } else if (client.socket.readyState === client.socket.OPEN) client.socket.ping(() => undefined);
     const member = context.rooms.memberOf(client);
-    if (member !== null && now - client.turnAt >= turnLimits.renewEveryMs) {
+    if (member !== null && now - client.turnIssuedAt >= turnLimits.renewEveryMs) {
       sendTurnCredentials(context, client, member);
     }
   }
   context.rooms.expire();
-  context.budgets.forgetUnused();
+  context.budgets.pruneUnused();
   pruneAddressBuckets(context.guessRate, now);
 }
 

@@ -52,8 +52,8 @@ export const protocolNames = Object.keys(protocols) as ProtocolName[];
 const outlines = { ...protocols, own: ownInRoom } as const;
 
 /**
- * What an epoch of a room can run. In `own`, each seat brings a student's file. The registry has only its outline,
- * because such a file runs only in a sandbox, in a thread that can be ended.
+ * The protocols that a room can run. In `own`, each seat runs a student's file. The registry has only the outline of
+ * `own`, because such a file must run in a sandbox, in a thread that can be terminated.
  */
 export type RoomProtocolName = keyof typeof outlines;
 
@@ -65,13 +65,13 @@ export const isBuiltIn = (name: RoomProtocolName): name is ProtocolName => name 
 /** The protocols that are shown side by side until somebody chooses others. */
 export const compared: readonly ProtocolName[] = ['raft', 'multipaxos', 'vr', 'zab'];
 
-/** The same for protocols that tolerate liars. */
+/** The BFT protocols that are shown side by side by default. */
 export const comparedWithLiars: readonly ProtocolName[] = ['pbft', 'tendermint', 'hotstuff'];
 
-/** The same for the two choices of the CAP theorem. */
+/** A consistent store and an available one, shown side by side for the CAP theorem. */
 export const comparedWithoutConsensus: readonly ProtocolName[] = ['raft', 'noconsensus'];
 
-/** What runs until somebody chooses another protocol. */
+/** The protocol that runs until somebody chooses another one. */
 export const defaultProtocol: ProtocolName = 'raft';
 
 export function protocolNamed(name: ProtocolName): AnyProtocol;
@@ -97,16 +97,19 @@ export interface ProtocolChoice<Name = ProtocolName> extends Omit<Form, 'of'> {
   readonly name: Name;
 }
 
-/** What people choose from: a protocol, then one of its forms if it has several. */
+/** A protocol with all its variants (`forms`). People choose the family first, and then the variant. */
 export interface Family<Name = ProtocolName> {
   readonly title: string;
-  /** Who it is for, in one sentence. */
+  /** One sentence that says when to choose this protocol. */
   readonly promise: string;
-  /** Whether its replicas sign what they say, so that some of them may lie. */
+  /** Whether its replicas sign their messages, as those of BFT protocols do. */
   readonly signed: boolean;
   readonly hasClients: boolean;
   readonly hasLog: boolean;
-  /** Replicas that *Try alone* starts: the fewest that tolerate one liar, or five if the protocol tolerates none. */
+  /**
+   * Replicas that *Try alone* starts: the fewest that tolerate one Byzantine replica, or five if the protocol tolerates
+   * none.
+   */
   readonly alone: number;
   /** The first one is the default. */
   readonly forms: readonly [ProtocolChoice<Name>, ...ProtocolChoice<Name>[]];

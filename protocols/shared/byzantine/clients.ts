@@ -1,4 +1,4 @@
-/** Lies to clients, and about clients' requests (G11, G12, G13). */
+/** Lies that harm clients: censorship, reordered requests and false replies. */
 import type { BehaviourKind } from '#protocols/shared/checking/behaviour.ts';
 import type { ClientReply, Result } from '#protocols/shared/contract/service/client.ts';
 import type { ClientId } from '#protocols/shared/contract/ids.ts';

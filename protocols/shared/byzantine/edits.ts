@@ -12,8 +12,8 @@ export function victimsOf({ to }: Behaviour, { voters, self }: Room): ReplicaId[
 }
 
 /**
- * The members that get a different version: those in `to`, or the odd places, since one of two must differ. If the liar
- * has the only odd place, it is the last of the others.
+ * The replicas that get the second version of an equivocation: those in `to`, or else those with an odd roster index. If
+ * only the liar has an odd index, the last other replica gets it.
  */
 export function halfOf(behaviour: Behaviour, room: Room): ReplicaId[] {
   const victims = victimsOf(behaviour, room);
@@ -22,7 +22,7 @@ export function halfOf(behaviour: Behaviour, room: Room): ReplicaId[] {
   return odd.length > 0 ? odd : victims.slice(-1);
 }
 
-/** Who of `to` gets the first version of a message, and who the second. Accomplices get both. */
+/** Splits `to` into the receivers of the first version of a message and of the second. Accomplices get both. */
 export function audiences(
   to: readonly ReplicaId[],
   victims: readonly ReplicaId[],
@@ -35,7 +35,7 @@ export function audiences(
   ];
 }
 
-/** The accomplices. */
+/** The other Byzantine replicas that collude with this liar. */
 export function accomplicesOf({ with: places }: Behaviour, { voters, self }: Room): ReplicaId[] {
   return voters.filter((id, place) => id !== self && places.includes(place));
 }
@@ -63,7 +63,7 @@ export function editSend<M, N>(
 
 const garbage = new WeakSet<object>();
 
-/** Marks something that may not be a message, so that other lies leave it alone. */
+/** Marks a value that may not be a valid message, so that other lies do not try to read it. */
 export function asGarbage(value: object): object {
   garbage.add(value);
   return value;

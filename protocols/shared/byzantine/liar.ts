@@ -25,7 +25,7 @@ export interface LieTold<M, N> {
   readonly taken: readonly Heard<M>[];
 }
 
-/** Which lie to use, and who is told about it. */
+/** The lie to run, its victims, and a listener for the messages that it changes. */
 export interface LieAndAudience<M, S, N> {
   readonly kind: BehaviourKind<M, S, N>;
   readonly behaviour: Behaviour;
@@ -36,7 +36,7 @@ export interface LieAndAudience<M, S, N> {
   readonly tell?: (told: LieTold<M, N>) => void;
 }
 
-/** `replica`, lying as the turn describes. */
+/** Wraps the honest `replica`, so that the lie can change its events and its effects. */
 export function byzantine<M, S, N>(
   replica: Replica<M, S, N>,
   turn: LieAndAudience<M, S, N>,

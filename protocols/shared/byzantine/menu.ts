@@ -1,4 +1,4 @@
-/** The menu of lies that work in every protocol (G1 to G18, and the mutator MU1). */
+/** The menu of lies that work in every protocol. */
 import type { BehaviourKind } from '#protocols/shared/checking/behaviour.ts';
 import { lyingToClients } from './clients.ts';
 import { pace } from './pace.ts';

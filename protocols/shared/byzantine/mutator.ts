@@ -13,7 +13,7 @@ export interface Mutator<M> {
   withHugeView(message: M, self: ReplicaId): M;
   /** The message in the name of `as`, with an invalid signature; `null` if only the link identifies the sender. */
   forge(message: M, as: ReplicaId): M | null;
-  /** The message with a corrupted piece of state; `null` if it carries none. */
+  /** The message with a corrupted chunk of state; `null` if it carries none. */
   corrupt(message: M): M | null;
   /** The message without the requests of `client`; `null` if nothing is left. */
   withoutClient(message: M, client: ClientId): M | null;
@@ -22,7 +22,7 @@ export interface Mutator<M> {
 // For protocols whose messages carry a signed `statement`. A liar can sign anything in its own name, and nothing in
 // another's.
 
-/** It has the form of a signature, and no key accepts it. */
+/** A well-formed signature that is valid under no key. */
 export const falseSignature = 'f'.repeat(128);
 
 /** Whether `self` signs the statement in `message`. It cannot change statements of others. */
@@ -30,7 +30,7 @@ export function isOwn(message: object, self: ReplicaId): boolean {
   return 'statement' in message && (message.statement as Signed).signer === self;
 }
 
-/** The message in the name of `as`, with a false signature: {@link Mutator.forge} for signed statements. */
+/** The message in the name of `as`, with an invalid signature: {@link Mutator.forge} for signed statements. */
 export function forge<M extends object>(message: M, as: ReplicaId): M | null {
   if (!('statement' in message)) return null;
   const statement = { ...(message.statement as Signed), signer: as, signature: falseSignature };

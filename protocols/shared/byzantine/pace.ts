@@ -1,6 +1,4 @@
-/**
- * Lies by timing: late, repeated or too frequent messages (G3, G4, G15). They leave no evidence: timing is not signed.
- */
+/** Timing attacks: delayed, replayed and duplicated messages. They leave no evidence, because timing is not signed. */
 import type { BehaviourKind } from '#protocols/shared/checking/behaviour.ts';
 import type { Effect } from '#protocols/shared/contract/replica.ts';
 import { editSends, send, victimsOf } from './edits.ts';

@@ -1,4 +1,4 @@
-/** Lies by silence (G1, G2, G18). They leave no evidence, since a message may simply have been lost. */
+/** Omission faults. They leave no evidence, since the network may have lost the message. */
 import type { BehaviourKind } from '#protocols/shared/checking/behaviour.ts';
 import { editSends, victimsOf } from './edits.ts';
 import { isSend } from './liar.ts';

@@ -1,9 +1,10 @@
 /**
- * Lies with requests that are signed correctly, under the liar's own key or under keys that it has made up (G22, G23).
- * No check of a message can refuse them. Only the service can, when it executes them (`contract/service/rights.ts`).
+ * Sybil attacks: correctly signed requests, under the liar's own key or under new keys that it generates (Sybil
+ * identities). Message validation cannot reject them. Only the service can, when it executes them
+ * (`contract/service/rights.ts`).
  *
  * The liar sends its requests to its victims, and gives them to its own replica, which proposes them like any others.
- * Each burst follows a command of a person, so a room at rest stays at rest (K22).
+ * Only a real client's command triggers a burst, so an idle cluster stays idle (K22).
  */
 import type { BehaviourKind } from '#protocols/shared/checking/behaviour.ts';
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
@@ -17,9 +18,9 @@ import { send, victimsOf } from './edits.ts';
 
 type Kind = BehaviourKind<unknown, unknown, unknown>;
 
-/** New keys in one burst of G22. Each costs every other tab a few milliseconds. */
+/** New Sybil identities in one burst. Every other tab needs a few milliseconds to check each key. */
 export const keysPerBurst = 32;
-/** Those of them that write a long value. The others read. */
+/** The identities of a burst that write a long value. The others read. */
 const writersPerBurst = 4;
 /** Requests of the first burst that each later one repeats. */
 const replayed = 4;
@@ -30,7 +31,7 @@ const noncePrefix = 'ffff';
 const nonceOf = (session: number): string =>
   noncePrefix + (session % 0x1_0000).toString(16).padStart(4, '0');
 
-/** The command of a person that a burst follows. */
+/** The real client's command that triggers a burst. */
 interface Occasion {
   /** Its index in the log. It numbers the burst's keys and requests, so they are new also after a restart. */
   readonly index: number;
@@ -64,7 +65,7 @@ function fillingDrafts({ index, lastIndex }: Burst): RequestDraft[] {
   });
   return [
     { key: 'own', nonce: nonceOf(0), seq: index, ackedBelow: index, command: put(`seat ${index}`) },
-    // One made-up key overwrites what the seat wrote last, in the hope that this frees the seat's share.
+    // A Sybil identity overwrites the seat's last write, to try to free the seat's quota.
     { ...once, key: 0, nonce: nonceOf(index), command: put(`seat ${lastIndex}`) },
     ...ofNewKeys,
   ];
@@ -81,7 +82,7 @@ const commandWithoutRight = bringingRequests(forbiddenDrafts, {
   },
 });
 
-/** The seat and f + 1 made-up keys send the same commands. So does every other liar, so that their seats add up. */
+/** The seat and f + 1 Sybil identities send the same commands. So does every other liar, so that their seats add up. */
 function forbiddenDrafts({ index, writer, first, seats }: Burst): RequestDraft[] {
   const madeUp = first.slice(-1).map(({ client }) => ownerOf(client));
   const commands: Command[] = [

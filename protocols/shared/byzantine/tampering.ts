@@ -1,7 +1,6 @@
 /**
- * Lies that need no forged signature (G19, G20, G21). They know nothing about a protocol: they find the signed parts of
- * a message by their form. They show whether a handler trusts a field that nobody signed, or confuses the sender of a
- * message with its signer.
+ * Lies that tamper with messages without forging a signature. They know no protocol, and recognise signed parts by their
+ * shape. They show whether a handler trusts an unsigned field, or confuses a message's sender with its signer.
  */
 import type { BehaviourKind, Lie } from '#protocols/shared/checking/behaviour.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -106,14 +105,14 @@ function signedBy(self: ReplicaId, value: unknown): unknown {
 
 /** A field of a message, or an item of a list in it, that can be replaced without breaking a signature. */
 interface Part {
-  /** Equal for the parts that may stand in for each other. */
+  /** The path of the field. Values with the same path can replace each other. */
   readonly name: string;
   readonly value: unknown;
   /** The whole message with another value here. */
   readonly with: (value: unknown) => unknown;
 }
 
-/** Makes changed copies of messages. Each copy differs in one part. K1: it compares by content, never by identity. */
+/** Makes copies of messages that differ in one part. It compares values by content, so that replays are deterministic. */
 class Forger {
   /** The last values of each part, by its name. */
   readonly #seen = new Map<string, unknown[]>();
@@ -152,7 +151,7 @@ class Forger {
   }
 }
 
-/** Other values of the same form. */
+/** Values of the same type that differ slightly from `value`. */
 function nearTo(value: unknown): unknown[] {
   if (typeof value === 'boolean') return [!value];
   if (typeof value === 'number') return [value + 1, Math.max(0, value - 1), 0, value + 1_000];

@@ -1,6 +1,6 @@
 /**
- * A leader that wants to tell two halves two values needs two waiting commands (PB1, HB1). Clients sign their commands,
- * so it cannot invent one.
+ * An equivocating leader needs two pending commands, one for each half of the cluster. Clients sign their commands, so it
+ * cannot invent one.
  */
 import type { Lie } from '#protocols/shared/checking/behaviour.ts';
 import {
@@ -49,7 +49,7 @@ function commandsIn(event: Event<Message>): readonly ClientRequest[] {
   return event.type === 'receive' ? (event.message.requests ?? []) : [];
 }
 
-/** Commands that arrive together would share one batch. */
+/** Gives the first request its own event, because requests that arrive together would go into one batch. */
 function firstAlone<M>(event: Event<M>): Event<M>[] {
   if (event.type !== 'request' || event.requests.length < 2) return [event];
   const parts = [event.requests.slice(0, 1), event.requests.slice(1)];

@@ -1,7 +1,4 @@
-/**
- * Two signed votes for one slot (PB23, HB20, TL10). It needs no lying leader and no accomplice, and it always leaves a
- * proof.
- */
+/** Double voting: two signed votes for one slot. It needs no Byzantine leader or accomplice, and always leaves evidence. */
 import type { BehaviourKind, LiarContext } from '#protocols/shared/checking/behaviour.ts';
 import type { Effect, Event } from '#protocols/shared/contract/replica.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
@@ -68,8 +65,8 @@ interface LiesByRole<M, S, N> {
 }
 
 /**
- * The first lie on a leader's menu (PB24, HB21, TL11). Another replica may lead when the next command comes. So the liar
- * tells two halves two commands when it leads, and votes twice unless its proposals are enough.
+ * The first lie on a leader's menu. Another replica may lead when the next command comes. So the liar equivocates if it
+ * leads, and votes twice unless its two proposals already convict it.
  */
 export function inEitherRole<M, S, N>(
   id: string,

@@ -1,6 +1,4 @@
-/**
- * Lies in the content of messages: small changes, absurd, malformed or forged ones (G5, G6, G14, G16, and the mutator).
- */
+/** Lies that change the content of messages: forged senders, malformed fields, corrupt state and small mutations. */
 import type { BehaviourKind } from '#protocols/shared/checking/behaviour.ts';
 import { asGarbage, editSends, send, victimsOf } from './edits.ts';
 import type { Mutator } from './mutator.ts';

@@ -17,15 +17,15 @@ const places = v.pipe(
 
 /** The id of a lie that a person has written. No protocol has it on its menu. */
 export const ownLieId = 'X1';
-/** The length of such a lie: saved runs carry it, and a phone must compile it between two messages. */
+/** The maximum length of a written lie: saved runs carry it, and a phone must compile it between two messages. */
 export const lieCharactersMax = 20_000;
 
 export const behaviourSchema = v.strictObject({
-  /** Its id on the menu: `G2`, `PB1`, `RB3`. */
+  /** The id of the lie, from a `lie-ids.ts`. */
   what: v.pipe(v.string(), v.regex(/^[A-Z]{1,2}\d{1,2}$/)),
-  /** The victims' places on the roster, from 0; `null`: everybody. */
+  /** The victims' indices in the roster, from 0; `null`: everybody. */
   to: v.nullable(places),
-  /** Places of the accomplices (G17): if the liar tells two versions, they hear both. */
+  /** The roster indices of the accomplices. If the liar equivocates, they get both versions. */
   with: places,
   /** The terms or views in which it lies, both ends included; `null`: always. */
   when: v.nullable(v.strictObject({ from: count, until: count })),
@@ -35,8 +35,8 @@ export const behaviourSchema = v.strictObject({
 export type Behaviour = v.InferOutput<typeof behaviourSchema>;
 
 /**
- * The lies that others are told of. A written lie counts only once it has changed a message, because it may be honest.
- * Its source is left out.
+ * The lies that a tab announces to the room, without their source code. A written lie is announced only once it has
+ * changed a message, because its code may be honest.
  */
 export function declaredLies(
   behaviours: readonly Behaviour[],
@@ -47,7 +47,7 @@ export function declaredLies(
     .map(({ source: _source, ...behaviour }) => behaviour);
 }
 
-/** The size of a liar's room, and its liars. */
+/** The size of the cluster, its fault threshold, and its number of Byzantine replicas. */
 export interface LiarsRoom {
   readonly n: number;
   /** How many liars the protocol tolerates; 0 for one that tolerates only crashes. */
@@ -102,7 +102,7 @@ export type LieOccasion =
   /** A replica that is behind asks the liar for what it lacks. */
   | 'catching up';
 
-/** One line of the menu. */
+/** One lie on the menu: its description, and the function that starts it. */
 export interface BehaviourKind<M, S, N> {
   readonly id: string;
   /**
@@ -121,11 +121,11 @@ export interface BehaviourKind<M, S, N> {
   readonly mishears?: true;
   /** Set if it does nothing in a protocol without signatures. A script may still name it there; the menu does not. */
   readonly needsSignatures?: true;
-  /** Set if it needs somebody who hears the truth. The menu then aims it at half of the others, unless told otherwise. */
+  /** Set if some replica must still get the honest messages. By default the menu then targets half of the others. */
   readonly isForHalf?: true;
-  /** Set if it is never told to the leader, so that it needs a third replica. */
+  /** Set if the lie targets only followers, so that it needs a third replica. */
   readonly isForFollowers?: true;
-  /** Set if seeds never draw it. One more lie to draw from would change every run with liars that a test names by its seed. */
+  /** Set if random runs never choose this lie. A longer list to choose from would change the runs of all recorded seeds. */
   readonly isSkippedByRandomRuns?: true;
   begin(behaviour: Behaviour, liar: LiarContext<M, S, N>): Lie<M, N>;
 }

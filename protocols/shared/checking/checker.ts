@@ -15,9 +15,7 @@ export type DiskOf = (id: ReplicaId) => DurableState;
 
 /** Follows one cluster from its start. Each call returns the violations it found. */
 export interface Checker<M, S, N> {
-  /**
-   * Called after each step of the replica with `state`, on `event`. A state object not seen before: it just started.
-   */
+  /** Called after a replica has handled `event`. A new `state` object means that the replica has restarted. */
   check(state: Readonly<S>, effects: readonly Effect<M, N>[], event: Event<M>): Iterable<Violation>;
   /** Called when a message leaves the machine. Nobody sees a step that a crash undoes before that. */
   checkSent(self: ReplicaId, effect: Effect<M, N>): Iterable<Violation>;

@@ -34,7 +34,7 @@ export type Variant<M, S, N> = Pick<Bug<M, S, N>, 'name' | 'title' | 'create'>;
 export const variantNamed = ({ bugs, variants }: AnyHarness, name: string | null) =>
   [...bugs, ...variants].find((one) => one.name === name);
 
-/** A state in which bugs live, and which short or calm runs never reach. A campaign counts the runs that reach it. */
+/** A coverage goal: a rare state that short or fault-free runs never reach. A campaign counts the runs that reach it. */
 export interface DeepState<S, N> {
   /** In a few words, for example `a lock opened`. */
   readonly title: string;
@@ -53,15 +53,15 @@ export interface TestHarness<M, S, N> {
   create(context: ReplicaContext, snapshots: ScriptWorld['snapshots']): Replica<M, S, N>;
   /** The names of all its messages, for links that filter by name. */
   readonly messageNames: readonly string[];
-  /** The names of requests for missing data. A timer may repeat them, an answer must not. */
+  /** The names of the messages that request missing data. Only a timer may resend them, never a reply. */
   readonly questions: readonly string[];
   /** The names of the messages that propose a value and begin a phase of votes. */
   readonly proposals: readonly string[];
-  /** Every number that an answer repeats from its question: rounds, offsets and nonces. */
+  /** The fields that a reply must echo from its request: rounds, offsets and nonces. */
   readonly repeats: readonly Repeat<NoInfer<M>>[];
   readonly deepStates: readonly DeepState<S, N>[];
   readonly bugs: readonly Bug<M, S, N>[];
-  /** Replaced rules that break nothing. A script names one like a bug. */
+  /** Changes to the rules that keep the protocol correct. A script selects one by name, like a bug. */
   readonly variants: readonly Variant<M, S, N>[];
   readonly scenarios: readonly Scenario[];
   /** The menu of lies. */
@@ -74,17 +74,17 @@ export interface TestHarness<M, S, N> {
    */
   readonly firstLies?: { readonly leader: string; readonly other: string };
   /**
-   * For lies that people write: the digest by which statements name `value`; `null` if `value` is nothing that they
-   * name. Absent: they name only batches and texts.
+   * For lies that people write: the digest under which signed statements refer to `value`, or `null` if they never do.
+   * Absent: statements refer only to batches and texts.
    */
   digestOf?(value: unknown, state: Readonly<S>): string | null;
   /** Lies that do more damage together: every liar uses all lies of one list. */
   readonly plots: readonly (readonly string[])[];
   /** How many of `n` replicas may lie; 0 for a protocol that tolerates only crashes. */
   liarsTolerated(n: number, on?: readonly string[]): number;
-  /** How many of `n` machines may fail for good while the others make progress. */
+  /** How many of `n` machines may fail permanently while the others make progress. */
   faultsTolerated(n: number, on?: readonly string[]): number;
-  /** That of its protocol. */
+  /** The timing assumption of the protocol. */
   readonly timing: TimingModel;
   /**
    * How long a client may wait for an answer once all faults have ended, in longest election timeouts (I17).
@@ -94,7 +94,7 @@ export interface TestHarness<M, S, N> {
   answerTimeoutsMax(failed: number): number;
   /** Whether its timeouts grow while nothing is decided. A client may then also wait as long as the faults had lasted. */
   readonly backsOff: boolean;
-  /** If it ends only with probability 1: an instance takes more phases than this in less than one of 10^9 cases. */
+  /** For randomized protocols: an instance takes more phases than this with a probability below 10^-9. */
   phasesMax?(n: number, on: readonly string[]): number;
   /** Whether a crash erases a replica's state when the switches `on` are on. It then counts as failed until it has recovered. */
   forgets(on: readonly string[]): boolean;

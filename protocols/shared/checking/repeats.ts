@@ -1,13 +1,13 @@
-/** Numbers that an answer repeats from its question, such as a term and a round. */
+/** Fields that a reply echoes from its request, such as a term and a round. */
 
 /**
- * The asker takes these numbers as proof of what was answered, so they must all come from one question (K3). Both
- * functions name the numbers by the same words, for example `Ping with epoch 3, round 7`.
+ * A replica matches a reply to its request by these fields, so they must all come from one request (K3). Both functions
+ * describe the fields with the same text, for example `Ping with epoch 3, round 7`.
  */
 export interface Repeat<M> {
-  /** Empty if `message` is no such question. */
+  /** The fields of a request as text; empty if `message` is of another type. */
   askedIn(message: M): readonly string[];
-  /** `null` if `message` is no such answer, or says that it repeats nothing. */
+  /** The echoed fields as text; `null` if `message` is of another type, or was sent without a request. */
   answeredIn(message: M): string | null;
 }
 
@@ -15,7 +15,7 @@ type Named<M, Type> = Extract<M, { readonly type: Type }>;
 
 /** For the messages `M`, returns a function that declares the usual case: both messages have fields of the same names. */
 export function repeatsIn<M extends { readonly type: string }>() {
-  /** @param repeatsNothing for answers that are also sent without a question */
+  /** @param repeatsNothing for answers that are also sent without a request */
   return <Question extends M['type'], Answer extends M['type']>(
     question: Question,
     answer: Answer,

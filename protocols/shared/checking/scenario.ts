@@ -7,7 +7,7 @@ export interface Stop {
   readonly at: Ticks;
   /** A few words for its button. */
   readonly title: string;
-  /** All steps of another ending to which this stop belongs; absent: it belongs to the script itself. */
+  /** The steps of the alternative ending that contains this stop. Absent: the stop is in the main script. */
   readonly steps?: readonly ScriptStep[];
   /** What there is to see at this moment, in a sentence or two. */
   readonly text: string;
@@ -25,7 +25,7 @@ export interface Version {
 
 export interface Task {
   readonly text: string;
-  /** Gets the replicas by machine. Absent in the last task, which says what was learned. */
+  /** Whether the task is done, given each machine's summary. Absent in the last task, which says what was learned. */
   readonly isDone?: (replicas: readonly (ReplicaSummary | null)[]) => boolean;
 }
 

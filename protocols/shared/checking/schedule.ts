@@ -25,7 +25,7 @@ const machines = v.pipe(v.array(machine), v.maxLength(2 * limits.votersMax));
 const at = count;
 const perMille = v.pipe(count, v.maxValue(1_000));
 
-/** Faults of one direction of a link: delays in ticks, and how many of 1,000 packets the others hit. */
+/** Faults of one direction of a link. Delay and jitter are in ticks; the others are rates per 1,000 packets. */
 const pathFaults = {
   delay: count,
   jitter: count,
@@ -41,13 +41,13 @@ export type PathFaults = Readonly<Record<keyof typeof pathFaults, number>>;
  * - `writer`: from now on the client keeps writing, with a pause of `pauseTicks` after each answer; `null` stops it, and
  *   so does `heal`. In a protocol without a log, machines get random inputs instead. A world has one such client
  * - `query`: the client reads `key` outside the log, in mode `index` by default
- * - `vanish`: the client is gone for good, and a new one takes its place (F21)
+ * - `vanish`: the client is gone permanently, and a new one takes its place (F21)
  * - `transfer`, `membership`: the person at a machine transfers leadership, or changes who votes (F19)
  * - `propose`, `toss`: the person at a machine gives its input for its open instance, or flips the coin that it waits for
  * - `flips`: the next flips of the machine give these values; later ones come from the seed again
  * - `crash`: the memory is lost; a write in progress is lost, torn, or just completed (F11, F15)
  * - `restart`: the machine starts with what is on its disk (F11)
- * - `lose`: the disk is lost or damaged. The replica forgot its promises, so it must stay away (F16, F17)
+ * - `lose`: the disk is lost or corrupt. The replica forgot its promises, so it must stay away (F16, F17)
  * - `pause`, `wake`: the machine is suspended and resumed (F12)
  * - `slow`: everything on the machine takes `ticks` longer; 0 ends it (F13)
  * - `jump`: the machine's clock jumps forward (F14)
@@ -79,8 +79,8 @@ export type PathFaults = Readonly<Record<keyof typeof pathFaults, number>>;
  * - `dropAll`: all packets between machines that are not held are lost
  * - `ring`: a running timer of the machine expires now
  * - `retry`: the client repeats its unanswered requests now
- * - `heal`: all faults end for good in the `core`, which must come to rest (I17, F26). With `writeEvery`, the clients
- *   take turns to write every so many ticks until the core is level; it needs to rest only then. With `isTangled`,
+ * - `heal`: all faults end permanently in the `core`, which must come to rest (I17, F26). With `writeEvery`, the clients
+ *   take turns to write every so many ticks until the core has caught up; it needs to rest only then. With `isTangled`,
  *   machines outside may have any links to the core, and even lead it: then only the clients' answers count
  */
 export const stepSchema = v.variant('type', [
@@ -271,7 +271,7 @@ export const worldSchema = v.strictObject({
   hasSteadyTimers: v.exactOptional(v.boolean()),
   /** What screens call the machines; `S1`, `S2` … by default. */
   names: v.exactOptional(v.array(v.pipe(v.string(), v.maxLength(256)))),
-  /** The world continues a real room: the initial state of its epoch, and one life for each machine. */
+  /** The world continues a real room: the initial state of its epoch, and one incarnation for each machine. */
   past: v.exactOptional(
     v.strictObject({
       /** The version of the format of the saved run that it was taken from. */

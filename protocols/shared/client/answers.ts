@@ -1,4 +1,4 @@
-/** The answers of each replica to one request, and when they make the result certain (PBFT's P1). */
+/** Collects the replicas' replies to one request, until enough of them match to accept the result (PBFT §4.1; P1). */
 import type { ClientReply } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 

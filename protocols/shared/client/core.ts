@@ -36,7 +36,7 @@ export interface ClientOptions {
   readonly retryTicks: Ticks;
   /** The artificial delay of a message between replicas: an answer takes up to four of them. */
   readonly flightTicks: Ticks;
-  /** As in `Protocol`. */
+  /** Whether backups suspect the primary only over requests that they hold, so that retries must reach them all. */
   readonly backupsWatchRequests: boolean;
 }
 
@@ -56,7 +56,7 @@ export interface HistoryEntry {
 /** Timer periods per retry time. A refused request is retried after one period, since nobody is working on it. */
 export const timersPerRetry = 8;
 
-/** How often a latecomer repeats a command that strangers have left no place for. Its grant is usually on its way. */
+/** How often a client without a grant retries while the common quota is full. Its grant is usually on its way. */
 export const retriesForGrant = 10;
 
 type Patience = Pick<ClientOptions, 'retryTicks' | 'flightTicks'>;
@@ -77,8 +77,8 @@ export function ticksOfSilence(patience: Patience): Ticks {
 const bytesOf = ({ request }: Pending): number => requestBytes(request);
 
 /**
- * Whether the command stays unanswered after this certain `result`, so that the timer repeats it (T10). Only the client's
- * own retries count: a liar can have copies of the request refused as often as it likes.
+ * Whether the client ignores this `result` and retries, because it expects a quota of its own (T10). Only its own retries
+ * count: a Byzantine replica can replay the request, and have it refused any number of times.
  */
 function waitsForGrant(pending: Pending<ClientRequest>, result: Result): boolean {
   if (result.ok || result.error !== 'too-many-clients' || isOrder(pending.request.command))
@@ -99,7 +99,7 @@ export class Client {
   /** Commands not sent yet, because the window is full. */
   readonly #waiting: { readonly seq: number; readonly command: Command; readonly time?: number }[] =
     [];
-  /** The time of its last stamp. */
+  /** The timestamp of the last command. It never decreases. */
   #stampedAt = 0;
   #nextSeq = 1;
   #nextQuery = 1;
@@ -257,7 +257,7 @@ export class Client {
     return this.#retry(oldest);
   }
 
-  /** Whether the request may wait in vain where it is. */
+  /** Whether the replica that has the request may be unable to serve it. */
   #isDoubtful({ request, sentTo, age, isWithAll, retriesLeft }: Pending): boolean {
     const { own, backupsWatchRequests } = this.#options;
     if (age === 0 || isWithAll || retriesLeft !== null || isForAll(request)) return false;
@@ -365,7 +365,7 @@ export class Client {
     while (this.#ackedBelow < sentBelow && !this.#pending.has(this.#ackedBelow)) this.#ackedBelow++;
   }
 
-  /** To another replica; if replicas may lie, to all of them. */
+  /** Resends each request to another replica; in a BFT protocol, to all replicas. */
   #retry(due: readonly Pending[]): ClientEffect[] {
     if (this.#options.repliesNeeded > 1) {
       const effects = this.#options.replicas.flatMap((replica) => this.#send(replica, due));
@@ -377,7 +377,7 @@ export class Client {
       const { sentTo, left } = pending;
       left.add(sentTo);
       const next = this.#directory.insteadOf(sentTo, left);
-      // It has been everywhere, and begins another round.
+      // Every replica has been tried, so the next round of retries begins.
       if (left.has(next) && next !== this.#directory.leader) left.clear();
       addTo(byTarget, next, pending);
     }

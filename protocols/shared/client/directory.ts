@@ -9,7 +9,7 @@ export class Directory {
   readonly #hints: LeaderHints;
   /** Known to be crashed or paused. */
   readonly #away = new Set<ReplicaId>();
-  /** Left a request without an answer, and have answered none since. */
+  /** The replicas that let a request time out, and have answered none since. */
   readonly #suspected = new Set<ReplicaId>();
 
   constructor({ replicas, own, repliesNeeded }: ClientOptions) {
@@ -25,8 +25,9 @@ export class Directory {
   }
 
   /**
-   * If all replicas answer clients, the leader, if it is known. Otherwise the tab's own replica, or else a follower: if
-   * the leader crashes, nobody tells a client, but a follower notices it and hands the requests to the next one.
+   * The replica that gets new requests. In a BFT protocol it is the leader, if that is known. Otherwise it is the tab's
+   * own replica, or else a follower: unlike a client, a follower notices a leader's crash and forwards to the next
+   * leader.
    */
   get target(): ReplicaId {
     const { leader } = this.#hints;
@@ -46,7 +47,7 @@ export class Directory {
     this.#hints.learn(from, leader);
   }
 
-  /** `replica` did not answer. */
+  /** Stops treating `replica` as the leader, because it did not answer. */
   forgetLeader(replica: ReplicaId): void {
     this.#hints.forgetLeader(replica);
   }
@@ -75,8 +76,8 @@ export class Directory {
   }
 
   /**
-   * The leader, unless it is suspected. Otherwise the next in the list, if possible none of `left`; `replica` itself if
-   * all others are away.
+   * The replica to try after `replica`: the leader, unless it is suspected. Otherwise the next one in the list,
+   * preferably one that is not in `tried`. If all others are down, it is `replica` again.
    */
   insteadOf(replica: ReplicaId, left: ReadonlySet<ReplicaId>): ReplicaId {
     const { leader } = this.#hints;

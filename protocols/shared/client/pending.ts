@@ -11,7 +11,7 @@ export interface Pending<R extends ClientMessage = ClientMessage> {
   /** Sent again unchanged, so that every replica recognises it. */
   readonly request: R;
   sentTo: ReplicaId;
-  /** The replicas that it has left without an answer. It goes to all others before it returns to one of them. */
+  /** The replicas that did not answer this request. The client tries all others before it tries one of these again. */
   readonly left: Set<ReplicaId>;
   /** Timer periods since it was last sent. */
   age: number;
@@ -20,7 +20,7 @@ export interface Pending<R extends ClientMessage = ClientMessage> {
   /** It was sent to all replicas. */
   isWithAll: boolean;
   answers: Answers;
-  /** How often it will still be repeated in the hope of a grant; `null` until strangers have left it no room. */
+  /** The retries that remain while the client waits for a grant; `null` until the common quota refuses the request. */
   retriesLeft: number | null;
 }
 

@@ -25,6 +25,6 @@ export const isTrueClock = ({ rate, offsetMs }: ClockSetting): boolean =>
 /** The true time that a timer of `ticks` takes on a clock of this rate. */
 export const trueTicks = (ticks: Ticks, rate: ClockRate): Ticks => Math.ceil(ticks / rate);
 
-/** CK2: the true time that a running timer still takes after a change of rate, if it had `leftTicks` to go before. */
+/** The true time that a running timer still takes after a change of rate, if it had `leftTicks` to go before (CK2). */
 export const bentTicks = (leftTicks: Ticks, before: ClockRate, after: ClockRate): Ticks =>
   Math.round((leftTicks * before) / after);

@@ -1,4 +1,4 @@
-/** What a person can make wrong with the disk of one device. `host/faulty-storage.ts` makes it happen. */
+/** The disk faults that a person can inject on one device. `host/faulty-storage.ts` implements them. */
 import * as v from 'valibot';
 import { integerSchema } from './service/client.ts';
 
@@ -13,7 +13,7 @@ export const diskFaultSchema = v.nullable(
       type: v.literal('slow'),
       writeMs: v.pipe(integerSchema, v.minValue(1), v.maxValue(writeMsMax)),
     }),
-    /** It answers "written" at once, and keeps the write in memory. Every protocol assumes that no disk does this. */
+    /** The disk acknowledges an fsync at once, but keeps the write in memory. Every protocol assumes that no disk does this. */
     v.strictObject({ type: v.literal('lying') }),
   ]),
 );

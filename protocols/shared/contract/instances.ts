@@ -13,7 +13,7 @@ export type Bit = 0 | 1;
 
 export const otherThan = (value: Bit): Bit => (value === 0 ? 1 : 0);
 
-/** How a protocol without a log differs from others of its kind. Its word for a phase is `Terms.era`. */
+/** Describes the values and inputs of a single-decision protocol. Its word for a phase is `Terms.era`. */
 export interface Instances {
   /** What people call the values 0 and 1: `tea`, `coffee`. */
   readonly values: readonly [string, string];

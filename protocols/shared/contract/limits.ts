@@ -7,7 +7,7 @@ export const limits = {
   integerMax: 2 ** 52,
   /**
    * How far another replica's logical clock may be ahead of ours: more than a room counts in months. Without this limit
-   * a liar could push our clock to a value that nobody accepts.
+   * a Byzantine replica could push our clock to a value that nobody accepts.
    */
   clockLeadMax: 2 ** 40,
   /** Voters of one cluster. A mesh needs n² links, and a tally stores n ids. */
@@ -22,13 +22,13 @@ export const limits = {
   valueCharactersMax: 16_384,
   /** The whole key-value state, so that a snapshot fits through a phone's link and an epoch change stays short. */
   stateBytesMax: 1_048_576,
-  /** The part of the store that one member may fill, of all that the others leave free: 352 KiB if it is alone. */
+  /** A member's store quota, as a fraction of the space that the others leave free: 352 KiB if it is alone. */
   storeShareMax: 1 / 2,
-  /** What a member may fill in any case. It is set aside for each possible grant. */
+  /** The bytes of the store that are guaranteed to each member. They are reserved for every possible grant. */
   storeBytesKept: 2_048,
-  /** Members with a share of their own, at a time: twice a full room. */
+  /** Members that have their own quota at one time: twice a full room. */
   grantsMax: 128,
-  /** What all keys without a grant have together. */
+  /** The one quota for all keys without a grant, so that Sybil identities gain nothing. */
   strangers: {
     /** Keys in the client table, and their sessions besides the newest of each. */
     membersMax: 64,
@@ -36,7 +36,7 @@ export const limits = {
     /** Kept results, which every snapshot contains. The newest result may exceed this. */
     resultBytesMax: 131_072,
     storeBytesMax: 65_536,
-    /** Places in a pool. */
+    /** Requests that wait in a replica's pool. */
     requestsWaitingMax: 256,
   },
   /** Sessions in the table that makes requests execute once. Above this the member with the most loses its oldest. */
@@ -56,7 +56,7 @@ export const limits = {
   appendsInFlightMax: 16,
   /** Queries waiting in a replica for their index, which may never come. Above this the oldest is refused. */
   queriesWaitingMax: 4_096,
-  /** Read indices that a leader still owes other replicas. Above this it tells them to retry later. */
+  /** ReadIndex requests that wait at a leader. Above this it tells their senders to retry later. */
   readIndicesOwedMax: 4_096,
   /** Requests that a replica removed from its log and remembers, so that it can report if they return. */
   removedRequestsMax: 64,
@@ -67,7 +67,7 @@ export const limits = {
    * messages. A later request waits behind all of them, so the rest stay in a pool in which members take turns.
    */
   requestBytesPassedMax: 4_194_304,
-  /** Requests that a client hands to further replicas when it hears nothing: a slow cluster must not get a flood. */
+  /** Requests that a client also sends to other replicas when no reply comes: a slow cluster must not get a flood. */
   requestsSpreadMax: 128,
   /** Entries executed between two snapshots: keeps the log from filling the disk and makes restarts short. */
   entriesPerSnapshot: 8_192,
@@ -79,15 +79,15 @@ export const limits = {
   chunkCharactersMax: 4_096,
   /** Unanswered InstallSnapshots to one follower. */
   chunksInFlightMax: 8,
-  /** A whole snapshot as text. Every honest one is smaller, and a liar's must not fill the follower's memory. */
+  /** A whole snapshot as text. Every honest one is smaller, and a Byzantine replica's must not fill the follower's memory. */
   snapshotCharactersMax: 16_777_216,
-  /** Paxos slots in use above the executed ones (MP5): a liar must not make a new leader fill endless gaps. */
+  /** Paxos slots in use above the executed ones (MP5): a Byzantine replica must not make a new leader fill endless gaps. */
   slotsUndecidedMax: 1_024,
   /** Decided Paxos slots kept before a snapshot, so that a replica that is slightly behind needs no snapshot. */
   slotsBehindSnapshot: 256,
-  /** Characters of a fetched piece of a snapshot: at 6 bytes each, below the limit of a message. */
+  /** Characters of a fetched chunk of a snapshot: at 6 bytes each, below the limit of a message. */
   pieceCharactersMax: 131_072,
-  /** Bytes of entries and pieces that a replica gets once more per half election timeout: two full messages. */
+  /** Bytes of entries and chunks that are resent to one replica per half election timeout: two full messages. */
   repeatedBytesAnsweredMax: 2_097_152,
   /** Slots between PBFT's stable checkpoint and its high water mark (L): the most that one view change may list. */
   slotsInWindowMax: 32,
@@ -97,25 +97,25 @@ export const limits = {
   statementsWatchedMax: 1_024,
   /** View changes and new views that a watch keeps of one signer: each may list a window of certificates. */
   largeStatementsWatchedMax: 8,
-  /** Pieces of evidence that a watch reports against one member: a liar must not fill every screen. */
+  /** Pieces of evidence that a watch reports against one member: a Byzantine replica must not fill every screen. */
   evidencePerMemberMax: 16,
   /** Statements in one archive. Above this the signer with the most loses its oldest. */
   statementsArchivedMax: 16_384,
   /** STATUSes of one replica that a PBFT replica answers per half election timeout: an answer may be two messages. */
   statusesAnsweredMax: 4,
-  /** NEW-VIEWs sent in that time to one replica that missed it, or claims to. */
+  /** NEW-VIEWs resent per half election timeout to one replica that missed one, or claims so. */
   newViewsAnsweredMax: 2,
-  /** How often a Paxos acceptor reports its large vote in one slot to one replica in that time. */
+  /** How often a Paxos acceptor reports one large vote to one replica per half election timeout. */
   votesReportedMax: 3,
-  /** Batches, blocks and pieces that a protocol for liars sends one replica in that time, however it varies its questions. */
+  /** Bytes of batches, blocks and chunks that a BFT replica sends to one peer per half election timeout. */
   answerBytesMax: 1_572_864,
-  /** Slots whose decisions answer one question: so many that a replica with a slow link gains on the others. */
+  /** Decided slots in one reply: enough that a replica with a slow link still catches up. */
   slotsPerAnswerMax: 256,
   /** Unexecuted requests of members that a replica keeps. Above this clients are told to retry later. */
   requestsWaitingMax: 16_384,
-  /** The part of those places that one member may fill, of all that the others leave free: 2,048 if it is alone. */
+  /** A member's pool quota, as a fraction of the space that the others leave free: 2,048 requests if it is alone. */
   requestsShareMax: 1 / 8,
-  /** Pieces of a fetched state: a liar's list must not fill the memory before its digest is checked. */
+  /** Chunks of a fetched state: a Byzantine replica's list must not fill the memory before its digest is checked. */
   statePiecesMax: 4_224,
   /** HotStuff blocks executed between two checkpoints: keeps the stored chain from filling the disk. */
   blocksPerCheckpoint: 512,
@@ -129,17 +129,20 @@ export const limits = {
   messagesPerEnvelopeMax: 4_096,
   /** Messages of one sender that wait for signature verification: a flood must not fill the memory. */
   arrivalsVerifyingMax: 1_024,
-  /** Signatures in those messages, unless a single message has more. */
+  /** Signatures of one sender that wait for verification, unless a single message has more. */
   signaturesVerifyingMax: 8_192,
-  /** Signatures of one sender verified at a time: a flooder gets its share of the processor and no more. */
+  /** Signatures of one sender that are verified at a time, so that a flood cannot take the whole processor. */
   verifyingAtOnceMax: 16,
   /** Votes held back in case those already being verified suffice. Above this they are verified like any other. */
   votesWaitingMax: 4_096,
-  /** Verified statement signatures remembered per replica: nobody displaces another's. */
+  /** The cache of verified signatures. Each signer has its own, so nobody can evict the entries of another. */
   recentStatements: { keysMax: 31, signaturesMax: 512, charactersMax: 1_024 },
-  /** The same for clients' requests, per client key: however many it signs, a client displaces only its own. */
+  /** The cache of verified client requests. Each client key has its own, so a client evicts only its own entries. */
   recentRequests: { keysMax: 256, signaturesMax: 64, charactersMax: 1_024 },
-  /** Verified aggregates remembered per set of signers: a liar's own displace no quorum's. */
+  /**
+   * The cache of verified aggregates. Each set of signers has its own, so a Byzantine replica cannot evict those of a
+   * quorum.
+   */
   recentAggregates: { keysMax: 64, signaturesMax: 64, charactersMax: 1_024 },
   /** Clients' keys remembered as checked: checking a new one takes a millisecond. */
   clientKeysMax: 1_024,

@@ -44,7 +44,7 @@ export interface ExecutedSlot {
  * and no more of them need to be verified than a quorum requires.
  *
  * - `needed`: it can, whatever else has arrived
- * - `settled`: everything it could affect is already decided for good
+ * - `settled`: everything it could affect is already decided permanently
  */
 export type Relevance = 'needed' | 'settled' | CountedVote;
 
@@ -65,7 +65,7 @@ export interface Form {
   readonly why: string;
 }
 
-/** All that a room and its screens need to know of a protocol. It says nothing of where its cores come from. */
+/** All that a room and its screens need to know of a protocol. Unlike a {@link Protocol}, it cannot create replicas. */
 export interface ProtocolOutline<M, S, N> {
   /** The name in the registry, also used in signed bytes: lowercase letters and digits. */
   readonly name: string;
@@ -73,7 +73,7 @@ export interface ProtocolOutline<M, S, N> {
   readonly title: string;
   /** Its idea in a few words, for a card: `Two votes and a lock`. */
   readonly tagline: string;
-  /** Who it is for, in one sentence. */
+  /** One sentence that says when to choose this protocol. */
   readonly promise: string;
   /** Set if the protocol has several forms: people choose the protocol first, then the form. */
   readonly form?: Form;
@@ -98,27 +98,25 @@ export interface ProtocolOutline<M, S, N> {
   readonly clientMessage: GenericSchema<unknown, ClientMessage>;
   /** The events that its replicas report to screens. */
   readonly events: EventTable<N>;
-  /**
-   * What a note of the replica `from` says about a request to a leader. Without it people can ask leaders for nothing.
-   */
+  /** Whether a note of the replica `from` continues or ends an operator's request. Absent: leaders accept no such requests. */
   turnOf?(note: N, from: ReplicaId, request: LeaderRequest): RequestTurn | null;
   /** Whether its replicas and clients sign their messages; if so, the host signs and verifies all of them. */
   readonly signed: boolean;
   /** How its signed statements can convict their signers; `null` if nothing is signed. */
   readonly accountability: Accountability | null;
-  /** With all switches off; see `votersMinOf`. */
+  /** The fewest voters with all switches off; see `votersMinOf`. */
   readonly votersMin: number;
   readonly votersMax: number;
   /** How many of `n` voters are needed to make progress when the switches `on` are on. */
   quorum(n: number, on?: readonly string[]): number;
   /**
-   * Set if its replicas lead in turn: how long its timers make a command wait at most during `outage`; 0 if they do not.
-   * Absent: a missing leader is replaced within the longest election timeout.
+   * For rotating leaders: the longest time that timeouts delay a command during `outage`, which may be 0. Absent: a
+   * failed leader is replaced within the longest election timeout.
    */
   waitTicks?(outage: Outage): Ticks;
   /**
-   * Set if luck decides how long a command takes in a busy cluster, even without a fault: a time that few commands
-   * exceed. Absent: a command takes a fixed number of messages.
+   * For protocols whose latency under load is random even without faults: a time that few commands exceed. Absent: a
+   * command takes a fixed number of messages.
    */
   unluckyTicks?(timing: Timing): Ticks;
   /** Optimisations and other options that an epoch may turn on. */
@@ -129,11 +127,11 @@ export interface ProtocolOutline<M, S, N> {
   readonly isDealt?: true;
   /** How many matching replies of distinct replicas a client waits for when the switches `on` are on. */
   repliesNeeded(n: number, on: readonly string[]): number;
-  /** Its replicas replace a silent leader only for requests that they have. So a client that hears nothing tells all. */
+  /** Set if backups suspect a leader only over requests that they hold. A client without a reply then broadcasts. */
   readonly backupsWatchRequests?: true;
   /** Set if a replica that has left a view casts no vote until a later one begins, even if the others stay (P13). */
   readonly leavesViewsForGood?: true;
-  /** The ways to answer a `get` without a command in the log when the switches `on` are on. */
+  /** The read modes that bypass the log when the switches `on` are on. */
   reads(on: readonly string[]): readonly ReadMode[];
   /** The operations that a person can ask of its replicas. */
   readonly operations: readonly OperatorRequest['type'][];

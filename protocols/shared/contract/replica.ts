@@ -1,6 +1,6 @@
 /**
- * The contract that every protocol core fulfils (K1 to K13). A core is a deterministic function of its state and one
- * event; the host owns all clocks, disks, links and random numbers.
+ * The interface of every protocol core. A core is a deterministic function of its state and one event; the host owns all
+ * clocks, disks, links and random numbers. `protocols/README.md` lists the rules that a core must keep.
  */
 import type { AggregateAnswer, AggregateJob } from '#protocols/shared/kit/signatures/aggregate.ts';
 import type {
@@ -86,7 +86,7 @@ export interface Flipped {
 
 /** What a core wants the host to do, performed strictly in this order. */
 export type Effect<M, N> =
-  /** Durable before any later effect of the turn leaves the machine (K2). */
+  /** The host makes the writes durable, as with fsync, before any later effect leaves the machine (K2). */
   | { readonly type: 'persist'; readonly writes: readonly Write[] }
   /** `to` may include the sender: its own acknowledgement comes back that way once it is durable (K4). */
   | { readonly type: 'send'; readonly to: readonly ReplicaId[]; readonly message: M }
@@ -128,6 +128,6 @@ export type Effect<M, N> =
 export interface Replica<M, S, N> {
   readonly state: Readonly<S>;
   step(event: Event<M>): readonly Effect<M, N>[];
-  /** No step follows. A replica that runs a file gives its sandbox back, which makes the next start faster. */
+  /** Called after the last step. A replica that runs a student's file releases its sandbox for reuse. */
   close?(): void;
 }

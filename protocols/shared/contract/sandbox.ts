@@ -1,6 +1,6 @@
 /**
- * What pure code needs to run a stranger's file. `src/lib/runtime/sandbox` implements it, and a driver hands it in. The same file,
- * seed and calls give the same answers on every device.
+ * The interface for running an untrusted file. `src/lib/runtime/sandbox` implements it, and a driver passes it in. The
+ * same file, seed and calls give the same answers on every device.
  */
 
 /** Why a file cannot go on. Plain data, so it may leave a worker. */
@@ -25,7 +25,7 @@ export class FileError extends Error {
   }
 }
 
-/** `Line 12: This call does not end.` */
+/** Formats a failure as `Line 12: This call does not end.` */
 export const failureInWords = ({ text, line }: FileFailure): string =>
   line === null ? text : `Line ${line}: ${text}`;
 
@@ -52,7 +52,7 @@ export interface FileRuntime {
   readonly sourceCharactersMax?: number;
 }
 
-/** Hears a text from inside, in the middle of a call. If it throws, the life ends, and the file cannot catch that. */
+/** Handles a call from inside the sandbox. If it throws, the incarnation ends, and the file cannot catch that. */
 export type FileHost = (text: string) => string | undefined;
 
 /** A place in a file at which the sandbox notes that it has run. One line can have several. */
@@ -69,30 +69,30 @@ export interface FileProbe {
 export interface FileLife {
   /**
    * @returns what the runtime returned; the empty text if that is nothing
-   * @throws FileError if the file throws, or passes a limit on work, memory, depth or output. The life has then ended.
+   * @throws FileError if the file throws, or passes a limit on work, memory, depth or output. The incarnation has then ended.
    */
   call(text: string, host?: FileHost): string;
   /** The line that runs now, or that ran last; `null` if none has run in this call. */
   line(): number | null;
   /** The lines that ran in the current or last call, ascending. Asking changes nothing in the file. */
   lines(): number[];
-  /** The same, more exactly: items of {@link CompiledFile.probes}, in their order. */
+  /** The {@link CompiledFile.probes} that ran in the current or last call, in source order. */
   probes(): FileProbe[];
   /**
    * Takes a snapshot between two calls. It costs about as much as a call.
    *
-   * @returns a function that starts a new life from this state, as often as it is called; `null` if the file uses more
+   * @returns a function that starts a new incarnation from this state, as often as it is called; `null` if the file uses more
    * than 1 MiB of memory
    */
   save(): (() => FileLife) | null;
-  /** Ends the life, so that the next one can use its memory. It may be called twice. */
+  /** Ends the incarnation, so that the next one can use its memory. It may be called twice. */
   close(): void;
 }
 
 export interface CompiledFile {
-  /** In the order of the text. */
+  /** All coverage probes of the file, in source order. */
   readonly probes: readonly FileProbe[];
-  /** Starts a life. Nothing of the file runs before the first call. @param seed of `Math.random`, below 2^32 */
+  /** Starts an incarnation. Nothing of the file runs before the first call. @param seed of `Math.random`, below 2^32 */
   open(seed: number): FileLife;
   /** The lines that assign to something called `name`, or change it with a method such as `push`. */
   linesWriting(name: string): readonly number[];
@@ -108,10 +108,10 @@ export interface Sandbox {
   compile(source: string, runtime: FileRuntime): CompiledFile;
 }
 
-/** The sandbox ends every call itself. A worker that is silent for so long, in ms, hangs outside of it, and is ended. */
+/** A worker that is silent for this many ms is terminated. The sandbox limits each call, so the hang is outside it. */
 export const fileSilenceMsMax = 15_000;
 
-/** What to show then. */
+/** The failure that is shown when a hanging worker is terminated. */
 export const silentFailure: FileFailure = {
   text: 'The file kept its worker busy for too long, so it was stopped.',
   line: null,

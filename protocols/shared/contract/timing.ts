@@ -109,7 +109,7 @@ export function timingOf(pace: PaceChoice): Timing {
 
 /** Up to this many seats, a cluster has the timeouts of its pace. */
 const smallClusterMax = 7;
-/** With this much more for each further seat, 25 cheap phones on one Wi-Fi depose no leader (`lab -- bench venue`). */
+/** The extra timeout for each further seat. With it, 25 cheap phones on one Wi-Fi keep their leader (`lab -- bench venue`). */
 const ticksPerSeat = 125;
 
 /**

@@ -1,4 +1,4 @@
-/** The instances of one replica: the open one, and the newest that it has left. Memory and disk hold no others. */
+/** The consensus instances of one replica: the open one, and the most recent finished ones. It keeps no others. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Bit, Instances } from '#protocols/shared/contract/instances.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
@@ -15,7 +15,7 @@ import type {
 } from '#protocols/shared/contract/display/summary.ts';
 import type { InstanceNote } from './events.ts';
 
-/** The effects of the step so far. Those of any protocol fit. */
+/** Collects the effects of the current step. The effect list of any protocol has this type. */
 interface Effects {
   push(...effects: Effect<never, InstanceNote>[]): unknown;
 }
@@ -24,9 +24,9 @@ export interface Series {
   readonly self: ReplicaId;
   readonly voters: readonly ReplicaId[];
   readonly takesInputs: boolean;
-  /** On the disk. Its `phase` is 0 until the replica decides. */
+  /** The current instance; durable. Its `phase` is 0 until the replica decides. */
   open: InstanceSummary;
-  /** On the disk; oldest first. */
+  /** The most recent finished instances, oldest first; durable. */
   past: readonly InstanceSummary[];
   /** By sender and instance: the newest decisions that replicas have announced. */
   readonly announced: Map<ReplicaId, Map<number, Bit>>;

@@ -6,7 +6,7 @@ import {
 } from '#protocols/shared/contract/display/terms.ts';
 
 /**
- * For a protocol without a leader that tolerates f liars among 3f + 1 replicas.
+ * For a protocol without a leader that tolerates f Byzantine replicas among 3f + 1 replicas.
  *
  * @param era its word for a phase
  */

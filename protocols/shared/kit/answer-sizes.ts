@@ -1,7 +1,7 @@
 /**
- * K24: a core sees an answer only when all of it has arrived. So a large answer on a narrow link looks like a lost one.
- * A question for history therefore names the size of its answer. The size begins small, and grows while answers come in
- * time, as in TCP's slow start. A *size* is a length of JSON text in characters, which is about its bytes.
+ * Flow control for catching up (K24). A core sees a reply only when all of it has arrived, so a large reply on a slow
+ * link looks lost. A request for history therefore limits the size of its reply. The limit begins small, and grows while
+ * replies come in time, as in TCP's slow start. A *size* is the length of a JSON text, which is about its bytes.
  */
 
 /** The size of a first answer. At 30 kB/s it arrives within a period of the Wi-Fi pace. */

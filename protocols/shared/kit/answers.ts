@@ -1,7 +1,7 @@
 /**
- * K11: limits how much a replica sends to others on request, since a small question can cause a large answer. Within
- * one period nobody is given the same thing more often than an honest replica can need it. The limit applies to the
- * content of the answer, not to the question, so rephrasing the question brings nothing more.
+ * Rate limits against amplification attacks, in which a small request causes a large reply (K11). Within one period, no
+ * peer gets the same item more often than an honest replica can need it. The limit applies to the content of the reply,
+ * so varying the request gains nothing.
  */
 import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
@@ -9,7 +9,7 @@ import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { Effect, Ticks } from '#protocols/shared/contract/replica.ts';
 import type { Timing } from '#protocols/shared/contract/timing.ts';
 
-/** How often each asker was given each thing in this period, which begins with the first answer. */
+/** How often each peer was sent each item in this period, which begins with the first reply. */
 export type Answered = Map<MemberId, Map<string, number>>;
 
 /**
@@ -62,14 +62,14 @@ export function mayAnswer(
 /** The entry of {@link Answered} that counts the characters of large answers. */
 const spent = 'bytes';
 
-/** Whether `asker` has had all its bytes in this period. It asks again later, or asks another replica. */
+/** Whether `asker` has used up its byte quota for this period. It must retry later, or ask another replica. */
 function hasHadEnough({ state }: Pick<Answering, 'state'>, asker: ReplicaId): boolean {
   return (state.answered.get(asker)?.get(spent) ?? 0) >= limits.answerBytesMax;
 }
 
 /**
- * Sends an answer that may be large, unless `asker` has had enough. Different questions bring different things, so only
- * this limits their sum. {@link mayAnswer} must have allowed the answer. Its messages are sent all or none.
+ * Sends all messages of a large reply, or none if `asker` has used up its byte quota. That quota bounds the sum over
+ * different items. {@link mayAnswer} must have allowed the reply.
  */
 export function sendAnswer<M>(giver: Answering<M>, asker: ReplicaId, ...messages: M[]): void {
   const given = giver.state.answered.get(asker);
@@ -80,12 +80,12 @@ export function sendAnswer<M>(giver: Answering<M>, asker: ReplicaId, ...messages
   }
 }
 
-/** An honest replica rarely asks for what it was just given. */
+/** Requests of one peer per period that may yield no data. An honest replica rarely asks for what it was just sent. */
 const fruitlessQuestionsMax = 16;
 
 /**
- * Runs `answer`, which searches the history, unless `asker` has had enough. A question that brings nothing still costs
- * that search, so only a few of them are heard in a period.
+ * Runs `answer`, which searches the history, unless `asker` has used up its byte quota. A request that yields no data
+ * still costs that search, so only a few such requests are served in a period.
  */
 export function answerFromHistory(
   giver: Pick<Answering, 'state'>,

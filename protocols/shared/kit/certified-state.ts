@@ -1,8 +1,7 @@
 /**
- * The transfer of a state that a quorum has certified, for all protocols that tolerate liars. The state is text in
- * pieces, and the certificate covers the digests of all pieces. So a replica checks each piece as it arrives, and any
- * replica may send it. How a certificate looks, and what follows the state, is the protocol's own business.
- * `downloads.ts` has the side of the replica that is behind.
+ * State transfer for all BFT protocols, on the sender's side. The state is text in chunks, and a quorum's certificate
+ * covers the digests of all chunks. So the receiver verifies each chunk as it arrives, and any replica may send it. Each
+ * protocol defines its own certificate. `downloads.ts` is the receiver's side.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
@@ -11,13 +10,13 @@ import { type Answering, mayAnswer, sendAnswer } from './answers.ts';
 import { sha256Hex } from './encoding/digest.ts';
 import { slicesOf } from './encoding/slices.ts';
 
-/** A state as text in pieces, each of which fits a message and a record. */
+/** A state as text in chunks, each of which fits a message and a record. */
 export interface Pieces {
   readonly pieces: readonly string[];
   readonly pieceDigests: readonly string[];
 }
 
-/** The state as JSON text, in pieces of at most `limits.chunkCharactersMax` characters. */
+/** The state as JSON text, in chunks of at most `limits.chunkCharactersMax` characters. */
 export function cutIntoPieces(state: object): string[] {
   return slicesOf(JSON.stringify(state), limits.chunkCharactersMax);
 }
@@ -26,15 +25,15 @@ export function withDigests(pieces: readonly string[]): Pieces {
   return { pieces, pieceDigests: pieces.map(sha256Hex) };
 }
 
-/** Whether `data` is the piece that has this digest. A protocol's rules export it, so that tests can replace it. */
+/** Whether `data` is the chunk that has this digest. A protocol's rules export it, so that tests can replace it. */
 export function isPiece(data: string, digest: string): boolean {
   return sha256Hex(data) === digest;
 }
 
-/** A state costs some round trips, and its receiver cannot show the history. So it must save this size at least. */
+/** The least size that a state transfer must save: it costs round trips, and its receiver cannot show the skipped history. */
 const savingMin = 3 * firstAnswerSize;
 
-/** K24: whether a replica should fetch `state` in place of the decisions or blocks that lead to it. */
+/** Whether a replica should fetch `state` in place of the decisions or blocks that lead to it (K24). */
 export function isCheaperThan(state: Pieces, history: Iterable<object>): boolean {
   let rest = sizeOf(state.pieces) + sizeOf(state.pieceDigests) + savingMin;
   for (const item of history) {
@@ -44,14 +43,14 @@ export function isCheaperThan(state: Pieces, history: Iterable<object>): boolean
   return false;
 }
 
-/** The pieces that a replica asks for, of the state at `checkpoint`. */
+/** The chunks that a replica asks for, of the state at `checkpoint`. */
 interface Asked {
   readonly by: ReplicaId;
   readonly checkpoint: number;
   readonly wanted: readonly number[];
 }
 
-/** Sends the pieces that exist. K11: the asker gets each piece once in a period. */
+/** Sends the chunks that exist. The requester gets each chunk once in a period (K11). */
 export function givePieces<M>(
   giver: Answering<M>,
   { by, checkpoint, wanted }: Asked,

@@ -1,10 +1,10 @@
-/** Reading a damaged disk: a replica must not recover from records that it cannot have written, and sign again. */
+/** Detects corrupt records during recovery. A replica that recovered from them might contradict its own signatures. */
 import * as v from 'valibot';
 import type { DurableState, Json } from '#protocols/shared/contract/replica.ts';
 
 class Damage extends Error {}
 
-/** The error for such a disk. */
+/** The error message for a disk on which the record `what` is corrupt. */
 export function damage(what: string): string {
   return `the disk does not hold what this replica wrote: ${what}`;
 }

@@ -1,12 +1,13 @@
 /**
- * How a replica that is behind fetches a certified state (`certified-state.ts`), so that the fastest helpers set the
- * speed (K23).
+ * How a lagging replica downloads a certified state (`certified-state.ts`), so that the fastest peers set the speed
+ * (K23).
  *
- * - It asks all other replicas, each for different pieces. Each piece that arrives earns its sender two more questions.
- * - At the end, a replica that has given all its pieces is asked for one that others still owe. Only a few such
- *   duplicates are asked for at a time, because the pieces may be arriving over a narrow link (K24).
- * - A replica that lacks the state offers its own, and is asked for that one. The first whole state wins. So an old state
- *   that only a liar has delays nothing.
+ * It asks every peer for different chunks. For each chunk that arrives, it asks the sender for two more. Near the end, it
+ * asks idle peers for chunks that are still in flight from others, as in BitTorrent's endgame. Only a few such duplicates
+ * are in flight at a time, because its own link may be the bottleneck (K24).
+ *
+ * A peer that lacks the state offers its own, and is asked for that one. The first complete state wins. So an old state
+ * that only a Byzantine replica has delays nothing.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
@@ -18,55 +19,55 @@ export interface Offer<P> {
   /** The slot or the height of the state. */
   readonly checkpoint: number;
   readonly proof: P;
-  /** Checked against the proof. */
+  /** The digest of each chunk, already verified against the proof. */
   readonly pieceDigests: readonly string[];
 }
 
 /** A state that is being fetched. It goes on while later states are certified: otherwise it might never end. */
 interface Download<P> extends Offer<P> {
-  /** Each was checked against its digest. */
+  /** The chunks received so far, each verified against its digest. */
   readonly pieces: (string | undefined)[];
-  /** The indices of the missing pieces, ascending. */
+  /** The indices of the missing chunks, ascending. */
   readonly missing: Set<number>;
-  /** Every piece below this index was asked for, or was already here. */
+  /** Every chunk below this index was asked for, or was already here. */
   asked: number;
 }
 
-/** A replica that is asked for pieces. */
+/** A replica that is asked for chunks. */
 interface Source<P> {
   /** Shared by all sources of this state. */
   readonly download: Download<P>;
-  /** The pieces that it was asked for and has not sent, oldest first; at most `limits.chunksInFlightMax`. */
+  /** The chunks that it was asked for and has not sent, oldest first; at most `limits.chunksInFlightMax`. */
   owed: number[];
-  /** The number of missing pieces that it has sent. */
+  /** The number of missing chunks that it has sent. */
   given: number;
-  /** It has sent no piece since the last timeout. */
+  /** It has sent no chunk since the last timeout. */
   isSilent: boolean;
-  /** How often a timeout has asked it since its last piece. */
+  /** The retries that were sent to this peer since its last chunk. */
   retries: number;
-  /** Since its last piece and the last timeout, it was asked for a piece that was owed already. */
+  /** It was asked for a chunk that was already in flight. Its next chunk or the next timeout resets this. */
   owesDuplicate: boolean;
 }
 
 export interface Downloads<P> {
-  /** K11: one state for each other replica. A state without a source is dropped. */
+  /** Each peer is the source of at most one state, which bounds memory (K11). A state without a source is dropped. */
   readonly sources: Map<ReplicaId, Source<P>>;
   /** The replicas that have offered a state since the last timeout. */
   readonly offerers: Set<ReplicaId>;
 }
 
-/** The replica `to` is to be asked for these pieces of the state at `checkpoint`. */
+/** A request to the peer `to` for these chunks of the state at `checkpoint`. */
 export interface PieceQuestion {
   readonly to: ReplicaId;
   readonly checkpoint: number;
-  /** Not empty. */
+  /** The indices of the chunks; at least one. */
   readonly pieces: readonly number[];
 }
 
-/** The pieces that a source is asked for at first, and for each that it sends. So its share doubles in a round trip. */
+/** The chunks requested from a peer at first, and for each that it delivers. So its window doubles in a round trip. */
 const piecesPerQuestion = 2;
 
-/** The sources of one state that may owe a duplicate. Silent ones lose their place at the next timeout. */
+/** The most duplicate requests in flight for one state. Unanswered ones stop counting at the next timeout. */
 const duplicatesMax = 3;
 
 export function noDownloads<P>(): Downloads<P> {
@@ -74,8 +75,8 @@ export function noDownloads<P>(): Downloads<P> {
 }
 
 /**
- * Whether this offer of `from` is news, and its first since the last timeout (K11). If so, it counts as that one. An
- * honest replica repeats a second offer when it is asked again.
+ * Admits an offer if it is for another state, and is the first of `from` since the last timeout (K11). An honest replica
+ * repeats a rejected offer when it is asked again.
  */
 export function admitOffer<P>(
   { sources, offerers }: Downloads<P>,
@@ -101,11 +102,11 @@ interface Offered<P> {
   readonly offer: Offer<P>;
   /** All voters but this replica. */
   readonly others: readonly ReplicaId[];
-  /** This replica's own last state. Its pieces need not be fetched. */
+  /** This replica's own last state. Its chunks need not be fetched. */
   readonly own: Pieces | null;
 }
 
-/** Asks `from` for the state that it offers. If that state is new, it also asks all who are not asked for another. */
+/** Requests the offered state from `from`. A new state is also requested from all peers that serve no other download. */
 export function takeOffer<P>(
   downloads: Downloads<P>,
   { from, offer, others, own }: Offered<P>,
@@ -129,7 +130,7 @@ export function takeOffer<P>(
   });
 }
 
-/** @param held other states, whole or in part; their pieces need not be fetched again */
+/** @param held other states, whole or in part; their chunks need not be fetched again */
 function beginDownload<P>(offer: Offer<P>, held: readonly (Pieces | Download<P>)[]): Download<P> {
   const known = new Map<string, string>();
   for (const other of held) {
@@ -144,7 +145,7 @@ function beginDownload<P>(offer: Offer<P>, held: readonly (Pieces | Download<P>)
 }
 
 export type PieceOutcome<P> =
-  /** The piece has the wrong digest. Its sender is no source any more. */
+  /** The chunk has the wrong digest. Its sender is no source any more. */
   | { readonly type: 'false' }
   | { readonly type: 'incomplete'; readonly questions: readonly PieceQuestion[] }
   | { readonly type: 'whole'; readonly proof: P; readonly state: Pieces };
@@ -156,7 +157,7 @@ interface ArrivedPiece {
   readonly data: string;
 }
 
-/** Keeps a piece if it comes from a source of its state, is missing, and has the right digest. */
+/** Keeps a chunk if it comes from a source of its state, is missing, and has the right digest. */
 export function takePiece<P>(
   downloads: Downloads<P>,
   { from, checkpoint, piece, data }: ArrivedPiece,
@@ -180,7 +181,7 @@ export function takePiece<P>(
   } else if (!source.owed.includes(piece)) {
     return ignored;
   }
-  // A source answers in order, so the pieces that it owes from before are probably lost.
+  // A peer answers in order, so the chunks that were requested before this one are probably lost.
   source.owed = source.owed.slice(source.owed.indexOf(piece) + 1);
   source.isSilent = false;
   source.retries = 0;
@@ -189,8 +190,8 @@ export function takePiece<P>(
 }
 
 /**
- * Asks each idle or silent source for one more piece; for duplicates they take turns. If its link is only slow, little
- * comes twice. If messages were lost, the answer shows that.
+ * After a timeout, asks each idle or silent peer for one more chunk; those with the fewest retries come first. One chunk
+ * wastes little if the link is only slow, and its arrival reveals whether earlier ones were lost.
  */
 export function askAfterTimeout<P>(downloads: Downloads<P>): PieceQuestion[] {
   const { sources, offerers } = downloads;
@@ -214,7 +215,7 @@ function ask<P>(to: ReplicaId, source: Source<P>, pieces: readonly number[]): Pi
   return pieces.length > 0 ? [{ to, checkpoint: source.download.checkpoint, pieces }] : [];
 }
 
-/** Free pieces, as far as the source has room for them. If it would be idle otherwise, one that others owe. */
+/** The next chunks to request from `source`, as far as its window allows. If it would be idle, it gets a duplicate. */
 function nextPieces<P>(downloads: Downloads<P>, source: Source<P>): number[] {
   const { download, owed } = source;
   const count = Math.min(piecesPerQuestion, limits.chunksInFlightMax - owed.length);
@@ -222,7 +223,7 @@ function nextPieces<P>(downloads: Downloads<P>, source: Source<P>): number[] {
   return free.length > 0 || owed.length > 0 ? free : takeDuplicate(downloads, source);
 }
 
-/** Up to `count` missing pieces that nobody owes. Those that seem lost come last, since they may only be late. */
+/** Up to `count` missing chunks that are not in flight. Those that seem lost come last, since they may only be late. */
 function takeFreePieces<P>(
   downloads: Downloads<P>,
   download: Download<P>,
@@ -239,7 +240,7 @@ function takeFreePieces<P>(
   return [...missing].filter((piece) => !owed.has(piece)).slice(0, count);
 }
 
-/** The missing piece that the fewest sources owe, as a list of one; or none, if enough duplicates are owed. */
+/** The missing chunk with the fewest requests in flight, as a list of one; empty if the limit of duplicates is reached. */
 function takeDuplicate<P>(downloads: Downloads<P>, source: Source<P>): number[] {
   const { download } = source;
   const owing = [...downloads.sources.values()].filter(
@@ -252,7 +253,7 @@ function takeDuplicate<P>(downloads: Downloads<P>, source: Source<P>): number[] 
   return [...download.missing].toSorted((a, b) => times(a) - times(b)).slice(0, 1);
 }
 
-/** What all sources owe of this state, with repetitions. */
+/** The chunks of this state that are in flight from any peer, with duplicates. */
 function owedOf<P>({ sources }: Downloads<P>, download: Download<P>): number[] {
   return [...sources.values()].flatMap((one) => (one.download === download ? one.owed : []));
 }
@@ -264,28 +265,28 @@ export function dropDownloadsUpTo<P>({ sources }: Downloads<P>, checkpoint: numb
   }
 }
 
-/** Whether `id` has sent a piece of the state that it is asked for. Then it has no decisions to give instead. */
+/** Whether `id` has sent a chunk of the state that it is asked for. Then it has no decisions to give instead. */
 export function hasGiven<P>({ sources }: Downloads<P>, id: ReplicaId): boolean {
   return (sources.get(id)?.given ?? 0) > 0;
 }
 
-/** The pieces that came from all present sources. */
+/** The number of chunks that the current sources have delivered. */
 export function piecesGiven<P>(downloads: Downloads<P>): number {
   return ranking(downloads).reduce((sum, { given }) => sum + given, 0);
 }
 
-/** The sources with the number of pieces that each has given, the highest first. */
+/** The sources with the number of chunks that each has given, the highest first. */
 function ranking<P>({ sources }: Downloads<P>): { id: ReplicaId; given: number }[] {
   return [...sources].map(([id, { given }]) => ({ id, given })).sort((a, b) => b.given - a.given);
 }
 
-/** The pieces that came from all but the f best sources. Liars alone cannot raise this number above 0. */
+/** The chunks that came from all but the f best sources. Byzantine replicas alone cannot raise this number above 0. */
 export function downloadProgress<P>(downloads: Downloads<P>, voters: readonly ReplicaId[]): number {
   const rest = ranking(downloads).slice(faultsTolerated(voters.length));
   return rest.reduce((sum, { given }) => sum + given, 0);
 }
 
-/** The source that has given most, if an honest one has given too; otherwise `null`. */
+/** The peer that has delivered the most chunks; `null` until f + 1 peers, and so an honest one, have delivered. */
 export function fastestSource<P>(
   downloads: Downloads<P>,
   voters: readonly ReplicaId[],

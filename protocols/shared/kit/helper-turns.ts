@@ -1,9 +1,9 @@
 /**
- * K23: decisions and blocks count only in their order, so a replica asks one helper at a time for them. It cannot tell a
- * slow liar from a slow link. So the helpers take turns, and no answer earns a second turn: that passes to the next
- * replica when the timer ends, whether the helper was useful or not.
+ * Peer rotation for catching up. Decisions and blocks are useful only in order, so a replica fetches them from one peer
+ * at a time. It cannot tell a slow Byzantine peer from a slow link. So it moves to the next peer when the timer expires,
+ * whether the current one was useful or not (K23). The time with one peer is a *turn*.
  *
- * K24: a question asks for about as much as has arrived in one period. So an honest helper's answer comes within its turn.
+ * A request asks for about as much as has arrived in one period, so an honest peer's reply comes within its turn (K24).
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
@@ -16,19 +16,19 @@ import { type Probing, stopProbing } from './probes.ts';
 export const fetchTimer = 'fetch';
 
 export interface Turns extends Probing {
-  /** The size that the open question asks for (`answer-sizes.ts`). */
+  /** The size that the pending request asks for (`answer-sizes.ts`). */
   size: number;
-  /** The size of this helper's full answers before the first timeout of its turn. */
+  /** The size of this peer's full answers before the first timeout of its turn. */
   delivered: number;
-  /** The second timeout of the turn runs, for the open question. The next question goes to the next helper. */
+  /** The turn was extended for the pending request. The next request goes to the next peer. */
   isEnding: boolean;
-  /** Turns that have ended by their timer since the patience grew; at most f. */
+  /** The turns that have timed out since the timeout was last doubled; at most f. */
   inVain: number;
-  /** The periods in one timeout. */
+  /** The length of the timeout, in retry periods. */
   patience: number;
 }
 
-/** A replica keeps its turns from one transfer to the next, since its link stays the same. */
+/** A replica keeps this state from one transfer to the next, since its bandwidth stays the same. */
 export function initialTurns(): Turns {
   return {
     size: firstAnswerSize,
@@ -47,10 +47,10 @@ export function startTurn(asker: Answering, turns: Turns): void {
   armFetch(asker, turns);
 }
 
-/** A turn begins with a question for this many times what the last one brought in a period. It has two periods for it. */
+/** A new turn requests this multiple of what the last turn delivered in one period. The reply may take two periods. */
 const growth = 1.5;
 
-/** The open question has brought new history of this size. An answer of less than half the first size does not count. */
+/** Records a reply with new history of this size, and grows the next request. Small replies say nothing about bandwidth. */
 export function countAnswer(turns: Turns, size: number): void {
   if (2 * size < firstAnswerSize) return;
   if (!turns.isEnding) turns.delivered += size;
@@ -59,8 +59,8 @@ export function countAnswer(turns: Turns, size: number): void {
 }
 
 /**
- * The timer has ended. The open question gets a second timeout if it is large or not the first of the turn, so that it is
- * not answered twice. Returns whether it does. If not, the turn is over, and the next helper is asked for less.
+ * Called at a timeout. Extends the turn once if the pending request is large or not the turn's first, so that two peers
+ * do not send the same data. Returns whether it did. If not, the next peer is asked for less.
  */
 export function extendTurn(asker: Answering, turns: Turns): boolean {
   if (turns.isEnding || (turns.delivered === 0 && turns.size === firstAnswerSize)) {
@@ -76,8 +76,8 @@ export function extendTurn(asker: Answering, turns: Turns): boolean {
 const patienceMax = 8;
 
 /**
- * A turn has ended by its timer, and no state is arriving. f helpers may be down or lie. If f + 1 did not answer
- * in time, the link is slow, so the replica waits twice as long.
+ * Counts a turn that timed out without progress. Up to f peers may be faulty. If f + 1 did not answer in time, the
+ * replica's own link is slow, so it doubles the timeout.
  */
 export function backOff({ state }: Answering, turns: Turns): void {
   turns.inVain++;

@@ -4,7 +4,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 
 const nothing: readonly Violation[] = [];
 
-/** Violations found, until somebody takes them. */
+/** Collects violations until the checker drains them. */
 export class Violations {
   /** Every partial check adds to it. */
   list: Violation[] = [];
@@ -25,7 +25,7 @@ interface Life<S> {
   readonly state: Readonly<S>;
 }
 
-/** One life per replica at a time. A crash ends it, and a state object not seen before starts a new one. */
+/** One incarnation per replica at a time. A crash ends it, and a state object not seen before starts a new one. */
 export class Incarnations<S extends { readonly self: ReplicaId }, L extends Life<S>> {
   readonly #lives = new Map<ReplicaId, L>();
   readonly #begin: (state: Readonly<S>) => L;
@@ -42,7 +42,7 @@ export class Incarnations<S extends { readonly self: ReplicaId }, L extends Life
     return life;
   }
 
-  /** Ends the life of `self` and returns it if there was one. */
+  /** Ends the incarnation of `self` and returns it if there was one. */
   end(self: ReplicaId): L | undefined {
     const life = this.#lives.get(self);
     this.#lives.delete(self);

@@ -1,7 +1,7 @@
 /**
- * K24: tells a lost answer from one that is still arriving, as TCP's tail loss probe does. A replica that waits for an
- * answer sends its helper a short PROBE, and the helper returns it. A link keeps the order of its messages, unless it has
- * a fault. So if the PROBE returns first, no answer is on its way. A liar can only end its own turn with it.
+ * Tells a lost answer from one that is still arriving, as TCP's tail loss probe does (K24). A replica that waits for an
+ * answer sends its peer a short PROBE, and the peer returns it. A link keeps the order of its messages, unless it has
+ * a fault. So if the PROBE returns first, no answer is on its way. A Byzantine replica can only end its own turn with it.
  */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
@@ -11,7 +11,7 @@ import { type Answering, mayAnswer, periodOf } from './answers.ts';
 
 export const probeSchema = v.strictObject({
   type: v.literal('PROBE'),
-  /** The sender's number for its question; or a word of `../slots/repeats.ts`, which probes for its own answers. */
+  /** The id of the sender's pending request; `first` or `later` after a retransmission (`../slots/resending.ts`). */
   tag: v.union([integerSchema, v.picklist(['first', 'later'])]),
   isReply: v.boolean(),
 });
@@ -21,13 +21,13 @@ export type Probe = Readonly<v.InferOutput<typeof probeSchema>>;
 export const probeTimer = 'probe';
 
 export interface Probing {
-  /** The number of the last question. */
+  /** The number of the last request. */
   question: number;
-  /** The replica that has that question; `null` if no answer is awaited. */
+  /** The replica that has that request; `null` if no answer is awaited. */
   awaited: ReplicaId | null;
 }
 
-/** Call it after each question. */
+/** Starts the probe timer. Call it after each request to `helper`. */
 export function awaitAnswer(asker: Answering, probing: Probing, helper: ReplicaId): void {
   probing.question++;
   probing.awaited = helper;
@@ -55,10 +55,10 @@ export function onProbeTimeout(asker: Answering<Probe>, { question, awaited }: P
   armProbe(asker);
 }
 
-/** K11: an honest replica probes for its questions, and once for each STATUS. */
+/** The rate limit on PROBEs: an honest replica probes for its own requests, and once for each STATUS (K11). */
 const probesAnsweredMax = probesPerPeriod + limits.statusesAnsweredMax;
 
-/** Returns the PROBE of another replica to it. For a reply, the result says whether the open question is lost. */
+/** Echoes the PROBE of another replica. For an echo of its own, returns whether the pending request was lost. */
 export function takeProbe(
   replica: Answering<Probe>,
   probing: Probing,

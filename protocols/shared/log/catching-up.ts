@@ -1,7 +1,7 @@
 /**
- * A replica copies the log of another one, in parts of bounded size. It keeps the parts aside, and its own log stays
- * as it is until the copy is complete. So a label of the log (VR's last normal view, Zab's current epoch) is never
- * newer than the log. The protocol puts `Wanted` and `CatchUpPart` into its own messages, and decides who may answer.
+ * State transfer, on the receiver's side: a replica copies a peer's log in parts of bounded size. It buffers the parts,
+ * and changes its own log only when the copy is complete. So the label of the log (VR's last normal view, Zab's current
+ * epoch) is never newer than the log. The protocol wraps `PartRequest` and `CatchUpPart` in its own messages.
  */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
@@ -31,7 +31,7 @@ import { collect, type Collected, type Piece, pieceFields } from './pieces.ts';
 import { compact, replaceAll } from './snapshots.ts';
 import type { LogCore, LogState } from './state.ts';
 
-/** Entries of a log, or a piece of the snapshot that has replaced them. */
+/** Entries of a log, or a chunk of the snapshot that has replaced them. */
 export interface CatchUpPart {
   /** The index before `entries`, or the last index of the snapshot. */
   readonly after: number;
@@ -60,7 +60,7 @@ export interface Copy {
   last: number | null;
   /** The highest commit index that a part has named. */
   commit: number;
-  /** The protocol counts a timeout here before it repeats a question. */
+  /** The protocol counts a timeout here before it repeats a request. */
   readonly window: FetchWindow;
 }
 
@@ -161,7 +161,7 @@ export function compactIfDue(source: TransferSource): void {
   compact(source, Math.max(log.baseIndex, base));
 }
 
-/** K11: no honest log is longer than this above its snapshot. */
+/** No honest log is longer than this above its snapshot (K11). */
 const entriesMax = 2 * (limits.uncommittedEntriesMax + limits.entriesPerSnapshot);
 
 /**
@@ -205,7 +205,7 @@ function joinAhead(copy: Copy): void {
 }
 
 function addPiece(copy: Copy, index: number, piece: SnapshotPiece): boolean {
-  // K7: the log must be able to grow after it.
+  // Refuses an index so large that later entries would exceed the integer limit (K7).
   if (index > limits.integerMax / 2) return false;
   if (piece.offset === 0 && index > endOfCopy(copy)) {
     copy.after = index;
@@ -224,7 +224,7 @@ export function isComplete(copy: Copy): boolean {
 
 /**
  * Makes the log equal to the complete `copy`: it ends where the copy ends, unless committed entries follow. Returns the
- * writes, which the caller persists together with its label; `null` if the copy's snapshot is damaged. The caller also
+ * writes, which the caller persists together with its label; `null` if the copy's snapshot is corrupt. The caller also
  * raises the commit index.
  */
 export function adoptCopy(core: LogCore, copy: Copy): Write[] | null {

@@ -1,6 +1,6 @@
 /**
- * What a protocol calls on behalf of clients. A replica keeps the requests and queries of its clients until they are
- * answered, and hands them to each new leader at once. So no client has to wait for its own timer after an election.
+ * The entry points for clients' requests and queries. A replica keeps both until they are answered, and forwards them to
+ * each new leader at once. So no client has to wait for its own timeout after an election.
  */
 import {
   type ClientMessage,
@@ -49,7 +49,7 @@ export function onForClients(core: LogCore, from: ReplicaId, message: ForClients
   }
 }
 
-/** After every step: continues with all that waits for a leader, for its turn, or for an index. */
+/** Called after every step. Advances the requests and queries that wait for a leader, in the pool, or for a read index. */
 export function updateClients(core: LogCore): void {
   const { state } = core;
   if (hasLeaderChanged(state)) {

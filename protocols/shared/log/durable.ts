@@ -1,6 +1,6 @@
 /**
  * The log on the disk: one record for each entry, named by its index, and the newest snapshot: `snapshot` is its
- * header, and `snapshot/<16 digits>` hold its text in pieces.
+ * header, and `snapshot/<16 digits>` hold its text in chunks.
  */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
@@ -33,7 +33,7 @@ const logPrefix = 'log/';
 const snapshotPrefix = 'snapshot/';
 const logPrefixes = padded(logPrefix);
 const snapshotPrefixes = padded(snapshotPrefix);
-/** For one record of a snapshot: writes should stay small, and a journal's record below 64 KiB. */
+/** The size of one record of a snapshot: writes should stay small, and a journal's record below 64 KiB. */
 const recordCharactersMax = 8_192;
 const snapshotSchema = v.strictObject({
   position: logPositionSchema,
@@ -59,7 +59,7 @@ export function numbered(prefixes: readonly string[], index: number): string {
   return (prefixes[text.length] as string) + text;
 }
 
-/** `entries` from index `first` on. */
+/** The writes that store `entries` from index `first` on. */
 export function entryWrites(first: number, entries: readonly LogEntry[]): Write[] {
   // The schema ensures that an entry is JSON, but its interfaces lack the index signature of `Json`.
   return entries.map((entry, i) => ({
@@ -113,8 +113,8 @@ export function stoppedIn(durable: DurableState): string | null {
 }
 
 /**
- * Puts `entries` into the log from index `first` on, and removes all that stood there and after it: `leader` lacks
- * that. Returns the writes, which the caller persists.
+ * Truncates the log at index `first`, where it diverges from that of `leader`, and appends `entries`. Returns the writes,
+ * which the caller persists.
  */
 export function replaceFrom(
   { state, rules, effects }: LogCore,
@@ -144,7 +144,7 @@ function rememberRemoved({ log, removed }: LogState, first: number): void {
 
 /**
  * At a start: loads what the functions above wrote. No entry may be of a term above `currentTerm`. Returns what is
- * damaged, or `null`. A replica must not vote with a damaged disk.
+ * corrupt, or `null`. A replica must not vote with a corrupt disk.
  */
 export function loadLog(core: LogCore, durable: DurableState, currentTerm: number): string | null {
   const { state } = core;

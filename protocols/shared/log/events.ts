@@ -1,4 +1,4 @@
-/** What the layer tells the screens. */
+/** The events that the log layer reports to screens. */
 import type { Refusal } from '#protocols/shared/contract/service/client.ts';
 import {
   countField,

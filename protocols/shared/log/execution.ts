@@ -1,4 +1,4 @@
-/** R22: executes committed entries in order and once, then answers the clients. A snapshot stands for many entries. */
+/** Executes committed entries in order and once, then answers the clients (R22). A snapshot stands for many entries. */
 import * as v from 'valibot';
 import type { ClientRequest, Result } from '#protocols/shared/contract/service/client.ts';
 import { ownerOf } from '#protocols/shared/contract/ids.ts';
@@ -57,7 +57,7 @@ function noteIfRemoved({ state, effects }: LogCore, request: ClientRequest, inde
   effects.push({ type: 'note', note: { note: 'askedAgain', index, before } });
 }
 
-/** Loads `snapshot`: everything up to it counts as applied. `false` if no replica can have written it. */
+/** Loads `snapshot`: everything up to it counts as applied. Returns `false` if it is malformed. */
 export function restore(core: LogCore, snapshot: Snapshot): boolean {
   const { state, context, effects } = core;
   const checkpoint = parseCheckpoint(snapshot.data);
@@ -77,7 +77,7 @@ export function restore(core: LogCore, snapshot: Snapshot): boolean {
   return true;
 }
 
-/** The checkpoint in `data`, or `null` if no replica can have written it. */
+/** The checkpoint in `data`, or `null` if it is malformed. */
 function parseCheckpoint(data: string): ServiceCheckpoint | null {
   let value: unknown;
   try {

@@ -1,4 +1,4 @@
-/** What the tests of all protocols on the layer share. */
+/** The parts of a test harness that all protocols on the log layer use. */
 import { forgedCommand } from '#protocols/shared/contract/service/forged-command.ts';
 import type { DeepState } from '#protocols/shared/checking/harness.ts';
 import { repeatsIn } from '#protocols/shared/checking/repeats.ts';
@@ -46,7 +46,7 @@ export function withoutForwarded<M extends { readonly type: string }>(
   return requests.length > 0 ? { ...message, requests } : null;
 }
 
-/** A follower answers its reads at the index that comes back with this context. */
+/** A ReadIndexResponse must echo the context of its request, by which the follower finds the waiting reads. */
 export const readIndexRepeat = repeatsIn<ForClients>()('ReadIndex', 'ReadIndexResponse', [
   'context',
 ]);

@@ -1,8 +1,8 @@
-/** K24: how much history a replica asks for at a time, from a source that it trusts (`kit/answer-sizes.ts`). */
+/** How much history a replica asks for at a time, from a source that it trusts (`kit/answer-sizes.ts`; K24). */
 import { firstAnswerSize } from '#protocols/shared/kit/answer-sizes.ts';
 
 export interface FetchWindow {
-  /** The size that a new question asks for. */
+  /** The size that a new request asks for. */
   size: number;
   /** Timeouts since the last useful answer. */
   timeouts: number;
@@ -10,9 +10,9 @@ export interface FetchWindow {
   timeoutsMin: number | null;
 }
 
-/** A repeated question asks for this little, since the answer to the first one may still be arriving. */
+/** The size that a retry asks for. It is small, since the reply to the first request may still be arriving. */
 const repeatSize = 2_000;
-/** A message rarely holds more. */
+/** The largest window. One message rarely holds more. */
 const sizeMax = 16 * firstAnswerSize;
 
 export function initialWindow(): FetchWindow {
@@ -24,8 +24,8 @@ export function sizeToAsk({ size, timeouts }: FetchWindow): number {
 }
 
 /**
- * A useful answer of the size `answered` has come. The window doubles, unless the answer took longer than an earlier one.
- * Then it halves if the answer is large. A small one answers the repeated question, so the first was only lost.
+ * Adapts the window after a useful reply. It doubles, unless the reply took longer than an earlier one. A late, large
+ * reply halves it. A late, small reply answers a retry: the first reply was only lost, so the window stays.
  */
 export function resizeWindow(fetchWindow: FetchWindow, answered: number): void {
   const { size, timeouts } = fetchWindow;

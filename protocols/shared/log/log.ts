@@ -10,7 +10,7 @@ import { listBytesMax, requestBytes } from '#protocols/shared/kit/requests/batch
  * majority of `votersOld` and a majority of `voters`.
  */
 export interface Configuration {
-  /** At least one. */
+  /** The voters of `C_new`; at least one. */
   readonly voters: readonly ReplicaId[];
   readonly votersOld: readonly ReplicaId[];
   /** They get every entry but have no vote (§4.2.1). One that is also in `votersOld` is becoming a learner. */
@@ -151,7 +151,7 @@ export function restartLog(log: Log, base: LogPosition, configuration: Configura
   log.configurations.splice(0, Infinity, { index: base.index, configuration });
 }
 
-/** R27: the latest configuration in the log, committed or not. Called after every step, so it must be fast. */
+/** The latest configuration in the log, committed or not (R27). Called after every step, so it must be fast. */
 export function latestConfiguration({ configurations }: Log): PlacedConfiguration {
   const latest = configurations[configurations.length - 1];
   if (!latest) throw new Error('a log without a configuration');

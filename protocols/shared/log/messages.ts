@@ -41,7 +41,7 @@ export interface ReadIndex {
   readonly read: LeaderRead;
 }
 
-/** `success` is false from a replica that does not lead, or owes too many answers. */
+/** `success` is false if the replica does not lead, or has too many pending reads. */
 export type ReadIndexResponse =
   | {
       readonly type: 'ReadIndexResponse';

@@ -1,4 +1,4 @@
-/** A snapshot travels in pieces of its text: the sender cuts them, and the receiver collects them in order. */
+/** A snapshot travels in chunks of its text: the sender cuts them, and the receiver collects them in order. */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import { wellFormed } from '#protocols/shared/contract/service/commands.ts';
@@ -9,7 +9,7 @@ export interface Piece {
   /** How many characters of the text come before `data`. */
   readonly offset: number;
   readonly data: string;
-  /** Whether it is the last piece. */
+  /** Whether it is the last chunk. */
   readonly done: boolean;
 }
 
@@ -20,7 +20,7 @@ export const pieceFields = {
   done: v.boolean(),
 };
 
-/** The piece of `text` that begins at `offset`. Any offset gives a piece that passes the schema. */
+/** The chunk of `text` that begins at `offset`. Any offset gives a chunk that passes the schema. */
 export function pieceOf(text: string, offset: number, charactersMax: number): Piece {
   const data = sliceOf(text, offset, charactersMax).toWellFormed();
   return { offset, data, done: offset + data.length >= text.length };
@@ -32,7 +32,7 @@ export interface Collected {
   done: boolean;
 }
 
-/** Adds `piece` if it is the next one, and returns whether it was. K11: the text is bounded. */
+/** Adds `piece` if it is the next one, and returns whether it was. The text is bounded (K11). */
 export function collect(collected: Collected, { offset, data, done }: Piece): boolean {
   if (collected.done) return false;
   const isNext = offset === collected.data.length && data !== '';

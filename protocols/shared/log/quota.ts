@@ -1,6 +1,6 @@
 /**
- * K11: a replica gets each entry and each piece of a snapshot once, as fast as it can take them. All that it gets again
- * counts against a quota. The content of the answer counts, so a question in other words brings nothing more.
+ * A rate limit on retransmissions (K11). A peer gets each entry and each snapshot chunk once, at full speed. Everything
+ * that is sent again counts against a quota, however the peer words its request.
  *
  * A *position* is an index of the log, or a slot in Paxos.
  */
@@ -8,9 +8,9 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import { bytesOfText } from '#protocols/shared/kit/requests/batches.ts';
 import type { Piece } from './pieces.ts';
 
-/** What one other replica was given. */
+/** What was sent to one peer so far. */
 export interface Given {
-  /** The position of the highest entry and of the newest snapshot, and how far into that. They never fall. */
+  /** High-water marks: the last entry sent, the newest snapshot sent, and the offset reached in that snapshot. */
   entry: number;
   snapshot: number;
   offset: number;
@@ -37,7 +37,7 @@ export function mayGiveEntries(given: Given, span: LogSpan): boolean {
   return true;
 }
 
-/** The same for a piece of the snapshot at `position`, which is no older than one that it was given before. */
+/** Whether the peer may get this chunk of the snapshot at `position`, which is no older than any sent before. */
 export function mayGivePiece(given: Given, position: number, { offset, data }: Piece): boolean {
   if (position === given.snapshot && offset < given.offset) {
     return mayRepeat(given, bytesOfText([data]));

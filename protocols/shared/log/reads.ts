@@ -34,7 +34,7 @@ export function onQueries(core: LogCore, queries: readonly ClientQuery[]): void 
   askLeader(core, arrived);
 }
 
-/** K11: too many queries wait, so the members that have the most lose their oldest. Returns those. */
+/** Too many queries wait, so the members that have the most lose their oldest (K11). Returns those. */
 function evictQueries(all: Map<string, WaitingQuery>): ClientQuery[] {
   const shares = new Map<MemberId, string[]>();
   for (const [key, { query }] of all) {
@@ -53,7 +53,7 @@ function evictQueries(all: Map<string, WaitingQuery>): ClientQuery[] {
   return evicted;
 }
 
-/** R41: the leader has changed, so the questions to the former one get no answer. */
+/** Requests the read indices again after a change of leader, since the former leader will not answer (R41). */
 export function askNewLeader(core: LogCore): void {
   askLeader(core, [...core.state.queries.values()]);
 }
@@ -86,7 +86,7 @@ const queryOf = ({ query }: WaitingQuery): ClientQuery => query;
 
 /**
  * Gives the leader's read index to the queries that wait for it, or refuses them (dissertation §6.4, R38). Ignores an
- * answer meant for an earlier incarnation, or for an abandoned question.
+ * answer meant for an earlier incarnation, or for an abandoned request.
  */
 export function onReadIndexResponse(
   core: LogCore,
@@ -141,10 +141,10 @@ function refuseQueries(
 
 // The leader's part in reads without the log (dissertation §6.4). It gives a *read index*: a replica that has applied
 // this index may answer. First a round of heartbeats must confirm that no other replica led when the leader was asked.
-// Many questions share one round. The leader numbers its rounds itself and never uses numbers of those who ask.
+// Many requests share one round. The leader numbers its rounds itself and never uses numbers of those who ask.
 
 /**
- * A follower asks for a read index: the leader queues the question until a round confirms that it still leads. Any
+ * A follower asks for a read index: the leader queues the request until a round confirms that it still leads. Any
  * other replica refuses (dissertation §6.4, R38).
  */
 export function onReadIndex(core: LogCore, from: ReplicaId, { context, read }: ReadIndex): void {
@@ -155,7 +155,7 @@ export function onReadIndex(core: LogCore, from: ReplicaId, { context, read }: R
   effects.push({ type: 'send', to: [from], message });
 }
 
-/** Notes that a read index is owed. K11: `false` if the asker already holds as many places as are left free. */
+/** Queues a ReadIndex request. Returns `false` if its sender already uses as much of the queue as is still free (K11). */
 function queueReadIndex(
   leader: Leading,
   asked: Pick<OwedReadIndex, 'to' | 'context' | 'read'>,
@@ -179,7 +179,7 @@ function updateReadIndices(core: LogCore): ReadIndexResponse[] {
     owed.after = leader.round;
   }
   const own = giveConfirmed(core, leader);
-  // While a round for reads is unconfirmed, new questions wait for the next one, which may be a heartbeat.
+  // While a round for reads is unconfirmed, new requests wait for the next one, which may be a heartbeat.
   const needsRound = leader.owed.some(({ after }) => after >= leader.round);
   if (!needsRound) return own;
   if (leader.readRound > leaderHooks.roundConfirmed(core, leader)) return own;
@@ -189,7 +189,7 @@ function updateReadIndices(core: LogCore): ReadIndexResponse[] {
   return [...own, ...giveConfirmed(core, leader)];
 }
 
-/** R36 (2) and (3): gives an index if a round begun after it is confirmed; or, for lease reads, under a lease (R39). */
+/** Answers each pending read once a quorum has confirmed a later round of heartbeats, or under a lease (R36, R39). */
 function giveConfirmed(core: LogCore, leader: Leading): ReadIndexResponse[] {
   const { state, leaderHooks, effects } = core;
   const confirmed = leaderHooks.roundConfirmed(core, leader);

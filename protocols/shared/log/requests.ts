@@ -41,7 +41,7 @@ export function acceptRequests(
   if (state.leaderId === null) refuseRequests(core, contact, kept, 'no-leader');
 }
 
-/** A request that is open already only gets another contact. `false` if its member has used up its share. */
+/** Adds a request to the pool, or adds `contact` to a known one. Returns `false` if its member's quota is full. */
 function keepOpen(core: LogCore, contact: ReplicaId, request: ClientRequest): boolean {
   const { open } = core.state;
   const { service } = core.context;
@@ -58,8 +58,8 @@ function keepOpen(core: LogCore, contact: ReplicaId, request: ClientRequest): bo
 }
 
 /**
- * A client repeats its requests, so a message may be lost. If they are still queued, they may wait behind lost requests
- * that no client repeats any more. So the first of those is forwarded again too.
+ * A client's retry suggests a lost message, so requests in flight are forwarded again. A queued request may be blocked by
+ * lost ones that no client retries any more, so the first request in flight is then forwarded again too.
  */
 function forwardAgain(core: LogCore, requests: readonly ClientRequest[]): void {
   const { queued, passed } = core.state.open;
@@ -97,7 +97,7 @@ export function onForwardReplies(core: LogCore, message: ForwardReplies): void {
   }
 }
 
-/** R41: the leader has changed, and may never have ordered what it was passed. Other contacts do the same themselves. */
+/** Requeues the requests of this replica's own clients, which the former leader may never have ordered (R41). */
 export function queueAgain(core: LogCore): void {
   const { open, self } = core.state;
   const all = [...open.passed.inTurn(), ...open.queued.inTurn()];
@@ -122,7 +122,7 @@ export function forwardOrOrder(core: LogCore): void {
   if (entries.length > 0) leaderHooks.order(core, leader, entries);
 }
 
-/** Moves requests from `queued` to `passed`, as many as fit (R21). §8: one that has executed is answered at once. */
+/** Moves requests from `queued` to `inFlight`, up to the limits (R21). A duplicate is answered at once (§8). */
 function nextInTurn(core: LogCore, countMax: number): ClientRequest[] {
   const { open } = core.state;
   const { service } = core.context;

@@ -9,12 +9,12 @@ export { entryWrites } from './durable.ts';
 
 export type LogRules = typeof import('./rules.ts');
 
-/** R22: a request that was already executed is answered again, but not executed again. */
+/** A request that was already executed is answered again, but not executed again (R22). */
 export function execute(service: Service, request: ClientRequest, index: number): RequestOutcome {
   return service.execute(request, index);
 }
 
-/** R21: how many more requests a leader accepts before the uncommitted tail is full. */
+/** How many more requests a leader accepts before the uncommitted tail is full (R21). */
 export function roomForRequests({ log, commitIndex }: LogState): number {
   return Math.max(0, limits.uncommittedEntriesMax - (lastIndexOf(log) - commitIndex));
 }

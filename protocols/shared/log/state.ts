@@ -1,4 +1,4 @@
-/** What the layer keeps of one replica, and what it needs from the protocol. */
+/** The log layer's state in one replica, and the hooks that it needs from the protocol. */
 import type {
   ClientQuery,
   ClientRequest,
@@ -27,7 +27,7 @@ export interface Snapshot {
 /** A request that waits for its answer at this replica. */
 export interface OpenRequest extends Pick<ClientRequest, 'client' | 'seq'> {
   readonly request: ClientRequest;
-  /** Its `requestBytes`. */
+  /** An upper bound for the request's size, from `requestBytes`. */
   readonly bytes: number;
   /** The replicas to which its client has sent it: this one, and at a leader those that forwarded it. Never empty. */
   contacts: readonly ReplicaId[];
@@ -43,13 +43,13 @@ export interface LeaderOfTerm {
 export interface OpenRequests {
   /** Waiting for a leader, or for their turn. */
   queued: RequestPool<OpenRequest>;
-  /** Forwarded to the leader of `LogState.handedTo`, or ordered if this replica is that leader. */
+  /** Forwarded to the leader in `LogState.forwardedTo`, or appended to the log if this replica is that leader. */
   passed: RequestPool<OpenRequest>;
   /** The size of the requests in `passed`; at most `limits.requestBytesPassedMax`. */
   bytesPassed: number;
 }
 
-/** A read index that a leader gives once it is sure that it led when it was asked (R36). */
+/** A ReadIndex request that waits until the leader has confirmed that it still leads (R36). */
 export interface OwedReadIndex {
   readonly to: ReplicaId;
   readonly context: ReadContext;
@@ -67,7 +67,7 @@ export interface WaitingQuery {
   served: ReadMode;
   /** It has no read index yet, and needs one. */
   needsIndex: boolean;
-  /** The number of its question to the leader of `LogState.handedTo`; `null` if it has none. */
+  /** The number of its pending ReadIndex request; `null` if it has none. */
   asked: number | null;
   /** The query is answered once this index is applied. */
   index: number;
@@ -78,7 +78,7 @@ export interface Leading {
   readonly name: 'leader';
   /** How many rounds of heartbeats have begun in this term. Never falls. */
   round: number;
-  /** Read indices owed, oldest first; at most `limits.readIndicesOwedMax`. */
+  /** Unanswered ReadIndex requests, oldest first; at most `limits.readIndicesOwedMax`. */
   readonly owed: OwedReadIndex[];
   /** The latest round begun for reads; 0 before the first. `readRound <= round`. */
   readRound: number;
@@ -120,7 +120,7 @@ export interface LogState {
 
 /** What the layer asks of a protocol, only while the replica leads. */
 export interface LeaderHooks<C = LogCore, L = Leading> {
-  /** Why the leader orders nothing for the moment. Absent, or `null`: it does. */
+  /** Why the leader accepts no requests for the moment. Absent or `null`: it accepts them. */
   reasonToWait?(leader: L): Refusal | null;
   /** Those of `requests` that need an entry. The others are in the log already. Absent: all. */
   admit?(core: C, leader: L, requests: readonly ClientRequest[]): readonly ClientRequest[];
@@ -187,8 +187,7 @@ export function armTimer(
 }
 
 /**
- * How long the news of a commit may wait for the next append. A client that has just been answered often sends its next
- * command within this time, and then the news needs no message of its own. Otherwise followers learn of the commit
- * later.
+ * How long a new commit index may wait to be piggybacked on the next append. A client that has just been answered often
+ * sends its next command within this time, which saves a message. Otherwise followers learn of the commit later.
  */
 export const commitNewsTicks = 2;

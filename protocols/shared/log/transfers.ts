@@ -1,6 +1,6 @@
 /**
  * State transfer, the sender's part: a replica serves its history to others that ask for it, within their quotas. A
- * transfer that was begun can be finished while people write: the asker gets all pieces of one snapshot, even if there
+ * transfer that was begun can be finished while people write: the requester gets all chunks of one snapshot, even if there
  * is a newer one, and the log keeps the entries that follow it.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -28,15 +28,15 @@ export interface PlacedSnapshot {
 }
 
 interface Transfer {
-  /** The asker still needs the entries after this position. */
+  /** The requester still needs the entries after this position. */
   readonly position: number;
-  /** The snapshot at `position`, while the asker fetches it. */
+  /** The snapshot at `position`, while the requester fetches it. */
   readonly snapshot: Snapshot | null;
-  /** Periods that have ended since its last question. */
+  /** Periods that have ended since its last request. */
   idlePeriods: number;
 }
 
-/** One for each replica that has asked since this one started. */
+/** The sender's record of a peer that has requested history since the sender started. */
 interface Receiver {
   readonly given: Given;
   /** `null` once the receiver has stopped asking. The timer runs as long as any receiver has a transfer. */
@@ -53,7 +53,7 @@ export interface TransferSource extends LogCore {
 /** The timer that ends a period of the quota. A script's step `ring` can name it. */
 export const transfersTimer = 'loans';
 
-/** An asker repeats its question in each period. After this many without one, it has finished or is gone. */
+/** A requester repeats its request in each period. After this many without one, it has finished or is gone. */
 export const idlePeriodsMax = 4;
 
 /** Whether `asker` may get these entries. If so, they count as given. */
@@ -63,7 +63,7 @@ export function mayServeEntries(source: TransferSource, asker: ReplicaId, span: 
   return mayGiveEntries(given, span);
 }
 
-/** The piece for an asker that needs entries which are gone; `null` if it has used up its quota. */
+/** The chunk for a requester that needs entries which are gone; `null` if it has used up its quota. */
 export function servePiece(
   source: TransferSource,
   asker: ReplicaId,
@@ -78,8 +78,8 @@ export function servePiece(
 }
 
 /**
- * The snapshot that `asker` has begun to fetch, if it still needs it. The choice does not depend on the snapshot that a
- * question names: repeated questions would begin anew in turn.
+ * The snapshot that `asker` has begun to fetch, if it still needs it. The snapshot named in the request is ignored:
+ * otherwise delayed retries could restart the transfer again and again.
  */
 function snapshotBegun(
   source: TransferSource,
@@ -125,8 +125,8 @@ export function endQuotaPeriod(source: TransferSource): void {
 }
 
 /**
- * The last position to forget at a snapshot of the position `executed`: `base`, unless a transfer needs earlier entries.
- * K11: an asker that falls too far behind needs another snapshot.
+ * How far the log may be compacted after a snapshot at `executed`: up to `base`, unless a transfer needs earlier entries.
+ * The retained entries are bounded, so a peer that falls too far behind needs another snapshot (K11).
  */
 export function baseDuringTransfers(receivers: Receivers, base: number, executed: number): number {
   const needed = [...receivers.values()].map(({ transfer }) => transfer?.position ?? base);

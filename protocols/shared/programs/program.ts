@@ -9,7 +9,7 @@ import type { Ticks } from '#protocols/shared/contract/replica.ts';
 /** A `get` goes through the log. */
 export type ProgramCommand = Extract<StoreCommand, { readonly op: 'get' | 'cas' }>;
 
-/** What a program may know of its device at one step. */
+/** The clocks and the randomness that a program gets at each step. */
 export interface Moment {
   /**
    * The device's clock, from 0 at the program's start. It follows the rate that a person has set, never goes back, runs
@@ -22,7 +22,7 @@ export interface Moment {
   readonly random: number;
 }
 
-/** `Input`: what its person, or another part of its device, tells it. */
+/** An event for a program. `Input` is the type of the commands from its user, or from another part of its device. */
 export type ProgramEvent<Input> =
   /** The first event. A program has no disk: after a reload, a new one starts. */
   | { readonly type: 'start' }
@@ -36,7 +36,7 @@ export type ProgramEvent<Input> =
    */
   | { readonly type: 'epoch'; readonly isEmpty: boolean };
 
-/** `Output`: what it tells its screen, or something outside the cluster. */
+/** An effect of a program. `Output` is the type of its reports to its screen, or to something outside the cluster. */
 export type ProgramEffect<Output> =
   /** The program chooses `id`. `store` names another cluster than the device's own; the driver must know the way. */
   | {

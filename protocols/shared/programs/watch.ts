@@ -16,7 +16,7 @@ export type WatchEvent =
       readonly values: readonly (readonly [key: string, value: string])[];
     };
 
-/** What a replica tells after a step. With these `events`, nothing is missing up to `index`. */
+/** What a replica publishes after a step. With these `events`, the watch is complete up to `index`. */
 export interface WatchUpdate {
   readonly events: readonly WatchEvent[];
   readonly index: number;
@@ -33,7 +33,7 @@ function write(values: Values, key: string, value: string | null): void {
 }
 
 /**
- * The replica's side of watches, for one life of the replica. The effect `apply` does not say whether the store changed:
+ * The replica's side of watches, for one incarnation of the replica. The effect `apply` does not say whether the store changed:
  * a repeated request has the result of its first execution. And the store does not say whether a change is committed:
  * PBFT executes tentatively. So this holds each change of the store back until an effect confirms its index (WT2).
  */
@@ -85,7 +85,7 @@ export class ChangeFeed {
     return this.#held.splice(0, end < 0 ? this.#held.length : end) as WatchEvent[];
   }
 
-  /** What came before the load was never committed. After a rollback, committed entries execute again after it. */
+  /** The gap event for a restored state. Changes before the load were never committed; those after it were executed again. */
   #restored(index: number): WatchEvent {
     const place = this.#held.findIndex(({ type }) => type === 'load');
     const load = this.#held.splice(0, place + 1).at(-1);
@@ -106,17 +106,17 @@ export class ChangeFeed {
 }
 
 /**
- * The client's side of a watch. It outlives its replica, which executes old entries again after a crash, and so it
- * delivers each index at most once (WT3). It is as old as that replica, and cannot tell silence from no change (WT5).
+ * The client's side of a watch. A replica executes old entries again after a crash, so this class drops duplicates (WT3).
+ * Its values are as stale as that replica, and it cannot tell a silent replica from an unchanged key (WT5).
  */
 export class KeyWatch {
-  /** {@link values} are those after the entry at this index; -1 before the first news. */
+  /** {@link values} are those after the entry at this index; -1 before the first update. */
   index = -1;
   readonly values: Values = new Map();
 
-  /** Returns the events of `news` that are new. */
+  /** Applies an update, and returns those of its events that are new. */
   addNews({ events, index }: WatchUpdate): readonly WatchEvent[] {
-    // News for an earlier watch may still be on its way.
+    // An update for an earlier watch may still be on its way.
     if (this.index < 0 && events[0]?.type !== 'gap') return [];
     const fresh: WatchEvent[] = [];
     for (const event of events) {

@@ -59,7 +59,7 @@ export function noteReached(state: SlotState, id: ReplicaId, n: number): void {
   forgetPast(state);
 }
 
-/** K11: keeps for each signer all checkpoints that are near (the first for each number), and the highest one beyond. */
+/** Keeps a signer's first CHECKPOINT for each slot near the window, and only its highest beyond, to bound memory (K11). */
 export function keepCheckpoint(state: SlotState, checkpoint: Signed<Checkpoint>): void {
   const { checkpoints, stable, setting } = state;
   const { n } = checkpoint.body;
@@ -110,9 +110,7 @@ export function learnProof(core: SlotsCore, proof: CheckpointProof): void {
   stopSigning(core, `a quorum has another state after slot ${proof.n}`);
 }
 
-/**
- * P11, §4.3: the proven checkpoint becomes h. The replica deletes the slots up to it, and all older checkpoints.
- */
+/** Makes the proven checkpoint the low water mark h, and deletes the slots and checkpoints up to it (§4.3; P11). */
 export function makeStable(core: SlotsCore, proof: CheckpointProof, snapshot: Snapshot): void {
   const { state, ordering, effects } = core;
   const { n } = proof;
@@ -135,7 +133,7 @@ export function awaitsCheckpoint(state: SlotState): boolean {
   return state.proven !== null || state.snapshots.size > 0 || hasFallenBehind(state);
 }
 
-/** P12: f + 1 others, so at least one honest one, have executed slots beyond this replica's window. */
+/** f + 1 others, so at least one honest one, have executed slots beyond this replica's window (P12). */
 function hasFallenBehind({ checkpoints, stable, setting }: SlotState): boolean {
   let beyond = 0;
   for (const held of checkpoints.values()) {
@@ -145,8 +143,8 @@ function hasFallenBehind({ checkpoints, stable, setting }: SlotState): boolean {
 }
 
 /**
- * Whether a CHECKPOINT is worth verifying. It is, until a quorum is there; its own counts once slot `n` is executed
- * (P11). Checkpoints far ahead always are (P12).
+ * Whether a CHECKPOINT needs verifying: only until a quorum is reached, in which this replica counts once it has executed
+ * the slot (P11). One that is far ahead always does, since it may show that this replica lags (P12).
  */
 export function relevanceOfCheckpoint(
   state: SlotState,
@@ -168,7 +166,7 @@ export function relevanceOfCheckpoint(
 // the others go on meanwhile. So a state and the decisions after it are kept until twice the size of a state has been
 // decided since. A replica that fetches faster than people write can then catch up.
 
-// There are at most two such stretches: the first stays available until the second is full too.
+// There are at most two such segments: the first stays available until the second is full too.
 
 /** Keeps the decisions up to `proof`, just before it becomes the stable checkpoint and its slots are deleted. */
 function keepPast(core: SlotsCore, proof: CheckpointProof, snapshot: Snapshot): void {

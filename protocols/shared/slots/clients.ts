@@ -22,7 +22,7 @@ export function onForwarded(core: SlotsCore, requests: readonly SignedRequest[])
   }
 }
 
-/** P2, P3: answers executed requests again and keeps the rest waiting. Returns those that wait. */
+/** Answers executed requests again and keeps the rest waiting (P2, P3). Returns those that wait. */
 function enqueue(core: SlotsCore, requests: readonly SignedRequest[]): SignedRequest[] {
   const { context } = core;
   const fresh: SignedRequest[] = [];
@@ -39,7 +39,7 @@ function enqueue(core: SlotsCore, requests: readonly SignedRequest[]): SignedReq
   return fresh;
 }
 
-/** Keeps a request until it executes. `false` if its member's share is full. */
+/** Keeps a request until it executes. `false` if its member's quota is full. */
 function waitFor(core: SlotsCore, request: SignedRequest): boolean {
   const { requests } = core.state;
   const { service } = core.context;
@@ -50,7 +50,7 @@ function waitFor(core: SlotsCore, request: SignedRequest): boolean {
   return true;
 }
 
-/** §4.2: every replica answers the client directly. */
+/** Every replica answers the client directly (§4.2). */
 export function answer(core: SlotsCore, request: SignedRequest, outcome: RequestOutcome): void {
   const { ordering, effects } = core;
   const { client, seq } = request;

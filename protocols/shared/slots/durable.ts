@@ -1,6 +1,6 @@
 /**
  * The layer's records. `stable` holds the last stable checkpoint with its proof, `stable/<16 digits>` its state in
- * pieces, and `checkpoint/<16 digits>` the replica's own later checkpoints. `stopped` says why it stopped signing.
+ * chunks, and `checkpoint/<16 digits>` the replica's own later checkpoints. `stopped` says why it stopped signing.
  */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
@@ -75,7 +75,7 @@ const stableSchema = v.strictObject({
 
 export interface Stored {
   readonly stable: CheckpointProof | null;
-  /** Of the state at `stable`. */
+  /** The chunks of the state at `stable`. */
   readonly pieces: readonly string[];
   readonly checkpoints: readonly Checkpoint[];
   /** Why it stopped before it crashed, or `null`. */

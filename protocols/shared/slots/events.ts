@@ -1,4 +1,4 @@
-/** What the layer tells the screens. */
+/** The events that the slot layer reports to screens. */
 import {
   countField,
   epochEnded,
@@ -14,7 +14,7 @@ import {
 } from '#protocols/shared/contract/display/events.ts';
 
 interface Words {
-  /** Of the protocol. */
+  /** The displayed name of the protocol. */
   readonly title: string;
   /** Its word for a slot. */
   readonly slot: string;

@@ -18,7 +18,7 @@ import { applyRequest } from '#protocols/shared/kit/requests/signed-requests.ts'
 import { sizeOf } from '#protocols/shared/kit/answer-sizes.ts';
 
 /**
- * P10: executes the decided `batch` as the next slot, and answers its clients. `checkpointIfDue` must follow.
+ * Executes the decided `batch` as the next slot, and answers its clients (P10). `checkpointIfDue` must follow.
  *
  * @param outcomes the results if the batch was executed tentatively; its clients have been answered then
  */
@@ -113,7 +113,7 @@ export function snapshotOf(
   return snapshotFrom(n, pieces, rules);
 }
 
-/** The snapshot after slot `n` that consists of these pieces, with its digests. */
+/** The snapshot after slot `n` that consists of these chunks, with its digests. */
 export function snapshotFrom(n: number, pieces: readonly string[], rules: SlotRules): Snapshot {
   const held = withDigests(pieces);
   return { n, digest: rules.checkpointDigest(held.pieceDigests), ...held };

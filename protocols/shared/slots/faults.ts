@@ -1,4 +1,4 @@
-/** The layer's share of a protocol's harness: its invariants, its milestones and its corrupted messages. */
+/** The layer's part of a protocol's harness: its invariants, its milestones and its corrupted messages. */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { DeepState, Milestone } from '#protocols/shared/checking/harness.ts';
 import type { Repeat } from '#protocols/shared/checking/repeats.ts';
@@ -14,7 +14,7 @@ import type { SlotState } from './state.ts';
 interface Ids {
   /** All replicas execute the same commands in the same order, and never less than before. */
   readonly execution: string;
-  /** h never decreases, and memory is bounded whatever others send (K11). */
+  /** The stable checkpoint never moves back, and memory is bounded whatever others send (K11). */
   readonly bounds: string;
   /** All checkpoints of one slot have the same digest. */
   readonly checkpoints: string;
@@ -109,7 +109,7 @@ export const stateInstalled: DeepState<unknown, { readonly note: string }> = {
   isReachedBy: (note) => slotMilestoneOf(note)?.type === 'snapshotInstalled',
 };
 
-/** A piece of a state names the checkpoint and the place that were asked for. */
+/** A DATA message must echo the checkpoint and the chunk index of a FETCH. */
 export const pieceRepeat: Repeat<unknown> = {
   askedIn(received) {
     const message = received as SlotMessage;
@@ -122,7 +122,7 @@ export const pieceRepeat: Repeat<unknown> = {
   },
 };
 
-/** The layer's share of a `Mutator`: the message with a corrupted piece of state; `null` if it carries none. */
+/** The layer's part of a `Mutator`: the message with a corrupted chunk of state; `null` if it carries none. */
 export function corruptState<M extends { readonly type: string }>(sent: M): M | null {
   const message = sent as unknown as SlotMessage;
   if (message.type === 'DATA') return { ...sent, data: message.data.replaceAll('1', '2') };

@@ -1,4 +1,4 @@
-/** P12: what a replica sends to another one that is behind. `transfer.ts` has the side of that one. */
+/** State transfer, on the sender's side: the replies to a lagging replica (P12). `transfer.ts` is the receiver's side. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { sizeOf } from '#protocols/shared/kit/answer-sizes.ts';
@@ -13,8 +13,8 @@ type Position = Pick<FetchDecided, 'stable' | 'executed'>;
 
 /**
  * Answers a STATUS with the checkpoints and decisions that its sender lacks. All replicas get that STATUS, so each sends
- * only its share of one answer. If more is missing, it says that it is ahead, and the other fetches from one (K24).
- * Returns whether it has left nothing to fetch.
+ * only a little. If more is missing, it sends AHEAD, and the lagging replica fetches from one peer (K24). Returns whether
+ * it has sent everything.
  */
 export function sendMissing(core: SlotsCore, to: ReplicaId, theirs: Position): boolean {
   const { state, effects } = core;
@@ -42,7 +42,7 @@ function decisionOf({ state, ordering }: SlotsCore, n: number): object | null {
   return older.decided.get(n) ?? newer.decided.get(n) ?? ordering.decided(n) ?? null;
 }
 
-/** The size of a decision's requests and votes. A protocol may build the message anew for each question, but not these (K11). */
+/** The size of a decision's requests and votes. Their sizes are cached, even if the protocol rebuilds the message (K11). */
 function sizeOfLists(decided: object): number {
   const fields = [decided].flat().flatMap((message): unknown[] => Object.values(message));
   const items = fields.filter((field): field is object[] => Array.isArray(field)).flat();
@@ -66,8 +66,8 @@ export function sendDecision(core: SlotsCore, to: ReplicaId, n: number): boolean
 }
 
 /**
- * Sends the decisions after `executed`, or offers a state if they are deleted or dearer. The proof of each checkpoint
- * among them moves the window of `from`, so that one answer can fill several windows. Our addition (P12, K24).
+ * Sends the decisions after `executed`, or offers a state if they are deleted or larger than the state. The proof of each
+ * checkpoint among them moves the window of `from`, so that one answer can fill several windows. Our addition (P12, K24).
  */
 export function onFetchDecided(core: SlotsCore, from: ReplicaId, question: FetchDecided): void {
   const { state, ordering } = core;
@@ -124,7 +124,7 @@ function offerState(core: SlotsCore, to: ReplicaId, after: number): void {
 }
 
 /**
- * Sends pieces of a state, or offers another state if it lacks that one. PBFT §4.3 asks for such a transfer; the
+ * Sends chunks of a state, or offers another state if it lacks that one. PBFT §4.3 asks for such a transfer; the
  * messages are ours (P12).
  */
 export function onFetch(core: SlotsCore, from: ReplicaId, { n, pieces }: Fetch): void {

@@ -27,7 +27,7 @@ export type SlotMessage =
   | { readonly type: 'REQUEST'; readonly requests: Batch }
   /** A stable checkpoint with its proof. */
   | { readonly type: 'STABLE'; readonly checkpoints: readonly Signed<Checkpoint>[] }
-  /** Offers a state in place of decisions: a stable checkpoint, and the digests of all pieces of its state. */
+  /** Offers a state in place of decisions: a stable checkpoint, and the digests of all chunks of its state. */
   | {
       readonly type: 'STATE';
       readonly checkpoints: readonly Signed<Checkpoint>[];
@@ -50,18 +50,18 @@ export interface FetchDecided {
   readonly executed: number;
   /** The size of the answer (K24). It has one decision at least. */
   readonly size: number;
-  /** Whether a state is also welcome if it is only cheaper. */
+  /** Whether the peer may offer a state in place of decisions that it still has, if the state is smaller. */
   readonly takesState: boolean;
 }
 
-/** Asks for pieces of the state at checkpoint `n`, by their index. */
+/** Asks for chunks of the state at checkpoint `n`, by their index. */
 export interface Fetch {
   readonly type: 'FETCH';
   readonly n: number;
   readonly pieces: readonly number[];
 }
 
-/** One piece of the state at checkpoint `n`. */
+/** One chunk of the state at checkpoint `n`. */
 export interface StateData {
   readonly type: 'DATA';
   readonly n: number;

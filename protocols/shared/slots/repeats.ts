@@ -1,7 +1,7 @@
 /**
- * K24: a STATUS makes all others repeat votes, proposals or a NEW-VIEW. Its sender sees no progress while these arrive, and
- * asks again. So a replica sends a PROBE after a large repetition (`kit/probes.ts`), and repeats nothing more to that
- * replica until a PROBE has returned.
+ * Backpressure for retransmissions (K24). A STATUS makes all peers resend votes, proposals or a NEW-VIEW. Its sender sees
+ * no progress while these are in flight, and asks again. So a replica sends a PROBE after a large retransmission
+ * (`kit/probes.ts`), and resends nothing more to that peer until a PROBE has returned.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Effect } from '#protocols/shared/contract/replica.ts';
@@ -10,12 +10,12 @@ import { mayAnswer } from '#protocols/shared/kit/answers.ts';
 import type { Probe } from '#protocols/shared/kit/probes.ts';
 import type { SlotsCore, SlotState } from './state.ts';
 
-/** The size that each replica may send for a STATUS, so that all together send one first answer. */
+/** The size that one replica may send in reply to a STATUS, so that all replies together fit `firstAnswerSize`. */
 export function shareOfAnswer({ setting }: SlotState): number {
   return firstAnswerSize / (setting.voters.length - 1);
 }
 
-/** Calls `repeat`, which sends messages to `to`, unless a large repetition may still be on its way there. */
+/** Calls `repeat`, which sends messages to `to`, unless a large retransmission may still be on its way there. */
 export function repeatUnlessArriving(
   core: SlotsCore & { readonly effects: readonly Effect<object, unknown>[] },
   to: ReplicaId,
@@ -40,7 +40,7 @@ export function repeatUnlessArriving(
   sendProbe('first');
 }
 
-/** A PROBE has returned. If it is not the first one, the repetition was lost, so `from` is asked what it lacks now. */
+/** A PROBE has returned. If it is not the first one, the retransmission was lost, so `from` is asked what it lacks now. */
 export function endRepetition(
   { state, ordering }: SlotsCore,
   from: ReplicaId,

@@ -1,4 +1,4 @@
-/** Where a protocol hands over to the layer: at the start, and for the layer's messages. */
+/** The entry points of the slot layer: recovery at the start, and the dispatch of its messages. */
 import { answerFromHistory } from '#protocols/shared/kit/answers.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { onCheckpoint, sendCheckpoint } from './checkpoints.ts';
@@ -41,7 +41,7 @@ export function refuseUnless({ effects }: SlotsCore, from: ReplicaId, isProof: b
   if (!isProof) effects.push({ type: 'note', note: { note: 'proofRefused', from } });
 }
 
-/** Goes on from the stable checkpoint on the disk. `false` if its state is damaged. */
+/** Goes on from the stable checkpoint on the disk. `false` if its state is corrupt. */
 export function loadStable(core: SlotsCore, { stable, pieces }: Stored): boolean {
   const { state, rules, effects } = core;
   if (!stable) return true;

@@ -13,7 +13,7 @@ export { isPiece } from '#protocols/shared/kit/certified-state.ts';
 
 export type SlotRules = typeof import('./rules.ts');
 
-/** P4, §4.3: slots above the stable checkpoint h, up to H = h + L. */
+/** Slots above the stable checkpoint h, up to H = h + L (P4, §4.3). */
 export function isInWindow(
   n: number,
   { stable, setting }: Pick<SlotState, 'stable' | 'setting'>,
@@ -22,35 +22,35 @@ export function isInWindow(
 }
 
 /**
- * P9, K11: for others a checkpoint may become stable a moment earlier, so they send votes for slots beyond H. These are
+ * For others a checkpoint may become stable a moment earlier, so they send votes for slots beyond H (P9, K11). These are
  * kept, up to a limit, until this replica's window reaches them.
  */
 export function isNear(n: number, { stable, setting }: Pick<SlotState, 'stable' | 'setting'>) {
   return n > stable.n && n <= stable.n + setting.window + limits.slotsInWindowMax;
 }
 
-/** P2, P18: an executed request is not executed again, but answered with its first outcome. */
+/** An executed request is not executed again, but answered with its first outcome (P2, P18). */
 export function execute(service: Service, request: ClientRequest, index: number): RequestOutcome {
   return service.execute(request, index);
 }
 
-/** P11: a checkpoint is taken of every K-th slot. */
+/** A checkpoint is taken of every K-th slot (P11). */
 export function isCheckpointDue(n: number, { checkpointEvery }: SlotSetting): boolean {
   return n % checkpointEvery === 0;
 }
 
-/** P2, P11: the state that later execution depends on, client table included. */
+/** The state that later execution depends on, client table included (P2, P11). */
 export function checkpointed(service: Service): ServiceCheckpoint {
   return service.checkpoint();
 }
 
-/** P11, P12: covers the digests of all pieces of the state, so that each piece can be checked as it arrives. */
+/** Covers the digests of all chunks of the state, so that each chunk can be checked as it arrives (P11, P12). */
 export function checkpointDigest(pieceDigests: readonly string[]): string {
   return sha256Hex(`synod/pbft/checkpoint/1 ${pieceDigests.join(' ')}`);
 }
 
 /**
- * P11, §4.3: the checkpoint that these statements prove, or `null`. A proof needs 2f + 1 statements of different
+ * The checkpoint that these statements prove, or `null` (P11, §4.3). A proof needs 2f + 1 statements of different
  * replicas with the same number and digest. Checkpoint 0, the genesis, needs no proof.
  */
 export function stableProof(

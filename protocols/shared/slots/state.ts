@@ -1,4 +1,4 @@
-/** The layer's share of a replica's state, and what the layer needs from a protocol. */
+/** The layer's part of a replica's state, and what the layer needs from a protocol. */
 import type { ClientRequest, SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
@@ -17,10 +17,10 @@ import type { Checkpoint, SlotMessage } from './messages.ts';
 import type { SlotRules } from './rules.ts';
 import type { SlotSetting } from './setting.ts';
 
-/** The whole state after a slot, as text in pieces. */
+/** The whole state after a slot, as text in chunks. */
 export interface Snapshot extends Pieces {
   readonly n: number;
-  /** The digest of the checkpoint. It covers the digests of all pieces. */
+  /** The digest of the checkpoint. It covers the digests of all chunks. */
   readonly digest: string;
 }
 
@@ -34,9 +34,9 @@ export interface CheckpointProof {
 /** An executed slot. */
 export interface LedgerSlot {
   readonly n: number;
-  /** Of the executed batch; `null` if the state after the slot was fetched. */
+  /** The digest of the executed batch; `null` if the state after the slot was fetched. */
   readonly digest: string | null;
-  /** h(n) at every multiple of K, `null` elsewhere. */
+  /** The digest over all slots up to this one. It is stored only at checkpoints, and is `null` elsewhere. */
   history: string | null;
 }
 
@@ -59,17 +59,17 @@ export interface Stretch<D> {
 
 /** A transfer from other replicas to this one. */
 export interface StateTransfer {
-  /** The replica whose turn it is. */
+  /** The peer from which decisions are being fetched. */
   helper: ReplicaId;
-  /** The size of the decisions that were executed since the open question. */
+  /** The size of the decisions that were executed since the pending request. */
   received: number;
   /** The `downloadProgress` when the turn began. */
   piecesAtTurn: number;
   /** The last slot of each replica that says that it is ahead; each is above `executed`. */
   readonly ahead: Map<ReplicaId, number>;
-  /** Those that said so, and brought nothing in their turn. Their word counts again after the next useful answer. */
+  /** Peers that claimed to be ahead, but delivered nothing. Their claims are ignored until the next useful reply. */
   readonly doubted: Set<ReplicaId>;
-  /** It has installed no state yet. After one it needs decisions, or it might never get level while people write. */
+  /** True until a state is installed. Then the replica prefers decisions, or it might never catch up under load. */
   takesState: boolean;
   /** The states that are sent in place of decisions. */
   readonly downloads: Downloads<CheckpointProof>;
@@ -91,7 +91,7 @@ export interface SlotState<D = unknown> {
 
   /** Durable. The last stable checkpoint: h is its `n`, 0 before the first. */
   stable: CheckpointProof;
-  /** The state there; `null` before the first. */
+  /** The state at the stable checkpoint; `null` before the first. */
   stableSnapshot: Snapshot | null;
   /** Old decisions, for replicas that are behind. Oldest first. */
   past: readonly [Stretch<D>] | readonly [Stretch<D>, Stretch<D>];
@@ -101,7 +101,7 @@ export interface SlotState<D = unknown> {
   readonly reached: Map<ReplicaId, number>;
   /** Own checkpoints above `stable`. */
   readonly snapshots: Map<number, Snapshot>;
-  /** By signer and sequence number: near ones, and the highest one beyond (K11). */
+  /** Received CHECKPOINTs by signer and slot: those near the window, and each signer's highest beyond it (K11). */
   readonly checkpoints: Map<ReplicaId, Map<number, Signed<Checkpoint>>>;
   /** A proven checkpoint above `executed`: this replica is behind (P12). */
   proven: CheckpointProof | null;
@@ -112,11 +112,11 @@ export interface SlotState<D = unknown> {
   /** The slot that f + 1 others had reached at the last call of `helperIfLagging`. */
   due: number;
 
-  /** Known requests that have not executed, with a share for each member (P3, K11). */
+  /** Known requests that have not executed, with a quota for each member (P3, K11). */
   readonly requests: RequestPool;
   /** What this replica sent to others recently (K11). */
   readonly answered: Answered;
-  /** The replicas to which a large repetition may still be on its way (K24). */
+  /** The replicas to which a large retransmission may still be on its way (K24). */
   readonly repeatingTo: Set<ReplicaId>;
 }
 
@@ -128,9 +128,9 @@ export interface Ordering<D> {
   leader(): ReplicaId | null;
   /** The message that tells the decision of slot `n` above h; `null` if there is none. */
   decided(n: number): D | null;
-  /** That message has no proof, and counts only if f + 1 replicas send it. */
+  /** Set if the message from `decided` carries no proof, and counts only if f + 1 replicas send it. */
   readonly lacksProofs?: true;
-  /** An upper bound for the size of that message. */
+  /** An upper bound for the size of a message from `decided`. */
   bytesOf(decided: D): number;
   /** Deletes what it holds in memory for the slots up to `n`, the new stable checkpoint. */
   forget(n: number): void;
@@ -149,7 +149,7 @@ export interface Ordering<D> {
   tentativeIn?(outcome: RequestOutcome): number | null;
 }
 
-/** What the handlers of one replica share. */
+/** What the handlers of one replica quota. */
 export interface SlotsCore<D = unknown> {
   readonly state: SlotState<D>;
   readonly context: ReplicaContext;
@@ -188,7 +188,7 @@ export function initialSlotState<D>(self: ReplicaId, setting: SlotSetting): Slot
   };
 }
 
-/** A stretch that begins at this stable checkpoint, without decisions yet. */
+/** A segment that begins at this stable checkpoint, without decisions yet. */
 export function stretchFrom<D>(start: CheckpointProof): Stretch<D> {
   return { start, decided: new Map(), stable: new Map([[start.n, start]]), bytes: 0 };
 }

@@ -1,4 +1,4 @@
-/** The layer's share of what screens show. */
+/** Summarizes the slot layer's messages for screens. */
 import type { MessageSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { SlotMessage } from './messages.ts';
 

@@ -1,6 +1,6 @@
 /**
- * P12: a replica that is behind asks the others in turn for the missing decisions
- * (`kit/helper-turns.ts`). If these are deleted or dearer, it is offered a state instead, and fetches that in pieces from all
+ * A replica that is behind asks the others in turn for the missing decisions (`kit/helper-turns.ts`; P12). If these are
+ * deleted or larger than the state, it is offered a state instead, and fetches that in chunks from all
  * (`kit/downloads.ts`). Then it asks for the decisions after that state.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -59,12 +59,12 @@ export function onStable(core: SlotsCore, checkpoints: readonly Signed<Checkpoin
     keepCheckpoint(state, checkpoint);
   }
   learnProof(core, proof);
-  // It answers a STATUS: nobody will send the slots below it again.
+  // The proof came in reply to a STATUS, so no peer will resend the slots below it.
   catchUp(core);
   return true;
 }
 
-/** Called after every step. Votes for slots that far ahead were not kept, so this replica asks for the decisions. */
+/** Called after every step. Begins a transfer if a proven checkpoint is beyond the buffered votes, or ends a finished one. */
 export function updateTransfer(core: SlotsCore): void {
   const { state, rules } = core;
   const { proven, transfer, executed } = state;
@@ -75,7 +75,7 @@ export function updateTransfer(core: SlotsCore): void {
   }
   dropDownloadsUpTo(transfer.downloads, executed);
   for (const [id, n] of transfer.ahead) if (n <= executed) transfer.ahead.delete(id);
-  // The end of an answer is awaited, since it may say that the helper has gone on.
+  // During a reply, wait for its closing AHEAD: the peer may have executed more slots.
   if (transfer.received === 0) endIfLevel(core, transfer);
 }
 
@@ -110,16 +110,16 @@ function beginTransfer(core: SlotsCore, helper: ReplicaId, ahead: StateTransfer[
 }
 
 /**
- * `from` says that it has executed slot `n`. That begins a transfer, or ends an answer: then the next question follows,
- * if the answer has brought something. The last question brings the slots whose votes came while they were beyond the
- * window. Our addition (P12, K24).
+ * Handles the claim of `from` that it has executed slot `n`. It begins a transfer, or closes a reply; a useful reply is
+ * followed by the next request. The last request fetches the slots whose votes arrived while they were beyond the window.
+ * Our addition (P12, K24).
  */
 export function onAhead(core: SlotsCore, from: ReplicaId, n: number): void {
   const { state } = core;
   const { transfer, executed } = state;
   if (!othersThan(state).includes(from)) return;
   if (!transfer) {
-    // K11: a liar can end its transfer at once, and each new one sends questions.
+    // A Byzantine replica can end its transfer at once, and each new one sends requests (K11).
     const mayBegin = n > executed && mayAnswer(core, from, 'ahead', limits.statusesAnsweredMax);
     if (mayBegin) beginTransfer(core, from, new Map([[from, n]]));
     return;
@@ -134,7 +134,7 @@ export function onAhead(core: SlotsCore, from: ReplicaId, n: number): void {
   askForDecisions(core, transfer, copiesAsked(core));
 }
 
-/** Ends the helper's turn, and asks silent sources of a state again. Our addition (P12, K23). */
+/** Ends the peer's turn, and asks silent sources of a state again. Our addition (P12, K23). */
 export function onFetchTimeout(core: SlotsCore): void {
   const { state } = core;
   const { transfer, setting } = state;
@@ -143,14 +143,14 @@ export function onFetchTimeout(core: SlotsCore): void {
   askForPieces(core, askAfterTimeout(downloads));
   if (extendTurn(core, state.turns)) return;
   if (downloadProgress(downloads, setting.voters) <= transfer.piecesAtTurn) {
-    // Liars alone must not keep a transfer going. An honest replica repeats its claim after the next STATUS.
+    // Byzantine replicas alone must not keep a transfer going. An honest replica repeats its claim after the next STATUS.
     if (isSurelyBehind(state)) backOff(core, state.turns);
     else doubt(transfer, transfer.helper);
   }
   askNextHelper(core, transfer);
 }
 
-/** Asks the next helper at once if the answer is lost. While a state is fetched, the timer must run out. Our addition (K24). */
+/** Asks the next peer at once if the answer is lost. While a state is fetched, the timer must run out. Our addition (K24). */
 export function onProbe(core: SlotsCore, from: ReplicaId, probe: Probe): void {
   const { state } = core;
   const { transfer } = state;
@@ -165,7 +165,7 @@ function doubt({ ahead, doubted }: StateTransfer, helper: ReplicaId): void {
   doubted.add(helper);
 }
 
-/** Repeats the open question, unless nobody is left to ask. */
+/** Repeats the pending request, unless nobody is left to ask. */
 function askNextHelper(core: SlotsCore, transfer: StateTransfer): void {
   const { state } = core;
   if (endIfLevel(core, transfer)) return;
@@ -173,7 +173,7 @@ function askNextHelper(core: SlotsCore, transfer: StateTransfer): void {
   askForDecisions(core, transfer, 1);
 }
 
-/** Whether a proof or f + 1 replicas say so. */
+/** Whether a checkpoint proof or the claims of f + 1 peers show that this replica lags. */
 function isSurelyBehind({ proven, transfer, setting }: SlotState): boolean {
   return proven !== null || (transfer?.ahead.size ?? 0) >= weakQuorumOf(setting);
 }
@@ -181,32 +181,32 @@ function isSurelyBehind({ proven, transfer, setting }: SlotState): boolean {
 function beginTurn(core: SlotsCore, transfer: StateTransfer, helper: ReplicaId): void {
   const { state } = core;
   transfer.helper = helper;
-  // Without a proof, a liar could choose whom `helperIfLagging` names.
+  // Without a proof, a Byzantine replica could choose whom `helperIfLagging` names.
   if (state.proven) state.helper = helper;
   transfer.piecesAtTurn = downloadProgress(transfer.downloads, state.setting.voters);
   startTurn(core, state.turns);
 }
 
-/** The next of those that say that they are ahead. If these may all lie and there is a proof, the next of all. */
+/** The next peer that claims to be ahead. If at most f do, and a checkpoint proves the lag, any peer may be next. */
 function nextHelper(state: SlotState, { helper, ahead }: StateTransfer): ReplicaId {
   const mayAllLie = ahead.size < weakQuorumOf(state.setting);
   const candidates = state.proven && mayAllLie ? othersThan(state) : [...ahead.keys()];
   return helperAfter(helper, state.setting.voters, candidates);
 }
 
-/** How many replicas get a new question. Without proofs, f + 1 must answer although f are silent. */
+/** How many replicas get a new request. Without proofs, f + 1 must answer although f are silent. */
 function copiesAsked({ state, ordering }: SlotsCore): number {
   return ordering.lacksProofs ? quorumOf(state.setting) : 1;
 }
 
-/** A text that changes when this replica executes a slot, or gets pieces of a state that an honest replica has. */
+/** A text that changes when this replica executes a slot, or gets chunks of a state that an honest replica has. */
 export function transferProgress({ executed, transfer, setting }: SlotState): string {
   return `${executed} ${transfer ? downloadProgress(transfer.downloads, setting.voters) : 0}`;
 }
 
 /**
- * Asks `count` replicas: the helper and those before it, so that the next helper is a new one. Also asks while a state is
- * being fetched: perhaps only a liar has that state, and the others have the decisions.
+ * Asks `count` replicas: the peer and those before it, so that the next peer is a new one. Also asks while a state is
+ * being fetched: perhaps only a Byzantine replica has that state, and the others have the decisions.
  */
 function askForDecisions(core: SlotsCore, transfer: StateTransfer, count: number): void {
   const { state, effects } = core;
@@ -235,9 +235,9 @@ function askForPieces({ effects }: SlotsCore, questions: readonly PieceQuestion[
 }
 
 /**
- * K23: a protocol asks for help when nothing moves. A liar could prevent that, with one decision before each timeout. So
+ * A protocol asks for help when nothing moves (K23). A Byzantine replica could prevent that, with one decision before each timeout. So
  * the protocol calls this function whenever its timer ends after some progress. If f + 1 others were further at the last
- * call than this replica is now, it returns the next helper, and the protocol sends that one its STATUS. Otherwise `null`.
+ * call than this replica is now, it returns the next peer, and the protocol sends that one its STATUS. Otherwise `null`.
  *
  * @param positions for each other replica the last slot that it says it has reached
  */
@@ -246,7 +246,7 @@ export function helperIfLagging(state: SlotState, positions: readonly number[]):
   const reached = positions.toSorted((a, b) => b - a)[weakQuorumOf(setting) - 1] ?? 0;
   const due = Math.min(state.due, reached);
   state.due = reached;
-  // A transfer has its own turns, but a liar may have begun it with an old proof.
+  // A transfer has its own turns, but a Byzantine replica may have begun it with an old proof.
   const covered = transfer && proven ? proven.n + setting.window : executed;
   if (covered >= due) return null;
   state.helper = helperAfter(state.helper, setting.voters, othersThan(state));
@@ -254,7 +254,7 @@ export function helperIfLagging(state: SlotState, positions: readonly number[]):
 }
 
 /**
- * Fetches the state that `from` offers, if a quorum signed its checkpoint and the list of pieces has that digest. PBFT
+ * Fetches the state that `from` offers, if a quorum signed its checkpoint and the list of chunks has that digest. PBFT
  * §4.3 asks for such a transfer; the messages are ours (P12).
  */
 export function onState(
@@ -286,7 +286,7 @@ export function onState(
 }
 
 /**
- * Keeps a piece of a state, and asks for more or installs the whole. The digest shows whether the piece is right. PBFT
+ * Keeps a chunk of a state, and asks for more or installs the whole. The digest shows whether the chunk is right. PBFT
  * §4.3 asks for such a transfer; the messages are ours (P12).
  */
 export function onStateData(core: SlotsCore, from: ReplicaId, { n, piece, data }: StateData): void {
@@ -312,7 +312,7 @@ export function onStateData(core: SlotsCore, from: ReplicaId, { n, piece, data }
   }
 }
 
-/** Installs the state, the client table and h in one step (P12). */
+/** Installs the state, the client table and the stable checkpoint in one step (P12). */
 function install(core: SlotsCore, proof: CheckpointProof, whole: Pieces, from: ReplicaId): void {
   const { state, effects } = core;
   const { n, digest } = proof;

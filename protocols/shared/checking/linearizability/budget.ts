@@ -11,7 +11,7 @@ export class Budget {
     this.spent += steps;
   }
 
-  /** One of `parts` equal shares of the remaining budget. */
+  /** A new budget with one of `parts` equal parts of the remaining steps. */
   share(parts: number): Budget {
     return new Budget(Math.max(1, Math.floor((this.max - this.spent) / parts)));
   }

@@ -18,7 +18,7 @@
  *
  * `tellWitness` in `text.ts` turns a violation into text.
  *
- * An order, such as `stop`, belongs to no key and is ignored. A call and an answer in the same tick overlap, since the clock is too coarse
+ * An admin command, such as `stop`, belongs to no key and is ignored. A call and an answer in the same tick overlap, since the clock is too coarse
  * to order them.
  */
 import type { Result } from '#protocols/shared/contract/service/client.ts';
@@ -63,7 +63,7 @@ export function checkLinearizability(
   let open: HistoryVerdict | null = null;
   let keysLeft = byKey.size;
   for (const [key, operations] of byKey) {
-    // An equal share of the remaining budget: easy keys leave more for the others.
+    // Each key gets an equal part of the remaining budget, so easy keys leave more for the others.
     const share = budget.share(keysLeft--);
     const isRegister = operations.every(({ command }) => isRegisterCommand(command));
     const check = isRegister ? checkRegister : checkByReplay;
@@ -79,7 +79,7 @@ export function checkLinearizability(
 }
 
 interface KeyOptions extends Required<CheckOptions> {
-  /** For the search; a witness gets its own budget. */
+  /** The budget for the search of this key. Shrinking a witness has its own budget. */
   readonly share: Budget;
 }
 
@@ -92,7 +92,7 @@ function checkRegister(
   { initial, share, stepsMax }: KeyOptions,
 ): KeyFinding {
   const steps = stepsOf(operations, initial.get(key) ?? null);
-  // Most orders are found quickly. Otherwise it is usually a violation that one value shows quickly.
+  // A short search finds most linearizations, and most violations that involve one value. So it runs first.
   for (const effort of [share.share(16), share]) {
     const found = search(steps, effort);
     const part = violationIn(steps, found, share.share(8));

@@ -47,9 +47,9 @@ interface Kind {
 
 export class OptionalMoves {
   readonly #kinds: Kind[] = [];
-  /** Per value: the kinds that leave it. */
+  /** For each value: the groups of moves that write it. */
   readonly #leaving = new Map<number, number[]>();
-  /** Per value: how many unused moves need it, and how many leave it. */
+  /** For each value: how many unused moves read it, and how many write it. */
   readonly #needed: Int32Array;
   readonly #left: Int32Array;
   readonly #keys = new Map<string, number>([['', 0]]);
@@ -93,7 +93,7 @@ export class OptionalMoves {
     return Boolean(this.#needed[value]);
   }
 
-  /** Whether an unused move leaves `value`. */
+  /** Whether an unused move writes `value`. */
   isLeft(value: number): boolean {
     return Boolean(this.#left[value]);
   }

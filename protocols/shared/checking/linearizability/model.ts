@@ -21,9 +21,9 @@ export interface ModelStep {
   readonly operation: HistoryOperation;
   /** How many operations did the same, each at some time between `calledAt` and `answeredAt`. */
   readonly times: number;
-  /** The value it found, or {@link anyValue}. */
+  /** The value that the register held before the step, or {@link anyValue}. */
   readonly needs: number;
-  /** The value it left. If it equals `needs`, the step only read. */
+  /** The value that the register holds after the step. If it equals `needs`, the step only read. */
   readonly leaves: number;
   readonly calledAt: number;
   /** `null`: it may have happened at any time after the call, or never. Otherwise an order must explain it. */
@@ -112,8 +112,8 @@ function effectOf(command: RegisterCommand): Effect {
 }
 
 /**
- * Splits merged steps into single ones. Of many equal writes in one period, only as many matter as there are steps that
- * may have found the value, plus one that remains.
+ * Expands merged steps into single ones. Of many equal writes, the search needs only one for each step that may have read
+ * the value, plus one for the final value.
  */
 export function apart(steps: readonly ModelStep[]): readonly ModelStep[] {
   return steps.flatMap((step) => {

@@ -33,7 +33,7 @@ export function search(steps: readonly ModelStep[], budget: Budget): Found {
   return new Search(apart(steps), budget).run();
 }
 
-/** One way to make a move, with everything needed to undo it. */
+/** A frame of the backtracking stack: one move, with everything needed to undo it. */
 interface Frame {
   readonly move: number;
   readonly ways: readonly (readonly number[])[];
@@ -56,7 +56,7 @@ class Search {
   readonly #bits: Uint32Array;
   #takenCount = 0;
   #state = initialValue;
-  /** Per value: how many remaining required moves need it, and how many leave it. */
+  /** For each value: how many remaining required moves read it, and how many write it. */
   readonly #needing: Int32Array;
   readonly #leaving: Int32Array;
   readonly #seen = new Set<string>();
@@ -144,7 +144,7 @@ class Search {
     return this.#optional.chains(this.#state, needs, this.#horizon);
   }
 
-  /** Takes `move` in one of its `ways`; returns `null` and changes nothing if that leads to no new configuration. */
+  /** Linearizes `move` after one of its `chains`. Returns `null` and changes nothing if that gives no new configuration. */
   #make(move: number, ways: Frame['ways'], way: number): Frame | null {
     const taken: number[] = [];
     const frame: Frame = { move, ways, way, taken, stateBefore: this.#state };

@@ -68,7 +68,7 @@ export interface ToldOperation extends Pick<
   readonly isUnexplained: boolean;
 }
 
-/** In order of calls. */
+/** The operations of a witness as text, in order of calls. */
 export function tellOperations({ witness, times, unexplained }: ViolationWitness): ToldOperation[] {
   return witness.map((operation, i) => {
     const { client, calledAt, answeredAt, command } = operation;
@@ -85,7 +85,7 @@ export function tellOperations({ witness, times, unexplained }: ViolationWitness
   });
 }
 
-/** What all operations counted with this one did. Only those of a register are counted. */
+/** Describes the effect of the equal operations that one row stands for. Only those of a register are merged. */
 function tellDeed({ command, result }: HistoryOperation): string {
   const written = command.op === 'put' || command.op === 'cas' ? quote(command.value) : null;
   if (result === null || !wasExecuted(result)) {
@@ -96,7 +96,7 @@ function tellDeed({ command, result }: HistoryOperation): string {
   return `found ${quote(result.value)}`;
 }
 
-/** Without its key, which the title names. A command with several keys is told in full. */
+/** The command without its key, which the title names. A command with several keys is shown in full. */
 function tellCommand(command: Command): string {
   if (textsIn(command, 'key').length > 1) return describeCommand(command);
   const values = fieldsOf(command.op)

@@ -128,7 +128,7 @@ function isSame(a: ModelStep, b: ModelStep | undefined): boolean {
   return a.operation === b?.operation && a.needs === b.needs && a.times === b.times;
 }
 
-/** What was known at `time`. Reads not answered by then are left out. */
+/** The prefix of the history up to `time`. Reads not answered by then are left out. */
 function until(steps: readonly ModelStep[], time: number): ModelStep[] {
   const begun = steps.filter(({ calledAt }) => calledAt <= time);
   const known = begun.flatMap((step) => {
@@ -138,7 +138,7 @@ function until(steps: readonly ModelStep[], time: number): ModelStep[] {
   return withoutUseless(known);
 }
 
-/** The steps that found `value`; of all others only what they wrote. */
+/** Keeps the steps that read `value`, and reduces all others to their writes. */
 function about(steps: readonly ModelStep[], value: number): ModelStep[] {
   return steps.flatMap((step) => (step.needs === value ? step : written(step)));
 }

@@ -50,7 +50,7 @@ export interface Why {
   readonly text: string;
 }
 
-/** Answers by event. The answer for an event with one reason, such as `voteRefused log-behind`, comes first. */
+/** Explanations by event. A key with a reason, such as `voteRefused log-behind`, takes precedence over the bare event. */
 export type Reasons<N> = Readonly<Partial<Record<ReasonKey<N>, Why>>>;
 type ReasonKey<N> = N extends { readonly note: infer Name extends string }
   ? Name | (N extends { readonly reason: infer R extends string } ? `${Name} ${R}` : never)
@@ -63,7 +63,10 @@ interface Options<F> {
   readonly decision?: readonly F[];
   /** The rule of the protocol's README that decided, such as `R4`. */
   readonly rule?: ByValue;
-  /** The event is a step of something, such as `election {term}`. A list shows it until another event sums that up. */
+  /**
+   * The larger activity that the event belongs to, such as `election {term}`. A list shows the event until another one
+   * names that activity in `sumsUp`.
+   */
   readonly stepOf?: ByValue;
   readonly sumsUp?: string;
   /** The replica says that it leads the term or view in this field. Screens check that against the other replicas. */
@@ -108,7 +111,7 @@ export function replicas(none = 'nobody'): Field<readonly ReplicaId[]> {
 
 export const digestField: Field<string> = { schema: digestSchema, say: (digest) => digest };
 
-/** A replica's own words. They lose their quotation marks on arrival, so they cannot end those of their sentence. */
+/** Untrusted text from a replica. Its quotation marks are replaced on arrival, so it cannot close the quotation around it. */
 export const quoted: Field<string> = {
   schema: untrustedText(
     'words',
@@ -173,7 +176,7 @@ export function optional<T>({ schema, say }: Field<T>, missing: Words = ''): Fie
 
 const filled = (words: Words, fill: (words: string) => string): Words => words && fill(words);
 
-/** What a person asked of a replica. */
+/** A field that names the operation which a person requested from a replica. */
 export const operation = oneOfField({
   propose: 'take an input',
   toss: 'flip a coin',
@@ -211,10 +214,10 @@ export interface LeaderRequest {
   readonly operation: OperatorRequest;
 }
 
-/** What an event says about such a request. */
+/** Whether a {@link LeaderRequest} is still in progress after an event. */
 export type RequestTurn = 'goes on' | 'over';
 
-/** What a list needs to tell many events in few lines. */
+/** The data with which the event list collapses similar events into one line. */
 export interface Folding {
   /** The name of the replica. */
   readonly who: string;
@@ -235,7 +238,7 @@ export interface EventSentence {
   /** The rule of the protocol's README that decided; `null`: none is named. */
   readonly rule: string | null;
   readonly why: Why | null;
-  /** Whether the sentence does not name its replica. One replica's word is then not enough for a screen. */
+  /** Whether the sentence is about the whole cluster. A screen then does not trust the report of a single replica. */
   readonly isOfCluster: boolean;
   /** The term or view that the replica says it leads; `null` for other events. */
   readonly leads: number | null;

@@ -18,7 +18,7 @@ export interface ProtocolUse {
   readonly system: string;
   /** What it runs, and how that differs. */
   readonly how: string;
-  /** Texts by the makers of the system or of its variant, which say so. */
+  /** Sources for this claim, written by the makers of the system or of its variant. */
   readonly sources: readonly [UseSource, ...UseSource[]];
 }
 
@@ -28,7 +28,7 @@ export interface RuleChoice {
   readonly folder: string;
   /** Matches the ids of the rules that hold for this protocol, such as `R17`. */
   readonly ids: RegExp;
-  /** The few to read first. */
+  /** The ids of the rules to read first. */
   readonly first: readonly string[];
 }
 
@@ -49,6 +49,6 @@ export interface Guide {
   readonly quorum?: { readonly value: string; readonly remark: string };
   readonly rules?: RuleChoice;
   readonly uses: readonly ProtocolUse[];
-  /** What a reader should know beside `uses`. If there are none, it says so. */
+  /** A remark that is shown with `uses`. If no system uses the protocol, the remark says so. */
   readonly usesRemark?: string;
 }

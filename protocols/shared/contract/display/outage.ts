@@ -1,4 +1,4 @@
-/** Replicas that are gone, as a forecast sees them. Where replicas lead in turn, the room waits for each absent one. */
+/** The failed replicas, as input for a forecast of the delay. With rotating leaders, each failed leader costs a timeout. */
 import type { ReplicaId } from '../ids.ts';
 import type { Timing } from '../timing.ts';
 

@@ -26,7 +26,7 @@ export const sharedReasons = {
   },
 };
 
-/** For protocols that tolerate liars. */
+/** The explanations that all BFT protocols use. */
 export const byzantineReasons = {
   ...sharedReasons,
   stateRefused: unproven,

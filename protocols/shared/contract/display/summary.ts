@@ -25,11 +25,14 @@ export type Frozen<T> = T extends string | number | boolean | null | undefined
 /** Log entries in a summary: as many as a log table on a phone or laptop can show. */
 export const logTailMax = 24;
 
-/** A table cell, and a little more for the marks of texts that were cut off. */
+/** The length of a table cell, plus room for the ellipses of shortened texts. */
 const batchCharactersMax = 80;
 
 export const textSchema = (charactersMax: number) => v.pipe(v.string(), v.maxLength(charactersMax));
-/** The first digits of a digest; empty if there is none. Screens show it, so it cannot be a word of a liar's choice. */
+/**
+ * The first digits of a digest; empty if there is none. Only hex digits pass, so a Byzantine replica cannot put words on
+ * screens.
+ */
 export const shortDigestSchema = v.pipe(textSchema(16), v.regex(/^[0-9a-f]*$/));
 /** Replicas as their indices in the configuration. */
 export const placesSchema = v.pipe(v.array(integerSchema), v.maxLength(limits.votersMax));
@@ -50,7 +53,7 @@ export const configurationSchema = v.strictObject({
   learners: idsSchema,
 });
 
-/** What a screen gets of some commands. Without any field there are none. */
+/** A list of commands, summarized for screens. An empty object means no commands. */
 export const commandsSummarySchema = v.strictObject({
   /** The first command. Keys and values that do not fit into a table cell are cut off and end with `…`. */
   command: v.exactOptional(
@@ -64,10 +67,10 @@ export const commandsSummarySchema = v.strictObject({
 });
 export type CommandsSummary = Frozen<v.InferOutput<typeof commandsSummarySchema>>;
 
-/** What a screen gets of an entry or a proposal. Without any field it is an empty batch. */
+/** An entry or a proposal, summarized for screens. An empty object means an empty batch. */
 export const batchSummarySchema = v.strictObject({
   ...commandsSummarySchema.entries,
-  /** Shown for what is no command, such as a configuration or the digest of a missing batch. */
+  /** The text for content other than commands, such as a configuration or the digest of a missing batch. */
   label: v.exactOptional(untrustedText('words', textSchema(batchCharactersMax))),
 });
 export type BatchSummary = Frozen<v.InferOutput<typeof batchSummarySchema>>;

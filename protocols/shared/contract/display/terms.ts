@@ -1,6 +1,6 @@
 /**
  * The words that screens use for the parts that all protocols share, as in the paper of each protocol. A protocol that
- * tolerates only crashes starts from {@link crashTerms}, one that tolerates liars from {@link byzantineTerms}; each
+ * tolerates only crashes starts from {@link crashTerms}, one that tolerates Byzantine replicas from {@link byzantineTerms}; each
  * overrides what differs.
  */
 import { byzantineQuorum, crashesTolerated, faultsTolerated, majority } from '../quorum.ts';
@@ -47,13 +47,13 @@ export interface Terms {
   /** What a leader's number is called: `term`, `view`. */
   readonly era: string;
   readonly eras: string;
-  /** The first era that can have a leader. */
+  /** The first term or view that can have a leader. */
   readonly firstEra: number;
-  /** `3`, `v3`: for a node of the ring. */
+  /** The short label of a term or view on a node of the ring: `3`, `v3`. */
   readonly eraMark: (era: number) => string;
-  /** `Ana leads term 3`. */
+  /** The sentence for the current leader: `Ana leads term 3`. */
   readonly leads: (name: string, era: number) => string;
-  /** `Ana still believes it leads term 2`; `null` where every decision may have another leader. */
+  /** The sentence for a stale leader: `Ana still believes it leads term 2`. `null` if the leader rotates with each decision. */
   readonly stillLeads: ((name: string, era: number) => string) | null;
   /** For a candidate, or for the next leader: `2 votes, 3 needed`. */
   readonly votes: (votes: number, quorum: number) => string;
@@ -75,9 +75,9 @@ export interface Terms {
   readonly emptyLog: string;
   /** The position of a client's command: `entry 5`. */
   readonly position: (index: number) => string;
-  /** `Committed at 5: put x = 1`. */
+  /** The line for one executed command: `Committed at 5: put x = 1`. */
   readonly executed: (index: number, command: string) => string;
-  /** `12 entries are committed, up to 17`. */
+  /** The line for many executed commands: `12 entries are committed, up to 17`. */
   readonly executedMany: (count: number, upTo: number) => string;
   /** The name for leader changes, as an event filter and in front of one such event. */
   readonly changes: string;
@@ -88,22 +88,22 @@ export interface Terms {
   readonly withoutLeader: (withinMs: number) => string;
   /** The timeouts of a pace, in words. */
   readonly pace: (timing: Timing) => string;
-  /** `on`: the switches that are on. */
+  /** Describes the fault tolerance of `n` replicas when the switches `on` are on. */
   readonly size: (n: number, on?: readonly string[]) => SizeView;
   /** How many more of `n` voters may fail when `alive` are left; never below 0. */
   readonly spare: (alive: number, n: number, on?: readonly string[]) => number;
-  /** What that many replicas may do: `fail`. */
+  /** The verb for the tolerated faults: `fail`, or `fail or lie`. */
   readonly may: string;
-  /** For the legend. */
+  /** The legend's entries for messages with letters, and for those without. */
   readonly letters: readonly LetterMeaning[];
   readonly dots: readonly DotMeaning[];
-  /** `null` for a role that the protocol does not have. */
+  /** The legend's text for each role; `null` for a role that the protocol does not have. */
   readonly legend: Readonly<Record<'leader' | 'candidate' | 'follower', string | null>>;
   /** The timers that the arc round a node shows: how long it waits for a leader. */
   readonly patience: readonly string[];
   /** What the sender of a message does, for its receiver: `asks for your vote`. Screens show others by name. */
   readonly says?: (message: MessageSummary) => string | undefined;
-  /** By name. Screens show other timers with their names. */
+  /** The descriptions of timers, by name. Screens show the bare name of any other timer. */
   readonly timers: Readonly<Record<string, TimerMeaning>>;
   /**
    * Whether the commit index in a summary counts commands. If not, screens count only commands that they see execute.
@@ -249,7 +249,7 @@ function sparePlaces(
   return `n = ${n} tolerates f = ${f}, like n = ${full}: ${spare}. ${quorum} must agree; f = ${f + 1} needs ${full + 3} replicas.`;
 }
 
-/** Terms for protocols that tolerate f liars among 3f + 1 replicas. */
+/** Terms for protocols that tolerate f Byzantine replicas among 3f + 1 replicas. */
 export const byzantineTerms = {
   size: byzantineSize,
   spare: byzantineSpare,

@@ -24,9 +24,13 @@ export type Result =
 export type ResultError =
   | StoreError
   | 'epoch-ended'
-  /** An order has no effect, or none yet: its sender is not the founder, and too few seats have sent it. */
+  /** An admin command has no effect yet: its sender is not the founder, and too few seats have sent it. */
   | 'not-authorized'
-  /** Strangers have used up their share of the client table or of the store; or a grant finds no place. */
+  /**
+   * There is no quota for a new member. For a store command: the sender has no grant, and the common quota of the client
+   * table or of the store is full; nothing is recorded, so a retry may succeed. For a `grant`: no grant is left; this
+   * result is final. Snapshots and saved runs hold the name, so both cases keep it.
+   */
   | 'too-many-clients'
   | 'too-many-in-flight'
   /** The request is so old that the client table no longer knows whether it executed. */
@@ -58,12 +62,12 @@ export interface RequestProof {
   readonly signature: string;
 }
 
-/** For protocols that tolerate liars: a request that only its client can have made. */
+/** For BFT protocols: a request that only its client can have made. */
 export interface SignedRequest extends ClientRequest {
   readonly proof: RequestProof;
 }
 
-/** For protocols without an order: `(time, client, seq)` is its stamp (NC2). Without a log, nobody can send an order. */
+/** For protocols without a log: `(time, client, seq)` is the timestamp by which the last write wins (NC2). */
 export interface StampedRequest extends ClientRequest {
   readonly command: StoreCommand;
   /** The time of day on the client's device, in ms. */
@@ -73,7 +77,7 @@ export interface StampedRequest extends ClientRequest {
 /**
  * How a replica may answer a query without an entry in the log:
  *
- * - `index`: the leader confirms that it still leads, by one round of messages that many queries share
+ * - `index`: the leader confirms that it still leads, by one round of messages that many queries quota
  * - `lease`: the leader relies on clocks: nobody else can lead while a majority has recently heard from it
  * - `local`: the replica answers from what it has executed, however old that is
  * - `quorum`: all replicas are asked, and a quorum of equal answers counts, so that an up-to-date honest one is among

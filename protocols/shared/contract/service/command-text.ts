@@ -2,7 +2,7 @@
 import { type Command, fieldIn, wordingOf, withTexts } from './commands.ts';
 import { entryCharactersMax, shorten } from '../display/words.ts';
 
-/** A wording taken apart: `put {key}={value}` has the head `put `, then `key` and `=`, then `value` and nothing. */
+/** A parsed template: `put {key}={value}` has the head `put `, the field `key` followed by `=`, and the field `value`. */
 export interface Wording {
   readonly head: string;
   readonly fields: readonly { readonly name: string; readonly after: string }[];
@@ -10,7 +10,7 @@ export interface Wording {
 
 const known = new Map<string, Wording>();
 
-/** Remembers its results, because every summary of a log asks again. */
+/** Caches its results, because every summary of a log needs the same templates. */
 export function partsOfWording(text: string): Wording {
   const wording = known.get(text) ?? {
     head: text.split('{', 1)[0] ?? '',
@@ -31,12 +31,12 @@ function fill(wording: string, command: Command, absent: string): string {
   return text;
 }
 
-/** `put x=1`. */
+/** The compact text of a command: `put x=1`. */
 export function shortCommand(command: Command): string {
   return fill(wordingOf(command.op).short, command, 'absent');
 }
 
-/** `put x = 1`. */
+/** The full text of a command: `put x = 1`. */
 export function describeCommand(command: Command): string {
   return fill(wordingOf(command.op).long, command, '(absent)');
 }

@@ -25,11 +25,11 @@ export type StoreCommand =
   /** Adds `value` to the end of the key's value. An absent key counts as empty. */
   | { readonly op: 'append'; readonly key: string; readonly value: string };
 
-/** A command that needs a right (`rights.ts`). */
+/** A command that only the founder or a quorum of seats may issue (`rights.ts`). */
 export type Order =
   /** Ends the epoch: nothing after it executes. `successor` is free text that describes what comes next. */
   | { readonly op: 'stop'; readonly successor: string }
-  /** Gives `member` a share of its own. */
+  /** Gives `member` a quota of its own. */
   | { readonly op: 'grant'; readonly member: MemberId }
   | { readonly op: 'withdraw'; readonly member: MemberId };
 
@@ -70,9 +70,9 @@ export interface CommandField<T = unknown> {
   readonly codec: Codec<T>;
   /** The label of its input in the form. */
   readonly label: string;
-  /** Stands for it in the help of the command bar; absent: its name does. */
+  /** The field's placeholder in the help of the command bar; by default its name. */
   readonly placeholder?: string;
-  /** The field for what a person typed. */
+  /** Parses the text that a person typed into this field. */
   readonly fromText: (text: string) => T;
 }
 
@@ -136,16 +136,16 @@ export interface Execution {
 interface Definition<C> {
   /** All fields but `op`, in the order of their bytes. */
   readonly fields: { readonly [Name in Exclude<keyof C, 'op'>]-?: CommandField<C[Name]> };
-  /** In sentences about notes and messages. Its length decides how much of a command a summary has. */
+  /** The template for sentences about notes and messages. Its length decides how much of a command a summary keeps. */
   readonly short: string;
-  /** In the lists of commands and of events. */
+  /** The template for the lists of commands and of events. */
   readonly long: string;
 }
 
 interface StoreDefinition<C> extends Definition<C> {
   /** What people type into the command bar. */
   readonly typed: string;
-  /** In the form's menu; absent: its name. */
+  /** The label in the form's menu; by default the command's name. */
   readonly title?: string;
   /** One sentence that the command bar shows while somebody types the command. */
   readonly help?: string;
@@ -153,7 +153,7 @@ interface StoreDefinition<C> extends Definition<C> {
   readonly onlyReads?: true;
   /** Must be deterministic and change nothing itself. The limits of values and of the store are checked afterwards. */
   readonly execute: (command: C, read: ReadKey) => Execution;
-  /** What the sender reads after it succeeded, for the `value` of its result; empty if there is nothing to add. */
+  /** The text that the sender sees after success, given the result's `value`; empty if there is nothing to add. */
   readonly answer: (value: string | null) => string;
 }
 
@@ -171,7 +171,7 @@ function refused(error: StoreError, found: string | null): Execution {
   return { result: { ok: false, error, value: found }, writes: [] };
 }
 
-/** A row's place is the command's first byte on the wire. */
+/** The position of a row is the command's first byte on the wire, so new rows go at the end. */
 const definitions: Definitions = {
   put: {
     fields: { key: keyField, value: valueField },

@@ -1,13 +1,13 @@
 /**
- * Who may do what in the replicated service (T10). Keys cost nothing, and a leader can propose any request. So rights
- * are decided where commands execute, from the genesis and the log alone, and are equal on all replicas.
+ * Access control and quotas of the replicated service (T10). Anybody can generate keys, and a leader can propose any
+ * request. So replicas decide rights when a command executes, from the genesis and the log alone, and all decide alike.
  *
- * 1. A member with a *grant* has its own share of the client table, the store and the pools. The genesis gives the first
- *    grants.
- * 2. All other keys are *strangers*, and have one small share together. So a latecomer can write before its grant, and a
- *    thousand made-up keys get no more than one.
- * 3. `grant`, `withdraw` and `stop` are *orders*. An order takes effect when the founder sends it, or when so many seats
- *    have sent it that one of them is honest. The seats thus stand in for an absent founder, and for deputies.
+ * A member with a *grant* has its own quota in the client table, the store and the request pools. The genesis gives the
+ * first grants. All other keys (*strangers*) use one small *common quota*. So a latecomer can write before its grant, and
+ * a thousand Sybil identities get no more than one key does.
+ *
+ * `grant`, `withdraw` and `stop` are *admin commands* (*orders*). One takes effect when the founder sends it, or when so
+ * many seats have sent it that one of them is honest. The seats can thus act for an absent founder, and for deputies.
  */
 import * as v from 'valibot';
 import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
@@ -19,27 +19,27 @@ import { faultsTolerated, majority } from '../quorum.ts';
 
 export const strangers = 'strangers';
 
-/** Whose part of a resource a request uses. */
+/** The quota that a request is charged to: its member's own, or the common one. */
 export type Share = MemberId | typeof strangers;
 
 const idsSchema = (max: number) => v.pipe(v.array(replicaIdSchema), v.maxLength(max));
 
-/** The grants that the founder and a full roster leave. */
+/** The grants that remain after the founder and a full roster have theirs. */
 export const initialMembersMax = limits.grantsMax - limits.votersMax - 1;
 
 /** The rights at the start of an epoch. */
 export const initialRightsSchema = v.strictObject({
-  /** `null`: only seats give orders. */
+  /** `null`: only a quorum of seats can issue admin commands. */
   founder: v.nullable(replicaIdSchema),
   seats: idsSchema(limits.votersMax),
   /** Who has a grant besides the founder and the seats. */
   members: idsSchema(initialMembersMax),
-  /** If so, an order needs f + 1 seats; otherwise a majority. */
+  /** If set, an admin command needs f + 1 seats; otherwise a majority. */
   toleratesLiars: v.boolean(),
 });
 export type InitialRights = v.InferOutput<typeof initialRightsSchema>;
 
-/** Everybody is a stranger, and no order takes effect. */
+/** Nobody has a grant, and no admin command takes effect. */
 export const noRights: InitialRights = {
   founder: null,
   seats: [],
@@ -47,17 +47,17 @@ export const noRights: InitialRights = {
   toleratesLiars: false,
 };
 
-/** The end of the epoch, or the change of this member's grant. */
+/** What seats vote on: a change of this member's grant, or the end of the epoch. */
 type Subject = MemberId | 'stop';
 
-/** One order for each grant that could be given or withdrawn, so an honest seat loses none. */
+/** A seat may have one open vote for each possible grant, so an honest seat loses none. */
 const subjectsPerSeatMax = limits.grantsMax;
 
-/** What the log has made of the initial rights. */
+/** The current rights, as a checkpoint stores them. */
 export const rightsStateSchema = v.strictObject({
   seats: idsSchema(limits.votersMax),
   granted: idsSchema(limits.grantsMax),
-  /** For each of `seats`: its orders that wait for other seats, oldest first. */
+  /** For each of `seats`: its votes for admin commands that still lack a quorum, oldest first. */
   waiting: v.pipe(
     v.array(
       v.pipe(
@@ -70,14 +70,14 @@ export const rightsStateSchema = v.strictObject({
 });
 type RightsState = v.InferOutput<typeof rightsStateSchema>;
 
-/** How many of `n` seats must send an order, if `f` of them may lie. */
+/** How many of `n` seats must send an admin command, if `f` of them may be Byzantine. */
 export const seatsForOrder = (n: number, f: number): number => (f > 0 ? f + 1 : majority(n));
 
 export class Rights {
   readonly #founder: MemberId | null;
   readonly #toleratesLiars: boolean;
   #granted: Set<MemberId>;
-  /** By seat: its orders that wait for other seats. */
+  /** By seat: its votes for admin commands that still lack a quorum. */
   #waiting = new Map<ReplicaId, Set<Subject>>();
 
   constructor({ founder, seats, members, toleratesLiars }: InitialRights) {
@@ -97,8 +97,8 @@ export class Rights {
   }
 
   /**
-   * Counts `order` as the word of `sender`, and returns whether it takes effect now. If so, the caller performs it. A
-   * grant or a withdrawal that would change nothing holds anyway, and takes back the sender's word for the opposite.
+   * Counts `command` as a vote of `sender`, and returns whether it takes effect now. If so, the caller performs it. A
+   * grant or a withdrawal that changes nothing succeeds at once, and cancels the sender's vote for the opposite.
    */
   authorize(sender: MemberId, order: Order): boolean {
     const subject = order.op === 'stop' ? 'stop' : order.member;
@@ -121,12 +121,12 @@ export class Rights {
     this.#granted.add(member);
   }
 
-  /** `member` becomes a stranger. It stays in the client table, so none of its requests executes twice. */
+  /** Moves `member` to the common quota. It stays in the client table, so none of its requests executes twice. */
   withdraw(member: MemberId): void {
     this.#granted.delete(member);
   }
 
-  /** The log has changed the voters. Those that stay keep their word. */
+  /** Called after a membership change. The seats that remain keep their open votes. */
   setSeats(seats: readonly ReplicaId[]): void {
     this.#waiting = new Map(seats.map((seat) => [seat, this.#waiting.get(seat) ?? new Set()]));
   }

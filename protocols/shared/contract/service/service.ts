@@ -25,18 +25,18 @@ export const serviceCheckpointSchema = v.strictObject({
   ...storeSnapshotSchema.entries,
   ...sessionTableSchema.entries,
   rights: rightsStateSchema,
-  /** Where a `stop` executed. */
+  /** The log index at which a `stop` executed. */
   stoppedAt: v.nullable(integerSchema),
 });
 export type ServiceCheckpoint = v.InferOutput<typeof serviceCheckpointSchema>;
 
-/** A grant needs fewer members than this in the client table and with grants. So the table always has room for it. */
+/** A grant is refused once the grants and the client table's members add up to this, so each grantee finds room there. */
 const membersMax = limits.clientSessionsMax / 2;
 
 /** What happens to the store, committed or not. */
 export type StoreChange =
   | ({ readonly type: 'change'; readonly index: number } & StoreWrite)
-  /** It was replaced as a whole. */
+  /** A checkpoint replaced the whole store. */
   | { readonly type: 'load' };
 
 interface Sender {
@@ -82,7 +82,7 @@ export class Service {
 
   /**
    * Executes `request` at `index` of the log. If it executed before, returns the first outcome. Refuses a request that
-   * may have executed but is forgotten. If the client table or the share of strangers has no room for a request, nothing
+   * may have executed but is forgotten. If the client table or the common quota has no room for a request, nothing
    * executes and nothing is recorded. So the same request can execute later, such as after a grant.
    */
   execute(request: ClientRequest, index: number): RequestOutcome {
@@ -117,7 +117,7 @@ export class Service {
     return this.#sessions.outcomeOf(client, seq);
   }
 
-  /** Whose share the requests of `client` use now. */
+  /** The quota that the requests of `client` are charged to. */
   shareOf(client: ClientId): Share {
     return this.#sessions.shareOf(client);
   }

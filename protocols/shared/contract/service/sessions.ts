@@ -1,11 +1,11 @@
 /**
- * The client table (Raft dissertation §6.3): which requests of a client executed, and their results. All members share
- * it, so none may fill it at the others' expense: when space runs out, the share (`rights.ts`) that holds the most loses
- * its oldest part. A share that holds less than an equal part therefore never loses anything. All strangers together
- * have a small share, also while there is space, because every checkpoint contains the table.
+ * The client table (Raft dissertation §6.3): which requests of a client executed, and their results. No member may fill
+ * it at the others' expense: when space runs out, the quota (`rights.ts`) that uses the most loses its oldest entry. A
+ * quota that uses less than an equal part therefore never loses anything. The common quota is small even while there is
+ * space, because every checkpoint contains the table.
  *
- * A member never leaves the table within an epoch, so none of its requests executes twice. Instead, only so many
- * strangers get in. The table depends only on the executed requests, so it is equal on all replicas.
+ * A member never leaves the table within an epoch, so none of its requests executes twice. Instead, the table admits only
+ * a limited number of keys without a grant. It depends only on the executed requests, so it is equal on all replicas.
  */
 import * as v from 'valibot';
 import { clientIdSchema, integerSchema, resultSchema, type Result } from './client.ts';
@@ -41,7 +41,7 @@ type SessionTable = v.InferOutput<typeof sessionTableSchema>;
 interface Session {
   readonly client: ClientId;
   readonly owner: Owner;
-  /** Every result below this number is forgotten: the client has received it, or its member held the most. */
+  /** Every result below this number is dropped: the client has acknowledged it, or it was evicted to make room. */
   forgottenBelow: number;
   readonly results: NumberTable<RequestOutcome>;
 }
@@ -49,7 +49,7 @@ interface Session {
 /** The part of the table that belongs to one member. */
 interface Owner {
   readonly member: MemberId;
-  /** As the rights say. Each request needs it several times, and to ask them takes a twentieth of Raft's time. */
+  /** Cached from `Rights`: each request needs it several times, and the lookups cost a twentieth of Raft's time. */
   share: Share;
   /** By ascending id, so the oldest comes first. */
   readonly sessions: Session[];
@@ -60,10 +60,10 @@ interface Owner {
 
 /** Bytes that one kept result costs in addition to its value: its numbers and its slot in a table. */
 const resultFrameBytes = 64;
-/** What an error adds besides its name. */
+/** The bytes that an error costs in addition to its name. */
 const errorFrameBytes = 12;
 
-/** How much of something a member holds. */
+/** Measures how much of one resource a member uses. */
 type Measure = (owner: Owner) => number;
 
 const resultBytesOf: Measure = ({ resultBytes }) => resultBytes;
@@ -84,7 +84,7 @@ export class Sessions {
   readonly #owners = new Map<MemberId, Owner>();
   readonly #rights: Pick<Rights, 'shareOf'>;
   #resultBytes = 0;
-  /** The part of `#resultBytes` that strangers hold. */
+  /** The part of `#resultBytes` that is charged to the common quota. */
   #resultBytesOfStrangers = 0;
 
   constructor(rights: Pick<Rights, 'shareOf'>) {
@@ -104,7 +104,7 @@ export class Sessions {
     return this.#sessions.get(client)?.owner.share ?? this.#rights.shareOf(ownerOf(client));
   }
 
-  /** The grant of `member` has changed. Without one, it keeps only what fits the share of strangers. */
+  /** The grant of `member` has changed. Without one, it keeps only what fits the common quota. */
   updateShare(member: MemberId): void {
     const owner = this.#owners.get(member);
     if (!owner) return;
@@ -124,7 +124,7 @@ export class Sessions {
     return closed !== null && client <= closed ? forgotten : null;
   }
 
-  /** The session of `client`, opened if necessary; `null` if it is of one more stranger than the table takes. */
+  /** The session of `client`, opened if necessary; `null` if the table admits no further key without a grant. */
   open(client: ClientId): Session | null {
     const known = this.#sessions.get(client);
     if (known) return known;
@@ -150,8 +150,8 @@ export class Sessions {
   }
 
   /**
-   * Makes room for one more result of `session`, and returns `null`. If only the session's own results could be dropped,
-   * it returns why there is no room. Then the client's next acknowledgement makes room, or a stranger's grant does.
+   * Makes room for one more result of `session`, and returns `null`. If only the session's own results could be evicted,
+   * it returns the error. The client's next acknowledgement then makes room, or a grant does.
    */
   makeRoom(session: Session): 'too-many-in-flight' | 'too-many-clients' | null {
     if (session.results.size >= limits.resultsPerClientMax) return 'too-many-in-flight';
@@ -223,7 +223,7 @@ export class Sessions {
     if (owner.closed === null || owner.closed < oldest.client) owner.closed = oldest.client;
   }
 
-  /** Leaves room for one more. */
+  /** Closes old sessions of the common quota until it has room for one more. */
   #trimSessionsOfStrangers(): void {
     const held = ifStranger(olderSessionsOf);
     for (let count = this.#sum(held); count >= limits.strangers.olderSessionsMax; count--) {
@@ -231,7 +231,7 @@ export class Sessions {
     }
   }
 
-  /** Returns whether there is room for one more, without a loss for `spared`. */
+  /** Evicts results of the common quota, but none of `exempt`. Returns whether there is room for one more. */
   #trimResultsOfStrangers(spared: Session | null): boolean {
     while (this.#resultBytesOfStrangers >= limits.strangers.resultBytesMax) {
       if (!this.#dropResult(ifStranger(resultBytesOf), spared)) return false;
@@ -258,7 +258,7 @@ export class Sessions {
   }
 
   /**
-   * Of the share that holds the most, the member that holds the most; `null` if nobody holds anything. Ties go to the
+   * The member with the highest usage within the quota with the highest usage; `null` if nothing is used. Ties go to the
    * lowest id, because the order of members differs by replica.
    */
   #most(held: Measure): Owner | null {

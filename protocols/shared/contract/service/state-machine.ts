@@ -1,6 +1,6 @@
 /**
  * The replicated key-value store: deterministic, bounded in size, with a digest of its content. Each key counts against
- * the share (`rights.ts`) of the last writer that made it larger, so nobody can fill the store for the others.
+ * the quota (`rights.ts`) of the last writer that made it larger, so nobody can fill the store for the others.
  */
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema, type Result } from './client.ts';
@@ -25,18 +25,18 @@ export const storeSnapshotSchema = v.strictObject({
     ),
     v.maxLength(entriesMax),
   ),
-  /** Each share that holds something, once. */
+  /** The ids of the quotas that are in use, each once. */
   shares: v.pipe(
     v.array(v.union([v.literal(strangers), replicaIdSchema])),
     v.maxLength(entriesMax),
   ),
-  /** For each pair of `store`, the place of its share in `shares`. */
+  /** For each pair of `store`, the index of its quota in `shares`. */
   holders: v.pipe(v.array(integerSchema), v.maxLength(entriesMax)),
 });
 /** Equal stores serialise to equal texts. */
 export type StoreSnapshot = v.InferOutput<typeof storeSnapshotSchema>;
 
-/** What members compete for. The rest is set aside: the share of strangers, and the least share of each grant. */
+/** The bytes that members compete for. The rest is reserved for the common quota and for each grant's minimum. */
 const contestedBytes =
   limits.stateBytesMax - limits.strangers.storeBytesMax - limits.grantsMax * limits.storeBytesKept;
 
@@ -49,7 +49,7 @@ interface Holding {
   bytes: number;
 }
 
-/** The bytes of one key, and whose they are. */
+/** The size of one entry, and the quota that it is charged to. */
 interface Charge {
   holding: Holding;
   bytes: number;
@@ -59,7 +59,7 @@ export class KeyValueStore {
   #map = new DigestedMap();
   #bytes = 0;
   readonly #holdings = new Map<Share, Holding>();
-  /** By key. */
+  /** The charge of each key in the store. */
   readonly #charges = new Map<string, Charge>();
 
   /** The value of `key`; `null` if it is absent. */
@@ -116,7 +116,7 @@ export class KeyValueStore {
     }
   }
 
-  /** Of the content, whoever wrote it. */
+  /** The digest of the keys and values. It does not cover who wrote them. */
   digest(): string {
     return this.#map.digest();
   }
@@ -147,7 +147,7 @@ export class KeyValueStore {
     const charge = this.#charges.get(key) ?? this.#addCharge(key, share);
     const bytes = entryBytesOf(key, value);
     this.#count(charge.holding, -charge.bytes);
-    // No share limits a write that needs no more space. If it moved the key, two shares could empty each other for ever.
+    // Only a write that grows is checked against a quota. If others moved the charge too, two members could evade theirs.
     if (bytes > charge.bytes) charge.holding = this.#holdingOf(share);
     charge.bytes = bytes;
     this.#count(charge.holding, bytes);

@@ -27,14 +27,17 @@ export interface Party {
   readonly self: ReplicaId;
   readonly voters: readonly ReplicaId[];
   readonly rules: Rules;
-  /** Whether rounds have the CONF phase (CC6). Without it, a liar who controls the network can prevent a decision. */
+  /**
+   * Whether rounds have the CONF phase (CC6). Without it, a Byzantine replica who controls the network can prevent a
+   * decision.
+   */
   readonly confirms: boolean;
   /** Whether only every third round has a real coin (CC11). */
   readonly fixesCoins: boolean;
   emit(effect: Effect<AgreementMessage, AgreementNote>): void;
 }
 
-/** What a replica has heard in one round. Of each signer, the first AUX, CONF and share count. */
+/** The messages that a replica has received in one round. Only a signer's first AUX, CONF and coin share count. */
 export interface AgreementRound {
   /** The signers of a BVAL for 0, and those of a BVAL for 1. A signer may be in both. */
   readonly bvals: readonly [Set<ReplicaId>, Set<ReplicaId>];
@@ -44,9 +47,9 @@ export interface AgreementRound {
   readonly auxes: Map<ReplicaId, readonly Bit[]>;
   /** The values of each signer's CONF. */
   readonly confs: Map<ReplicaId, readonly Bit[]>;
-  /** `null`: the share was false. */
+  /** The coin share of each signer; `null` if it proved invalid. */
   readonly shares: Map<ReplicaId, Signed<CoinName> | null>;
-  /** U of CC6. It is fixed before this replica asks for the coin. */
+  /** U: the values that n − f replicas support in this round. It is fixed before this replica reveals its coin share (CC6). */
   union: readonly Bit[] | null;
   /** `asked` while the host combines shares. Once it is a bit, the round has ended. */
   coin: Bit | 'asked' | null;
@@ -57,7 +60,7 @@ export interface Agreement {
   readonly instance: number;
   /** The last round in which it has sent a BVAL; 1 also before its first. */
   round: number;
-  /** At most `limits.roundsAheadMax` beyond `round`. */
+  /** The state of each round, up to `limits.roundsAheadMax` rounds beyond `round`. */
   readonly rounds: Map<number, AgreementRound>;
   /** All own statements, durable before they leave (K2). Once it has halted, only its decision. */
   said: readonly AgreementStatement[];
@@ -234,7 +237,7 @@ function confirmValues(
   return party.rules.unionOf(round.confs.values(), round.bin, party.voters.length);
 }
 
-/** Sends its own share of the coin. U is fixed, so knowing the coin no longer helps a liar (CC7). */
+/** Sends its own share of the coin. U is fixed, so knowing the coin no longer helps a Byzantine replica (CC7). */
 function releaseShare(party: Party, agreement: Agreement, union: readonly Bit[]): void {
   const { instance, round } = agreement;
   note(party, { note: 'valuesFixed', instance, round, values: union });
@@ -315,8 +318,9 @@ function decide(party: Party, agreement: Agreement, body: Decided): void {
 }
 
 /**
- * CC9, K11: a liar among the f + 1 may have named a round that never comes. So a replica also stops when CC8 decides for
- * the second time. After the first time all honest estimates are equal, so every honest replica decides in that round.
+ * Whether a replica that has decided may stop after this round. A Byzantine replica's DECIDED may name a round that never
+ * comes, so the replica also stops when the coin matches its only value for the second time. After the first match all
+ * honest estimates are equal, so every honest replica decides at the second (CC8, CC9, K11).
  */
 function isLastRound(party: Party, agreement: Agreement): boolean {
   if (agreement.decided === null) return false;
@@ -380,8 +384,8 @@ function persist({ emit }: Party, { instance, said, isHalted }: Agreement): void
 const recordSchema = v.strictObject({ said: v.array(bodySchema), isHalted: v.boolean() });
 
 /**
- * The agreements on a disk, in order; `null` if one is damaged. They have forgotten what they heard. Their owner repeats
- * the statements of those that have not halted, to all voters and itself.
+ * Recovers the agreements from a disk, in order; `null` if one is corrupt. Received messages are not durable. The caller
+ * resends the statements of each agreement that has not halted, to all voters and to itself.
  */
 export function recoverAgreements(durable: DurableState): Agreement[] | null {
   const agreements: Agreement[] = [];

@@ -1,4 +1,4 @@
-/** What convicts a liar in a binary agreement. Two BVALs do not: CC2 makes honest replicas send both. */
+/** Evidence of Byzantine faults in a binary agreement. Two BVALs are none: an honest replica may relay both values (CC2). */
 import type { EvidenceKind } from '../evidence/evidence.ts';
 import { sayTheSame, type Statement } from '../signatures/signed.ts';
 import type { AgreementStatement } from './messages.ts';
@@ -14,7 +14,7 @@ export function topicOf(body: AgreementStatement): string {
   return `${topic} ${body.round}`;
 }
 
-/** E2: CC4, CC6 and CC9 allow one of each, and it is durable before it leaves. */
+/** An honest replica signs one AUX and one CONF per round, and one DECIDED, and persists each before it sends it. */
 export const doubleVote: EvidenceKind<Statement> = {
   id: 'E2',
   title: 'two votes in one step',
@@ -29,8 +29,8 @@ export const doubleVote: EvidenceKind<Statement> = {
 };
 
 /**
- * E17: the signature covers the share, and a host uses its secret only if it matches the key in the genesis. Checking a
- * share is slow, so no watch does it: the replica that combines shares finds the false ones.
+ * An honest replica never signs an invalid share: its host uses its secret only if it matches the key in the genesis.
+ * Checking a share is slow, so only the replica that combines shares finds the invalid ones.
  */
 export const falseShare: EvidenceKind<Statement> = {
   id: 'E17',

@@ -14,22 +14,22 @@ interface InRound<Kind> {
   readonly round: number;
 }
 
-/** CC1, CC2: the signer's estimate, or a value that it passes on. */
+/** The signer's estimate, or a value that it passes on (CC1, CC2). */
 export interface Bval extends InRound<'BVAL'> {
   readonly value: Bit;
 }
 
-/** CC4: the first value that the signer accepted. */
+/** The first value that the signer accepted (CC4). */
 export interface Aux extends InRound<'AUX'> {
   readonly value: Bit;
 }
 
-/** CC6: the values of the n − f AUX that the signer has counted, ascending. */
+/** The values of the n − f AUX that the signer has counted, ascending (CC6). */
 export interface Conf extends InRound<'CONF'> {
   readonly values: readonly Bit[];
 }
 
-/** CC9: stands for the signer's BVAL, AUX and CONF in all rounds after `round`. */
+/** Stands for the signer's BVAL, AUX and CONF in all rounds after `round` (CC9). */
 export interface Decided extends InRound<'DECIDED'> {
   readonly value: Bit;
 }

@@ -24,14 +24,14 @@ export function accepts(bvals: number, n: number): boolean {
   return bvals > 2 * faultsTolerated(n);
 }
 
-/** CC4: only the first accepted value gets an AUX, also across a restart. So no two values reach n − f. */
+/** Only the first accepted value gets an AUX, also across a restart (CC4). So no two values reach n − f. */
 export function sendsAux(sentInRound: number): boolean {
   return sentInRound === 0;
 }
 
 /**
- * CC5, CC6: all values of the AUX or CONF messages that contain only accepted values, once there are n − f such
- * messages; `null` before. The other messages may count later, when `bin` has grown.
+ * All values of the AUX or CONF messages that contain only accepted values, once there are n − f such
+ * messages; `null` before (CC5, CC6). The other messages may count later, when `bin` has grown.
  */
 export function unionOf(
   heard: Iterable<readonly Bit[]>,
@@ -56,7 +56,7 @@ export function decides(union: readonly Bit[], coin: Bit): boolean {
   return union.length === 1 && union[0] === coin;
 }
 
-/** CC9: a replica that has decided sends nothing in later rounds. The others count its DECIDED there instead. */
+/** A replica that has decided sends nothing in later rounds (CC9). The others count its DECIDED there instead. */
 export function standsIn(decided: Decided, round: number): boolean {
   return round > decided.round;
 }

@@ -1,7 +1,7 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { BoundedMap } from './bounded-map.ts';
 
-/** Many times the members and bots of a full room. */
+/** The capacity of a {@link MemberMap}: many times the members and bots of a full room. */
 export const membersKeptMax = 1_024;
 
 /**

@@ -173,7 +173,7 @@ export function recordBlock<T extends object>(fields: Fields<T>): Codec<T> {
   };
 }
 
-/** The same, but a value with further fields cannot be encoded. So a liar's malformed message stays malformed. */
+/** Like {@link recordBlock}, but it refuses a value with extra fields, so that encoding never repairs a malformed message. */
 export function strictRecordBlock<T extends object>(fields: Fields<T>): Codec<T> {
   const record = recordBlock(fields);
   const count = Object.keys(fields).length;

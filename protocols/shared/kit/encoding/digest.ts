@@ -17,7 +17,7 @@ const bytesPerUnitMax = 3;
 const blockBytes = 64;
 /** The most bytes that SHA-256 appends to a message: a marker, zeros, and the length in bits. */
 const paddingBytesMax = blockBytes + 8;
-/** Shared buffer for messages up to the size of a state piece. */
+/** Shared buffer for messages up to the size of a state chunk. */
 const scratch = new Writer();
 
 /** The compression function over whole blocks: creating a buffering hasher costs as much as two of them. */

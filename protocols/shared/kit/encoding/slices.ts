@@ -1,4 +1,4 @@
-/** Splits long text into pieces that fit a message or a record. */
+/** Splits long text into chunks that fit a message or a record. */
 import * as v from 'valibot';
 
 /**

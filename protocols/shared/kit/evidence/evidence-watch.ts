@@ -1,4 +1,4 @@
-/** Keeps, for each signer, a limited number of statements that may convict it later. The same for every protocol. */
+/** Detects equivocation in any protocol: it keeps a bounded number of each signer's statements, and compares new ones. */
 import { BoundedMap } from '../collections/bounded-map.ts';
 import {
   prove,
@@ -21,7 +21,7 @@ export interface WatchRules<S extends Statement> {
   topicOf(body: S): string;
   /** Whether the statement may be as large as a whole message. */
   isLarge(body: S): boolean;
-  /** Which of its signer's statements may convict the signer together with this one, although on another topic. */
+  /** Which of the signer's statements on other topics may contradict this one: the small ones, the large ones, or none. */
   rivalsAmong(body: S): 'small' | 'large' | 'none';
   /** Whether a kept and a new statement may convict together: a cheap check of their bodies alone. */
   areRivals(kept: S, seen: S): boolean;

@@ -72,7 +72,7 @@ export type ForkVerdict<S extends Statement = Statement> =
       readonly verdict: 'cannot tell';
       readonly evidence: readonly Evidence<S>[];
       readonly because: string;
-      /** What may let another replica reach a verdict, together with its own statements. */
+      /** Statements that may let another replica reach a verdict, together with its own. */
       readonly grounds?: readonly Signed<S>[];
     };
 
@@ -84,7 +84,7 @@ export type DecisionCertificate<S extends Statement = Statement> = readonly Sign
 
 /** Names one proposal for screens. */
 export interface ProposalName {
-  /** `slot 3 in view 0`. */
+  /** The proposal's position as text: `slot 3 in view 0`. */
   readonly place: string;
   /** The first digits of its digest. */
   readonly digest: string;

@@ -1,7 +1,6 @@
 /**
- * The requests that a replica knows and has not executed. K11: every member with a grant has a share of the pool, all
- * strangers have one together (`contract/service/rights.ts`), and the shares take turns. So further sessions or keys bring
- * nobody more.
+ * The pool of pending requests, with fair queuing (K11). Each member with a grant has its own quota, and all other keys
+ * have one in common (`contract/service/rights.ts`). The quotas are served round-robin, so Sybil identities gain nothing.
  */
 import type { ClientRequest, SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import type { ClientId } from '#protocols/shared/contract/ids.ts';
@@ -17,8 +16,8 @@ type Outcomes = Pick<Service, 'outcomeOf'>;
 export type Shares = Pick<Service, 'shareOf'>;
 
 /**
- * Whether a pool with `total` requests, of which `share` has `held`, takes one more of that share. A member may fill a
- * fixed part of the places that the others leave free, and always has one.
+ * Whether a pool of `total` requests admits another one for `quota`, which has `pending` of them. A member may use a
+ * fixed fraction of the space that the others leave free, and may always have one request.
  */
 export function hasRoomInPool(share: Share, held: number, total: number): boolean {
   if (share === strangers) return held < limits.strangers.requestsWaitingMax;
@@ -26,7 +25,7 @@ export function hasRoomInPool(share: Share, held: number, total: number): boolea
   return held === 0 || held < leftByOthers * limits.requestsShareMax;
 }
 
-/** A request in the list of its share. A deleted one keeps `next`, so that an iteration can go on from it. */
+/** A request in the list of its quota. A deleted one keeps `next`, so that an iteration can go on from it. */
 interface Entry<R> {
   readonly request: R;
   previous: Entry<R> | null;
@@ -34,7 +33,7 @@ interface Entry<R> {
   isDeleted: boolean;
 }
 
-/** The requests of one share, oldest first. A linked list, because a `Set` takes several times as long. */
+/** The requests of one quota, oldest first. A linked list, because a `Set` takes several times as long. */
 interface Queue<R> {
   readonly share: Share;
   first: Entry<R> | null;
@@ -43,7 +42,7 @@ interface Queue<R> {
 }
 
 interface ClientRequests<R> {
-  /** Chosen when the client has no request here. So a grant or a withdrawal moves none that waits. */
+  /** Chosen while the client has no pending request, so a change of its grant never moves requests between queues. */
   queue: Queue<R>;
   readonly held: NumberTable<Entry<R>>;
 }
@@ -88,7 +87,7 @@ export class RequestPool<R extends Name = SignedRequest> {
     this.#size++;
   }
 
-  /** Returns the request if it waited. Its share has had its turn, so it goes behind the others. */
+  /** Removes the request, and returns it if it was pending. Its quota moves to the end of the round-robin order. */
   delete({ client, seq }: Name): R | undefined {
     const session = this.#clients.get(client);
     const entry = session?.held.get(seq);
@@ -98,7 +97,7 @@ export class RequestPool<R extends Name = SignedRequest> {
     if (held.size === 0) this.#becomeIdle(client);
     unlink(queue, entry);
     this.#size--;
-    // A share that is alone is the last already.
+    // A single queue need not be moved to the end.
     if (queue.size === 0 || this.#queues.size > 1) {
       this.#queues.delete(queue.share);
       if (queue.size > 0) this.#queues.set(queue.share, queue);
@@ -107,7 +106,7 @@ export class RequestPool<R extends Name = SignedRequest> {
   }
 
   /**
-   * The oldest request of each share, then the second of each, and so on. The caller may delete requests meanwhile.
+   * The oldest request of each quota, then the second of each, and so on. The caller may delete requests meanwhile.
    *
    * @param without batches whose requests are left out
    */
@@ -115,7 +114,7 @@ export class RequestPool<R extends Name = SignedRequest> {
     const leftOut = without.length > 0 && new Set(without.flat().map((name) => this.get(name)));
     const isSkipped = ({ request, isDeleted }: Entry<R>): boolean =>
       isDeleted || (leftOut && leftOut.has(request));
-    // The next entry of each share. One that has had its turn goes to the end.
+    // The next entry of each quota. One that has had its turn goes to the end.
     const turns = [...this.#queues.values()].map(({ first }) => first);
     for (let i = 0; i < turns.length; i++) {
       let entry = turns[i] ?? null;

@@ -1,7 +1,7 @@
 /**
  * Aggregates: one body with one signature of everybody who signed it. A replica adds a share to its ordinary signed
  * statement; a share is only useful together with others. Shares are not checked one by one: a core asks its host to
- * combine them, and the host checks the result and looks for false shares only if that fails.
+ * combine them, and the host checks the result and looks for invalid shares only if that fails.
  *
  * A bitmap names the signers. Everybody has proved that they hold the secret of their key, so a valid aggregate proves
  * of each signer that it signed, and convicts like an ordinary signature (Boneh, Drijvers and Neven, 2018).

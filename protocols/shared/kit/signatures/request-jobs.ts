@@ -1,12 +1,15 @@
 /**
- * The job with which a lie has requests signed. No honest core asks for it. It is a job, so that a recording has the
- * signatures, and a replay needs no key.
+ * The job with which a Sybil attack asks its host to sign requests. No honest core uses it. A recording contains the
+ * results of jobs, so a replay needs no key.
  */
 import type { ClientRequest, SignedRequest } from '#protocols/shared/contract/service/client.ts';
 
 /** A request whose client is not named yet: its id derives from the key. */
 export interface RequestDraft extends Omit<ClientRequest, 'client'> {
-  /** `own`: the key of the liar's seat. A number from 0 names a made-up key, the same for all liars. */
+  /**
+   * `own`: the key of the Byzantine replica's seat. A number from 0 names a Sybil identity, the same for all Byzantine
+   * replicas.
+   */
   readonly key: 'own' | number;
   /** The client's session: 8 lowercase hex digits. */
   readonly nonce: string;

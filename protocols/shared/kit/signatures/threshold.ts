@@ -15,18 +15,18 @@ import { shareSchema } from './aggregate.ts';
 import type { Batch } from '../requests/signed-batch.ts';
 import { signatureSchema, type Signed, type Statement } from './signed.ts';
 
-/** CC10: the name of a coin. Like every signature, its shares also cover the cluster and the epoch (K8). */
+/** The name of a coin (CC10). Like every signature, its shares also cover the cluster and the epoch (K8). */
 export interface CoinName {
   readonly kind: 'COIN';
   readonly instance: number;
   readonly round: number;
 }
 
-/** What a ciphertext is made for. A share of this body helps to open this ciphertext, and no other. */
+/** The label under which a batch is encrypted. A share for this label helps to decrypt only that ciphertext. */
 export interface CiphertextLabel {
   readonly kind: 'DECRYPT';
   readonly instance: number;
-  /** A place in the roster. */
+  /** The proposer's index in the roster. */
   readonly proposer: number;
 }
 
@@ -47,7 +47,7 @@ export type ThresholdAnswer =
   /** The host has verified the clients' signatures. `batch` is empty if it does not open, parse or verify. */
   | { readonly type: 'decrypted'; readonly body: CiphertextLabel; readonly batch: Batch };
 
-/** One more than the liars have. */
+/** The threshold f + 1: the Byzantine replicas alone have too few shares. */
 export const sharesNeeded = (n: number): number => faultsTolerated(n) + 1;
 
 /** Which of the two dealt keys signs a body. */

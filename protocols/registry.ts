@@ -4,7 +4,7 @@ import { benOr } from './benor/protocol.ts';
 import { commonCoin } from './commoncoin/protocol.ts';
 import {
   hasLog,
-  type Form,
+  type ProtocolForm,
   type Protocol,
   type ProtocolOutline,
 } from './shared/contract/protocol.ts';
@@ -63,13 +63,13 @@ export const roomProtocolNames = Object.keys(outlines) as RoomProtocolName[];
 export const isBuiltIn = (name: RoomProtocolName): name is ProtocolName => name in protocols;
 
 /** The protocols that are shown side by side until somebody chooses others. */
-export const compared: readonly ProtocolName[] = ['raft', 'multipaxos', 'vr', 'zab'];
+export const defaultComparison: readonly ProtocolName[] = ['raft', 'multipaxos', 'vr', 'zab'];
 
 /** The BFT protocols that are shown side by side by default. */
-export const comparedWithLiars: readonly ProtocolName[] = ['pbft', 'tendermint', 'hotstuff'];
+export const bftComparison: readonly ProtocolName[] = ['pbft', 'tendermint', 'hotstuff'];
 
 /** A consistent store and an available one, shown side by side for the CAP theorem. */
-export const comparedWithoutConsensus: readonly ProtocolName[] = ['raft', 'noconsensus'];
+export const capComparison: readonly ProtocolName[] = ['raft', 'noconsensus'];
 
 /** The protocol that runs until somebody chooses another one. */
 export const defaultProtocol: ProtocolName = 'raft';
@@ -81,7 +81,7 @@ export function protocolNamed(name: RoomProtocolName): AnyOutline {
 }
 
 /** The smallest number of seats with which one may fail, when the switches `on` are on. */
-export function seatsEnough(name: RoomProtocolName, on: readonly string[] = []): number {
+export function seatsForOneFault(name: RoomProtocolName, on: readonly string[] = []): number {
   const protocol = protocolNamed(name);
   let seats = votersMinOf(protocol, on);
   while (protocol.quorum(seats, on) >= seats) seats++;
@@ -90,10 +90,10 @@ export function seatsEnough(name: RoomProtocolName, on: readonly string[] = []):
 
 /** The switches that are on in a free room or a demo, until somebody turns them off. */
 export function defaultRoomSwitches(name: RoomProtocolName): string[] {
-  return protocolNamed(name).switches.flatMap((one) => (one.isOnInRooms ? one.name : []));
+  return protocolNamed(name).switches.flatMap((option) => (option.isOnInRooms ? option.name : []));
 }
 
-export interface ProtocolChoice<Name = ProtocolName> extends Omit<Form, 'of'> {
+export interface ProtocolChoice<Name = ProtocolName> extends Omit<ProtocolForm, 'of'> {
   readonly name: Name;
 }
 
@@ -110,7 +110,7 @@ export interface Family<Name = ProtocolName> {
    * Replicas that *Try alone* starts: the fewest that tolerate one Byzantine replica, or five if the protocol tolerates
    * none.
    */
-  readonly alone: number;
+  readonly demoSeats: number;
   /** The first one is the default. */
   readonly forms: readonly [ProtocolChoice<Name>, ...ProtocolChoice<Name>[]];
 }
@@ -131,8 +131,8 @@ function familiesOf<Name extends RoomProtocolName>(names: readonly Name[]): Fami
     const forms = choices as [ProtocolChoice<Name>, ...ProtocolChoice<Name>[]];
     const first = protocolNamed(forms[0].name);
     const { promise, signed, instances } = first;
-    const alone = signed ? seatsEnough(forms[0].name) : 5;
-    return { title, promise, signed, hasClients: !instances, hasLog: hasLog(first), alone, forms };
+    const demoSeats = signed ? seatsForOneFault(forms[0].name) : 5;
+    return { title, promise, signed, hasClients: !instances, hasLog: hasLog(first), demoSeats, forms };
   });
 }
 

@@ -37,12 +37,12 @@ const terms: Terms = {
   ...instanceTerms('phase'),
   changes: 'Coins',
   change: 'coin',
-  may: 'fail',
+  faultVerb: 'fail',
   onDisk: 'its input and its votes',
   pace: ({ heartbeatTicks }) =>
     `No timeout decides anything. A replica asks for lost messages after ${seconds(3 * heartbeatTicks)}.`,
   size,
-  spare: (alive, n, on) => Math.max(0, alive - quorum(n, on)),
+  faultsLeft: (alive, n, on) => Math.max(0, alive - quorum(n, on)),
   letters: [
     { message: 'REPORT', letters: 'R', name: 'report', means: 'the value that its sender wants' },
     {

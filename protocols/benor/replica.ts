@@ -12,7 +12,7 @@ import type {
 import {
   createSeries,
   decisionsFrom,
-  hearDecision,
+  recordAnnouncement,
   recoverSeries,
   takeInput,
 } from '#protocols/shared/instances/series.ts';
@@ -121,7 +121,7 @@ function onStart(benOr: BenOr, durable: DurableState): void {
   state.lastPhase = (kept.get(lastPhaseKey) as number | undefined) ?? null;
   state.statistics = (durable.get(statisticsKey) as Statistics | undefined) ?? state.statistics;
   const { instance, decision } = series.open;
-  if (decision !== null) hearDecision(series, series.self, { instance, value: decision });
+  if (decision !== null) recordAnnouncement(series, series.self, { instance, value: decision });
   const phase = phaseOf(state);
   if (phase > 0) {
     state.step = state.own.at(-1)?.length === 1 ? 'REPORT' : 'PROPOSAL';

@@ -4,7 +4,7 @@ import type { Bit } from '#protocols/shared/contract/instances.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { Effect } from '#protocols/shared/contract/replica.ts';
 import type { Series } from '#protocols/shared/instances/series.ts';
-import type { Answered } from '#protocols/shared/kit/answers.ts';
+import type { AnswerCounts } from '#protocols/shared/kit/answers.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import type { BenOrNote } from './events.ts';
 import type { BenOrMessage, Vote } from './messages.ts';
@@ -47,7 +47,7 @@ export interface BenOrState {
   /** On the disk. */
   statistics: Statistics;
   /** What each replica got in answer to its `STATUS` in this period (K11). */
-  readonly answered: Answered;
+  readonly answered: AnswerCounts;
 }
 
 /** What a handler works with. */

@@ -3,9 +3,9 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
 import {
   decide,
-  hearDecision,
+  recordAnnouncement,
   persistWhileOpen,
-  moveTo,
+  openInstance,
   announcersOf,
   type InstanceDecision,
 } from '#protocols/shared/instances/series.ts';
@@ -206,7 +206,7 @@ function decideAndAnnounce(benOr: BenOr, value: Bit, judged: Said['saw']): void 
   const { series } = state;
   const { instance } = series.open;
   decide(series, value, phaseOf(state), effects);
-  hearDecision(series, series.self, { instance, value });
+  recordAnnouncement(series, series.self, { instance, value });
   send(benOr, othersOf(benOr), { kind: 'DECIDED', instance, value }, judged);
 }
 
@@ -219,7 +219,7 @@ export function onDecided(benOr: BenOr, from: ReplicaId, decision: InstanceDecis
   const { series, thresholds } = state;
   const { instance, value } = decision;
   if (instance < series.open.instance) return;
-  hearDecision(series, from, decision);
+  recordAnnouncement(series, from, decision);
   const count = announcersOf(series, decision).length;
   if (instance > series.open.instance) {
     if (count < thresholds.skip) return;
@@ -249,7 +249,7 @@ function haltIfKnown(benOr: BenOr, decision: InstanceDecision): boolean {
 function leaveFor(benOr: BenOr, next: number): void {
   const { state, effects } = benOr;
   recordStatistics(benOr);
-  moveTo(state.series, next, effects);
+  openInstance(state.series, next, effects);
   for (const instance of state.heard.keys()) {
     if (instance < next) state.heard.delete(instance);
   }

@@ -68,7 +68,7 @@ export const commonCoin: Protocol<CoinMessage, CoinState, CoinNote> = {
   clientMessage: signedRequestSchema,
   events: coinEvents,
   signed: true,
-  isDealt: true,
+  needsDealer: true,
   accountability,
   votersMin: 4,
   votersMax: limits.votersMax,

@@ -13,8 +13,8 @@ import type {
 import {
   announcersOf,
   decide,
-  hearDecision,
-  moveTo,
+  recordAnnouncement,
+  openInstance,
   recoverSeries,
   takeInput,
 } from '#protocols/shared/instances/series.ts';
@@ -31,7 +31,7 @@ import {
   type Party,
 } from '#protocols/shared/kit/agreement/agreement.ts';
 import { messageOf, type AgreementMessage } from '#protocols/shared/kit/agreement/messages.ts';
-import { damage } from '#protocols/shared/kit/damage.ts';
+import { corruptionError } from '#protocols/shared/kit/corruption.ts';
 import type { CoinNote } from './events.ts';
 import type { CoinMessage } from './messages.ts';
 import type { Rules } from './rules.ts';
@@ -58,7 +58,7 @@ export function createReplica(context: ReplicaContext, rules: Rules = honestRule
     effects: [],
     // Copied, because in a bundle every read from a module's namespace calls a getter.
     rules: { ...rules },
-    confirms: rules.confirms(state.switches),
+    hasConfPhase: rules.hasConfPhase(state.switches),
     fixesCoins: state.switches.includes(fixedCoins.name),
     emit(effect) {
       if (effect.type === 'persist') state.hasSpoken = true;
@@ -113,7 +113,7 @@ function onStart(core: Core, durable: DurableState): void {
   recoverSeries(state, durable);
   const agreements = recoverAgreements(durable);
   if (!agreements) {
-    state.stopped = damage('agreement');
+    state.stopped = corruptionError('agreement');
     return;
   }
   for (const agreement of agreements) {
@@ -165,8 +165,8 @@ function onStatement(core: Core, message: AgreementMessage): void {
   }
 
   if (body.kind !== 'DECIDED') return;
-  hearDecision(state, signer, body);
-  if (!rules.believes(announcersOf(state, body).length, voters.length)) return;
+  recordAnnouncement(state, signer, body);
+  if (!rules.provesDecision(announcersOf(state, body).length, voters.length)) return;
   leaveFor(core, body.instance);
   askAgain(core);
 }
@@ -201,7 +201,7 @@ function finishInstances(core: Core): void {
 /** Opens instance `next`, and deletes the agreements that are now too old to keep (CC13). */
 function leaveFor(core: Core, next: number): void {
   const { state, effects } = core;
-  moveTo(state, next, effects);
+  openInstance(state, next, effects);
   const firstKept = next - limits.instancesKept;
   if (firstKept <= 1) return;
   for (const instance of state.agreements.keys()) {

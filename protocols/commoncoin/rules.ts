@@ -5,6 +5,6 @@ export * from '#protocols/shared/kit/agreement/rules.ts';
 export type Rules = typeof import('./rules.ts');
 
 /** Whether rounds have the CONF phase (CC6). The paper of 2014 has none, and the attack uses that. */
-export function confirms(switches: readonly string[]): boolean {
+export function hasConfPhase(switches: readonly string[]): boolean {
   return !switches.includes(withoutConf.name);
 }

@@ -40,7 +40,7 @@ export function initialState(context: ReplicaContext): CoinState {
 /** The round that an agreement is in; 0 if this replica has taken part in none. */
 export function roundIn(agreement: Agreement): number {
   if (agreement.round > 1) return agreement.round;
-  if (agreement.said.some(({ kind }) => kind === 'BVAL')) return agreement.round;
+  if (agreement.sent.some(({ kind }) => kind === 'BVAL')) return agreement.round;
   // The DECIDEDs of others can stand for a whole round.
   return agreement.rounds.get(1)?.union ? agreement.round : 0;
 }

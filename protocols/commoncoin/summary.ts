@@ -82,10 +82,10 @@ function progressOf(state: CoinState, agreement: Agreement | undefined): Instanc
   if (!agreement || !round) return { phase, value: null, tallies: [], waitsFor: [] };
 
   const tallies = talliesOf(round, voters);
-  const own = agreement.said.filter((body) => body.round === phase);
+  const own = agreement.sent.filter((body) => body.round === phase);
   const step = tallies.findLast(({ name }) => own.some(({ kind }) => kind === name));
   const isHeard = (id: ReplicaId) =>
-    agreement.decided ? agreement.told.has(id) : step?.votes.some(({ from }) => from === id);
+    agreement.decided ? agreement.decisions.has(id) : step?.votes.some(({ from }) => from === id);
   const value = own.find((body) => body.kind === 'BVAL')?.value ?? null;
   return { phase, value, tallies, waitsFor: voters.filter((id) => id !== self && !isHeard(id)) };
 }

@@ -39,7 +39,7 @@ const terms: Terms = {
   pace: (timing) =>
     `Assumption: every message arrives within Δ = ${seconds(delayBoundOf(timing))}.`,
   size,
-  spare: (alive, n, on) => Math.max(0, tolerated(n, on) - (n - alive)),
+  faultsLeft: (alive, n, on) => Math.max(0, tolerated(n, on) - (n - alive)),
   dots: [{ shape: 'request', heavy: true, means: 'An order, in the colour of its round' }],
   legend: {
     leader: 'Commander, with its round',
@@ -47,7 +47,7 @@ const terms: Terms = {
     follower: 'Lieutenant; the arc is the time left in its round',
   },
   says: ({ name, term }) => `${term === 1 ? 'orders' : 'reports'}: ${name.toLowerCase()}`,
-  patience: timers.slice(0, 1),
+  leaderTimers: timers.slice(0, 1),
   timers: Object.fromEntries(timers.map((name) => [name, { does: 'End the round' }])),
 };
 

@@ -6,7 +6,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { type Batch, firstBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { digestOf } from '#protocols/shared/slots/messages.ts';
-import { sendDecision } from '#protocols/shared/slots/helping.ts';
+import { sendDecision } from '#protocols/shared/slots/serving.ts';
 import type { Executed } from './messages.ts';
 import type { Badger, BadgerState, ToldPart } from './state.ts';
 

@@ -9,10 +9,10 @@ import { signedRequestSchema } from '#protocols/shared/contract/service/client.t
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { DurableState, Write } from '#protocols/shared/contract/replica.ts';
 import { agreementKey, recoverAgreements } from '#protocols/shared/kit/agreement/agreement.ts';
-import { damage, readAs, readBack } from '#protocols/shared/kit/damage.ts';
+import { corruptionError, readAs, tryRecover } from '#protocols/shared/kit/corruption.ts';
 import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
-import { digits, putWrite, readStored, type Stored } from '#protocols/shared/slots/durable.ts';
+import { digits, putWrite, readStored, type StoredSlotState } from '#protocols/shared/slots/durable.ts';
 import { loadStable } from '#protocols/shared/slots/replica.ts';
 import { instanceOf, payloadSchema, type Position, positionOf } from './messages.ts';
 import { type Badger, type Held, slotAt } from './state.ts';
@@ -43,7 +43,7 @@ export function noAgreementsWrite(n: number): Write {
   return { type: 'deleteRange', from: agreementKey(0), to };
 }
 
-type Recovered = { readonly ok: true; readonly stored: Stored };
+type Recovered = { readonly ok: true; readonly stored: StoredSlotState };
 
 /** Puts what is on the disk into the state. */
 export function recover(
@@ -52,8 +52,8 @@ export function recover(
 ): Recovered | { readonly ok: false; readonly error: string } {
   const at = ({ n, proposer }: Position) =>
     Number.isSafeInteger(n) ? slotAt(badger.state, n).proposals[proposer] : undefined;
-  const damaged = (what: string) => ({ ok: false, error: damage(what) }) as const;
-  return readBack(() => {
+  const damaged = (what: string) => ({ ok: false, error: corruptionError(what) }) as const;
+  return tryRecover(() => {
     const stored = readStored(durable);
     if (!loadStable(badger, stored)) return damaged('stable');
     for (const [key, value] of durable) {

@@ -3,7 +3,7 @@ import type { SignedRequest } from '#protocols/shared/contract/service/client.ts
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { summarizeBatch } from '#protocols/shared/contract/display/summary.ts';
 import { giveInput } from '#protocols/shared/kit/agreement/agreement.ts';
-import { sayWithShare } from '#protocols/shared/kit/signatures/aggregate.ts';
+import { toBeSignedWithShare } from '#protocols/shared/kit/signatures/aggregate.ts';
 import { type Batch, requestKey } from '#protocols/shared/kit/requests/signed-batch.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { type CiphertextLabel, sharesNeeded } from '#protocols/shared/kit/signatures/threshold.ts';
@@ -136,7 +136,7 @@ export function sendShares(
     if (!proposal.isReleased) continue;
     const held = proposal.delivered ?? proposal.echoed;
     if (!held || !isSealed(held.payload)) continue;
-    shares.push(proposal.shares.get(self) ?? sayWithShare(self, labelOf(proposal)));
+    shares.push(proposal.shares.get(self) ?? toBeSignedWithShare(self, labelOf(proposal)));
   }
   if (shares.length > 0) send(badger, to, { type: 'SHARES', shares });
 }

@@ -2,7 +2,7 @@
  * HBR15, K11: one replica can make all others run a slot, and nobody can check beforehand that it has a command. So a
  * replica whose slots stay empty must pause before the others begin another one for it. A pause delays only these slots.
  */
-import { periodOf } from '#protocols/shared/kit/answers.ts';
+import { retryPeriodOf } from '#protocols/shared/kit/answers.ts';
 import { requestKey } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { type Badger, isBatch, proposerOf, type Slot } from './state.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -49,6 +49,6 @@ export function onPauseTimeout(badger: Badger): void {
 }
 
 function setTimer({ context, effects }: Badger): void {
-  const ticks = periodOf(context.timing);
+  const ticks = retryPeriodOf(context.timing);
   effects.push({ type: 'setTimer', timer: pauseTimer, ticksMin: ticks, ticksMax: ticks });
 }

@@ -2,8 +2,8 @@
 import type { Reasons } from '#protocols/shared/contract/display/events.ts';
 import {
   byzantineReasons,
-  twoStories,
-  unproven,
+  equivocationReason,
+  unprovenReason,
 } from '#protocols/shared/contract/display/reasons.ts';
 import type { BadgerNote } from './events.ts';
 
@@ -11,10 +11,10 @@ const lesson = 'nobody-to-slow-down';
 
 export const reasons: Reasons<BadgerNote> = {
   ...byzantineReasons,
-  batchRefused: unproven,
-  'batchRefused second-batch': twoStories,
-  proofRefused: unproven,
-  sharesRefused: unproven,
+  batchRefused: unprovenReason,
+  'batchRefused second-batch': equivocationReason,
+  proofRefused: unprovenReason,
+  sharesRefused: unprovenReason,
   subsetAgreed: {
     lesson,
     text: 'Up to f replicas may never send a batch. So once n − f batches are taken, the replicas vote against those that they still lack. No clock says when.',

@@ -6,13 +6,13 @@
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { repeatStatements } from '#protocols/shared/kit/agreement/agreement.ts';
-import { mayAnswer, periodOf } from '#protocols/shared/kit/answers.ts';
+import { mayAnswer, retryPeriodOf } from '#protocols/shared/kit/answers.ts';
 import { awaitsCheckpoint } from '#protocols/shared/slots/checkpoints.ts';
-import { sendMissing } from '#protocols/shared/slots/helping.ts';
-import { repeatUnlessArriving } from '#protocols/shared/slots/repeats.ts';
+import { sendMissing } from '#protocols/shared/slots/serving.ts';
+import { resendUnlessInFlight } from '#protocols/shared/slots/resending.ts';
 import { quorumOf } from '#protocols/shared/slots/setting.ts';
 import { othersThan } from '#protocols/shared/slots/state.ts';
-import { catchUp, helperIfLagging, transferProgress } from '#protocols/shared/slots/transfer.ts';
+import { catchUp, peerIfLagging, transferProgress } from '#protocols/shared/slots/transfer.ts';
 import { advanceBroadcast, giveBatch, repeatVotes } from './broadcast.ts';
 import { addFollower } from './catching-up.ts';
 import { instanceOf, type Position, positionOf, type Status } from './messages.ts';
@@ -44,7 +44,7 @@ export function updateTimer(badger: Badger): void {
   if (isRunning) return;
   if (!needsHelp(state) && laggards(state).length === 0) return;
   state.progressAtTimer = progressOf(state);
-  const ticks = periodOf(context.timing) * 2 ** state.idleTimeouts;
+  const ticks = retryPeriodOf(context.timing) * 2 ** state.idleTimeouts;
   effects.push({ type: 'setTimer', timer: repeatTimer, ticksMin: ticks, ticksMax: ticks });
 }
 
@@ -62,7 +62,7 @@ export function onRepeatTimeout(badger: Badger): void {
   const { state } = badger;
   if (state.progressAtTimer !== progressOf(state)) {
     state.askedAt = null;
-    const helper = helperIfLagging(state, [...state.missed.values()]);
+    const helper = peerIfLagging(state, [...state.missed.values()]);
     if (helper) sendStatus(badger, [helper], 'tell');
     return shortenTimer(state);
   }
@@ -128,7 +128,7 @@ export function onStatus(badger: Badger, from: ReplicaId, status: Status): void 
     const isLevel = sendMissing(badger, from, status);
     if (isLevel && status.executed < state.executed) addFollower(state, from);
   }
-  repeatUnlessArriving(badger, from, () => repeatMissing(badger, from, status));
+  resendUnlessInFlight(badger, from, () => repeatMissing(badger, from, status));
 }
 
 /** Repeats its own messages that a STATUS asks for: each at most twice in a period, however it is asked for (K11). */
@@ -194,7 +194,7 @@ function progressOf(state: BadgerState): string {
   const { executed, stable, requests, slots } = state;
   const steps = slots.get(executed + 1)?.proposals.map((proposal) => {
     const { echoed, readied, delivered, agreement, opened } = proposal;
-    return [echoed, readied, delivered, opened].filter(Boolean).length + agreement.said.length;
+    return [echoed, readied, delivered, opened].filter(Boolean).length + agreement.sent.length;
   });
   return [transferProgress(state), stable.n, requests.size > 0, steps].join(' ');
 }

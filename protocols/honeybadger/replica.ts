@@ -15,7 +15,7 @@ import {
   repeatStatements,
 } from '#protocols/shared/kit/agreement/agreement.ts';
 import { answersTimer } from '#protocols/shared/kit/answers.ts';
-import { fetchTimer } from '#protocols/shared/kit/helper-turns.ts';
+import { fetchTimer } from '#protocols/shared/kit/peer-rotation.ts';
 import { bytesOfBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import type { CiphertextLabel } from '#protocols/shared/kit/signatures/threshold.ts';
 import { takeRequests } from '#protocols/shared/slots/clients.ts';
@@ -82,7 +82,7 @@ export function createReplica(
       self,
       voters,
       rules: own,
-      confirms: true,
+      hasConfPhase: true,
       fixesCoins: state.setting.fixesCoins,
       emit: (effect) => emitFromAgreement(badger, effect),
     },
@@ -163,7 +163,7 @@ function handle(badger: Badger, event: Event<BadgerMessage>): void {
     case 'timeout':
       if (event.timer === answersTimer) onPeriodEnd(badger.state);
       if (event.timer === fetchTimer) onFetchTimeout(badger);
-      if (event.timer === probeTimer) onProbeTimeout(badger, badger.state.turns);
+      if (event.timer === probeTimer) onProbeTimeout(badger, badger.state.rotation);
       if (event.timer === pauseTimer) onPauseTimeout(badger);
       if (event.timer === repeatTimer) onRepeatTimeout(badger);
       return;

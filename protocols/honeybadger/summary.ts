@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type {
   Counts,
-  CountSorter,
+  MessageClassifier,
   MessageCounts,
 } from '#protocols/shared/contract/display/counts.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -96,7 +96,7 @@ function summarizeProposal(proposal: Proposal): ProposalSummary {
   const { echoed, delivered, agreement, opened } = proposal;
   const held = delivered ?? echoed;
   const readable = held && !isSealed(held.payload) ? held.payload : opened;
-  const [first] = agreement.said;
+  const [first] = agreement.sent;
   return {
     digest: shortDigest(held?.digest ?? ''),
     isReceived: held !== null && held.digest === echoed?.digest,
@@ -173,7 +173,7 @@ export function messagesPerSlot(
 const kinds = Object.keys(messagesPerSlot(1, 1, 1));
 
 /** A replica says each statement once to all. It repeats one only on request. */
-function sorter(): CountSorter<BadgerMessage> {
+function sorter(): MessageClassifier<BadgerMessage> {
   let isAsked = false;
   return {
     begin(cause) {

@@ -1,33 +1,33 @@
 /** How a replica that fell behind catches up: by the blocks that it lacks, or by a whole state. */
 import { mayAnswer, sendAnswer } from '#protocols/shared/kit/answers.ts';
 import { listBytesMax } from '#protocols/shared/kit/requests/batches.ts';
-import { givePieces, isCheaperThan, type Pieces } from '#protocols/shared/kit/certified-state.ts';
+import { serveChunks, isCheaperThan, type ChunkedState } from '#protocols/shared/kit/certified-state.ts';
 import {
   admitOffer,
-  askAfterTimeout,
+  retryChunks,
   downloadProgress,
   dropDownloadsUpTo,
   fastestSource,
-  hasGiven,
+  hasDelivered,
   isFetching,
   isIdle,
   noDownloads,
-  type PieceQuestion,
-  takeOffer,
-  takePiece,
+  type ChunkRequest,
+  acceptOffer,
+  acceptChunk,
 } from '#protocols/shared/kit/downloads.ts';
 import {
   backOff,
   countAnswer,
-  endTurns,
+  endRotation,
   extendTurn,
   startTurn,
-} from '#protocols/shared/kit/helper-turns.ts';
+} from '#protocols/shared/kit/peer-rotation.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { statementBytesMax, bytesOfBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { firstThatFit, sizeOf } from '#protocols/shared/kit/answer-sizes.ts';
-import { awaitAnswer, type Probe, takeProbe } from '#protocols/shared/kit/probes.ts';
+import { awaitAnswer, type Probe, handleProbe } from '#protocols/shared/kit/probes.ts';
 import { digestOf, type Node, saidIn } from './certificates.ts';
 import { makeStable, keepDigest } from './execution.ts';
 import { installWrites } from './durable.ts';
@@ -98,9 +98,9 @@ export function onStable(
   send(hotStuff, [from], { type: 'FETCH-STATE', height, pieces: [] });
 }
 
-function askForPieces(hotStuff: HotStuff, questions: readonly PieceQuestion[]): void {
-  for (const { to, checkpoint, pieces } of questions) {
-    send(hotStuff, [to], { type: 'FETCH-STATE', height: checkpoint, pieces });
+function askForPieces(hotStuff: HotStuff, questions: readonly ChunkRequest[]): void {
+  for (const { to, checkpoint, chunks } of questions) {
+    send(hotStuff, [to], { type: 'FETCH-STATE', height: checkpoint, pieces: chunks });
   }
 }
 
@@ -119,13 +119,13 @@ export function onFetchState(
   state.offered ??= offer;
   const { snapshot } = offer;
   if (pieces.length === 0 && mayAnswer(hotStuff, from, `pieces ${height}`)) {
-    const list: StatePieces = { type: 'STATE', height, pieces: snapshot.pieceDigests };
+    const list: StatePieces = { type: 'STATE', height, pieces: snapshot.chunkDigests };
     sendAnswer(hotStuff, from, list);
   }
   const messageOf = (piece: number, data: string): StateData => {
     return { type: 'DATA', height, piece, data };
   };
-  givePieces(hotStuff, { by: from, checkpoint: height, wanted: pieces }, snapshot, messageOf);
+  serveChunks(hotStuff, { by: from, checkpoint: height, wanted: pieces }, snapshot, messageOf);
 }
 
 /**
@@ -135,7 +135,7 @@ export function onFetchState(
 export function onStatePieces(
   hotStuff: HotStuff,
   from: ReplicaId,
-  { height, pieces: pieceDigests }: StatePieces,
+  { height, pieces: chunkDigests }: StatePieces,
 ): void {
   const { state, rules } = hotStuff;
   const { fetching, committed, stable } = state;
@@ -143,14 +143,14 @@ export function onStatePieces(
   if (!fetching || proof?.height !== height) return;
   fetching.offers.delete(from);
   if (height <= committed.height) return;
-  if (!rules.isVouchedFor(pieceDigests, proof)) {
+  if (!rules.isVouchedFor(chunkDigests, proof)) {
     return note(hotStuff, { note: 'stateRefused', height, from });
   }
   const { downloads } = fetching;
   if (!isFetching(downloads, height)) note(hotStuff, { note: 'stateFetched', height, from });
-  const offer = { checkpoint: height, proof, pieceDigests };
+  const offer = { checkpoint: height, proof, chunkDigests };
   const own = stable?.snapshot ?? null;
-  askForPieces(hotStuff, takeOffer(downloads, { from, offer, others: othersThan(state), own }));
+  askForPieces(hotStuff, acceptOffer(downloads, { from, offer, others: othersThan(state), own }));
 }
 
 /**
@@ -166,12 +166,12 @@ export function onStateData(
   const { fetching } = state;
   if (!fetching) return;
   const { downloads } = fetching;
-  const outcome = takePiece(downloads, { from, checkpoint: height, piece, data }, rules);
+  const outcome = acceptChunk(downloads, { from, checkpoint: height, piece, data }, rules);
   switch (outcome.type) {
     case 'false':
       return note(hotStuff, { note: 'stateRefused', height, from });
     case 'incomplete':
-      return askForPieces(hotStuff, outcome.questions);
+      return askForPieces(hotStuff, outcome.requests);
     case 'whole':
       state.helper = fastestSource(downloads, state.setting.voters) ?? state.helper;
       dropDownloadsUpTo(downloads, height);
@@ -190,7 +190,7 @@ export function onStateData(
 function install(
   hotStuff: HotStuff,
   offer: OfferedCheckpoint,
-  whole: Pieces,
+  whole: ChunkedState,
   from: ReplicaId,
 ): void {
   const { height, digest } = offer;
@@ -242,7 +242,7 @@ export function updateFetch(hotStuff: HotStuff): void {
   const { fetching, committed } = state;
   const missing = state.stopped === null ? missingIn(state) : null;
   if (!missing) {
-    if (fetching) endTurns(hotStuff, state.turns);
+    if (fetching) endRotation(hotStuff, state.rotation);
     state.fetching = null;
     return;
   }
@@ -253,7 +253,7 @@ export function updateFetch(hotStuff: HotStuff): void {
     failures: 0,
     reached: null,
     takesState: true,
-    piecesAtTurn: 0,
+    chunksAtTurnStart: 0,
     offers: new Map(),
     downloads: noDownloads(),
   };
@@ -264,8 +264,8 @@ export function updateFetch(hotStuff: HotStuff): void {
 function beginTurn(hotStuff: HotStuff, fetching: Fetching, helper: ReplicaId): void {
   const { state } = hotStuff;
   state.helper = helper;
-  fetching.piecesAtTurn = downloadProgress(fetching.downloads, state.setting.voters);
-  startTurn(hotStuff, state.turns);
+  fetching.chunksAtTurnStart = downloadProgress(fetching.downloads, state.setting.voters);
+  startTurn(hotStuff, state.rotation);
 }
 
 /** Also asks while a state is being fetched: perhaps only a liar has that state, and the others have the blocks. */
@@ -278,33 +278,33 @@ function askForBlocks(hotStuff: HotStuff, fetching: Fetching, above: number): vo
   fetching.above = above;
   fetching.reached = null;
   state.helper = findHelper(state);
-  if (hasGiven(fetching.downloads, state.helper)) return;
+  if (hasDelivered(fetching.downloads, state.helper)) return;
   note(hotStuff, { note: 'blocksFetched', from: state.helper, height: above });
   const { takesState } = fetching;
   send(hotStuff, [state.helper], {
     type: 'FETCH',
     block,
     above,
-    size: state.turns.size,
+    size: state.rotation.size,
     takesState,
   });
-  awaitAnswer(hotStuff, state.turns, state.helper);
+  awaitAnswer(hotStuff, state.rotation, state.helper);
 }
 
 /** Ends the helper's turn, and asks silent sources of a state again. Our addition (C13, K23). */
 export function onFetchTimeout(hotStuff: HotStuff): void {
-  const { fetching, turns } = hotStuff.state;
+  const { fetching, rotation } = hotStuff.state;
   if (!fetching) return;
-  askForPieces(hotStuff, askAfterTimeout(fetching.downloads));
-  if (extendTurn(hotStuff, turns)) return;
-  if (!hasNewPieces(hotStuff, fetching)) backOff(hotStuff, turns);
+  askForPieces(hotStuff, retryChunks(fetching.downloads));
+  if (extendTurn(hotStuff, rotation)) return;
+  if (!hasNewPieces(hotStuff, fetching)) backOff(hotStuff, rotation);
   askNextHelper(hotStuff, fetching);
 }
 
 /** Asks the next helper at once if the answer is lost. While a state is fetched, the timer must run out. Our addition (K24). */
 export function onProbe(hotStuff: HotStuff, from: ReplicaId, probe: Probe): void {
-  const { fetching, turns } = hotStuff.state;
-  const isLost = takeProbe(hotStuff, turns, from, probe);
+  const { fetching, rotation } = hotStuff.state;
+  const isLost = handleProbe(hotStuff, rotation, from, probe);
   if (isLost && fetching && isIdle(fetching.downloads)) askNextHelper(hotStuff, fetching);
 }
 
@@ -317,8 +317,8 @@ function askNextHelper(hotStuff: HotStuff, fetching: Fetching): void {
   askForBlocks(hotStuff, fetching, Math.max(state.committed.height, fetching.reached ?? lower));
 }
 
-function hasNewPieces({ state }: HotStuff, { downloads, piecesAtTurn }: Fetching): boolean {
-  return downloadProgress(downloads, state.setting.voters) > piecesAtTurn;
+function hasNewPieces({ state }: HotStuff, { downloads, chunksAtTurnStart }: Fetching): boolean {
+  return downloadProgress(downloads, state.setting.voters) > chunksAtTurnStart;
 }
 
 /**
@@ -406,7 +406,7 @@ export function onBlocks(
   // The answer to an earlier question brings no new one: two open questions would bring each block twice (K24).
   const isAwaited = blocks[0]?.height === fetching.above + 1;
   if (!isAwaited || !missingIn(state)) return;
-  countAnswer(state.turns, sizeOf(added));
-  if (state.turns.isEnding) beginTurn(hotStuff, fetching, nextHelper(state));
+  countAnswer(state.rotation, sizeOf(added));
+  if (state.rotation.isEnding) beginTurn(hotStuff, fetching, nextHelper(state));
   askForBlocks(hotStuff, fetching, Math.max(last.height, fetching.reached ?? 0));
 }

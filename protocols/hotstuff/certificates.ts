@@ -2,8 +2,8 @@
 import {
   type Aggregate,
   isBitmap,
-  namedBy,
-  sayWithShare,
+  signersInBitmap,
+  toBeSignedWithShare,
 } from '#protocols/shared/kit/signatures/aggregate.ts';
 import { digester, sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import type { Writer } from '#protocols/shared/kit/encoding/binary.ts';
@@ -16,7 +16,7 @@ import type {
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
 import { writeBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
-import { toBeSigned, sayTheSame, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
+import { toBeSigned, isSameStatement, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import type {
   Block,
   Certificate,
@@ -59,7 +59,7 @@ export function signersOf(
   { votes }: Pick<Certificate, 'votes'>,
   { voters }: Pick<Setting, 'voters'>,
 ): readonly ReplicaId[] {
-  return isAggregated(votes) ? namedBy(votes.signers, voters) : votes.map(({ signer }) => signer);
+  return isAggregated(votes) ? signersInBitmap(votes.signers, voters) : votes.map(({ signer }) => signer);
 }
 
 /** Who voted, as a bitmap: 2^i for the i-th voter. */
@@ -101,7 +101,7 @@ export function countableVote(
   vote: Vote,
   { certificates }: Forming,
 ): Signed<Vote> {
-  return certificates === 'aggregate' ? sayWithShare(self, vote) : toBeSigned(self, vote);
+  return certificates === 'aggregate' ? toBeSignedWithShare(self, vote) : toBeSigned(self, vote);
 }
 
 // For evidence: what a certificate commits, and whether two contradict each other, read from the votes alone.
@@ -145,7 +145,7 @@ export function certificateProblem(votes: Votes, { voters }: VerificationContext
   const signers = new Set<string>();
   for (const { body, signer } of votes) {
     if (body.kind !== 'VOTE') return 'it holds something other than VOTEs';
-    if (!sayTheSame(body, first.body)) return 'its VOTEs are not equal';
+    if (!isSameStatement(body, first.body)) return 'its VOTEs are not equal';
     if (!voters.includes(signer)) return 'a signer is not on the roster';
     signers.add(signer);
   }

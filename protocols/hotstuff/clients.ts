@@ -9,7 +9,7 @@ import type { Node } from './certificates.ts';
 import {
   hasClientSignature,
   forwardTo,
-  remindOthers,
+  resendWaiting,
 } from '#protocols/shared/kit/requests/signed-requests.ts';
 
 /**
@@ -64,7 +64,7 @@ export function waitForBatch({ state, context }: HotStuff, batch: Batch): void {
 /** Sends the next waiting requests to everybody again. */
 export function forwardAgain(hotStuff: HotStuff): void {
   const { state } = hotStuff;
-  remindOthers(hotStuff, othersThan(state), state.requests.inTurn());
+  resendWaiting(hotStuff, othersThan(state), state.requests.inTurn());
 }
 
 /** Whether any request waits. Drops those that have executed, or that their client gave up. */

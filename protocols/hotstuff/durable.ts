@@ -8,7 +8,7 @@
  */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
-import { readAs, readAt, readBack } from '#protocols/shared/kit/damage.ts';
+import { readAs, readAt, tryRecover } from '#protocols/shared/kit/corruption.ts';
 import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { DurableState, Json, Write } from '#protocols/shared/contract/replica.ts';
@@ -65,11 +65,11 @@ export function installWrites(stable: StableCheckpoint): Write[] {
 }
 
 function withBlocksFrom({ block, certificate, snapshot }: StableCheckpoint, from: string): Write[] {
-  const { pieces } = snapshot;
+  const { chunks } = snapshot;
   return [
     { type: 'deleteRange', from: stablePrefix, to: `${stablePrefix}~` },
-    put('stable', { block, certificate, pieces: pieces.length }),
-    ...pieces.map((piece, i) => put(stablePrefix + digits(i), piece)),
+    put('stable', { block, certificate, pieces: chunks.length }),
+    ...chunks.map((piece, i) => put(stablePrefix + digits(i), piece)),
     { type: 'deleteRange', from: blockPrefix, to: blockPrefix + from },
   ];
 }
@@ -94,7 +94,7 @@ export type Safety = v.InferOutput<typeof safetySchema>;
 const stableSchema = v.strictObject({
   block: blockSchema,
   certificate: certificateSchema,
-  pieces: v.pipe(integerSchema, v.maxValue(limits.statePiecesMax)),
+  pieces: v.pipe(integerSchema, v.maxValue(limits.stateChunksMax)),
 });
 
 export interface Recovered {
@@ -111,7 +111,7 @@ export interface Recovered {
 
 /** Reads back what the writes above left. */
 export function recover(durable: DurableState): Recovered | { ok: false; error: string } {
-  return readBack(() => readAll(durable));
+  return tryRecover(() => readAll(durable));
 }
 
 function readAll(durable: DurableState): Recovered {

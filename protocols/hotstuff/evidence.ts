@@ -1,6 +1,6 @@
 /** What the signed statements of HotStuff prove against their signers, and who lied after a fork. */
 import * as v from 'valibot';
-import { sharedSchema, shownSchema } from '#protocols/shared/kit/signatures/aggregate.ts';
+import { optionalShareSchema, aggregatedSchema } from '#protocols/shared/kit/signatures/aggregate.ts';
 import { StatementWatch, type WatchRules } from '#protocols/shared/kit/evidence/evidence-watch.ts';
 import {
   prove,
@@ -11,7 +11,7 @@ import {
   type ForkVerdict,
   type VerificationContext,
 } from '#protocols/shared/kit/evidence/evidence.ts';
-import { sayTheSame, type Signed, signedSchema } from '#protocols/shared/kit/signatures/signed.ts';
+import { isSameStatement, type Signed, signedSchema } from '#protocols/shared/kit/signatures/signed.ts';
 import {
   type HotStuffStatement,
   proposalSchema,
@@ -56,7 +56,7 @@ function twoOfOneView<K extends HotStuffStatement['kind']>(
 ): [Body<K>, Body<K>] | null {
   const [first, second] = twoOf(parts) ?? [];
   if (first?.kind !== kind || second?.kind !== kind) return null;
-  if (first.view !== second.view || sayTheSame(first, second)) return null;
+  if (first.view !== second.view || isSameStatement(first, second)) return null;
   return [first as Body<K>, second as Body<K>];
 }
 
@@ -212,8 +212,8 @@ const falseShare: Kind = {
 /** A vote may come alone, with or without a share, or from an aggregate. */
 const statementSchema: v.GenericSchema<unknown, Signed<HotStuffStatement>> = v.union([
   signedSchema<HotStuffStatement>(v.union([proposalSchema, timeoutSchema])),
-  sharedSchema(voteSchema),
-  shownSchema(voteSchema),
+  optionalShareSchema(voteSchema),
+  aggregatedSchema(voteSchema),
 ]);
 
 /** `chain`: how many certificates in a row commit in the rule set. */
@@ -257,8 +257,8 @@ function watchRulesOf(
     statementsIn: (statement) => [statement],
     topicOf: (body) => `${body.kind} ${body.view}${body.kind === 'VOTE' ? ` ${body.phase}` : ''}`,
     isLarge: () => false,
-    rivalsAmong: ({ kind }) => (kind === 'PROPOSAL' ? 'none' : 'small'),
-    areRivals: (kept, seen) => knownBy(kept, seen) !== null || areVotesAgainstLock(kept, seen),
+    conflictsAmong: ({ kind }) => (kind === 'PROPOSAL' ? 'none' : 'small'),
+    mayConflict: (kept, seen) => knownBy(kept, seen) !== null || areVotesAgainstLock(kept, seen),
   };
 }
 

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import {
   type Aggregate,
   aggregateSchema,
-  sharedSchema,
+  optionalShareSchema,
 } from '#protocols/shared/kit/signatures/aggregate.ts';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
@@ -202,7 +202,7 @@ const transferSchemas = [
   v.strictObject({
     type: v.literal('STATE'),
     height: heightSchema,
-    pieces: v.pipe(v.array(digestSchema), v.maxLength(limits.statePiecesMax)),
+    pieces: v.pipe(v.array(digestSchema), v.maxLength(limits.stateChunksMax)),
   }),
   v.strictObject({
     type: v.literal('DATA'),
@@ -245,7 +245,7 @@ export const timeoutSchema: v.GenericSchema<unknown, Timeout> = v.strictObject({
   highView: integerSchema,
 });
 
-const signedVoteSchema = sharedSchema(voteSchema);
+const signedVoteSchema = optionalShareSchema(voteSchema);
 
 export const certificateSchema: v.GenericSchema<unknown, Certificate> = v.strictObject({
   phase: phaseSchema,

@@ -3,7 +3,7 @@ import type { Aggregate } from '#protocols/shared/kit/signatures/aggregate.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Relevance } from '#protocols/shared/contract/protocol.ts';
 import type { JobResult } from '#protocols/shared/contract/replica.ts';
-import { toBeSigned, sayTheSame, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
+import { toBeSigned, isSameStatement, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import {
   countTogether,
   decidedBy,
@@ -314,7 +314,7 @@ function certifyIfQuorum(hotStuff: HotStuff, vote: Signed<Vote>): void {
   // HI4: a leader that lost its prepare certificate in a crash cannot be locked on what follows it.
   if (vote.body.phase === 'pre-commit' && state.highQC.view < vote.body.view) return;
   if (state.setting.certificates === 'list') return onCounted(hotStuff, vote.body, votes);
-  if (state.asked && sayTheSame(state.asked, vote.body)) return;
+  if (state.asked && isSameStatement(state.asked, vote.body)) return;
   state.asked = vote.body;
   effects.push({ type: 'ask', job: { type: 'aggregate', shares: votes } });
 }
@@ -326,7 +326,7 @@ export function onAnswer(hotStuff: HotStuff, answer: JobResult): void {
   if (state.stopped !== null) return;
   // A core asks its host about votes only.
   const vote = (answer.type === 'aggregate' ? answer.aggregate.body : answer.body) as Vote;
-  if (state.asked && sayTheSame(state.asked, vote)) state.asked = null;
+  if (state.asked && isSameStatement(state.asked, vote)) state.asked = null;
   if (answer.type === 'falseShares') return onFalseShares(hotStuff, vote, answer.signers);
   if (!isCounted(vote, state)) onCounted(hotStuff, vote, answer.aggregate as Aggregate<Vote>);
 }
@@ -342,7 +342,7 @@ function onFalseShares(hotStuff: HotStuff, vote: Vote, signers: readonly Replica
     state.votes.delete(signer);
     note(hotStuff, { note: 'shareRefused', from: signer, view: vote.view });
   }
-  const other = [...state.votes.values()].find(({ body }) => sayTheSame(body, vote));
+  const other = [...state.votes.values()].find(({ body }) => isSameStatement(body, vote));
   if (other) certifyIfQuorum(hotStuff, other);
 }
 

@@ -1,7 +1,7 @@
 /** When views begin and end. */
 import { answersTimer, mayAnswer } from '#protocols/shared/kit/answers.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { fetchTimer } from '#protocols/shared/kit/helper-turns.ts';
+import { fetchTimer } from '#protocols/shared/kit/peer-rotation.ts';
 import { probeTimer } from '#protocols/shared/kit/probes.ts';
 import type { Outage } from '#protocols/shared/contract/display/outage.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';

@@ -148,7 +148,7 @@ const shared: Omit<Terms, 'letters'> = {
       'NEW-VIEW': 'enters a new view',
       FETCH: 'asks for a block',
     })[name],
-  patience: [timers.view],
+  leaderTimers: [timers.view],
   timers: {
     [timers.view]: { does: 'Give up the view' },
     [timers.fetch]: { does: 'Ask again for a block' },
@@ -202,7 +202,7 @@ function protocolOf(name: string, title: string, options: Form): HotStuffProtoco
     quorum: byzantineQuorum,
     waitTicks: (outage) => waitTicks(outage, chain),
     switches,
-    sharing: (on) => certificatesOf(on) === 'aggregate',
+    usesAggregates: (on) => certificatesOf(on) === 'aggregate',
     // One of f + 1 is honest (H8).
     repliesNeeded: (n) => faultsTolerated(n) + 1,
     reads: () => [],

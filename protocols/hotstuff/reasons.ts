@@ -2,15 +2,15 @@
 import type { Reasons } from '#protocols/shared/contract/display/events.ts';
 import {
   byzantineReasons,
-  twoStories,
-  unproven,
+  equivocationReason,
+  unprovenReason,
 } from '#protocols/shared/contract/display/reasons.ts';
 import type { HotStuffNote } from './events.ts';
 
 export const reasons: Reasons<HotStuffNote> = {
   ...byzantineReasons,
-  proposalRefused: unproven,
-  'proposalRefused second-block': twoStories,
+  proposalRefused: unprovenReason,
+  'proposalRefused second-block': equivocationReason,
   'voteWithheld locked': {
     lesson: 'is-it-final',
     text: 'Another replica may have committed the block that this proposal leaves out. A vote for the proposal could then lead to two different logs.',
@@ -27,9 +27,9 @@ export const reasons: Reasons<HotStuffNote> = {
     lesson: 'keep-them-from-deciding',
     text: 'At most f replicas lie. If f + 1 give up a view, an honest replica has waited too long, and the others join it.',
   },
-  certificateRefused: unproven,
-  shareRefused: unproven,
-  blocksRefused: unproven,
+  certificateRefused: unprovenReason,
+  shareRefused: unprovenReason,
+  blocksRefused: unprovenReason,
   'requestsRefused unsigned': {
     lesson: 'find-the-liar',
     text: 'A command needs the signature of its client. So nobody can invent a command in the name of somebody else.',

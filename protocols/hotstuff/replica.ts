@@ -122,7 +122,7 @@ function onTimeout(hotStuff: HotStuff, timer: string): void {
       state.timedView = null;
       return onViewTimeout(hotStuff);
     case timers.probe:
-      return onProbeTimeout(hotStuff, hotStuff.state.turns);
+      return onProbeTimeout(hotStuff, hotStuff.state.rotation);
     case timers.fetch:
       return onFetchTimeout(hotStuff);
     case timers.laggards:
@@ -201,7 +201,7 @@ function onStart(hotStuff: HotStuff, durable: DurableState): void {
 /** `false` if the disk holds another state than a quorum vouched for. */
 function restoreStable(hotStuff: HotStuff, { stable }: Recovered): boolean {
   if (!stable) return true;
-  if (!hotStuff.rules.isVouchedFor(stable.snapshot.pieceDigests, stable)) return false;
+  if (!hotStuff.rules.isVouchedFor(stable.snapshot.chunkDigests, stable)) return false;
   makeStable(hotStuff, stable);
   return restoreState(hotStuff, stable.snapshot);
 }

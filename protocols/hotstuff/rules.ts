@@ -351,13 +351,13 @@ export function mayVouchFor({ block }: Node, { checkpoints }: HotStuffState): bo
 
 /** C15: whether the checkpoint's digest is that of these pieces. */
 export function isVouchedFor(
-  pieceDigests: readonly string[],
+  chunkDigests: readonly string[],
   { digest }: Pick<Checkpoint, 'digest'>,
 ): boolean {
-  return stateDigest(pieceDigests) === digest;
+  return stateDigest(chunkDigests) === digest;
 }
 
-export { isPiece } from '#protocols/shared/kit/certified-state.ts';
+export { isValidChunk } from '#protocols/shared/kit/certified-state.ts';
 
 /**
  * C14: from which height on blocks are kept, never above the committed one. K below the stable checkpoint, so that a

@@ -7,7 +7,7 @@ import type { Switch } from '#protocols/shared/contract/switches.ts';
 import type { Rotation } from './chained.ts';
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
-import { cutIntoPieces, type Pieces, withDigests } from '#protocols/shared/kit/certified-state.ts';
+import { cutIntoChunks, type ChunkedState, withDigests } from '#protocols/shared/kit/certified-state.ts';
 import { digestSchema, sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import {
   serviceCheckpointSchema,
@@ -120,15 +120,15 @@ const stateSchema = v.strictObject({
 type CheckpointState = v.InferOutput<typeof stateSchema>;
 
 /** The state after the block at `height`. */
-export interface Snapshot extends Pieces {
+export interface Snapshot extends ChunkedState {
   readonly height: number;
   /** What blocks name: {@link stateDigest} of the pieces' digests. */
   readonly digest: string;
 }
 
 /** Covers the digests of all pieces of a state, so that each piece can be checked as it arrives (C15). */
-export function stateDigest(pieceDigests: readonly string[]): string {
-  return sha256Hex(`synod/hotstuff/state/1 ${pieceDigests.join(' ')}`);
+export function stateDigest(chunkDigests: readonly string[]): string {
+  return sha256Hex(`synod/hotstuff/state/1 ${chunkDigests.join(' ')}`);
 }
 
 /** The state once `node` is executed, `index` commands in all. It is the same on all replicas. */
@@ -143,17 +143,17 @@ export function snapshotOf(node: Node, index: number, service: Service): Snapsho
     index,
     service: service.checkpoint(),
   };
-  return snapshotFrom(height, cutIntoPieces(state));
+  return snapshotFrom(height, cutIntoChunks(state));
 }
 
 /** The snapshot at `height` that consists of these pieces, with its digests. */
 export function snapshotFrom(height: number, pieces: readonly string[]): Snapshot {
   const held = withDigests(pieces);
-  return { height, digest: stateDigest(held.pieceDigests), ...held };
+  return { height, digest: stateDigest(held.chunkDigests), ...held };
 }
 
 /** The state in the pieces, or `null` if no replica can have written them. */
-export function parseState({ height, pieces }: Snapshot): CheckpointState | null {
-  const state = parseSlices(stateSchema, pieces);
+export function parseState({ height, chunks }: Snapshot): CheckpointState | null {
+  const state = parseSlices(stateSchema, chunks);
   return state?.height === height ? state : null;
 }

@@ -1,8 +1,8 @@
 /** The state of one HotStuff replica: its blocks, its votes, and the requests that wait. */
-import type { Answered } from '#protocols/shared/kit/answers.ts';
+import type { AnswerCounts } from '#protocols/shared/kit/answers.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Downloads } from '#protocols/shared/kit/downloads.ts';
-import { helperAfter, initialTurns, type Turns } from '#protocols/shared/kit/helper-turns.ts';
+import { peerAfter, initialRotation, type PeerRotation } from '#protocols/shared/kit/peer-rotation.ts';
 import { RequestPool } from '#protocols/shared/kit/requests/request-pool.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { Effect } from '#protocols/shared/contract/replica.ts';
@@ -53,7 +53,7 @@ export interface Fetching {
   /** It has installed no state yet. After one it needs blocks, or it might never get level while people write. */
   takesState: boolean;
   /** The `downloadProgress` when that turn began. */
-  piecesAtTurn: number;
+  chunksAtTurnStart: number;
   /** Of each replica the last offer whose list of pieces has not come yet. */
   readonly offers: Map<ReplicaId, OfferedCheckpoint>;
   /** The states that are sent instead if the blocks are deleted (C15). */
@@ -147,9 +147,9 @@ export interface HotStuffState {
   fetching: Fetching | null;
   /** The replica that is asked for missing blocks, or was asked last (K23). */
   helper: ReplicaId;
-  readonly turns: Turns;
+  readonly rotation: PeerRotation;
   /** Recent answers to others (K11). */
-  readonly answered: Answered;
+  readonly answered: AnswerCounts;
 }
 
 export type HotStuffEffect = Effect<HotStuffMessage, HotStuffNote>;
@@ -204,7 +204,7 @@ export function initialState({ self }: ReplicaContext, setting: Setting): HotStu
     fruitlessViews: 0,
     fetching: null,
     helper: self,
-    turns: initialTurns(),
+    rotation: initialRotation(),
     answered: new Map(),
   };
 }
@@ -233,7 +233,7 @@ function holdersIn(state: Readonly<HotStuffState>): ReplicaId[] {
 
 /** The holder of the missing block whose turn follows that of the helper. */
 export function nextHelper(state: Readonly<HotStuffState>): ReplicaId {
-  return helperAfter(state.helper, state.setting.voters, holdersIn(state));
+  return peerAfter(state.helper, state.setting.voters, holdersIn(state));
 }
 
 /** The helper if it holds the missing block, otherwise the next one. */

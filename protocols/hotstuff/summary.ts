@@ -6,7 +6,7 @@ import type {
   CountedKind,
   CountFormula,
   Counts,
-  CountSorter,
+  MessageClassifier,
 } from '#protocols/shared/contract/display/counts.ts';
 import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
 import { Deduplicator } from '#protocols/shared/kit/collections/deduplicator.ts';
@@ -379,7 +379,7 @@ export function messagesPer(occasion: Occasion, n: number): MessageCounts<HotStu
 /** No message concerns a view this far below the newest. */
 const rememberedViews = 256;
 
-class Sorter implements CountSorter<HotStuffMessage> {
+class Sorter implements MessageClassifier<HotStuffMessage> {
   readonly #sent = new Map<string, Deduplicator>();
 
   begin(): void {

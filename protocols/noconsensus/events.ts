@@ -15,7 +15,7 @@ import { seconds } from '#protocols/shared/contract/display/words.ts';
 /** By how many ms one stamp is higher than another. */
 const lead: Field<number> = {
   ...number,
-  say: (ms) => (ms === 0 ? 'has the same time, and wins the tie' : `is ${seconds(ms)} later`),
+  format: (ms) => (ms === 0 ? 'has the same time, and wins the tie' : `is ${seconds(ms)} later`),
 };
 
 /** A `put`, or a `delete`. */

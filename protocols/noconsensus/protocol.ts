@@ -39,14 +39,14 @@ const terms: Terms = {
   onDisk: 'its values and their stamps',
   pace: ({ heartbeatTicks }) => `Each replica compares with another every ${heartbeatTicks} ms.`,
   size,
-  spare: (alive, n, on) => Math.max(0, alive - quorumOf(n, on)),
+  faultsLeft: (alive, n, on) => Math.max(0, alive - quorumOf(n, on)),
   dots: [
     { shape: 'request', heavy: false, means: 'Digests: do our copies differ?' },
     { shape: 'request', heavy: true, means: 'Brings a write or a repair, or asks for a value' },
     { shape: 'granted', heavy: false, means: 'Answer' },
   ],
   legend: { leader: null, candidate: null, follower: 'Replica: it takes writes by itself' },
-  patience: [],
+  leaderTimers: [],
   timers: { [heartbeatTimer]: { does: 'Compare with the next replica' } },
   countsCommands: false,
 };

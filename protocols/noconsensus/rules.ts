@@ -2,7 +2,7 @@
 import { ownerOf } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
-import { textBytesOf } from '#protocols/shared/contract/service/share-bytes.ts';
+import { textBytesOf } from '#protocols/shared/contract/service/quota-bytes.ts';
 import { memberBytesMax } from '#protocols/shared/contract/service/state-machine.ts';
 import type { Switch } from '#protocols/shared/contract/switches.ts';
 import { ancestorsMax, type Stamp, type Version } from './messages.ts';
@@ -48,8 +48,8 @@ interface UsedBytes {
 }
 
 /**
- * NC8: whether a replica accepts `version` from a client. All that a seat has accepted is in its own store, so its share
- * of the merged stores stays within the limit of one. Without a log there are no grants, so each writer has the share of
+ * NC8: whether a replica accepts `version` from a client. All that a seat has accepted is in its own store, so its quota
+ * of the merged stores stays within the limit of one. Without a log there are no grants, so each writer has the quota of
  * a member (T10). A delete always frees room.
  */
 export function hasRoomForClient(used: UsedBytes, version: Version, held?: Version): boolean {
@@ -60,7 +60,7 @@ export function hasRoomForClient(used: UsedBytes, version: Version, held?: Versi
   return growth <= 0 || used.ofWriter + growth <= memberBytesMax(used.all - used.ofWriter);
 }
 
-/** NC8: twice the shares of `n` seats. Only a seat that breaks the rule above can fill a store so far (K11). */
+/** NC8: twice the quotas of `n` seats. Only a seat that breaks the rule above can fill a store so far (K11). */
 export const mergedBytesMax = (n: number): number => 2 * n * limits.stateBytesMax;
 
 /** NC9: the ancestors of a new version that follows `found`. */

@@ -1,15 +1,15 @@
 /** A replica that lacks decisions fetches them: as votes, or as a snapshot if the other has forgotten those. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { mayGive, periodOf } from '#protocols/shared/kit/answers.ts';
+import { takeAllowance, retryPeriodOf } from '#protocols/shared/kit/answers.ts';
 import { listBytesMax } from '#protocols/shared/kit/requests/batches.ts';
 import {
   baseDuringTransfers,
   mayServeEntries,
-  servePiece,
+  serveChunk,
 } from '#protocols/shared/log/transfers.ts';
 import { latestConfiguration } from '#protocols/shared/log/log.ts';
-import { collect } from '#protocols/shared/log/pieces.ts';
+import { appendChunk } from '#protocols/shared/log/chunks.ts';
 import { restore as restoreService } from '#protocols/shared/log/execution.ts';
 import { sizeOf } from '#protocols/shared/kit/answer-sizes.ts';
 import { initialWindow, resizeWindow, sizeToAsk } from '#protocols/shared/log/fetch-window.ts';
@@ -88,7 +88,7 @@ export function onFetch(paxos: Paxos, from: ReplicaId, message: Message<'Fetch'>
   if (decided.has(slot)) return sendVotes(paxos, from, message);
   if (!snapshot) return;
   const wanted = { after: slot - 1, snapshot: of, offset, size };
-  const served = servePiece(paxos, from, wanted, { position: snapshot.slot, snapshot });
+  const served = serveChunk(paxos, from, wanted, { position: snapshot.slot, snapshot });
   if (!served) return;
   const index = served.snapshot.lastIncludedIndex;
   send(paxos, [from], { type: 'Snapshot', of: served.position, index, ...served.piece });
@@ -144,7 +144,7 @@ export function onSnapshot(paxos: Paxos, from: ReplicaId, piece: Message<'Snapsh
   if (offset === 0 && state.incoming?.of !== of) state.incoming = { of, data: '', done: false };
   const { incoming } = state;
   if (incoming?.of !== of) return;
-  const isNext = collect(incoming, piece);
+  const isNext = appendChunk(incoming, piece);
   if (!isNext) return;
   resizeWindow(state.fetchWindow, sizeOf(piece));
   if (incoming.done) {
@@ -200,8 +200,8 @@ export function mayReport(paxos: Paxos, asker: ReplicaId, votes: readonly Vote[]
   const { state, context } = paxos;
   const bytes = votes.reduce((sum, { value }) => sum + valueBytes(value), 0);
   if (bytes <= smallVotesBytes) return true;
-  if (!state.running.has(timers.answers)) armTimer(paxos, timers.answers, periodOf(context.timing));
+  if (!state.running.has(timers.answers)) armTimer(paxos, timers.answers, retryPeriodOf(context.timing));
   return votes.every(({ slot }) =>
-    mayGive(state.answered, asker, `vote ${slot}`, limits.votesReportedMax),
+    takeAllowance(state.answered, asker, `vote ${slot}`, limits.votesReportedMax),
   );
 }

@@ -6,7 +6,7 @@
 import type { ClientRequest } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import type { Share } from '#protocols/shared/contract/service/rights.ts';
+import type { QuotaId } from '#protocols/shared/contract/service/rights.ts';
 import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { listBytesMax, requestBytes } from '#protocols/shared/kit/requests/batches.ts';
 import { hasRoomInPool } from '#protocols/shared/kit/requests/request-pool.ts';
@@ -61,15 +61,15 @@ export function hasWaiting(state: PaxosState): boolean {
   return state.queues.size > 0 || state.wanted.has(state.self);
 }
 
-function queueKey(contact: ReplicaId, share: Share): string {
-  return `${contact} ${share}`;
+function queueKey(contact: ReplicaId, quota: QuotaId): string {
+  return `${contact} ${quota}`;
 }
 
 function queuesOf(state: PaxosState, contact: ReplicaId): [key: string, queue: Queue][] {
   return [...state.queues].filter(([, queue]) => queue.contact === contact);
 }
 
-/** Adds the requests to the queues of their shares. Returns those that find no room (K11). */
+/** Adds the requests to the queues of their quotas. Returns those that find no room (K11). */
 export function enqueue(
   { state, context }: Paxos,
   contact: ReplicaId,
@@ -79,10 +79,10 @@ export function enqueue(
   for (const [, queue] of queuesOf(state, contact)) count += queue.requests.length;
   const refused: ClientRequest[] = [];
   for (const request of requests) {
-    const share = context.service.shareOf(request.client);
-    const key = queueKey(contact, share);
+    const quota = context.service.quotaOf(request.client);
+    const key = queueKey(contact, quota);
     const queue = state.queues.get(key) ?? { contact, requests: [] };
-    if (!hasRoomInPool(share, queue.requests.length, count)) {
+    if (!hasRoomInPool(quota, queue.requests.length, count)) {
       refused.push(request);
       continue;
     }
@@ -104,7 +104,7 @@ export function notYetWaiting(state: PaxosState, contact: ReplicaId, requests: R
 
 /** SP11: `request` has executed through another replica. A second slot for it would only delay the others. */
 export function withdraw({ state, context }: Paxos, request: ClientRequest): void {
-  const key = queueKey(state.self, context.service.shareOf(request.client));
+  const key = queueKey(state.self, context.service.quotaOf(request.client));
   const requests = state.queues.get(key)?.requests ?? [];
   const place = requests.findIndex(
     (one) => one.seq === request.seq && one.client === request.client,

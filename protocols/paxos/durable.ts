@@ -5,20 +5,20 @@
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { DurableState, Json, Write } from '#protocols/shared/contract/replica.ts';
-import { readAs, readAt } from '#protocols/shared/kit/damage.ts';
+import { readAs, readAt } from '#protocols/shared/kit/corruption.ts';
 import { slicesOf } from '#protocols/shared/kit/encoding/slices.ts';
-import { numbered, padded } from '#protocols/shared/log/durable.ts';
+import { numberedKey, paddedPrefixes } from '#protocols/shared/log/durable.ts';
 import { countSchema, voteSchema, type Vote } from './messages.ts';
 import type { Paxos } from './state.ts';
 
 const prefixes = {
-  promise: padded('promise/'),
-  slot: padded('slot/'),
-  snapshot: padded('snapshot/'),
+  promise: paddedPrefixes('promise/'),
+  slot: paddedPrefixes('slot/'),
+  snapshot: paddedPrefixes('snapshot/'),
 };
 
 export const keyOf = (kind: keyof typeof prefixes, n: number): string =>
-  numbered(prefixes[kind], n);
+  numberedKey(prefixes[kind], n);
 
 /** Writes should stay small. */
 const recordCharactersMax = 8_192;

@@ -68,7 +68,7 @@ const kinds = {
     'election',
     {
       ...ballot,
-      by: optional({ ...number, say: (by) => `ballot ${by} is higher` }, 'too few answered'),
+      by: optional({ ...number, format: (by) => `ballot ${by} is higher` }, 'too few answered'),
     },
     '{who} gives up ballot {ballot} in slot {slot}: {by}',
     { ...routine, rule: 'SP7' },

@@ -15,8 +15,8 @@ import {
   recordBlock,
   variant,
 } from '#protocols/shared/kit/encoding/binary-blocks.ts';
-import { forClientsSchemas, requestCodec } from '#protocols/shared/log/messages.ts';
-import { pieceFields } from '#protocols/shared/log/pieces.ts';
+import { proxySchemas, requestCodec } from '#protocols/shared/log/messages.ts';
+import { chunkFields } from '#protocols/shared/log/chunks.ts';
 
 /** The count is checked before the items: a list of a million must not cost a million checks. */
 const listOf = <T>(item: v.GenericSchema<unknown, T>, countMax: number) =>
@@ -90,7 +90,7 @@ export const messageSchema = v.variant('type', [
    */
   message('Fetch', { slot: int, of: int, offset: int, size: int }),
   /** A piece of the snapshot of slot `of` and command `index`. */
-  message('Snapshot', { of: countSchema, index: countSchema, ...pieceFields }),
+  message('Snapshot', { of: countSchema, index: countSchema, ...chunkFields }),
   /** SP10: `value` has lost `slot`. Asks the receiver to propose it before its own next value. */
   message('Help', { slot: int, value }),
   /** MP10: asks whether the receiver would promise, and its yes. */
@@ -101,7 +101,7 @@ export const messageSchema = v.variant('type', [
   /** FP2: asks for this vote, and casts it. */
   message('Propose', { vote: voteSchema }),
   message('Vote', { vote: voteSchema }),
-  ...forClientsSchemas,
+  ...proxySchemas,
 ]);
 export type PaxosMessage = Frozen<v.InferOutput<typeof messageSchema>>;
 export type Message<T extends PaxosMessage['type']> = Extract<PaxosMessage, { type: T }>;

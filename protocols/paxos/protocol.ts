@@ -122,7 +122,7 @@ const singleTerms: Terms = {
     candidate: 'Proposer: 2 answers of 5, the tick is the majority',
     follower: 'Acceptor, with its promise; the arc is its wait before the next ballot',
   },
-  patience: [timers.retry],
+  leaderTimers: [timers.retry],
 };
 
 const fastTerms: Terms = {
@@ -195,7 +195,7 @@ export const paxos = protocolOf(
     terms: singleTerms,
     counts: singleCounts,
     // A proposer may lose duels until its back-off has stopped growing (SP7).
-    unluckyTicks: ({ electionTicksMin }) => backOff(Infinity, electionTicksMin)[1],
+    tailLatencyTicks: ({ electionTicksMin }) => backOff(Infinity, electionTicksMin)[1],
     guide: async () => (await import('./guide.ts')).paxosGuide,
   },
   {

@@ -1,6 +1,6 @@
 /** After a crash ("Paxos Made Simple", §2.5): the learner and the acceptor come back from the disk. */
 import type { DurableState } from '#protocols/shared/contract/replica.ts';
-import { damage, readBack } from '#protocols/shared/kit/damage.ts';
+import { corruptionError, tryRecover } from '#protocols/shared/kit/corruption.ts';
 import { restoreSnapshot } from './catching-up.ts';
 import { readDisk, type StoredState } from './durable.ts';
 import { executeSlot } from './execution.ts';
@@ -11,7 +11,7 @@ import { promisedIn, recordDeed, note, type Paxos } from './state.ts';
 /** Reads the disk back, and executes what was decided. Returns what is damaged, or `null`. */
 export function recover(paxos: Paxos, durable: DurableState): string | null {
   const { state } = paxos;
-  const disk = readBack(() => readDisk(durable));
+  const disk = tryRecover(() => readDisk(durable));
   if (!disk.ok) return disk.error;
   const error = recoverLearner(paxos, disk) ?? recoverAcceptor(paxos, disk);
   if (error !== null) return error;
@@ -26,12 +26,12 @@ function recoverLearner(paxos: Paxos, disk: StoredState): string | null {
   const { state } = paxos;
   if (disk.header) {
     const [slot, index] = disk.header;
-    if (!restoreSnapshot(paxos, slot, index, disk.snapshotText)) return damage('snapshot');
+    if (!restoreSnapshot(paxos, slot, index, disk.snapshotText)) return corruptionError('snapshot');
   }
   while (state.decidedUpTo < disk.decidedUpTo) {
     const slot = state.decidedUpTo + 1;
     const vote = disk.votes.get(slot);
-    if (vote?.slot !== slot) return damage(`slot ${slot}`);
+    if (vote?.slot !== slot) return corruptionError(`slot ${slot}`);
     state.decided.set(slot, vote);
     executeSlot(paxos, vote, 'silent');
   }
@@ -48,7 +48,7 @@ function recoverAcceptor(paxos: Paxos, disk: StoredState): string | null {
   }
   for (const [slot, vote] of disk.votes) {
     if (slot < next) continue;
-    if (vote.slot !== slot) return damage(`slot ${slot}`);
+    if (vote.slot !== slot) return corruptionError(`slot ${slot}`);
     state.accepted.set(slot, vote);
     recordDeed(paxos, 'accept', vote);
   }

@@ -3,15 +3,15 @@ import type { ClientRequest } from '#protocols/shared/contract/service/client.ts
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { Effect, Ticks } from '#protocols/shared/contract/replica.ts';
-import { answersTimer, type Answered } from '#protocols/shared/kit/answers.ts';
+import { answersTimer, type AnswerCounts } from '#protocols/shared/kit/answers.ts';
 import { NumberTable } from '#protocols/shared/kit/collections/number-table.ts';
 import type { Receivers } from '#protocols/shared/log/transfers.ts';
-import type { Collected } from '#protocols/shared/log/pieces.ts';
+import type { ChunkBuffer } from '#protocols/shared/log/chunks.ts';
 import {
   armTimer as armHostTimer,
   initialLogState,
   type LogCore,
-  type Leading,
+  type LeaderRole,
   type LogState,
   type Snapshot as LogSnapshot,
 } from '#protocols/shared/log/state.ts';
@@ -62,7 +62,7 @@ export interface Proposer extends OwnBallot {
 }
 
 /** A ballot for `slot` and all later slots. In phase 2, its replica is the leader. */
-export interface MultiProposer extends OwnBallot, Leading {
+export interface MultiProposer extends OwnBallot, LeaderRole {
   /** Who answered its PreVote; later, who answered since it last checked its quorum. */
   readonly heard: Set<ReplicaId>;
   /** Its proposals in slots that it has not executed; at most `limits.slotsUndecidedMax`. */
@@ -150,7 +150,7 @@ export interface PaxosState extends LogState {
   /** `snapshot.slot <= decidedUpTo`. */
   snapshot: Snapshot | null;
   /** The part that it has of another replica's snapshot of slot `of`. */
-  incoming: (Collected & { readonly of: number }) | null;
+  incoming: (ChunkBuffer & { readonly of: number }) | null;
   /** K24: it begins anew whenever this replica has fetched all that its source has. */
   fetchWindow: FetchWindow;
   readonly receivers: Receivers;
@@ -191,7 +191,7 @@ export interface PaxosState extends LogState {
   /** The timers that are set and have not expired. */
   readonly running: Set<string>;
   /** The large answers that each replica has got in this period (K11). */
-  readonly answered: Answered;
+  readonly answered: AnswerCounts;
   /** Oldest first; at most twice `deedsMax`. */
   readonly deeds: Deed[];
 }

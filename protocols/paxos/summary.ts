@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { Counts, CountSorter } from '#protocols/shared/contract/display/counts.ts';
+import type { Counts, MessageClassifier } from '#protocols/shared/contract/display/counts.ts';
 import {
   logTailMax,
   textSchema,
@@ -200,7 +200,7 @@ function countsOf(
     Accepted: 'classic',
     Commit: 'classic',
   };
-  const sorter = (): CountSorter<PaxosMessage> => {
+  const sorter = (): MessageClassifier<PaxosMessage> => {
     let cause: string | undefined;
     return {
       begin(received) {

@@ -6,7 +6,7 @@ import {
   type SignedRequest,
 } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { strangers } from '#protocols/shared/contract/service/rights.ts';
+import { commonQuota } from '#protocols/shared/contract/service/rights.ts';
 import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { forwardTo } from '#protocols/shared/kit/requests/signed-requests.ts';
 import { onForwarded, takeRequests } from '#protocols/shared/slots/clients.ts';
@@ -46,13 +46,13 @@ export function onForwardedRequests(pbft: Pbft, requests: readonly SignedRequest
 }
 
 /**
- * P14, T10: once `executed` has served a stranger, a backup waits for no other. Made-up keys can fill the strangers'
+ * P14, T10: once `executed` has served a stranger, a backup waits for no other. Sybil identities can fill the strangers'
  * places at an honest primary, which then refuses what the backup forwards. A real client sends its request again.
  */
 export function releaseStrangers({ state, context }: Pbft, executed: Batch): void {
-  if (leads(state) || !state.requests.holdsAnyOf(strangers)) return;
-  const isServed = executed.some(({ client }) => context.service.shareOf(client) === strangers);
-  if (isServed) state.requests.deleteAllOf(strangers);
+  if (leads(state) || !state.requests.holdsAnyOf(commonQuota)) return;
+  const isServed = executed.some(({ client }) => context.service.quotaOf(client) === commonQuota);
+  if (isServed) state.requests.deleteAllOf(commonQuota);
 }
 
 /** P3: a backup forwards requests to the primary. */

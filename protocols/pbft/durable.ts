@@ -7,7 +7,7 @@
  */
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
-import { readAs, readAt, readBack } from '#protocols/shared/kit/damage.ts';
+import { readAs, readAt, tryRecover } from '#protocols/shared/kit/corruption.ts';
 import type { DurableState, Json, Write } from '#protocols/shared/contract/replica.ts';
 import {
   notYetSigned,
@@ -27,7 +27,7 @@ import {
   type ViewChange,
 } from './messages.ts';
 import { batchSchema, type Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
-import { digits, putWrite, readStored, type Stored } from '#protocols/shared/slots/durable.ts';
+import { digits, putWrite, readStored, type StoredSlotState } from '#protocols/shared/slots/durable.ts';
 
 /** Prefixes of the keys for single slots. The sequence number follows. */
 export const slotPrefixes = ['pre/', 'batch/', 'prepared/'] as const;
@@ -89,7 +89,7 @@ export interface RecoveredSlot {
   readonly batches: Map<string, Batch>;
 }
 
-export interface Recovered extends Stored {
+export interface Recovered extends StoredSlotState {
   readonly ok: true;
   readonly view: number;
   readonly viewChange: ViewChange | null;
@@ -103,7 +103,7 @@ export interface Recovered extends Stored {
 
 /** Reads what the writes above left on disk. */
 export function recover(durable: DurableState): Recovered | { ok: false; error: string } {
-  return readBack(() => readAll(durable));
+  return tryRecover(() => readAll(durable));
 }
 
 function readAll(durable: DurableState): Recovered {

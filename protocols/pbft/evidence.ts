@@ -12,7 +12,7 @@ import {
   type VerificationContext,
 } from '#protocols/shared/kit/evidence/evidence.ts';
 import { byzantineQuorum, faultsTolerated } from '#protocols/shared/contract/quorum.ts';
-import { sayTheSame, type Signed, signedSchema } from '#protocols/shared/kit/signatures/signed.ts';
+import { isSameStatement, type Signed, signedSchema } from '#protocols/shared/kit/signatures/signed.ts';
 import {
   type Commit,
   commitSchema,
@@ -197,7 +197,7 @@ const doubleNewView: Kind = {
   convicts(parts, verification) {
     const [first, second] = twoOf(parts, 'NEW-VIEW') ?? [];
     if (!first || !second) return null;
-    if (first.view !== second.view || sayTheSame(first, second)) return null;
+    if (first.view !== second.view || isSameStatement(first, second)) return null;
     if (parts[0]?.signer !== primaryOf(first.view, verification)) return null;
     return `began view ${first.view} in two ways`;
   },
@@ -228,7 +228,7 @@ const doubleViewChange: Kind = {
   convicts(parts) {
     const [first, second] = twoOf(parts, 'VIEW-CHANGE') ?? [];
     if (!first || !second) return null;
-    if (first.view !== second.view || sayTheSame(first, second)) return null;
+    if (first.view !== second.view || isSameStatement(first, second)) return null;
     return `moved to view ${first.view} with two different VIEW-CHANGEs`;
   },
 };
@@ -288,11 +288,11 @@ const watchRules: WatchRules<PbftStatement> = {
   statementsIn,
   topicOf,
   isLarge: ({ kind }) => kind === 'VIEW-CHANGE' || kind === 'NEW-VIEW',
-  rivalsAmong({ kind }) {
+  conflictsAmong({ kind }) {
     if (kind === 'COMMIT') return 'large';
     return kind === 'VIEW-CHANGE' ? 'small' : 'none';
   },
-  areRivals: ({ kind: kept }, { kind: seen }) =>
+  mayConflict: ({ kind: kept }, { kind: seen }) =>
     kept === (seen === 'COMMIT' ? 'VIEW-CHANGE' : 'COMMIT'),
 };
 

@@ -110,7 +110,7 @@ function returnToCommitted(pbft: Pbft): void {
   const { state, rules } = pbft;
   const { service } = pbft.context;
   const from = lastCheckpoint(state);
-  const read = parseState(from.pieces);
+  const read = parseState(from.chunks);
   if (!read) throw new Error('this replica cannot read its own checkpoint');
   service.resume(read.service);
   let { index } = read;

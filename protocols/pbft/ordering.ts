@@ -6,7 +6,7 @@ import { toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed
 import { executeReady, executeTentatively, onDecided } from './execution.ts';
 import { waitForBatch } from './clients.ts';
 import { preparedWrite, prePrepareWrite } from './durable.ts';
-import { batchWrite, noBatchWrite } from '#protocols/shared/slots/durable.ts';
+import { batchWrite, deleteBatchWrite } from '#protocols/shared/slots/durable.ts';
 import type { PrePrepareRefusal } from './events.ts';
 import type { Commit, PbftMessage, Prepare, PrePrepare } from './messages.ts';
 import { type Checkpoint, digestOf } from '#protocols/shared/slots/messages.ts';
@@ -175,7 +175,7 @@ function keepBatch({ effects }: Pbft, slot: Slot, digest: string, batch: Batch):
   for (const other of slot.batches.keys()) {
     if (named.includes(other)) continue;
     slot.batches.delete(other);
-    effects.push({ type: 'persist', writes: [noBatchWrite(slot.n, other)] });
+    effects.push({ type: 'persist', writes: [deleteBatchWrite(slot.n, other)] });
   }
   if (slot.batches.has(digest)) return;
   slot.batches.set(digest, batch);

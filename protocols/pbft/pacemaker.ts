@@ -3,7 +3,7 @@ import type { ClientRequest, SignedRequest } from '#protocols/shared/contract/se
 import { absentInARow, type Outage } from '#protocols/shared/contract/display/outage.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { answersTimer } from '#protocols/shared/kit/answers.ts';
-import { fetchTimer } from '#protocols/shared/kit/helper-turns.ts';
+import { fetchTimer } from '#protocols/shared/kit/peer-rotation.ts';
 import { probeTimer } from '#protocols/shared/kit/probes.ts';
 import { awaitsCheckpoint } from '#protocols/shared/slots/checkpoints.ts';
 import { transferProgress } from '#protocols/shared/slots/transfer.ts';

@@ -107,7 +107,7 @@ const terms: Terms = {
       'NEW-VIEW': 'begins a new view',
       STATUS: 'reports progress',
     })[name],
-  patience: [timers.request, timers.newView],
+  leaderTimers: [timers.request, timers.newView],
   timers: {
     [timers.request]: { does: 'Suspect the primary' },
     [timers.newView]: { does: 'Ask for the next view' },

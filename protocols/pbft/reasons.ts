@@ -2,8 +2,8 @@
 import type { Reasons } from '#protocols/shared/contract/display/events.ts';
 import {
   byzantineReasons,
-  twoStories,
-  unproven,
+  equivocationReason,
+  unprovenReason,
 } from '#protocols/shared/contract/display/reasons.ts';
 import type { PbftNote } from './events.ts';
 
@@ -13,13 +13,13 @@ export const reasons: Reasons<PbftNote> = {
     lesson: 'find-the-liar',
     text: 'The sender may lie. So each backup checks that a proposal comes from the primary, is for a slot in use, and matches its digest.',
   },
-  'prePrepareRefused second-digest': twoStories,
+  'prePrepareRefused second-digest': equivocationReason,
   voteIgnored: {
     lesson: 'who-counts',
     text: 'Each replica has one vote, and nobody else has any. Otherwise a few replicas could look like a quorum.',
   },
-  'voteIgnored second-digest': twoStories,
-  proofRefused: unproven,
+  'voteIgnored second-digest': equivocationReason,
+  proofRefused: unprovenReason,
   complained: {
     lesson: 'dead-or-slow',
     text: 'The fault may be in this replica’s own links. If it left the view alone, it could not vote there again. So it stays until f + 1 replicas complain.',
@@ -36,7 +36,7 @@ export const reasons: Reasons<PbftNote> = {
     lesson: 'only-one-saw-it',
     text: 'At most f replicas lie. If f + 1 complain, an honest replica has waited too long. Each replica passes these signed complaints on, so all follow.',
   },
-  viewChangeRefused: unproven,
+  viewChangeRefused: unprovenReason,
   newViewRefused: {
     lesson: 'only-one-saw-it',
     text: 'A new primary must show the reports of a quorum, and propose again what they have prepared. Otherwise it could drop a command that somebody has executed.',

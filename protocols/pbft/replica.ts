@@ -1,13 +1,13 @@
 /** One PBFT replica: passes each event to its handler and returns the effects. */
 import * as honestRules from './rules.ts';
-import { damage } from '#protocols/shared/kit/damage.ts';
+import { corruptionError } from '#protocols/shared/kit/corruption.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { DurableState, Event, Replica } from '#protocols/shared/contract/replica.ts';
 import { notYetSigned, toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
-import { noteReached } from '#protocols/shared/slots/checkpoints.ts';
+import { recordPeerCheckpoint } from '#protocols/shared/slots/checkpoints.ts';
 import { emptyHistory, snapshotOf } from '#protocols/shared/slots/execution.ts';
-import { sendMissing } from '#protocols/shared/slots/helping.ts';
-import { repeatUnlessArriving } from '#protocols/shared/slots/repeats.ts';
+import { sendMissing } from '#protocols/shared/slots/serving.ts';
+import { resendUnlessInFlight } from '#protocols/shared/slots/resending.ts';
 import {
   loadStable,
   onSlotMessage,
@@ -18,7 +18,7 @@ import { statementBytesMax } from '#protocols/shared/slots/setting.ts';
 import { type Ordering, othersThan, stopSigning } from '#protocols/shared/slots/state.ts';
 import {
   catchUp,
-  helperIfLagging,
+  peerIfLagging,
   onFetchTimeout,
   updateTransfer,
 } from '#protocols/shared/slots/transfer.ts';
@@ -84,7 +84,7 @@ import { mayAnswer, sendAnswer } from '#protocols/shared/kit/answers.ts';
 import { listBytesMax } from '#protocols/shared/kit/requests/batches.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { strangers } from '#protocols/shared/contract/service/rights.ts';
+import { commonQuota } from '#protocols/shared/contract/service/rights.ts';
 import { bytesOfBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { onProbeTimeout } from '#protocols/shared/kit/probes.ts';
 
@@ -147,7 +147,7 @@ function orderingOf(state: PbftState, pbft: () => Pbft): Ordering<Decided> {
       state.tentative = null;
       state.lastProposed = Math.max(state.lastProposed, state.executed);
       // The skipped slots may have served strangers (`releaseStrangers`).
-      if (!leads(state)) state.requests.deleteAllOf(strangers);
+      if (!leads(state)) state.requests.deleteAllOf(commonQuota);
     },
     executeReady: () => executeReady(pbft()),
     askForStatus(id) {
@@ -196,7 +196,7 @@ function onTimeout(pbft: Pbft, timer: string): void {
     case timers.status:
       return onStatusTimeout(pbft);
     case timers.probe:
-      return onProbeTimeout(pbft, pbft.state.turns);
+      return onProbeTimeout(pbft, pbft.state.rotation);
     case timers.fetch:
       return onFetchTimeout(pbft);
     case timers.answers:
@@ -261,7 +261,7 @@ function onReceive(pbft: Pbft, { from, message }: Received): void {
  */
 function onUnverified(pbft: Pbft, { from, message }: Unverified): void {
   if (pbft.state.stopped !== null) return;
-  if (message.type === 'CHECKPOINT') noteReached(pbft.state, from, message.statement.body.n);
+  if (message.type === 'CHECKPOINT') recordPeerCheckpoint(pbft.state, from, message.statement.body.n);
   if (message.type !== 'PREPARE' && message.type !== 'COMMIT') return;
   const { statement } = message;
   const { kind, view, n } = statement.body;
@@ -282,7 +282,7 @@ function onStart(pbft: Pbft, durable: DurableState): void {
   if (durable.size === 0) return;
   const recovered = recover(durable);
   if (!recovered.ok) return stopSigning(pbft, recovered.error);
-  if (!restore(pbft, recovered)) return stopSigning(pbft, damage('stable'));
+  if (!restore(pbft, recovered)) return stopSigning(pbft, corruptionError('stable'));
   const note = {
     note: 'recovered',
     view: state.view,
@@ -390,7 +390,7 @@ function onWake(pbft: Pbft): void {
 function onStatusTimeout(pbft: Pbft): void {
   const { state, effects } = pbft;
   if (!endStatusPeriod(pbft)) {
-    const helper = helperIfLagging(state, slotsReached(state));
+    const helper = peerIfLagging(state, slotsReached(state));
     if (helper) effects.push({ type: 'send', to: [helper], message: statusOf(state, 'ask') });
     return;
   }
@@ -438,7 +438,7 @@ function onStatus(pbft: Pbft, from: ReplicaId, status: Status): void {
   if (!mayAnswer(pbft, from, 'status', limits.statusesAnsweredMax)) return;
   if (!status.reply) effects.push({ type: 'send', to: [from], message: statusOf(state, 'reply') });
   const isLevel = sendMissing(pbft, from, status);
-  repeatUnlessArriving(pbft, from, () => {
+  resendUnlessInFlight(pbft, from, () => {
     sendView(pbft, from, status);
     if (isLevel) sendOpenSlots(pbft, from, status);
   });

@@ -4,7 +4,7 @@ import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type {
   MessageCounts,
   Counts,
-  CountSorter,
+  MessageClassifier,
   Received,
 } from '#protocols/shared/contract/display/counts.ts';
 import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
@@ -241,7 +241,7 @@ export function messagesPer(occasion: Occasion, n: number): MessageCounts<PbftMe
 /** No more messages are sent for slots this far below the newest. */
 const rememberedSlots = 2 * limits.slotsInWindowMax;
 
-class Sorter implements CountSorter<PbftMessage> {
+class Sorter implements MessageClassifier<PbftMessage> {
   readonly #sent = new Map<string, Deduplicator>();
   #answersStatus = false;
 

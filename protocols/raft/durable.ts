@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { DurableState, Write } from '#protocols/shared/contract/replica.ts';
-import { damage } from '#protocols/shared/kit/damage.ts';
+import { corruptionError } from '#protocols/shared/kit/corruption.ts';
 import { loadLog } from '#protocols/shared/log/durable.ts';
 import type { Raft } from './state.ts';
 
@@ -21,8 +21,8 @@ export function hardStateWrites(currentTerm: number, votedFor: ReplicaId | null)
 export function recover(raft: Raft, durable: DurableState): string | null {
   const currentTerm = durable.get('term') ?? 0;
   const votedFor = durable.get('vote') ?? null;
-  if (!v.is(integerSchema, currentTerm)) return damage('term');
-  if (!v.is(voteSchema, votedFor)) return damage('vote');
+  if (!v.is(integerSchema, currentTerm)) return corruptionError('term');
+  if (!v.is(voteSchema, votedFor)) return corruptionError('vote');
   const error = loadLog(raft, durable, currentTerm);
   if (error !== null) return error;
   raft.state.currentTerm = currentTerm;

@@ -14,7 +14,7 @@ import {
   type ReasonOf,
   replica,
   replicas,
-  type RequestTurn,
+  type RequestProgress,
 } from '#protocols/shared/contract/display/events.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
@@ -25,7 +25,7 @@ import { reasons } from './reasons.ts';
 
 const position: Field<LogPosition> = {
   schema: logPositionSchema,
-  say: ({ index }) => String(index),
+  format: ({ index }) => String(index),
 };
 
 const election = 'election {term}';
@@ -294,7 +294,7 @@ export type OperationRefusal = ReasonOf<RaftNote, 'operationRefused'>;
 // Which Raft notes report the progress of a request to the leader.
 
 type Turns = Readonly<
-  Partial<Record<OperatorRequest['type'], Partial<Record<RaftNote['note'], RequestTurn>>>>
+  Partial<Record<OperatorRequest['type'], Partial<Record<RaftNote['note'], RequestProgress>>>>
 >;
 
 /** The leader notes this. */
@@ -329,7 +329,7 @@ export function turnOf(
   note: RaftNote,
   from: ReplicaId,
   { of, operation }: LeaderRequest,
-): RequestTurn | null {
+): RequestProgress | null {
   const told = byLeader[operation.type]?.[note.note];
   // The entry that makes newcomers learners is committed before the change itself.
   const isBeginning =

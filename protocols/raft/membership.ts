@@ -7,7 +7,7 @@ import {
   lastIndexOf,
   latestConfiguration,
   type NextMembers,
-  placedAt,
+  configurationAt,
 } from '#protocols/shared/log/log.ts';
 import type { OperationRefusal, TransferFailure } from './events.ts';
 import { appendAsLeader, endLease, sendCommitNews, sendFarewell } from './replication.ts';
@@ -189,7 +189,7 @@ function onConfigurationCommitted(
   sendFarewell(raft, leader, gone);
   for (const id of gone) leader.progress.delete(id);
   if (isJoint(configuration)) return;
-  const before = placedAt(configurations, index - 1).configuration;
+  const before = configurationAt(configurations, index - 1).configuration;
   const votersBefore = isJoint(before) ? before.votersOld : before.voters;
   const promoted = configuration.voters.filter((id) => !votersBefore.includes(id));
   const removed = votersBefore.filter((id) => !configuration.voters.includes(id));

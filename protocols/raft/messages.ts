@@ -20,8 +20,8 @@ import {
 import {
   entriesSchema,
   entryCodec,
-  type ForClients,
-  forClientsSchemas,
+  type ProxyMessage,
+  proxySchemas,
   logPositionSchema,
 } from '#protocols/shared/log/messages.ts';
 
@@ -181,7 +181,7 @@ export type RaftMessage =
   | InstallSnapshotResponse
   | TimeoutNow
   | StaleTerm
-  | ForClients;
+  | ProxyMessage;
 
 export const messageSchema: v.GenericSchema<unknown, RaftMessage> = v.variant('type', [
   v.strictObject({
@@ -243,7 +243,7 @@ export const messageSchema: v.GenericSchema<unknown, RaftMessage> = v.variant('t
   }),
   v.strictObject({ type: v.literal('TimeoutNow'), term: integerSchema }),
   v.strictObject({ type: v.literal('StaleTerm'), term: integerSchema }),
-  ...forClientsSchemas,
+  ...proxySchemas,
 ]);
 
 // The binary form of the messages that every commit needs: at most a quarter of the size of their JSON. All other kinds

@@ -2,12 +2,12 @@
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { DurableState, Event, Replica, Ticks } from '#protocols/shared/contract/replica.ts';
-import { onForClients, onRequest, updateClients } from '#protocols/shared/log/clients.ts';
-import { stoppedIn } from '#protocols/shared/log/durable.ts';
+import { onProxyMessage, onRequest, updateClients } from '#protocols/shared/log/clients.ts';
+import { stopReasonIn } from '#protocols/shared/log/durable.ts';
 import {
   lastIndexOf,
   latestConfiguration,
-  type PlacedConfiguration,
+  type IndexedConfiguration,
 } from '#protocols/shared/log/log.ts';
 import { compact } from '#protocols/shared/log/snapshots.ts';
 import { recover } from './durable.ts';
@@ -80,7 +80,7 @@ export function createReplica(
 }
 
 /** R27: notes a new configuration, whether an entry, a truncation or a snapshot put it in force. */
-function noteConfiguration({ state, effects }: Raft, before: PlacedConfiguration): void {
+function noteConfiguration({ state, effects }: Raft, before: IndexedConfiguration): void {
   const { log } = state;
   const { index, configuration } = latestConfiguration(log);
   if (configuration === before.configuration) return;
@@ -153,7 +153,7 @@ function onStart(raft: Raft, durable: DurableState): void {
     const note = { note: 'snapshotRestored', lastIncludedIndex, from: null } as const;
     effects.push({ type: 'note', note });
   }
-  const stopped = stoppedIn(durable);
+  const stopped = stopReasonIn(durable);
   if (stopped !== null) return stopVoting(raft, stopped);
   armElection(raft);
   // R24, R39: a leader may still rely on what this replica promised before the crash.
@@ -186,7 +186,7 @@ function onReceive(raft: Raft, from: ReplicaId, message: RaftMessage): void {
     case 'StaleTerm':
       return followTerm(raft, message.term);
     default:
-      return onForClients(raft, from, message);
+      return onProxyMessage(raft, from, message);
   }
 }
 

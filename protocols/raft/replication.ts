@@ -1,7 +1,7 @@
 /** Log replication: a leader sends entries, followers store them, and all apply committed entries (§5.3, §5.4.2). */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { periodOf } from '#protocols/shared/kit/answers.ts';
+import { retryPeriodOf } from '#protocols/shared/kit/answers.ts';
 import { replaceFrom } from '#protocols/shared/log/durable.ts';
 import { applyCommitted } from '#protocols/shared/log/execution.ts';
 import {
@@ -11,11 +11,11 @@ import {
   lastIndexOf,
   type LogEntry,
   type LogPosition,
-  placedAt,
+  configurationAt,
   termAt,
 } from '#protocols/shared/log/log.ts';
-import { mayGiveEntries } from '#protocols/shared/log/quota.ts';
-import { initialLeading, type LeaderHooks } from '#protocols/shared/log/state.ts';
+import { maySendEntries } from '#protocols/shared/log/quota.ts';
+import { initialLeaderRole, type LeaderHooks } from '#protocols/shared/log/state.ts';
 import type { RaftNote } from './events.ts';
 import type { AppendEntries, AppendEntriesResponse, InstallSnapshotResponse } from './messages.ts';
 import { needSnapshot, onRefusalDuringTransfer, recordPiece, sendPieces } from './snapshots.ts';
@@ -52,7 +52,7 @@ export function becomeLeader(raft: Raft, votes: readonly ReplicaId[]): void {
   const term = state.currentTerm;
   const lastIndex = lastIndexOf(state.log);
   const progress = new Map<ReplicaId, Progress>();
-  const settledIndex = placedAt(state.log.configurations, state.commitIndex).index;
+  const settledIndex = configurationAt(state.log.configurations, state.commitIndex).index;
   // A removed replica needs the entry that removes it (R33). So this includes the members of the last configuration
   // known to be committed, and of all later ones.
   for (const { index, configuration } of state.log.configurations) {
@@ -68,7 +68,7 @@ export function becomeLeader(raft: Raft, votes: readonly ReplicaId[]): void {
     leaseRound: null,
     transfer: null,
     toldSuccessor: false,
-    ...initialLeading(),
+    ...initialLeaderRole(),
   };
   state.role = leader;
   state.leaderId = state.self;
@@ -105,7 +105,7 @@ export function onHeartbeatTimeout(raft: Raft): void {
   const leader = raft.state.role;
   if (leader.name !== 'leader') return;
   const { timing } = raft.context;
-  const refill = (limits.repeatedBytesAnsweredMax * timing.heartbeatTicks) / periodOf(timing);
+  const refill = (limits.resentBytesMax * timing.heartbeatTicks) / retryPeriodOf(timing);
   for (const { given } of leader.progress.values()) {
     given.repeatedBytes = Math.max(0, given.repeatedBytes - Math.ceil(refill));
   }
@@ -235,7 +235,7 @@ export function onCommitNewsTimeout(raft: Raft): void {
 function advanceCommitIndex(raft: Raft, leader: Leader): boolean {
   const { state, rules } = raft;
   const { progress } = leader;
-  const index = rules.quorumReached(
+  const index = rules.quorumIndex(
     (id) => progress.get(id)?.matchIndex ?? 0,
     configurationOf(state),
   );
@@ -265,7 +265,7 @@ function sendEntries(raft: Raft, leader: Leader, targets: readonly ReplicaId[]):
         postedAt(outbox, nextIndex)?.message.entries ?? entriesFrom(state.log, nextIndex);
       const after = nextIndex - 1;
       const last = after + entries.length;
-      if (!mayGiveEntries(progress.given, { after, last, bytes: () => bytesOfEntries(entries) }))
+      if (!maySendEntries(progress.given, { after, last, bytes: () => bytesOfEntries(entries) }))
         break;
       postAppend(raft, outbox, target, { nextIndex, entries, leaderCommit: state.commitIndex });
       nextIndex = last + 1;
@@ -484,7 +484,7 @@ export const leaderHooks: LeaderHooks<Raft, Leader> = {
   beginRound(raft, leader) {
     beginRound(raft, leader);
     if (leader.leaseRound !== null) return;
-    const wantsLease = leader.owed.some(({ read }) => read === 'lease');
+    const wantsLease = leader.pendingReads.some(({ read }) => read === 'lease');
     if (!wantsLease || !raft.rules.mayTakeLease(leader)) return;
     leader.leaseRound = leader.round;
     armLease(raft);

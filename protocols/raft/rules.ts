@@ -8,7 +8,7 @@ export * from '#protocols/shared/log/rules.ts';
 export { hardStateWrites } from './durable.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { majority, majorityReached } from '#protocols/shared/contract/quorum.ts';
+import { majority, majorityIndex } from '#protocols/shared/contract/quorum.ts';
 import {
   type Configuration,
   entryAt,
@@ -19,7 +19,7 @@ import {
   type Log,
   type LogEntry,
   type LogPosition,
-  placedAt,
+  configurationAt,
   termAt,
 } from '#protocols/shared/log/log.ts';
 import type { VoteRefusal } from './events.ts';
@@ -260,7 +260,7 @@ export function nextIndexAfterReject(
 }
 
 /**
- * R17, Fig. 2 (leaders) and §5.4.2 (Figure 8): `quorumReached` finds the last entry that a majority holds. It may be
+ * R17, Fig. 2 (leaders) and §5.4.2 (Figure 8): `quorumIndex` finds the last entry that a majority holds. It may be
  * committed only if it is of the leader's own term. An older entry may be on a majority and still be overwritten; it is
  * committed with the first entry of this term.
  */
@@ -310,14 +310,14 @@ export function hasLost(refused: ReadonlySet<ReplicaId>, configuration: Configur
  * R17, R31: the highest index that a majority holds; in a joint configuration, a majority of each half. A leader that
  * is no voter is in neither, and so does not count itself (R33).
  */
-export function quorumReached(
+export function quorumIndex(
   matchIndexOf: (id: ReplicaId) => number,
   configuration: Configuration,
 ): number {
   const { voters, votersOld } = configuration;
-  const reached = majorityReached(voters.map(matchIndexOf));
+  const reached = majorityIndex(voters.map(matchIndexOf));
   if (!isJoint(configuration)) return reached;
-  return Math.min(reached, majorityReached(votersOld.map(matchIndexOf)));
+  return Math.min(reached, majorityIndex(votersOld.map(matchIndexOf)));
 }
 
 /**
@@ -326,7 +326,7 @@ export function quorumReached(
  * entry.
  */
 export function mayStand({ self, log, commitIndex }: RaftState): boolean {
-  const committed = placedAt(log.configurations, commitIndex);
+  const committed = configurationAt(log.configurations, commitIndex);
   return log.configurations.some(
     ({ index, configuration }) => index >= committed.index && isVoter(self, configuration),
   );
@@ -381,7 +381,7 @@ export function roundConfirmed(
 ): number {
   // The leader counts as having answered its own round.
   const roundOf = (id: ReplicaId): number => (id === self ? round : (progress.get(id)?.round ?? 0));
-  return quorumReached(roundOf, configuration);
+  return quorumIndex(roundOf, configuration);
 }
 
 /** R36: the latest round that a follower answered. An answer to a round that has not begun is a lie, and ignored. */

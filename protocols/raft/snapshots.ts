@@ -3,8 +3,8 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { applyCommitted } from '#protocols/shared/log/execution.ts';
 import { type Configuration, type LogPosition, termAt } from '#protocols/shared/log/log.ts';
-import { collect, type Collected, pieceOf } from '#protocols/shared/log/pieces.ts';
-import { mayGivePiece } from '#protocols/shared/log/quota.ts';
+import { appendChunk, type ChunkBuffer, chunkOf } from '#protocols/shared/log/chunks.ts';
+import { maySendChunk } from '#protocols/shared/log/quota.ts';
 import { replaceAll } from '#protocols/shared/log/snapshots.ts';
 import type { Snapshot } from '#protocols/shared/log/state.ts';
 import type { RaftNote } from './events.ts';
@@ -25,7 +25,7 @@ import {
 } from './state.ts';
 
 /** A snapshot that has arrived in part, in order. */
-export interface IncomingSnapshot extends Collected {
+export interface IncomingSnapshot extends ChunkBuffer {
   readonly from: ReplicaId;
   readonly term: number;
   readonly position: LogPosition;
@@ -72,8 +72,8 @@ export function sendPieces({ state, effects }: Raft, to: ReplicaId, progress: Pr
   const { lastIncludedIndex, lastIncludedTerm, configuration, data } = snapshot;
   const windowEnd = transfer.held + limits.chunksInFlightMax * limits.chunkCharactersMax;
   while (transfer.sent < data.length && transfer.sent < windowEnd) {
-    const piece = pieceOf(data, transfer.sent, limits.chunkCharactersMax);
-    if (!mayGivePiece(given, lastIncludedIndex, piece)) return;
+    const piece = chunkOf(data, transfer.sent, limits.chunkCharactersMax);
+    if (!maySendChunk(given, lastIncludedIndex, piece)) return;
     transfer.sent += piece.data.length;
     if (state.role.name === 'leader') transfer.sentRound = state.role.round;
     const message: InstallSnapshot = {
@@ -195,7 +195,7 @@ function addPiece(
     state.incoming = { from, term, position, configuration, data: '', done: false };
   }
   const { incoming } = state;
-  if (incoming) collect(incoming, message);
+  if (incoming) appendChunk(incoming, message);
   return incoming;
 }
 

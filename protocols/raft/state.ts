@@ -9,13 +9,13 @@ import {
   latestConfiguration,
   type NextMembers,
 } from '#protocols/shared/log/log.ts';
-import { type Given, nothingGiven } from '#protocols/shared/log/quota.ts';
+import { type SendQuota, initialSendQuota } from '#protocols/shared/log/quota.ts';
 import {
   armTimer,
-  commitNewsTicks,
+  commitNoticeTicks,
   type LogCore,
   initialLogState,
-  type Leading,
+  type LeaderRole,
   type LogState,
   type Snapshot,
 } from '#protocols/shared/log/state.ts';
@@ -55,7 +55,7 @@ export interface Change extends NextMembers {
   readonly newcomers: ReadonlyMap<ReplicaId, CatchUp>;
 }
 
-export interface Leader extends Leading {
+export interface Leader extends LeaderRole {
   /** One for each member. Of the leader's own, only `matchIndex` matters: it counts what is on its disk (K4). */
   readonly progress: Map<ReplicaId, Progress>;
   /** The membership change that waits for newcomers to catch up (R32). */
@@ -158,7 +158,7 @@ export interface Progress {
   transfer: SnapshotTransfer | null;
   /** The latest round that the follower answered; never decreases within a term (R36). */
   round: number;
-  readonly given: Given;
+  readonly given: SendQuota;
 }
 
 /** A new leader assumes that every log equals its own (Fig. 2). */
@@ -173,7 +173,7 @@ export function initialProgress(lastIndex: number, round = 0): Progress {
     heardRound: round,
     transfer: null,
     round: 0,
-    given: nothingGiven(),
+    given: initialSendQuota(),
   };
 }
 
@@ -255,7 +255,7 @@ export function armHeartbeat(raft: Raft): void {
 
 /** Each new commit restarts this timer. */
 export function armCommitNews(raft: Raft): void {
-  armTimer(raft, timers.commitNews, commitNewsTicks);
+  armTimer(raft, timers.commitNews, commitNoticeTicks);
 }
 
 /** R24: stickiness needs no clock, only a timer that every message of the leader restarts. */

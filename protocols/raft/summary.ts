@@ -1,13 +1,13 @@
 /** A Raft replica and its messages as a screen shows them. */
 import type {
   Counts,
-  CountSorter,
+  MessageClassifier,
   MessageCounts,
   Received,
 } from '#protocols/shared/contract/display/counts.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { MessageSummary, ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
-import { summarizeForClients, summarizeLog } from '#protocols/shared/log/summary.ts';
+import { summarizeProxyMessage, summarizeLog } from '#protocols/shared/log/summary.ts';
 import type { AppendEntries, RaftMessage } from './messages.ts';
 import { followersOf, type RaftState } from './state.ts';
 
@@ -54,7 +54,7 @@ export function summarizeMessage(message: RaftMessage): MessageSummary {
     case 'StaleTerm':
       return { name, term: message.term, shape: 'refused', heavy: true };
     default:
-      return summarizeForClients(message);
+      return summarizeProxyMessage(message);
   }
 }
 
@@ -112,7 +112,7 @@ class Stream {
   }
 }
 
-class Sorter implements CountSorter<RaftMessage> {
+class Sorter implements MessageClassifier<RaftMessage> {
   readonly #sent = new Map<ReplicaId, Stream>();
   readonly #heard = new Map<ReplicaId, Stream>();
   /** The purpose of the message that began this step. */

@@ -6,12 +6,12 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { mayAnswer, sendAnswer } from '#protocols/shared/kit/answers.ts';
 import { awaitsCheckpoint } from '#protocols/shared/slots/checkpoints.ts';
-import { sendMissing } from '#protocols/shared/slots/helping.ts';
-import { repeatUnlessArriving } from '#protocols/shared/slots/repeats.ts';
-import { remindOthers } from '#protocols/shared/kit/requests/signed-requests.ts';
+import { sendMissing } from '#protocols/shared/slots/serving.ts';
+import { resendUnlessInFlight } from '#protocols/shared/slots/resending.ts';
+import { resendWaiting } from '#protocols/shared/kit/requests/signed-requests.ts';
 import { weakQuorumOf } from '#protocols/shared/slots/setting.ts';
 import { othersThan } from '#protocols/shared/slots/state.ts';
-import { catchUp, helperIfLagging, transferProgress } from '#protocols/shared/slots/transfer.ts';
+import { catchUp, peerIfLagging, transferProgress } from '#protocols/shared/slots/transfer.ts';
 import type { OfRound, Status } from './messages.ts';
 import { hasBegun, steps, waitingRequests } from './rounds.ts';
 import { type Height, send, stepOf, type Tendermint, type TendermintState } from './state.ts';
@@ -93,7 +93,7 @@ export function onStatusTimeout(tm: Tendermint): void {
   state.askedBelow = 0;
   if (hasProgressed || (!isStuck && behind.length === 0)) {
     state.idleTimeouts = 0;
-    const helper = helperIfLagging(state, [...state.positions.values()]);
+    const helper = peerIfLagging(state, [...state.positions.values()]);
     if (helper) sendStatus(tm, [helper], 'ask');
     return;
   }
@@ -102,7 +102,7 @@ export function onStatusTimeout(tm: Tendermint): void {
   if (!isStuck) return sendStatus(tm, behind, 'ask');
   const others = othersThan(state);
   sendStatus(tm, others, 'ask');
-  remindOthers(tm, others, waitingRequests(tm));
+  resendWaiting(tm, others, waitingRequests(tm));
   for (const digest of missingBatches(state.current)) {
     send(tm, others, { type: 'FETCH-BATCH', height: state.current.n, digest });
   }
@@ -138,7 +138,7 @@ export function onStatus(tm: Tendermint, from: ReplicaId, status: Status): void 
   if (!mayAnswer(tm, from, `status ${current.n}`, limits.statusesAnsweredMax)) return;
 
   const isLevel = sendMissing(tm, from, { stable: status.stable, executed: status.height - 1 });
-  repeatUnlessArriving(tm, from, () => {
+  resendUnlessInFlight(tm, from, () => {
     if (status.height === current.n) {
       relay(tm, from, status);
     } else if (status.height < current.n && isLevel) {

@@ -7,7 +7,7 @@
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { DurableState } from '#protocols/shared/contract/replica.ts';
-import { readAs, readAt, readBack } from '#protocols/shared/kit/damage.ts';
+import { readAs, readAt, tryRecover } from '#protocols/shared/kit/corruption.ts';
 import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
 import { type Batch, batchSchema } from '#protocols/shared/kit/requests/signed-batch.ts';
 import {
@@ -15,7 +15,7 @@ import {
   digits,
   putWrite,
   readStored,
-  type Stored,
+  type StoredSlotState,
 } from '#protocols/shared/slots/durable.ts';
 import {
   type Decision,
@@ -69,7 +69,7 @@ const votingSchema: v.GenericSchema<unknown, Voting> = v.strictObject({
   valid: v.nullable(v.strictObject({ ...lock, prevotes: prevotesSchema })),
 });
 
-export interface Recovered extends Stored {
+export interface Recovered extends StoredSlotState {
   readonly ok: true;
   readonly decisions: ReadonlyMap<number, Decision>;
   /** `null` if it is of a height that the stable checkpoint covers. */
@@ -80,7 +80,7 @@ export interface Recovered extends Stored {
 
 /** Reads what the writes above left on the disk; an error if a record is damaged. */
 export function recover(durable: DurableState): Recovered | { ok: false; error: string } {
-  return readBack(() => readAll(durable));
+  return tryRecover(() => readAll(durable));
 }
 
 function readAll(durable: DurableState): Recovered {

@@ -145,11 +145,11 @@ const watchRules: WatchRules<TendermintStatement> = {
       ? `${body.kind} ${body.n}`
       : `${body.kind} ${body.height} ${body.round}`,
   isLarge: isLaterPrevote,
-  rivalsAmong(body) {
+  conflictsAmong(body) {
     if (body.kind === 'PRECOMMIT') return 'large';
     return isLaterPrevote(body) ? 'small' : 'none';
   },
-  areRivals(kept, seen) {
+  mayConflict(kept, seen) {
     const [prevote, precommit] = seen.kind === 'PREVOTE' ? [seen, kept] : [kept, seen];
     return (
       prevote.kind === 'PREVOTE' && precommit.kind === 'PRECOMMIT' && breaksLock(prevote, precommit)

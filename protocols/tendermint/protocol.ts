@@ -92,7 +92,7 @@ const terms: Terms = {
       DECISION: 'proves a decision',
       STATUS: 'reports progress',
     })[name],
-  patience: steps,
+  leaderTimers: steps,
   timers: {
     propose: { does: 'Prevote nil' },
     prevote: { does: 'Precommit nil' },

@@ -2,8 +2,8 @@
 import type { Reasons, Why } from '#protocols/shared/contract/display/events.ts';
 import {
   byzantineReasons,
-  twoStories,
-  unproven,
+  equivocationReason,
+  unprovenReason,
 } from '#protocols/shared/contract/display/reasons.ts';
 import type { TendermintNote } from './events.ts';
 
@@ -11,9 +11,9 @@ const why = (text: string): Why => ({ lesson: 'locked-in', text });
 
 export const reasons: Reasons<TendermintNote> = {
   ...byzantineReasons,
-  proposalRefused: unproven,
-  'proposalRefused second-digest': twoStories,
-  prevotedNil: unproven,
+  proposalRefused: unprovenReason,
+  'proposalRefused second-digest': equivocationReason,
+  prevotedNil: unprovenReason,
   'prevotedNil no-proposal': why(
     'Nobody can tell whether a proposer is slow, has crashed or lies. A vote for nothing lets the round end, so that the next replica can propose.',
   ),
@@ -35,7 +35,7 @@ export const reasons: Reasons<TendermintNote> = {
   'roundBegan others-ahead': why(
     'At most f replicas lie. If f + 1 are in a later round, an honest replica is there, and the others join it.',
   ),
-  voteIgnored: twoStories,
-  signingRefused: twoStories,
-  proofRefused: unproven,
+  voteIgnored: equivocationReason,
+  signingRefused: equivocationReason,
+  proofRefused: unprovenReason,
 };

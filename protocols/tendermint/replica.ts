@@ -4,10 +4,10 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { DurableState, Event, Replica } from '#protocols/shared/contract/replica.ts';
 import { answersTimer } from '#protocols/shared/kit/answers.ts';
-import { damage } from '#protocols/shared/kit/damage.ts';
-import { fetchTimer } from '#protocols/shared/kit/helper-turns.ts';
+import { corruptionError } from '#protocols/shared/kit/corruption.ts';
+import { fetchTimer } from '#protocols/shared/kit/peer-rotation.ts';
 import { bytesOfBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
-import { noteReached } from '#protocols/shared/slots/checkpoints.ts';
+import { recordPeerCheckpoint } from '#protocols/shared/slots/checkpoints.ts';
 import { forwardTo } from '#protocols/shared/kit/requests/signed-requests.ts';
 import { takeRequests } from '#protocols/shared/slots/clients.ts';
 import {
@@ -143,7 +143,7 @@ function onReceive(tm: Tendermint, from: ReplicaId, message: TendermintMessage):
 function onUnverified(tm: Tendermint, from: ReplicaId, message: TendermintMessage): void {
   if (!('statement' in message)) return;
   const { body } = message.statement;
-  if (body.kind === 'CHECKPOINT') noteReached(tm.state, from, body.n);
+  if (body.kind === 'CHECKPOINT') recordPeerCheckpoint(tm.state, from, body.n);
   else notePosition(tm, from, body);
 }
 
@@ -157,7 +157,7 @@ function onTimeout(tm: Tendermint, timer: string): void {
     case statusTimer:
       return onStatusTimeout(tm);
     case probeTimer:
-      return onProbeTimeout(tm, tm.state.turns);
+      return onProbeTimeout(tm, tm.state.rotation);
     case fetchTimer:
       return onFetchTimeout(tm);
     case answersTimer:
@@ -185,14 +185,14 @@ function onStart(tm: Tendermint, durable: DurableState): void {
   if (durable.size === 0) return;
   const recovered = recover(durable);
   if (!recovered.ok) return stopSigning(tm, recovered.error);
-  if (!loadStable(tm, recovered)) return stopSigning(tm, damage('stable'));
+  if (!loadStable(tm, recovered)) return stopSigning(tm, corruptionError('stable'));
   // Execution takes the later checkpoints again.
   if (!resumeSigning(tm, { ...recovered, checkpoints: [] })) return;
   const { decisions, voting, batches } = recovered;
   for (const [n, decision] of decisions) state.decisions.set(n, decision);
   executeReady(tm);
   const { current } = state;
-  if (voting && voting.n > current.n) return stopSigning(tm, damage('decision'));
+  if (voting && voting.n > current.n) return stopSigning(tm, corruptionError('decision'));
   if (voting?.n === current.n) {
     Object.assign(current, voting);
     for (const [digest, batch] of batches) current.batches.set(digest, batch);

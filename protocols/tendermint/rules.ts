@@ -7,7 +7,7 @@
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Timing } from '#protocols/shared/contract/timing.ts';
-import { sayTheSame, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
+import { isSameStatement, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { quorumOf, type SlotSetting, weakQuorumOf } from '#protocols/shared/slots/setting.ts';
 import type { OfRound, Precommits, Prevote, Prevotes, Proposal, Vote } from './messages.ts';
 import {
@@ -126,7 +126,7 @@ export function proofToHandOn({ round, prevotes }: Proof): Prevotes {
 /** TM18: a replica signs one statement of each kind in a round. It may repeat that statement. */
 export function maySign(body: OfRound, said: Said): boolean {
   const before = said[body.kind];
-  return before === null || sayTheSame(before, body);
+  return before === null || isSameStatement(before, body);
 }
 
 // ── Deciding, and changing rounds ───────────────────────────────────────────────────────────────────────────────────

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type {
   Counts,
-  CountSorter,
+  MessageClassifier,
   MessageCounts,
 } from '#protocols/shared/contract/display/counts.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -214,12 +214,12 @@ export function messagesPer(
 }
 
 /** A height needs one round. The votes for nil and the messages of later rounds are counted separately. */
-class Sorter implements CountSorter<TendermintMessage> {
+class Sorter implements MessageClassifier<TendermintMessage> {
   /** By type and receiver: the last height that had such a message. */
   readonly #sent = new Map<string, number>();
   #isHelping = false;
 
-  begin(cause: Parameters<CountSorter<TendermintMessage>['begin']>[0]): void {
+  begin(cause: Parameters<MessageClassifier<TendermintMessage>['begin']>[0]): void {
     this.#isHelping = cause?.message.type === 'STATUS';
   }
 

@@ -10,7 +10,7 @@ import {
   operation,
   replica,
   replicas,
-  type RequestTurn,
+  type RequestProgress,
 } from '#protocols/shared/contract/display/events.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { logEvents } from '#protocols/shared/log/events.ts';
@@ -125,7 +125,7 @@ export function turnOf(
   { note }: VrNote,
   from: ReplicaId,
   { of }: LeaderRequest,
-): RequestTurn | null {
+): RequestProgress | null {
   if (note === 'viewStarted' || (note === 'operationRefused' && from === of)) return 'over';
   return note === 'viewChangeStarted' && from === of ? 'goes on' : null;
 }

@@ -11,12 +11,12 @@ import {
   variant,
 } from '#protocols/shared/kit/encoding/binary-blocks.ts';
 import type { Codec } from '#protocols/shared/kit/encoding/binary.ts';
-import { partSchema, wantedSchema } from '#protocols/shared/log/catching-up.ts';
+import { partSchema, partRequestSchema } from '#protocols/shared/log/catching-up.ts';
 import {
   entriesSchema,
   entryCodec,
-  type ForClients,
-  forClientsSchemas,
+  type ProxyMessage,
+  proxySchemas,
 } from '#protocols/shared/log/messages.ts';
 
 const view = integerSchema;
@@ -40,7 +40,7 @@ const ownSchemas = [
   kind('StartViewChange', { view, entered: v.boolean() }),
   kind('DoViewChange', { view, lastNormal: view, log: partSchema, lives }),
   kind('StartView', { view, log: partSchema }),
-  kind('GetState', { view, wanted: wantedSchema }),
+  kind('GetState', { view, wanted: partRequestSchema }),
   kind('NewState', { view, log: partSchema }),
   kind('Recovery', { nonce: integerSchema, lives }),
   // Only the primary sends its log.
@@ -48,12 +48,12 @@ const ownSchemas = [
 ] as const;
 
 type OwnMessage = Frozen<v.InferOutput<(typeof ownSchemas)[number]>>;
-export type VrMessage = OwnMessage | ForClients;
+export type VrMessage = OwnMessage | ProxyMessage;
 export type Message<T extends VrMessage['type']> = Extract<VrMessage, { type: T }>;
 
 export const messageSchema: v.GenericSchema<unknown, VrMessage> = v.variant('type', [
   ...ownSchemas,
-  ...forClientsSchemas,
+  ...proxySchemas,
 ]);
 
 const numbers = { view: integerBlock, op: integerBlock };

@@ -2,7 +2,7 @@
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { partAfter } from '#protocols/shared/log/catching-up.ts';
 import { entryAt, lastIndexOf } from '#protocols/shared/log/log.ts';
-import { initialLeading } from '#protocols/shared/log/state.ts';
+import { initialLeaderRole } from '#protocols/shared/log/state.ts';
 import {
   acknowledge,
   addToClientTable,
@@ -45,7 +45,7 @@ export function becomePrimary(vr: Vr, compared: readonly Offer[]): void {
     firstOp: lastIndexOf(log),
     commitSent: commitIndex,
     compared,
-    ...initialLeading(),
+    ...initialLeaderRole(),
   };
   for (let op = vr.rules.tableRebuiltAfter(vr.state) + 1; op <= primary.firstOp; op++) {
     const entry = entryAt(log, op);

@@ -1,11 +1,11 @@
 /** The normal case (§4.1): the primary orders requests, the backups acknowledge them, and all execute. */
 import type { ClientRequest } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { majorityReached } from '#protocols/shared/contract/quorum.ts';
+import { majorityIndex } from '#protocols/shared/contract/quorum.ts';
 import { beginCopy } from '#protocols/shared/log/catching-up.ts';
 import { replaceFrom } from '#protocols/shared/log/durable.ts';
 import { entriesFrom, entryAt, lastIndexOf, type LogEntry } from '#protocols/shared/log/log.ts';
-import { armTimer, commitNewsTicks, type LeaderHooks } from '#protocols/shared/log/state.ts';
+import { armTimer, commitNoticeTicks, type LeaderHooks } from '#protocols/shared/log/state.ts';
 import type { Message } from './messages.ts';
 import { addFirstPart, addLaterPart, catchUp } from './state-transfer.ts';
 import {
@@ -73,7 +73,7 @@ export function onPrepareOk(vr: Vr, from: ReplicaId, message: Message<'PrepareOk
     if (entry?.kind === 'command') removeFromClientTable(primary, entry.request);
   }
   commitUpTo(vr, commit);
-  if (commit === lastIndexOf(log)) armTimer(vr, timers.commitNews, commitNewsTicks);
+  if (commit === lastIndexOf(log)) armTimer(vr, timers.commitNews, commitNoticeTicks);
 }
 
 /** §4.1, step 6: no Prepare came in time to carry the commit number, so a Commit does (VR5). */
@@ -118,7 +118,7 @@ export const leaderHooks: LeaderHooks<Vr, Primary> = {
   order: prepareEntries,
   mayGiveReadIndex: ({ state, rules }, primary) => rules.mayGiveReadIndex(state, primary),
   beginRound,
-  roundConfirmed: (_vr, primary) => majorityReached(primary.rounds),
+  roundConfirmed: (_vr, primary) => majorityIndex(primary.rounds),
 };
 
 // ── A backup ────────────────────────────────────────────────────────────────────────────────────────────────────────

@@ -1,6 +1,6 @@
 /** Recovery (§4.3): a replica without a disk has lost its memory in a crash, and gets a log back from the others. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { beginCopy, firstWanted, partFor } from '#protocols/shared/log/catching-up.ts';
+import { beginCopy, firstPartRequest, partFor } from '#protocols/shared/log/catching-up.ts';
 import type { Message } from './messages.ts';
 import { addFirstPart } from './state-transfer.ts';
 import { armRepeat, changeRole, note, send, type Vr, type VrState } from './state.ts';
@@ -24,7 +24,7 @@ export function sendRecovery(vr: Vr): void {
 export function onRecovery(vr: Vr, from: ReplicaId, message: Message<'Recovery'>): void {
   const { role, currentTerm: view, lives } = vr.state;
   if (role.name !== 'leader' && role.name !== 'backup') return;
-  const log = role.name === 'leader' ? partFor(vr, from, firstWanted(0)) : null;
+  const log = role.name === 'leader' ? partFor(vr, from, firstPartRequest(0)) : null;
   send(vr, [from], { type: 'RecoveryResponse', view, nonce: message.nonce, log, lives });
 }
 

@@ -10,10 +10,10 @@ import type {
   OperatorRequest,
   Replica,
 } from '#protocols/shared/contract/replica.ts';
-import { damage } from '#protocols/shared/kit/damage.ts';
+import { corruptionError } from '#protocols/shared/kit/corruption.ts';
 import { compactIfDue } from '#protocols/shared/log/catching-up.ts';
-import { onForClients, onRequest, updateClients } from '#protocols/shared/log/clients.ts';
-import { loadLog, stoppedIn } from '#protocols/shared/log/durable.ts';
+import { onProxyMessage, onRequest, updateClients } from '#protocols/shared/log/clients.ts';
+import { loadLog, stopReasonIn } from '#protocols/shared/log/durable.ts';
 import { endQuotaPeriod, transfersTimer } from '#protocols/shared/log/transfers.ts';
 import { lastIndexOf } from '#protocols/shared/log/log.ts';
 import type { VrNote } from './events.ts';
@@ -131,11 +131,11 @@ const labelSchema = v.pipe(
 function restartFromDisk(vr: Vr, durable: DurableState): void {
   const { state, rules } = vr;
   const label = durable.get('view');
-  if (!v.is(labelSchema, label)) return stopVoting(vr, damage('view'));
+  if (!v.is(labelSchema, label)) return stopVoting(vr, corruptionError('view'));
   const [view, lastNormal] = label;
   state.currentTerm = view;
   state.lastNormal = lastNormal;
-  const error = loadLog(vr, durable, view) ?? stoppedIn(durable);
+  const error = loadLog(vr, durable, view) ?? stopReasonIn(durable);
   if (error !== null) return stopVoting(vr, error);
 
   note(vr, { note: 'recovered', view, op: lastIndexOf(state.log) });
@@ -179,7 +179,7 @@ function onReceive(vr: Vr, from: ReplicaId, message: VrMessage): void {
     case 'RecoveryResponse':
       return onRecoveryResponse(vr, from, message);
     default:
-      return onForClients(vr, from, message);
+      return onProxyMessage(vr, from, message);
   }
 }
 

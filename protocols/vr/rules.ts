@@ -3,7 +3,7 @@
  * Revisited" (2012). VR numbers are those of this folder's README. A test can replace a rule and see what breaks.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { isMajority, majority, majorityReached } from '#protocols/shared/contract/quorum.ts';
+import { isMajority, majority, majorityIndex } from '#protocols/shared/contract/quorum.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { Timing } from '#protocols/shared/contract/timing.ts';
 import { lastIndexOf } from '#protocols/shared/log/log.ts';
@@ -30,7 +30,7 @@ export function mayCount({ view, op }: Message<'PrepareOk'>, state: VrState): bo
  * it. The primary must be in that majority.
  */
 export function committedBy(matched: readonly number[], own: number): number {
-  return Math.min(majorityReached(matched), own);
+  return Math.min(majorityIndex(matched), own);
 }
 
 /** VR6: a new primary enters the requests after this operation into its client table. */

@@ -8,12 +8,12 @@ import {
   adoptCopy,
   beginCopy,
   type CatchUpPart,
-  type Copy,
+  type LogCopy,
   endOfCopy,
   isComplete,
-  keepAhead,
+  bufferEntries,
   partFor,
-  wantedBy,
+  nextPartRequest,
 } from '#protocols/shared/log/catching-up.ts';
 import { lastIndexOf } from '#protocols/shared/log/log.ts';
 import type { Message } from './messages.ts';
@@ -41,7 +41,7 @@ export function catchUp(vr: Vr, primary: ReplicaId, message: Message<'Prepare' |
   const isFetching = state.copy !== null;
   state.copy ??= beginCopy(primary, rules.sharedWith(view, state));
   if (message.type === 'Prepare') {
-    keepAhead(state.copy, message.op - message.entries.length, message.entries);
+    bufferEntries(state.copy, message.op - message.entries.length, message.entries);
   }
   if (isFetching) return;
   const reason = state.role.name === 'backup' ? 'gap' : 'missed-start';
@@ -50,8 +50,8 @@ export function catchUp(vr: Vr, primary: ReplicaId, message: Message<'Prepare' |
 }
 
 /** Asks for the next part of `copy`. The timer repeats the question. */
-export function askForMore(vr: Vr, copy: Copy): void {
-  send(vr, [copy.from], { type: 'GetState', view: vr.state.currentTerm, wanted: wantedBy(copy) });
+export function askForMore(vr: Vr, copy: LogCopy): void {
+  send(vr, [copy.from], { type: 'GetState', view: vr.state.currentTerm, wanted: nextPartRequest(copy) });
   armRepeat(vr);
 }
 
@@ -77,25 +77,25 @@ export function onNewState(vr: Vr, from: ReplicaId, message: Message<'NewState'>
 }
 
 /** Nothing was asked yet, so the replica goes on even if it cannot use `part`. */
-export function addFirstPart(vr: Vr, copy: Copy, part: CatchUpPart): void {
+export function addFirstPart(vr: Vr, copy: LogCopy, part: CatchUpPart): void {
   addPart(copy, part);
   continueCopy(vr, copy);
 }
 
 /** A repeated or early part leads to no new question, or questions would multiply. */
-export function addLaterPart(vr: Vr, copy: Copy, part: CatchUpPart): void {
+export function addLaterPart(vr: Vr, copy: LogCopy, part: CatchUpPart): void {
   const isUseful = addPart(copy, part);
   if (isUseful) continueCopy(vr, copy);
 }
 
-function continueCopy(vr: Vr, copy: Copy): void {
+function continueCopy(vr: Vr, copy: LogCopy): void {
   if (isComplete(copy)) return adoptLog(vr, copy);
   if (vr.state.role.name === 'recovering') armPatience(vr);
   askForMore(vr, copy);
 }
 
 /** VR10, VR14: the copy is complete. The log and its label change in one step and in one write. */
-function adoptLog(vr: Vr, copy: Copy): void {
+function adoptLog(vr: Vr, copy: LogCopy): void {
   const { state } = vr;
   const { role, currentTerm: view } = state;
   const wasNormal = role.name === 'backup';

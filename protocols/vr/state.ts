@@ -4,7 +4,7 @@ import type { ClientId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { Effect, Write } from '#protocols/shared/contract/replica.ts';
 import type { Switch } from '#protocols/shared/contract/switches.ts';
-import type { Copy } from '#protocols/shared/log/catching-up.ts';
+import type { LogCopy } from '#protocols/shared/log/catching-up.ts';
 import { stoppedWrite } from '#protocols/shared/log/durable.ts';
 import { applyCommitted } from '#protocols/shared/log/execution.ts';
 import { lastIndexOf } from '#protocols/shared/log/log.ts';
@@ -13,7 +13,7 @@ import {
   armTimer,
   type LogCore,
   initialLogState,
-  type Leading,
+  type LeaderRole,
   type LogState,
 } from '#protocols/shared/log/state.ts';
 import type { VrNote } from './events.ts';
@@ -21,7 +21,7 @@ import type { Message, VrMessage } from './messages.ts';
 import type { Rules } from './rules.ts';
 
 /** Status normal, at the primary. */
-export interface Primary extends Leading {
+export interface Primary extends LeaderRole {
   /** For each replica, in the order of the roster: the last operation that it acknowledged in this view. Never falls. */
   readonly matched: number[];
   /** In the same order: the last round that it answered; at most `round`. */
@@ -83,9 +83,9 @@ export interface VrState extends LogState {
   /** The views since it was last normal that did not start, although it heard their primaries (VR11). */
   slowViews: number;
   /** The log of `currentTerm` that it is fetching. Its own log stays as it is until the copy is complete. */
-  copy: Copy | null;
+  copy: LogCopy | null;
   /** K24: the copy that it left in this role and view, because the primary seemed silent. A late part resumes it. */
-  interruptedCopy: Copy | null;
+  interruptedCopy: LogCopy | null;
   /** The highest incarnation that it knows of each replica (VR19). Replaced, never changed. */
   lives: readonly number[];
   readonly receivers: Receivers;

@@ -12,10 +12,10 @@ import {
   type ReplicaSummary,
 } from '#protocols/shared/contract/display/summary.ts';
 import { entryAt, type Log } from '#protocols/shared/log/log.ts';
-import type { ForClients } from '#protocols/shared/log/messages.ts';
+import type { ProxyMessage } from '#protocols/shared/log/messages.ts';
 import {
   summarizeEntry,
-  summarizeForClients,
+  summarizeProxyMessage,
   summarizeLog,
 } from '#protocols/shared/log/summary.ts';
 import type { VrMessage } from './messages.ts';
@@ -96,7 +96,7 @@ function summarizeOffer(offer: Offer, log: Log): Detail['compared'][number] {
 export function summarizeMessage(message: VrMessage): MessageSummary {
   const { type: name } = message;
   if (name === 'Recovery') return { name, term: null, shape: 'request', heavy: true };
-  if (!('view' in message)) return summarizeForClients(message as ForClients);
+  if (!('view' in message)) return summarizeProxyMessage(message as ProxyMessage);
   const isAnswer = name === 'PrepareOk' || name === 'NewState' || name === 'RecoveryResponse';
   const heavy = name !== 'Commit' && name !== 'PrepareOk';
   return { name, term: message.view, shape: isAnswer ? 'granted' : 'request', heavy };

@@ -5,8 +5,8 @@ import {
   adoptCopy,
   beginCopy,
   isComplete,
-  keepAhead,
-  wantedBy,
+  bufferEntries,
+  nextPartRequest,
 } from '#protocols/shared/log/catching-up.ts';
 import { appendTo, lastIndexOf, termAt } from '#protocols/shared/log/log.ts';
 import type { Message } from './messages.ts';
@@ -39,7 +39,7 @@ export function becomeFollower(zab: Zab, leader: ReplicaId): void {
 function askLeader(zab: Zab, { leader, copy }: Follower): void {
   const { currentTerm: epoch, phase } = zab.state;
   if (!copy && phase === 'broadcast') return;
-  if (copy) send(zab, [leader], { type: 'GetHistory', epoch, wanted: wantedBy(copy) });
+  if (copy) send(zab, [leader], { type: 'GetHistory', epoch, wanted: nextPartRequest(copy) });
   else send(zab, [leader], { type: 'FollowerInfo', acceptedEpoch: epoch });
   armTimer(zab, 'retry');
 }
@@ -181,5 +181,5 @@ function fetchMissing(zab: Zab, follower: Follower): void {
 
 /** A proposal that does not follow its history yet will follow the copy. */
 function keepForCopy({ copy }: Follower, message: Message<'Propose'>): void {
-  if (copy) keepAhead(copy, message.after, message.entries);
+  if (copy) bufferEntries(copy, message.after, message.entries);
 }

@@ -3,8 +3,8 @@
  * if a message is lost.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { isMajority, majorityReached } from '#protocols/shared/contract/quorum.ts';
-import { firstWanted, partFor } from '#protocols/shared/log/catching-up.ts';
+import { isMajority, majorityIndex } from '#protocols/shared/contract/quorum.ts';
+import { firstPartRequest, partFor } from '#protocols/shared/log/catching-up.ts';
 import {
   entriesFrom,
   lastIndexOf,
@@ -13,8 +13,8 @@ import {
   type LogEntry,
   type LogPosition,
 } from '#protocols/shared/log/log.ts';
-import { initialLeading, type LeaderHooks } from '#protocols/shared/log/state.ts';
-import type { Wanted } from '#protocols/shared/log/transfers.ts';
+import { initialLeaderRole, type LeaderHooks } from '#protocols/shared/log/state.ts';
+import type { PartRequest } from '#protocols/shared/log/transfers.ts';
 import { startElection } from './election.ts';
 import type { Message } from './messages.ts';
 import {
@@ -120,11 +120,11 @@ function synchronise(zab: Zab, to: ReplicaId, lastZxid: LogPosition): void {
   const { state } = zab;
   if (to === state.self) return;
   const after = lastPositionWithin(state.log, lastZxid.index, lastZxid.term).index;
-  sendHistory(zab, to, firstWanted(after));
+  sendHistory(zab, to, firstPartRequest(after));
 }
 
 /** Sends one part of its history, unless the follower has used up its quota. */
-function sendHistory(zab: Zab, to: ReplicaId, wanted: Wanted): void {
+function sendHistory(zab: Zab, to: ReplicaId, wanted: PartRequest): void {
   const { currentTerm: epoch, log } = zab.state;
   const part = partFor(zab, to, wanted);
   if (!part) return;
@@ -149,7 +149,7 @@ function becomeLeader(zab: Zab, prospect: Prospect): void {
   const { state } = zab;
   const epoch = state.currentTerm;
   const commit = lastIndexOf(state.log);
-  state.role = { ...prospect, ...initialLeading() };
+  state.role = { ...prospect, ...initialLeaderRole() };
   state.phase = 'broadcast';
   state.leaderId = state.self;
   note(zab, { note: 'established', epoch, last: commit });
@@ -258,6 +258,6 @@ export const leaderHooks: LeaderHooks<Zab, Leader> = {
   roundConfirmed({ state, context }, leader) {
     const roundOf = (id: ReplicaId): number =>
       id === state.self ? leader.round : (leader.acks.get(id)?.round ?? 0);
-    return majorityReached(context.voters.map(roundOf));
+    return majorityIndex(context.voters.map(roundOf));
   },
 };

@@ -13,11 +13,11 @@ import {
   variant,
 } from '#protocols/shared/kit/encoding/binary-blocks.ts';
 import type { Codec } from '#protocols/shared/kit/encoding/binary.ts';
-import { partSchema, wantedSchema } from '#protocols/shared/log/catching-up.ts';
+import { partSchema, partRequestSchema } from '#protocols/shared/log/catching-up.ts';
 import {
   entriesSchema,
   entryCodec,
-  forClientsSchemas,
+  proxySchemas,
   logPositionSchema,
 } from '#protocols/shared/log/messages.ts';
 
@@ -42,7 +42,7 @@ export const messageSchema = v.variant('type', [
 
   // ZooKeeper's DIFF, TRUNC and SNAP are all a `part`. `afterEpoch` is the epoch of the zxid at `part.after`.
   message('NewLeader', { epoch: count, afterEpoch: count, part: partSchema }),
-  message('GetHistory', { epoch: count, wanted: wantedSchema }),
+  message('GetHistory', { epoch: count, wanted: partRequestSchema }),
   message('AckNewLeader', { epoch: count, index: count }),
   message('UpToDate', { epoch: count, commit: count }),
 
@@ -51,7 +51,7 @@ export const messageSchema = v.variant('type', [
   message('Ack', { epoch: count, index: count, round: count }),
   message('Commit', { epoch: count, commit: count }),
   message('Ping', { epoch: count, commit: count, last: count, round: count }),
-  ...forClientsSchemas,
+  ...proxySchemas,
 ]);
 
 export type ZabMessage = Frozen<v.InferOutput<typeof messageSchema>>;

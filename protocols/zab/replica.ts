@@ -4,9 +4,9 @@ import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/servi
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { DurableState, Event, Replica } from '#protocols/shared/contract/replica.ts';
-import { damage } from '#protocols/shared/kit/damage.ts';
+import { corruptionError } from '#protocols/shared/kit/corruption.ts';
 import { compactIfDue } from '#protocols/shared/log/catching-up.ts';
-import { onForClients, onRequest, updateClients } from '#protocols/shared/log/clients.ts';
+import { onProxyMessage, onRequest, updateClients } from '#protocols/shared/log/clients.ts';
 import { loadLog } from '#protocols/shared/log/durable.ts';
 import { endQuotaPeriod, transfersTimer } from '#protocols/shared/log/transfers.ts';
 import {
@@ -93,9 +93,9 @@ function recover(zab: Zab, durable: DurableState): string | null {
   const acceptedEpoch = durable.get('acceptedEpoch') ?? 0;
   const currentEpoch = durable.get('currentEpoch') ?? 0;
   const promisedTo = durable.get('promisedTo') ?? null;
-  if (!v.is(integerSchema, acceptedEpoch)) return damage('epoch');
-  if (!v.is(integerSchema, currentEpoch)) return damage('epoch');
-  if (!v.is(v.nullable(replicaIdSchema), promisedTo)) return damage('promise');
+  if (!v.is(integerSchema, acceptedEpoch)) return corruptionError('epoch');
+  if (!v.is(integerSchema, currentEpoch)) return corruptionError('epoch');
+  if (!v.is(v.nullable(replicaIdSchema), promisedTo)) return corruptionError('promise');
   state.currentTerm = acceptedEpoch;
   state.currentEpoch = currentEpoch;
   state.promisedTo = promisedTo;
@@ -160,7 +160,7 @@ function onReceive(zab: Zab, from: ReplicaId, message: ZabMessage): void {
     case 'Ping':
       return receiveAsFollower(zab, from, message);
     default:
-      return onForClients(zab, from, message);
+      return onProxyMessage(zab, from, message);
   }
 }
 

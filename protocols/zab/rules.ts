@@ -1,7 +1,7 @@
 /** The safety rules of Zab, to be read beside the paper (Junqueira, Reed and Serafini, DSN 2011, section IV). */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { majority, majorityReached } from '#protocols/shared/contract/quorum.ts';
+import { majority, majorityIndex } from '#protocols/shared/contract/quorum.ts';
 import type { Write } from '#protocols/shared/contract/replica.ts';
 import type { History } from './messages.ts';
 import type { ZabEffect, ZabState } from './state.ts';
@@ -49,4 +49,4 @@ export function countsAck(epoch: number, { currentTerm }: ZabState): boolean {
 }
 
 /** ZB7: what a majority has acknowledged is committed, in whichever epoch it was proposed. */
-export const committedBy = majorityReached;
+export const committedBy = majorityIndex;

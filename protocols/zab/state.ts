@@ -3,13 +3,13 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { Effect, Ticks, Write } from '#protocols/shared/contract/replica.ts';
 import type { Timing } from '#protocols/shared/contract/timing.ts';
-import type { Copy } from '#protocols/shared/log/catching-up.ts';
+import type { LogCopy } from '#protocols/shared/log/catching-up.ts';
 import { applyCommitted } from '#protocols/shared/log/execution.ts';
 import type { Receivers } from '#protocols/shared/log/transfers.ts';
 import { lastIndexOf, lastPositionOf, type LogPosition } from '#protocols/shared/log/log.ts';
 import {
   initialLogState,
-  type Leading,
+  type LeaderRole,
   type LogCore,
   type LogState,
 } from '#protocols/shared/log/state.ts';
@@ -41,7 +41,7 @@ export interface Follower {
   readonly name: 'follower';
   readonly leader: ReplicaId;
   /** The leader's history, as far as it has arrived. The follower's log stays as it is meanwhile. */
-  copy: Copy | null;
+  copy: LogCopy | null;
 }
 
 /** What a leader knows of the replicas, itself included. */
@@ -60,7 +60,7 @@ interface Followers {
 /** The paper's *prospective leader*: elected, but not yet established. It serves no client. */
 export type Prospect = Followers & { readonly name: 'prospect' };
 /** The paper's *established leader*, in phase 3. */
-export type Leader = Followers & Leading;
+export type Leader = Followers & LeaderRole;
 
 export interface ZabState extends LogState {
   role:

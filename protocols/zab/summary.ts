@@ -4,8 +4,8 @@ import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { Counts } from '#protocols/shared/contract/display/counts.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { MessageSummary, ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
-import type { ForClients } from '#protocols/shared/log/messages.ts';
-import { summarizeForClients, summarizeLog } from '#protocols/shared/log/summary.ts';
+import type { ProxyMessage } from '#protocols/shared/log/messages.ts';
+import { summarizeProxyMessage, summarizeLog } from '#protocols/shared/log/summary.ts';
 import { supportersOf } from './election.ts';
 import type { ZabMessage } from './messages.ts';
 import { phases, type ZabState } from './state.ts';
@@ -42,7 +42,7 @@ export function summarizeMessage(message: ZabMessage): MessageSummary {
   if (ofElection.includes(name) || name === 'FollowerInfo') {
     return { name, term: null, shape: 'request', heavy: true };
   }
-  if (!('epoch' in message)) return summarizeForClients(message as ForClients);
+  if (!('epoch' in message)) return summarizeProxyMessage(message as ProxyMessage);
   const shape = name.startsWith('Ack') ? 'granted' : 'request';
   const heavy = ['NewEpoch', 'NewLeader', 'Propose'].includes(name);
   return { name, term: message.epoch, shape, heavy };

@@ -40,7 +40,7 @@ export const signalingRates = {
   /** What the guests in the halls of one address send. A full hall votes at once. Stops a hall of flooders. */
   bytesOfGuestsPerAddress: { burst: 16 * 1_048_576, perSecond: 2 * 1_048_576 },
   /**
-   * Of a socket's share of an empty budget (budgets.ts), in ms: it saves up the last minute that it has not used. At the
+   * Of a socket's quota of an empty budget (budgets.ts), in ms: it saves up the last minute that it has not used. At the
    * smallest share, that pays for a signed policy.
    */
   savedShareMs: { burst: 60_000, perSecond: 1_000 },

@@ -3,7 +3,7 @@
  * its address and the server. Nothing is refused for that: a socket that has overspent waits, and TCP slows its sender.
  *
  * A hall shares one address, so a shared budget must not punish all for one. While it is empty, each of its sockets is
- * held to an equal share of its rate. A script with 2,000 sockets makes that share small. So a socket saves up the
+ * held to an equal quota of its rate. A script with 2,000 sockets makes that share small. So a socket saves up the
  * share that it does not use, and a facilitator gets more for each guest that it has to answer.
  *
  * The guests in the halls of an address have a budget of their own. So they take nothing from members and facilitators.
@@ -38,7 +38,7 @@ export const workCostsInBytes = {
  */
 const scarcityFactor = 8;
 
-/** What one guest adds to its facilitator's share, in bytes a second: about one answer. */
+/** What one guest adds to its facilitator's quota, in bytes a second: about one answer. */
 const sharePerGuest = 1_024;
 
 /** A socket waits for its room's debt to the hall. A larger debt comes from new sockets, which have not waited. */
@@ -286,7 +286,7 @@ class BucketMeter implements SocketMeter {
     this.#countSocket(-1);
   }
 
-  /** Pays from a shared budget. If that is empty: how long `bytes` take at this socket's share of its rate, in ms. */
+  /** Pays from a shared budget. If that is empty: how long `bytes` take at this socket's quota of its rate, in ms. */
   #payShared({ bytes: bucket, shape, sockets }: Budget, now: number, bytes: number): number {
     if (spendWithCappedDebt(bucket, shape, now, bytes)) return 0;
     return (1_000 * bytes) / (shape.perSecond / sockets + sharePerGuest * this.#guestsServed());

@@ -30,7 +30,7 @@ export class RoomQuota {
     this.#counted.add(key);
   }
 
-  /** Whether `address` may make one more room. If it has its share, or the server is full, an empty room goes. */
+  /** Whether `address` may make one more room. If it has its quota, or the server is full, an empty room goes. */
   makePlace(address: string): boolean {
     const own = this.#shares.get(address) ?? new Map<string, RoomIdentity>();
     if (own.size >= roomsPerAddressMax && this.#dropOneOf(own)) return true;

@@ -48,7 +48,7 @@ describe('an event', () => {
     reason: 'late',
   } as const;
   const textOf = (...[told, by = scene]: [typeof note | object, typeof scene?]) =>
-    table.tell({ ...note, ...told }, by)?.text;
+    table.describe({ ...note, ...told }, by)?.text;
 
   test('puts its fields into its sentence, and leaves out empty parts', () => {
     expect(textOf({})).toBe('Ben moves to Ana without Cleo and Dan: x was late by 2.1 s');
@@ -66,11 +66,11 @@ describe('an event', () => {
   });
 
   test('is routine if screens do not show it, or if it comes with every decision', () => {
-    expect(table.tell({ ...note, reason: 'calm' }, scene)).toBeNull();
-    expect(table.tell({ note: 'idle', n: 1 }, scene)).toBeNull();
+    expect(table.describe({ ...note, reason: 'calm' }, scene)).toBeNull();
+    expect(table.describe({ note: 'idle', n: 1 }, scene)).toBeNull();
     expect(table.isRoutine({ note: 'idle', n: 1 })).toBe(true);
     expect(table.isRoutine(note)).toBe(true);
-    expect(table.tell(note, scene)).toMatchObject({ topic: `moved ${r(0)}`, decision: 'x' });
+    expect(table.describe(note, scene)).toMatchObject({ topic: `moved ${r(0)}`, decision: 'x' });
   });
 
   test('is accepted only with its own fields and valid values', () => {
@@ -83,40 +83,40 @@ describe('an event', () => {
 
 describe('in plain words', () => {
   test('[P14] [P19] [P20] PBFT says why a replica asks for a view, and who will lead it', () => {
-    const say = (reason: 'request-late' | 'new-view-late' | 'others-move') =>
-      pbftEvents.tell(
+    const format = (reason: 'request-late' | 'new-view-late' | 'others-move') =>
+      pbftEvents.describe(
         { note: 'viewChangeStarted', view: 4, primary: r(0), late: r(3), reason },
         scene,
       )?.text;
     const asks = 'Ben asks for view 4, with Ana as its primary: ';
-    expect(say('request-late')).toBe(
+    expect(format('request-late')).toBe(
       `${asks}a command has waited for 2.1 s with Dan as the primary`,
     );
-    expect(say('new-view-late')).toBe(`${asks}Dan did not begin the previous view within 2.1 s`);
-    expect(say('others-move')).toBe(`${asks}f + 1 others move on, and one of them is honest`);
+    expect(format('new-view-late')).toBe(`${asks}Dan did not begin the previous view within 2.1 s`);
+    expect(format('others-move')).toBe(`${asks}f + 1 others move on, and one of them is honest`);
   });
 
   test('[PS4] PBFT reports what a liar did, but not proposals that are merely late', () => {
     const note = { note: 'prePrepareRefused', from: r(0), view: 0, n: 7 } as const;
-    expect(pbftEvents.tell({ ...note, reason: 'second-digest' }, scene)?.text).toBe(
+    expect(pbftEvents.describe({ ...note, reason: 'second-digest' }, scene)?.text).toBe(
       'Ben refuses the proposal of Ana for slot 7: it proposed something else for that slot before',
     );
-    expect(pbftEvents.tell({ ...note, reason: 'other-view' }, scene)).toBeNull();
+    expect(pbftEvents.describe({ ...note, reason: 'other-view' }, scene)).toBeNull();
   });
 
   test('[C8] HotStuff says why a block is refused', () => {
     const note = { note: 'proposalRefused', from: r(0), view: 7 } as const;
-    expect(hotStuffEvents.tell({ ...note, reason: 'second-block' }, scene)?.text).toBe(
+    expect(hotStuffEvents.describe({ ...note, reason: 'second-block' }, scene)?.text).toBe(
       'Ben refuses the block of Ana for view 7: it already proposed another in that view',
     );
   });
 
   test('[C3] HotStuff says why a vote is withheld, but not for blocks that are merely late', () => {
     const note = { note: 'voteWithheld', from: r(3), view: 7 } as const;
-    expect(hotStuffEvents.tell({ ...note, reason: 'locked' }, scene)?.text).toBe(
+    expect(hotStuffEvents.describe({ ...note, reason: 'locked' }, scene)?.text).toBe(
       'Ben does not vote for the block of Dan for view 7: it leaves out a block that may be committed',
     );
-    expect(hotStuffEvents.tell({ ...note, reason: 'other-view' }, scene)).toBeNull();
+    expect(hotStuffEvents.describe({ ...note, reason: 'other-view' }, scene)).toBeNull();
   });
 });
 
@@ -134,12 +134,12 @@ describe('an event with commands', () => {
     ['stop → next', [{ op: 'stop', successor: 'next' }]],
     ['put k = " and', [{ ...put, value: '”\nand' }]],
   ])('reads as %s', (text, commands) => {
-    expect(table.tell(noteOf(...commands), scene)?.text).toBe(text);
+    expect(table.describe(noteOf(...commands), scene)?.text).toBe(text);
   });
 
   test('has one topic for each command', () => {
     const notes = [put, { ...put }, { ...put, value: 'w' }].map((command) => noteOf(command));
-    expect(new Set(notes.map((note) => table.tell(note, scene)?.topic)).size).toBe(2);
+    expect(new Set(notes.map((note) => table.describe(note, scene)?.topic)).size).toBe(2);
   });
 
   test('has only the start of a long command, and no words of its own', () => {
@@ -190,7 +190,7 @@ test.each(protocolNames)('all events of %s give complete sentences', (name) => {
   const notes = eventsOf(events);
   expect(notes.length).toBeGreaterThan(10);
   for (const waited of ['', '2.1 s']) {
-    const texts = notes.map((note) => events.tell(note, { ...scene, waited })?.text ?? 'Nothing');
+    const texts = notes.map((note) => events.describe(note, { ...scene, waited })?.text ?? 'Nothing');
     expect(
       texts.filter(
         (text) => !/^[A-Z0-9]/.test(text) || /[{}[\]#]|undefined|null| {2}|[: ]$/.test(text),
@@ -205,7 +205,7 @@ test.each(['raft', 'paxos', 'vr', 'zab', 'pbft', 'tendermint', 'hotstuff', 'hone
     const { events } = protocolNamed(name);
     const needsReason = /Refused|Withheld|Ignored|Lost|steppedDown|truncated|rolledBack|repeated/;
     const explained = eventsOf(events).flatMap((note) => {
-      const told = events.tell(note, scene);
+      const told = events.describe(note, scene);
       return told && (told.why || needsReason.test(String(note['note']))) ? told : [];
     });
     for (const { why, text } of nonEmpty(explained)) {

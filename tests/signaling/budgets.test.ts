@@ -58,7 +58,7 @@ test('[T8] a member that reconnects keeps its debt, until it is paid', () => {
   expect(waitAfterFrame(member('hall', 'A', 'eve'))).toBe(0);
 });
 
-test('[T8] an address with many rooms is held to its share; its neighbours wait milliseconds, others not at all', () => {
+test('[T8] an address with many rooms is held to its quota; its neighbours wait milliseconds, others not at all', () => {
   const eves = many(60, (i) => member('hall', `room ${i}`, 'eve'));
   const neighbour = member('hall', 'A', 'ben');
   const other = member('elsewhere', 'A', 'ana');
@@ -140,7 +140,7 @@ test('[T8] beside such a script, a facilitator answers each of 300 guests once a
   }
 });
 
-test('[T8] the script saves up a minute of its share, however long it waits', () => {
+test('[T8] the script saves up a minute of its quota, however long it waits', () => {
   const eves = many(60, (i) => member('hall', `room ${i}`, 'eve'));
   now += 3_600_000;
   expect(flood(eves, 8)).toBeLessThan(1.2 * signalingRates.bytesPerAddress.perSecond);

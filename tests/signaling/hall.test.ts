@@ -62,7 +62,7 @@ const inShort = (outputs: readonly RoomOutput[]): string[] =>
     return `${to} ${item.message.type === 'error' ? item.message.error : item.message.type}`;
   });
 
-test('[T8] each guest counts once for the shares of the facilitators, and not for a member', () => {
+test('[T8] each guest counts once for the quotas of the facilitators, and not for a member', () => {
   const { room, join, policy } = open();
   policy({ hall: people(ben, cy), deputies: people(ben) });
   for (const member of [ben, cy, ...crowd(10)]) join(member);

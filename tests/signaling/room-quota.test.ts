@@ -64,7 +64,7 @@ async function openRooms(server: LiveServer, count: number): Promise<string[]> {
   return codes;
 }
 
-test('[T8] an address that opens rooms without end gets its share, and loses only its own', async () => {
+test('[T8] an address that opens rooms without end gets its quota, and loses only its own', async () => {
   const server = await open({});
   const code = await emptyRoom(server);
   await openRooms(server, roomsPerAddressMax + 10);

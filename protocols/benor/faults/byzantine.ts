@@ -1,9 +1,10 @@
 /** The lies OL1 to OL5, and the general lies that make sense without a leader and without clients. */
 import { editSends, halfOf, send, split, victimsOf } from '#protocols/shared/byzantine/edits.ts';
+import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
 import { forge, type Mutator } from '#protocols/shared/byzantine/mutator.ts';
 import { tampering } from '#protocols/shared/byzantine/tampering.ts';
-import type { BehaviourKind, LiarsRoom } from '#protocols/shared/checking/behaviour.ts';
+import type { BehaviourKind, ClusterCounts } from '#protocols/shared/checking/behaviour.ts';
 import { otherThan, type Bit } from '#protocols/shared/contract/instances.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { notYetSigned, toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
@@ -24,7 +25,7 @@ function changed(
   return { ...message, statement: toBeSigned(signer, { ...body, ...fields } as BenOrStatement) };
 }
 
-const forecast = (within: string, beyond: string) => (room: LiarsRoom) =>
+const forecast = (within: string, beyond: string) => (room: ClusterCounts) =>
   room.liars <= room.f
     ? within
     : `${beyond} These thresholds tolerate ${['no liar', 'one liar', 'two liars'][room.f]}.`;
@@ -142,18 +143,18 @@ const mutator: Mutator<BenOrMessage> = {
 
 /** The general lies, with the forecasts that hold here. */
 const general: Readonly<Record<string, Kind['forecast'] | null>> = {
-  G1: ({ n, liars }) => `It counts as crashed: ${n - liars} of ${n} still answer.`,
-  G2: () => 'The replicas that it ignores count the votes of others.',
-  G3: () => 'Nothing false is decided. The others wait for you only if they need your votes.',
-  G4: null,
-  G5: null,
-  G6: null,
-  G9: forecast('Each half hears other votes, which is safe.', 'Two halves can decide differently.'),
-  G10: forecast('It may vote twice, which is safe.', 'It may vote twice, and undo a decision.'),
-  G15: null,
-  G16: forecast('Nobody moves for one replica.', 'The others can skip to its instance.'),
-  G18: null,
-  MU1: null,
+  [genericLie.silentToAll]: ({ n, liars }) => `It counts as crashed: ${n - liars} of ${n} still answer.`,
+  [genericLie.silentToSome]: () => 'The replicas that it ignores count the votes of others.',
+  [genericLie.delay]: () => 'Nothing false is decided. The others wait for you only if they need your votes.',
+  [genericLie.replay]: null,
+  [genericLie.impersonate]: null,
+  [genericLie.malformed]: null,
+  [genericLie.twin]: forecast('Each half hears other votes, which is safe.', 'Two halves can decide differently.'),
+  [genericLie.amnesia]: forecast('It may vote twice, which is safe.', 'It may vote twice, and undo a decision.'),
+  [genericLie.flood]: null,
+  [genericLie.hugeNumber]: forecast('Nobody moves for one replica.', 'The others can skip to its instance.'),
+  [genericLie.crashMidMulticast]: null,
+  [genericLie.mutate]: null,
 };
 
 export const behaviours: readonly Kind[] = [

@@ -1,4 +1,5 @@
 /** What tests, the simulator and liars need from Ben-Or. */
+import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { harnessOf } from '#protocols/shared/checking/harness.ts';
 import { quietWorld } from '#protocols/shared/checking/schedule.ts';
 import { milestoneOf } from '#protocols/shared/instances/faults.ts';
@@ -16,13 +17,13 @@ import { findLivelock } from './livelock.ts';
 import { scenarios } from './scenarios.ts';
 
 export const benOrHarness = harnessOf<BenOrMessage, BenOrState, BenOrNote>(benOr, {
-  questions: ['STATUS'],
+  fetchMessages: ['STATUS'],
   deepStates,
   bugs,
   variants,
   scenarios,
   behaviours,
-  cards: ['OL1', 'OL2', 'OL3', 'OL4', 'OL5', 'G1', 'G3', 'G9', 'G10'],
+  cards: ['OL1', 'OL2', 'OL3', 'OL4', 'OL5', genericLie.silentToAll, genericLie.delay, genericLie.twin, genericLie.amnesia],
   plots: [
     ['OL1', 'OL2'],
     ['OL1', 'OL2', 'OL5'],

@@ -72,7 +72,7 @@ export const bugs: readonly CoinBug[] = [
       seenIn: 'the paper of 2014, and HoneyBadgerBFT until issue 59',
       breaks: 'liveness',
     },
-    { confirms: () => false },
+    { hasConfPhase: () => false },
   ),
   bug(
     {
@@ -96,7 +96,7 @@ export const bugs: readonly CoinBug[] = [
       title: 'A replica sends only its own estimate',
       seenIn: 'CC2 left out',
     },
-    { passesOn: () => false },
+    { relaysBval: () => false },
   ),
   bug(
     {
@@ -104,7 +104,7 @@ export const bugs: readonly CoinBug[] = [
       title: 'A replica passes on a value that only f replicas have sent',
       seenIn: 'CC2, off by one',
     },
-    { passesOn: (bvals, n) => bvals >= faultsTolerated(n) },
+    { relaysBval: (bvals, n) => bvals >= faultsTolerated(n) },
   ),
   bug(
     {
@@ -121,7 +121,7 @@ export const bugs: readonly CoinBug[] = [
       title: 'A replica believes a decision that only f replicas announce',
       seenIn: 'CC9, off by one',
     },
-    { believes: (decided, n) => decided >= faultsTolerated(n) },
+    { provesDecision: (decided, n) => decided >= faultsTolerated(n) },
   ),
   bug(
     {
@@ -130,7 +130,7 @@ export const bugs: readonly CoinBug[] = [
       seenIn: 'hbbft, issue 55',
       breaks: 'liveness',
     },
-    { standsIn: () => false },
+    { countsInRound: () => false },
   ),
   bug(
     {

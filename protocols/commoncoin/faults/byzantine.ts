@@ -5,13 +5,14 @@ import {
   send as sendAny,
   victimsOf,
 } from '#protocols/shared/byzantine/edits.ts';
+import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { forge, type Mutator } from '#protocols/shared/byzantine/mutator.ts';
-import { pace } from '#protocols/shared/byzantine/pace.ts';
-import { silence } from '#protocols/shared/byzantine/silence.ts';
-import { twins } from '#protocols/shared/byzantine/twin.ts';
-import { words } from '#protocols/shared/byzantine/words.ts';
+import { timingLies } from '#protocols/shared/byzantine/timing.ts';
+import { omissionLies } from '#protocols/shared/byzantine/omission.ts';
+import { twinLies } from '#protocols/shared/byzantine/twin.ts';
+import { contentLies } from '#protocols/shared/byzantine/content.ts';
 import { tampering } from '#protocols/shared/byzantine/tampering.ts';
-import type { BehaviourKind, LiarsRoom } from '#protocols/shared/checking/behaviour.ts';
+import type { BehaviourKind, ClusterCounts } from '#protocols/shared/checking/behaviour.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { otherThan, type Bit } from '#protocols/shared/contract/instances.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
@@ -38,7 +39,7 @@ function opposite(body: AgreementStatement): AgreementStatement {
   return body.kind === 'COIN' ? body : { ...body, value: otherThan(body.value) };
 }
 
-const upToF = (safe: string, beyond: string) => (room: LiarsRoom) =>
+const upToF = (safe: string, beyond: string) => (room: ClusterCounts) =>
   room.liars <= room.f ? safe : beyond;
 
 const bothValues: Kind = {
@@ -202,7 +203,7 @@ const mutator: Mutator<CoinMessage> = {
   withoutClient: (message) => message,
 };
 
-const generic = [...silence, ...pace, ...words(mutator as Mutator<unknown>), ...twins];
+const generic = [...omissionLies, ...timingLies, ...contentLies(mutator as Mutator<unknown>), ...twinLies];
 
 export const behaviours: readonly Kind[] = [
   bothValues,
@@ -212,6 +213,6 @@ export const behaviours: readonly Kind[] = [
   lookFirst,
   falseDecision,
   // Nobody fetches a state.
-  ...(generic.filter(({ id }) => id !== 'G14') as Kind[]),
+  ...(generic.filter(({ id }) => id !== genericLie.corruptState) as Kind[]),
   ...tampering<CoinMessage, CoinState, CoinNote>(),
 ];

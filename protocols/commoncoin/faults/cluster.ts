@@ -77,7 +77,7 @@ export class Cluster {
     const born = this.#contextOf(i);
     const context = {
       ...born,
-      another: () => this.#options.create(born),
+      createTwin: () => this.#options.create(born),
       durable: () => new Map(),
     };
     this.replicas[i] = byzantine(this.#at(i), { kind, behaviour, context, viewOf: () => 0 });

@@ -1,4 +1,5 @@
 /** What tests, the simulator and liars need from the agreement with a common coin. */
+import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { harnessOf } from '#protocols/shared/checking/harness.ts';
 import { quietWorld } from '#protocols/shared/checking/schedule.ts';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
@@ -15,12 +16,12 @@ import { CoinInvariants } from './invariants.ts';
 import { scenarios } from './scenarios.ts';
 
 export const coinHarness = harnessOf<CoinMessage, CoinState, CoinNote>(commonCoin, {
-  questions: ['AGAIN'],
+  fetchMessages: ['AGAIN'],
   deepStates,
   bugs,
   scenarios,
   behaviours,
-  cards: ['CL1', 'CL2', 'CL3', 'CL4', 'CL5', 'CL6', 'G1', 'G3', 'G9', 'G10'],
+  cards: ['CL1', 'CL2', 'CL3', 'CL4', 'CL5', 'CL6', genericLie.silentToAll, genericLie.delay, genericLie.twin, genericLie.amnesia],
   firstLies: { leader: 'CL2', other: 'CL2' },
   plots: [['CL1', 'CL2'], ['CL5'], ['CL1', 'CL2', 'CL4'], ['CL1', 'CL3', 'CL6']],
   liarsTolerated: faultsTolerated,

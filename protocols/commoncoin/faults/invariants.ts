@@ -9,7 +9,7 @@ import { InstanceInvariants } from '#protocols/shared/instances/faults.ts';
 import { agreementKey, coinNameIn } from '#protocols/shared/kit/agreement/agreement.ts';
 import { topicOf } from '#protocols/shared/kit/agreement/evidence.ts';
 import type { AgreementStatement } from '#protocols/shared/kit/agreement/messages.ts';
-import { sayTheSame } from '#protocols/shared/kit/signatures/signed.ts';
+import { isSameStatement } from '#protocols/shared/kit/signatures/signed.ts';
 import type { CoinNote } from '../events.ts';
 import type { CoinMessage } from '../messages.ts';
 import type { CoinEffect } from '../replica.ts';
@@ -80,7 +80,7 @@ export class CoinInvariants implements Checker<CoinMessage, CoinState, CoinNote>
     const topic = `${self} ${topicOf(body)}`;
     const before = this.#sent.get(topic);
     if (before) {
-      if (sayTheSame(before, body)) return [];
+      if (isSameStatement(before, body)) return [];
       return [{ id: 'CCI6', text: `${self} sends two different ${body.kind} in ${where(body)}` }];
     }
     this.#sent.set(topic, body);
@@ -138,7 +138,7 @@ function checkBvals({ agreements, voters }: CoinState, at: InRound, add: Add): v
     }
     const isSaid = (body: AgreementStatement) =>
       body.kind === 'BVAL' && body.round === at.round && body.value === value;
-    if (size > f && at.round <= agreement.round && !agreement.said.some(isSaid)) {
+    if (size > f && at.round <= agreement.round && !agreement.sent.some(isSaid)) {
       add('CCI3', `does not pass ${value} on in ${where(at)}, so the others may never accept it`);
     }
   }

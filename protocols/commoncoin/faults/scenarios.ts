@@ -1,8 +1,8 @@
 /** Moments that people ask about. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
-import type { Scenario, Stop } from '#protocols/shared/checking/scenario.ts';
+import type { Scenario, CaptionedStop } from '#protocols/shared/checking/scenario.ts';
 import { aloneWithTea, attack, falseShare, partTicks } from './schedules.ts';
 
-const after = (parts: number, title: string, text: string): Stop => ({
+const after = (parts: number, title: string, text: string): CaptionedStop => ({
   at: parts * partTicks,
   title,
   text,

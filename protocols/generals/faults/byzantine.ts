@@ -7,14 +7,15 @@ import {
   send,
   victimsOf,
 } from '#protocols/shared/byzantine/edits.ts';
-import { pace } from '#protocols/shared/byzantine/pace.ts';
-import { silence } from '#protocols/shared/byzantine/silence.ts';
+import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
+import { timingLies } from '#protocols/shared/byzantine/timing.ts';
+import { omissionLies } from '#protocols/shared/byzantine/omission.ts';
 import { tampering } from '#protocols/shared/byzantine/tampering.ts';
 import type {
   Behaviour,
   BehaviourKind,
   LiarContext,
-  LiarsRoom,
+  ClusterCounts,
 } from '#protocols/shared/checking/behaviour.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { otherThan } from '#protocols/shared/contract/instances.ts';
@@ -45,7 +46,7 @@ function changed(
 const opposite = (message: OrderMessage, self: ReplicaId): OrderMessage =>
   changed(message, self, { order: otherThan(message.order) });
 
-const outcome = (within: string) => (room: LiarsRoom) =>
+const outcome = (within: string) => (room: ClusterCounts) =>
   room.liars <= room.f
     ? within
     : 'These generals are too few for so many liars: honest ones may act differently, disobey, or never decide.';
@@ -118,7 +119,7 @@ const own: readonly Kind[] = [
     id: 'GL1',
     title: 'As the commander, order some to attack and others to retreat',
     waitsFor: 'leading',
-    isForHalf: true,
+    targetsHalf: true,
     forecast: outcome('The lieutenants compare what they were told, and all do the same.'),
     convictedBy: ['E1'],
     begin: twoOrders,
@@ -221,7 +222,7 @@ const own: readonly Kind[] = [
   },
 ];
 
-const general = [...silence, ...pace].filter(({ id }) => ['G4', 'G15', 'G18'].includes(id));
+const general = [...omissionLies, ...timingLies].filter(({ id }) => [genericLie.replay, genericLie.flood, genericLie.crashMidMulticast].includes(id));
 
 export const cards = own.map(({ id }) => id);
 export const behaviours = [

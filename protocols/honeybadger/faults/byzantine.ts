@@ -7,7 +7,8 @@ import {
   send,
   victimsOf,
 } from '#protocols/shared/byzantine/edits.ts';
-import { madeUpKeys } from '#protocols/shared/byzantine/sybil.ts';
+import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
+import { sybilLies } from '#protocols/shared/byzantine/sybil.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
 import { forge, isOwn, type Mutator, withoutClient } from '#protocols/shared/byzantine/mutator.ts';
 import { tampering } from '#protocols/shared/byzantine/tampering.ts';
@@ -257,11 +258,11 @@ const emptySlots: Kind = {
 
 /** What the general lies do where nobody leads. */
 const withoutLeader: Readonly<Record<string, Kind['forecast']>> = {
-  G1: ({ n, f, liars }) =>
+  [genericLie.silentToAll]: ({ n, f, liars }) =>
     liars <= f
       ? `${n - liars} of ${n} answer. They go on at once, without its batch.`
       : `Only ${n - liars} of ${n} answer: nothing is decided any more, and nothing false either.`,
-  G11: () => 'The client asks all replicas, and the others put its command into their batches.',
+  [genericLie.censor]: () => 'The client asks all replicas, and the others put its command into their batches.',
 };
 
 export const behaviours: readonly Kind[] = [
@@ -279,5 +280,5 @@ export const behaviours: readonly Kind[] = [
   twoVotes,
   emptySlots,
   ...tampering<BadgerMessage, BadgerState, BadgerNote>(),
-  ...madeUpKeys<BadgerMessage, BadgerState, BadgerNote>(),
+  ...sybilLies<BadgerMessage, BadgerState, BadgerNote>(),
 ];

@@ -1,8 +1,9 @@
 /** What tests, the simulator and liars need of HoneyBadger. */
+import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { harnessOf } from '#protocols/shared/checking/harness.ts';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import { checkpointing } from '#protocols/shared/slots/setting.ts';
-import { pieceRepeat, slotMilestoneOf } from '#protocols/shared/slots/faults.ts';
+import { chunkEcho, slotMilestoneOf } from '#protocols/shared/slots/faults.ts';
 import type { BadgerNote } from '../events.ts';
 import { honeyBadger } from '../protocol.ts';
 import { createReplica } from '../replica.ts';
@@ -16,14 +17,14 @@ import { scenarios } from './scenarios.ts';
 export const badgerHarness = harnessOf(honeyBadger, {
   create: (context, snapshots) => createReplica(context, rules, checkpointing(snapshots)),
   proposals: ['VAL'],
-  questions: ['FETCH', 'FETCH-BATCH', 'FETCH-DECIDED'],
+  fetchMessages: ['FETCH', 'FETCH-BATCH', 'FETCH-DECIDED'],
   deepStates,
-  repeats: [pieceRepeat],
+  echoRules: [chunkEcho],
   bugs,
   scenarios,
   behaviours,
   createChecker,
-  cards: ['AL1', 'AL2', 'AL4', 'AL5', 'AL6', 'AL8', 'G13', 'G11', 'G1', 'G3', 'G9', 'G10'],
+  cards: ['AL1', 'AL2', 'AL4', 'AL5', 'AL6', 'AL8', genericLie.falseReplies, genericLie.censor, genericLie.silentToAll, genericLie.delay, genericLie.twin, genericLie.amnesia],
   plots: [
     ['AL1', 'AL8'],
     ['AL2', 'AL3', 'AL4'],

@@ -1,5 +1,5 @@
 /** Moments of HoneyBadger that people ask about. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
-import type { Scenario, Stop } from '#protocols/shared/checking/scenario.ts';
+import type { Scenario, CaptionedStop } from '#protocols/shared/checking/scenario.ts';
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import { evenLinks, lie, scriptOf, slow, write } from './schedules.ts';
 
@@ -7,7 +7,7 @@ const scenario = (
   name: string,
   title: string,
   steps: ScriptStep[],
-  ...stops: Stop[]
+  ...stops: CaptionedStop[]
 ): Scenario => ({
   name,
   title,

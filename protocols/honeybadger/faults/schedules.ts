@@ -1,4 +1,5 @@
 /** Building blocks for scripts, and the schedules that provoke planted bugs. */
+import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import {
   quietWorld,
   type Script,
@@ -59,7 +60,7 @@ export const twoBatches = healed(
 export const batchForTwo = scriptOf(
   'a proposer sends its batch to two of the three others, and its READY to one',
   [
-    lie(0, 'G2', [3]),
+    lie(0, genericLie.silentToSome, [3]),
     write(0, 0, 'soup'),
     { type: 'pick', at: 350, from: 0, to: 2, fate: 'drop', where: { type: 'READY', proposer: 0 } },
     { type: 'crash', at: 750, machine: 0, write: 'lost' },

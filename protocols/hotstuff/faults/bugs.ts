@@ -279,7 +279,7 @@ const states: readonly HotStuffBug[] = [
       seenIn: 'C13, C15',
       breaks: 'safety',
     },
-    { isVouchedFor: () => true, isPiece: () => true },
+    { isVouchedFor: () => true, isValidChunk: () => true },
     [wrongPieces('state-not-verified')],
   ),
   bug(

@@ -8,19 +8,19 @@ import {
   split,
   victimsOf,
 } from '#protocols/shared/byzantine/edits.ts';
-import { madeUpKeys } from '#protocols/shared/byzantine/sybil.ts';
+import { sybilLies } from '#protocols/shared/byzantine/sybil.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
 import { forge, isOwn, type Mutator, withoutClient } from '#protocols/shared/byzantine/mutator.ts';
 import { twin } from '#protocols/shared/byzantine/twin.ts';
-import { otherBatch, waitingForTwo } from '#protocols/shared/byzantine/two-commands.ts';
+import { otherBatch, awaitTwoCommands } from '#protocols/shared/byzantine/two-commands.ts';
 import {
-  inEitherRole,
-  madeUpDigest,
+  equivocateOrVoteTwice,
+  fakeDigest,
   onceProposed,
   twoVotes,
 } from '#protocols/shared/byzantine/two-votes.ts';
 import { tampering } from '#protocols/shared/byzantine/tampering.ts';
-import { sayWithShare } from '#protocols/shared/kit/signatures/aggregate.ts';
+import { toBeSignedWithShare } from '#protocols/shared/kit/signatures/aggregate.ts';
 import type { BehaviourKind, LiarContext, Lie } from '#protocols/shared/checking/behaviour.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
@@ -86,7 +86,7 @@ function bodyOf(message: HotStuffMessage): HotStuffStatement | null {
 function withBody(message: HotStuffMessage, body: HotStuffStatement): HotStuffMessage {
   if (!('statement' in message)) return message;
   const { signer, share } = message.statement;
-  const statement = share === undefined ? toBeSigned(signer, body) : sayWithShare(signer, body);
+  const statement = share === undefined ? toBeSigned(signer, body) : toBeSignedWithShare(signer, body);
   return { ...message, statement } as HotStuffMessage;
 }
 
@@ -143,7 +143,7 @@ const equivocate: Kind = {
     const accomplices = accomplicesOf(behaviour, liar);
     const { self, state, timing } = liar;
     const isIdle = (): boolean => leaderNow(state) === self && state.requests.size === 0;
-    const waiting = waitingForTwo<HotStuffMessage, HotStuffNote>(timing, isIdle);
+    const waiting = awaitTwoCommands<HotStuffMessage, HotStuffNote>(timing, isIdle);
     return (event, step) =>
       waiting(event, step).flatMap((effect) => {
         if (effect.type !== 'send' || !isProposal(effect.message, liar)) return [effect];
@@ -552,7 +552,7 @@ const voteTwice: Kind = twoVotes('HB20', ['E2'], (message, { self, state }) => {
   if (message.type !== 'VOTE' || !isOwn(message, self)) return null;
   const { body } = message.statement;
   if (!state.nodes.get(body.block)?.block?.batch.length) return null;
-  return withBody(message, { ...body, block: madeUpDigest(body.block) });
+  return withBody(message, { ...body, block: fakeDigest(body.block) });
 });
 
 // What a replica of HotStuff can be told to do instead (HB1 to HB21, and what fits every protocol). HB14 is G10.
@@ -617,9 +617,9 @@ export function hotStuffBehaviours(firstVote: FirstVote): readonly Kind[] {
     falseShares,
     voteAsTwin,
     voteTwice,
-    inEitherRole('HB21', { equivocate, voteTwice, watchProposals: onceProposed(isProposal) }),
+    equivocateOrVoteTwice('HB21', { equivocate, voteTwice, watchProposals: onceProposed(isProposal) }),
     ...generic,
     ...tampering<HotStuffMessage, HotStuffState, HotStuffNote>(),
-    ...madeUpKeys<HotStuffMessage, HotStuffState, HotStuffNote>(),
+    ...sybilLies<HotStuffMessage, HotStuffState, HotStuffNote>(),
   ];
 }

@@ -1,6 +1,6 @@
 /** The deep states of HotStuff, and the numbers that its answers repeat. */
 import type { DeepState } from '#protocols/shared/checking/harness.ts';
-import type { Repeat } from '#protocols/shared/checking/repeats.ts';
+import type { EchoRule } from '#protocols/shared/checking/echo-rules.ts';
 import type { HotStuffMessage } from '../messages.ts';
 import type { HotStuffNote } from '../events.ts';
 import type { HotStuffState } from '../state.ts';
@@ -27,13 +27,13 @@ export const deepStates: readonly DeepState<HotStuffState, HotStuffNote>[] = [
 const pieceOf = (height: number, piece: number) =>
   `FETCH-STATE with height ${height}, piece ${piece}`;
 
-export const repeats: readonly Repeat<HotStuffMessage>[] = [
+export const repeats: readonly EchoRule<HotStuffMessage>[] = [
   {
-    askedIn: (message) =>
+    inRequest: (message) =>
       message.type === 'FETCH-STATE'
         ? message.pieces.map((piece) => pieceOf(message.height, piece))
         : [],
-    answeredIn: (message) =>
+    inReply: (message) =>
       message.type === 'DATA' ? pieceOf(message.height, message.piece) : null,
   },
 ];

@@ -1,5 +1,6 @@
 /** What tests, the simulator and liars need of HotStuff. */
 import * as v from 'valibot';
+import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { genericCards } from '#protocols/shared/byzantine/menu.ts';
 import { harnessOf, type Milestone, type TestHarness } from '#protocols/shared/checking/harness.ts';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
@@ -8,7 +9,7 @@ import { basicBugs, bugs, type HotStuffBug, onlyTheLock } from './bugs.ts';
 import { type FirstVote, hotStuffBehaviours, hotStuffPlots } from './byzantine.ts';
 import { digestOf, saidIn } from '../certificates.ts';
 import * as chainedRules from '../chained.ts';
-import { deepStates, repeats } from './deep-states.ts';
+import { deepStates, echoRules } from './deep-states.ts';
 import { ClusterInvariants } from './invariants.ts';
 import * as jolteonRules from '../jolteon.ts';
 import type { HotStuffNote } from '../events.ts';
@@ -56,14 +57,14 @@ function harnessWith(
   return harnessOf(protocol, {
     create: (context, snapshots) => createReplica(context, rules, checkpointing(snapshots)),
     proposals: ['PROPOSAL'],
-    questions: ['FETCH', 'FETCH-STATE'],
+    fetchMessages: ['FETCH', 'FETCH-STATE'],
     deepStates,
-    repeats,
+    echoRules,
     bugs,
     variants: protocol === hotStuff ? [onlyTheLock] : [],
     scenarios: scenarios.filter(({ script }) => script.protocol === protocol.name),
     behaviours: hotStuffBehaviours(firstVote),
-    cards: ['HB20', 'G1', 'HB1', 'HB2', 'HB6', 'HB3', 'HB12', 'G5', ...genericCards],
+    cards: ['HB20', genericLie.silentToAll, 'HB1', 'HB2', 'HB6', 'HB3', 'HB12', genericLie.impersonate, ...genericCards],
     firstLies: { leader: 'HB21', other: 'HB20' },
     digestOf(value, { setting }) {
       const block = v.safeParse(blockSchema, value);

@@ -1,4 +1,5 @@
 /** Schedules that lead straight to a mistake. Client i speaks to machine i; machine v mod 4 leads view v. */
+import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import {
   quietWorld,
   type Script,
@@ -91,7 +92,7 @@ export const wrongPieces = (bug: string): Script => ({
   bug,
   world: often,
   steps: [
-    lies(0, 2, 'G14'),
+    lies(0, 2, genericLie.corruptState),
     { type: 'filter', at: 0, from: 0, to: 3, message: 'STABLE' },
     { type: 'filter', at: 0, from: 1, to: 3, message: 'STABLE' },
     { type: 'cut', at: 5, from: [3], to: [0, 1, 2], bothWays: true },

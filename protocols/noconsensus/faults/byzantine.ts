@@ -65,7 +65,7 @@ export const behaviours: readonly Kind[] = [
     id: 'NB3',
     title: 'Pass a false value on to half of the others',
     waitsFor: 'command',
-    isForHalf: true,
+    targetsHalf: true,
     forecast: () => 'Repair spreads the false value to all, under the name of the true writer.',
     convictedBy: [],
     begin: editing(halfOf, (version) => ({ ...version, value: 'false', seq: version.seq + 1 })),

@@ -1,8 +1,8 @@
 /** NCS1 to NCS5, and a wrong clock, with captions. `tests/protocols/noconsensus/scenarios.test.ts` checks what they say. */
-import type { Scenario, Stop } from '#protocols/shared/checking/scenario.ts';
+import type { Scenario, CaptionedStop } from '#protocols/shared/checking/scenario.ts';
 import { chat, clockAhead, newThenOld, oneCar, smallerSideWaits, twoLunches } from './schedules.ts';
 
-const played = (...stops: Stop[]): Scenario['versions'] => [{ title: '', bug: null, stops }];
+const played = (...stops: CaptionedStop[]): Scenario['versions'] => [{ title: '', bug: null, stops }];
 
 export const scenarios: readonly Scenario[] = [
   {

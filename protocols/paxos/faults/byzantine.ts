@@ -11,7 +11,7 @@ import { nextBallot } from '../rules.ts';
 import type { PaxosState } from '../state.ts';
 
 type Kind = BehaviourKind<PaxosMessage, PaxosState, PaxosNote>;
-type About = Pick<Kind, 'id' | 'title' | 'waitsFor' | 'isForHalf'>;
+type About = Pick<Kind, 'id' | 'title' | 'waitsFor' | 'targetsHalf'>;
 
 function lie(about: About, effect: string, begin: Kind['begin']): Kind {
   const forecast = () => `${effect} Paxos tolerates no liar: one is enough.`;
@@ -72,7 +72,7 @@ const lies: readonly Kind[] = [
     }),
   ),
   lie(
-    { id: 'SB4', title: 'Propose two values in one ballot', waitsFor: 'leading', isForHalf: true },
+    { id: 'SB4', title: 'Propose two values in one ballot', waitsFor: 'leading', targetsHalf: true },
     'Acceptors hold different values for one ballot, and replicas can execute both.',
     editing((message, state) => {
       if (message.type !== 'Accept') return message;
@@ -87,7 +87,7 @@ const lies: readonly Kind[] = [
       id: 'SB5',
       title: 'Say that your own command is decided',
       waitsFor: 'command',
-      isForHalf: true,
+      targetsHalf: true,
     },
     'Whoever hears it executes it.',
     (behaviour, liar) => {

@@ -1,7 +1,7 @@
 /** The deep states of Paxos, and the numbers that its answers repeat. */
 import type { DeepState } from '#protocols/shared/checking/harness.ts';
-import { repeatsIn } from '#protocols/shared/checking/repeats.ts';
-import { readIndexRepeat, snapshotInstalled } from '#protocols/shared/log/faults.ts';
+import { echoRulesFor } from '#protocols/shared/checking/echo-rules.ts';
+import { readIndexEcho, snapshotInstalled } from '#protocols/shared/log/faults.ts';
 import type { PaxosMessage } from '../messages.ts';
 import type { PaxosNote } from '../events.ts';
 import type { PaxosState } from '../state.ts';
@@ -53,11 +53,11 @@ export function deepStatesOf(name: string): readonly DeepState<PaxosState, Paxos
   return [...withLeader, ...(name === 'fastpaxos' ? withFastSteps : [gapFilled]), ...ofAll];
 }
 
-const repeat = repeatsIn<PaxosMessage>();
+const repeat = echoRulesFor<PaxosMessage>();
 
 export const repeats = [
   repeat('Prepare', 'Promise', ['ballot', 'slot']),
   repeat('Accept', 'Accepted', ['ballot', 'round'], ({ round }) => round === 0),
   repeat('PreVote', 'PreVoteResponse', ['ballot']),
-  readIndexRepeat,
+  readIndexEcho,
 ];

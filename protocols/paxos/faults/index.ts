@@ -8,7 +8,7 @@ import { createReplica } from '../replica.ts';
 import * as rules from '../rules.ts';
 import { bugsOf, compacting } from './bugs.ts';
 import { paxosBehaviours } from './byzantine.ts';
-import { deepStatesOf, repeats } from './deep-states.ts';
+import { deepStatesOf, echoRules } from './deep-states.ts';
 import { PaxosInvariants } from './invariants.ts';
 import { scenarios } from './scenarios.ts';
 
@@ -25,8 +25,8 @@ export function paxosHarness(protocol: PaxosProtocol) {
       createReplica(context, settingOf(name, context), compacting(rules, snapshots)),
     messageNames: [...typesIn(messageSchema), 'Heartbeat', 'HeartbeatResponse'],
     proposals: ['Accept', 'Propose'],
-    questions: ['Fetch'],
-    repeats,
+    fetchMessages: ['Fetch'],
+    echoRules,
     deepStates: deepStatesOf(name),
     bugs: bugsOf(name),
     scenarios: scenarios.filter(({ script }) => script.protocol === name),

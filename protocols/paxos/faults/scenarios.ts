@@ -1,5 +1,5 @@
 /** Moments of Paxos that people ask about. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
-import type { Scenario, Stop } from '#protocols/shared/checking/scenario.ts';
+import type { Scenario, CaptionedStop } from '#protocols/shared/checking/scenario.ts';
 import { stepsAt, type Script } from '#protocols/shared/checking/schedule.ts';
 import { timers } from '../state.ts';
 import {
@@ -15,9 +15,9 @@ import {
   write,
 } from './schedules.ts';
 
-const stop = (at: number, title: string, text: string): Stop => ({ at, title, text });
+const stop = (at: number, title: string, text: string): CaptionedStop => ({ at, title, text });
 
-function scenarioOf(name: string, script: Script, intro: string, stops: readonly Stop[]): Scenario {
+function scenarioOf(name: string, script: Script, intro: string, stops: readonly CaptionedStop[]): Scenario {
   return {
     name,
     title: script.title,

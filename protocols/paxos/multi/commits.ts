@@ -1,6 +1,6 @@
 /** How the others learn the decisions of a leader. It is the distinguished learner of "Paxos Made Simple", §2.3. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { commitNewsTicks } from '#protocols/shared/log/state.ts';
+import { commitNoticeTicks } from '#protocols/shared/log/state.ts';
 import { fetchUpTo } from '../catching-up.ts';
 import { learn } from '../execution.ts';
 import { noop, type Message, type Vote } from '../messages.ts';
@@ -47,7 +47,7 @@ export function announceDecisions(paxos: Paxos, leader: MultiProposer, before: n
     if (contact !== state.self && !contacts.includes(contact)) contacts.push(contact);
   }
   send(paxos, contacts, { type: 'Commit', ballot: leader.ballot, decidedUpTo });
-  if (!state.running.has(timers.commitNews)) armTimer(paxos, timers.commitNews, commitNewsTicks);
+  if (!state.running.has(timers.commitNews)) armTimer(paxos, timers.commitNews, commitNoticeTicks);
 }
 
 /** §2.3: tells all others of the decisions that no Accept has carried in time (MP8). */

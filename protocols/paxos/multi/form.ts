@@ -1,5 +1,5 @@
 /** Multi-Paxos and Fast Paxos: which handler gets each message and timer. */
-import { onForClients } from '#protocols/shared/log/clients.ts';
+import { onProxyMessage } from '#protocols/shared/log/clients.ts';
 import { acceptRequests } from '../clients.ts';
 import { offerVote, onPropose, onVote } from '../fast.ts';
 import type { Form } from '../form.ts';
@@ -50,9 +50,9 @@ export const withLeader: Form = {
       case 'ForwardRequests':
         // A replica that has a ballot leads, or may lead soon. Any other one refuses.
         if (proposer) return acceptRequests(paxos, from, message.requests);
-        return onForClients(paxos, from, message);
+        return onProxyMessage(paxos, from, message);
       default:
-        return onForClients(paxos, from, message);
+        return onProxyMessage(paxos, from, message);
     }
   },
 

@@ -3,7 +3,7 @@
  * Paxos calls the leader *coordinator*.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { majorityReached } from '#protocols/shared/contract/quorum.ts';
+import { majorityIndex } from '#protocols/shared/contract/quorum.ts';
 import type { LeaderHooks } from '#protocols/shared/log/state.ts';
 import { closeFastPath, repairSlot } from '../fast.ts';
 import type { Message } from '../messages.ts';
@@ -135,14 +135,14 @@ export const leaderHooks: LeaderHooks<Paxos, MultiProposer> = {
 
   beginRound(paxos, leader) {
     beginRound(paxos, leader);
-    const wantsLease = leader.owed.some(({ read }) => read === 'lease');
+    const wantsLease = leader.pendingReads.some(({ read }) => read === 'lease');
     if (!wantsLease || paxos.state.running.has(timers.lease)) return;
     leader.leaseRound = leader.round;
     armTimer(paxos, timers.lease, Math.floor(paxos.context.timing.electionTicksMin * leasePart));
   },
 
   roundConfirmed({ state }, leader) {
-    return majorityReached(state.voters.map((id) => leader.rounds.get(id) ?? 0));
+    return majorityIndex(state.voters.map((id) => leader.rounds.get(id) ?? 0));
   },
 
   holdsLease({ state }, leader, confirmed) {

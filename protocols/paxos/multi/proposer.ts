@@ -6,7 +6,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { NumberTable } from '#protocols/shared/kit/collections/number-table.ts';
 import { cutIntoBatches } from '#protocols/shared/kit/requests/batches.ts';
-import { initialLeading } from '#protocols/shared/log/state.ts';
+import { initialLeaderRole } from '#protocols/shared/log/state.ts';
 import { learn } from '../execution.ts';
 import { noop, valueBytes, type Message, type Value, type Vote } from '../messages.ts';
 import { pickReported, promisesThatCount } from '../promises.ts';
@@ -52,7 +52,7 @@ export function newProposer(
     rounds: new Map(),
     toldUpTo: 0,
     collidedAt: null,
-    ...initialLeading(),
+    ...initialLeaderRole(),
   };
 }
 

@@ -290,7 +290,7 @@ const ordering: readonly PbftBug[] = [
       breaks: 'safety',
     },
     ({ self }) => ({
-      checkpointDigest: (pieceDigests) => sha256Hex(`${self} ${pieceDigests.join(' ')}`),
+      checkpointDigest: (chunkDigests) => sha256Hex(`${self} ${chunkDigests.join(' ')}`),
     }),
   ),
   bug(

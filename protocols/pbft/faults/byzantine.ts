@@ -1,6 +1,7 @@
 /** The lies that a replica of PBFT can be told to tell. */
+import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { forgedCommand } from '#protocols/shared/contract/service/forged-command.ts';
-import { falsified } from '#protocols/shared/byzantine/clients.ts';
+import { falsifyReply } from '#protocols/shared/byzantine/clients.ts';
 import {
   accomplicesOf,
   audiences,
@@ -11,13 +12,13 @@ import {
   split,
   victimsOf,
 } from '#protocols/shared/byzantine/edits.ts';
-import { madeUpKeys } from '#protocols/shared/byzantine/sybil.ts';
+import { sybilLies } from '#protocols/shared/byzantine/sybil.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
 import { forge, isOwn, type Mutator, withoutClient } from '#protocols/shared/byzantine/mutator.ts';
-import { otherBatch, waitingForTwo } from '#protocols/shared/byzantine/two-commands.ts';
+import { otherBatch, awaitTwoCommands } from '#protocols/shared/byzantine/two-commands.ts';
 import {
-  inEitherRole,
-  madeUpDigest,
+  equivocateOrVoteTwice,
+  fakeDigest,
   type ProposalWatch,
   twoVotes,
 } from '#protocols/shared/byzantine/two-votes.ts';
@@ -133,7 +134,7 @@ const equivocate: Kind = {
     const accomplices = accomplicesOf(behaviour, liar);
     const { state, timing } = liar;
     const isIdle = (): boolean => leads(state) && state.requests.size === 0;
-    const waiting = waitingForTwo<PbftMessage, PbftNote>(timing, isIdle);
+    const waiting = awaitTwoCommands<PbftMessage, PbftNote>(timing, isIdle);
     return (event, step) =>
       waiting(event, step).flatMap((effect) => {
         if (effect.type !== 'send' || !isProposal(effect.message, liar)) return [effect];
@@ -344,7 +345,7 @@ const voteTwice: Kind = twoVotes('PB23', ['E2'], (message, { self }) => {
   if (message.type !== 'PREPARE' && message.type !== 'COMMIT') return null;
   const { body } = message.statement;
   if (body.digest === nullDigest) return null;
-  const other = { ...body, digest: madeUpDigest(body.digest) };
+  const other = { ...body, digest: fakeDigest(body.digest) };
   return isOwn(message, self) ? withBody(message, other) : null;
 });
 
@@ -377,7 +378,7 @@ const orderingLies: readonly Kind[] = [
   falseCheckpoint,
   forgedRequest,
   voteTwice,
-  inEitherRole('PB24', { equivocate, voteTwice, watchProposals }),
+  equivocateOrVoteTwice('PB24', { equivocate, voteTwice, watchProposals }),
 ];
 
 // Lies about earlier views (PB8 to PB12, PB21, PB22).
@@ -625,7 +626,7 @@ const tentativeLie: Kind = {
     return (event, step) =>
       step(event).map((effect) => {
         if (effect.type !== 'reply' || effect.reply.type !== 'done') return effect;
-        return { ...effect, reply: { ...falsified(effect.reply), tentative: state.view } };
+        return { ...effect, reply: { ...falsifyReply(effect.reply), tentative: state.view } };
       });
   },
 };
@@ -645,7 +646,7 @@ export const pbftPlots: readonly (readonly string[])[] = [
   ['PB1', 'PB5', 'PB8'],
   ['PB2', 'PB5', 'PB8', 'PB21'],
   ['PB5', 'PB8', 'PB21'],
-  ['G9'],
+  [genericLie.twin],
   ['PB10', 'PB13'],
 ];
 
@@ -655,5 +656,5 @@ export const pbftBehaviours: readonly Kind[] = [
   ...clientLies,
   ...genericBehaviours<PbftMessage, PbftState, PbftNote>(mutator),
   ...tampering<PbftMessage, PbftState, PbftNote>(),
-  ...madeUpKeys<PbftMessage, PbftState, PbftNote>(),
+  ...sybilLies<PbftMessage, PbftState, PbftNote>(),
 ];

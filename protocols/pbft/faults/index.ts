@@ -1,8 +1,9 @@
 /** What tests, the simulator and liars need of PBFT. */
+import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { genericCards } from '#protocols/shared/byzantine/menu.ts';
 import { harnessOf, type Milestone } from '#protocols/shared/checking/harness.ts';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
-import { pieceRepeat, slotMilestoneOf } from '#protocols/shared/slots/faults.ts';
+import { chunkEcho, slotMilestoneOf } from '#protocols/shared/slots/faults.ts';
 import { bugs } from './bugs.ts';
 import { pbftBehaviours, pbftPlots } from './byzantine.ts';
 import type { PbftNote } from '../events.ts';
@@ -17,13 +18,13 @@ import { checkpointing } from '#protocols/shared/slots/setting.ts';
 export const pbftHarness = harnessOf(pbft, {
   create: (context, snapshots) => createReplica(context, rules, checkpointing(snapshots)),
   proposals: ['PRE-PREPARE', 'NEW-VIEW'],
-  questions: ['FETCH', 'FETCH-BATCH', 'FETCH-DECIDED'],
+  fetchMessages: ['FETCH', 'FETCH-BATCH', 'FETCH-DECIDED'],
   deepStates,
-  repeats: [pieceRepeat],
+  echoRules: [chunkEcho],
   bugs,
   scenarios,
   behaviours: pbftBehaviours,
-  cards: ['PB23', 'G1', 'PB1', 'PB5', 'PB2', 'PB20', 'PB10', 'G5', ...genericCards],
+  cards: ['PB23', genericLie.silentToAll, 'PB1', 'PB5', 'PB2', 'PB20', 'PB10', genericLie.impersonate, ...genericCards],
   firstLies: { leader: 'PB24', other: 'PB23' },
   plots: pbftPlots,
   // Each liar can delay its own turn, and then let it time out.

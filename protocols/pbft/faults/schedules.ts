@@ -1,4 +1,5 @@
 /** Schedules that trigger a mistake. Client i talks to machine i; machine v leads view v. */
+import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import {
   quietWorld,
   stepsAt,
@@ -156,7 +157,7 @@ export const usurper: Script = {
   bug: 'anyone-proposes',
   world: four,
   steps: [
-    lies(0, 'MU1'),
+    lies(0, genericLie.mutate),
     ...puts(10, 1),
     away(0, 200),
     ...puts(210, 1),

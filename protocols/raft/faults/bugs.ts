@@ -2,9 +2,9 @@
 import * as honest from '../rules.ts';
 import type { Bug } from '#protocols/shared/checking/harness.ts';
 import { clientId, ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { majority, majorityReached } from '#protocols/shared/contract/quorum.ts';
-import { lastIndexOf, lastPositionOf, placedAt } from '#protocols/shared/log/log.ts';
-import { compacting } from '#protocols/shared/log/faults.ts';
+import { majority, majorityIndex } from '#protocols/shared/contract/quorum.ts';
+import { lastIndexOf, lastPositionOf, configurationAt } from '#protocols/shared/log/log.ts';
+import { withSnapshotInterval } from '#protocols/shared/log/faults.ts';
 import type { RaftNote } from '../events.ts';
 import type { RaftMessage, RequestVote } from '../messages.ts';
 import { createReplica } from '../replica.ts';
@@ -25,7 +25,7 @@ function bug(
   const rules = { ...honest, ...replaced };
   return {
     ...description,
-    create: (context, snapshots) => createReplica(context, compacting(rules, snapshots)),
+    create: (context, snapshots) => createReplica(context, withSnapshotInterval(rules, snapshots)),
     scripts,
   };
 }
@@ -193,7 +193,7 @@ export const bugs: readonly RaftBug[] = [
       breaks: 'safety',
     },
     {
-      quorumReached: (matchIndexOf, configuration) =>
+      quorumIndex: (matchIndexOf, configuration) =>
         Math.min(
           ...halvesOf(configuration).map((half) => {
             const held = half.map(matchIndexOf).sort((a, b) => b - a);
@@ -404,8 +404,8 @@ export const bugs: readonly RaftBug[] = [
       breaks: 'safety',
     },
     {
-      quorumReached: (matchIndexOf, configuration) =>
-        majorityReached(votersIn(configuration).map(matchIndexOf)),
+      quorumIndex: (matchIndexOf, configuration) =>
+        majorityIndex(votersIn(configuration).map(matchIndexOf)),
       hasWon: (granted, configuration) => {
         const voters = votersIn(configuration);
         return voters.filter((id) => granted.has(id)).length >= majority(voters.length);
@@ -420,8 +420,8 @@ export const bugs: readonly RaftBug[] = [
       breaks: 'safety',
     },
     {
-      quorumReached: (matchIndexOf, { voters }) =>
-        honest.quorumReached(matchIndexOf, { voters, votersOld: [], learners: [] }),
+      quorumIndex: (matchIndexOf, { voters }) =>
+        honest.quorumIndex(matchIndexOf, { voters, votersOld: [], learners: [] }),
     },
   ),
   bug(
@@ -462,7 +462,7 @@ export const bugs: readonly RaftBug[] = [
     },
     {
       electorateOf: ({ log, commitIndex }) =>
-        placedAt(log.configurations, commitIndex).configuration,
+        configurationAt(log.configurations, commitIndex).configuration,
     },
   ),
   bug(

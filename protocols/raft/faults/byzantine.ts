@@ -1,5 +1,5 @@
 /** The lies that a replica can tell in Raft, which tolerates no liar. */
-import { falsified } from '#protocols/shared/byzantine/clients.ts';
+import { falsifyReply } from '#protocols/shared/byzantine/clients.ts';
 import { editSends, send, victimsOf } from '#protocols/shared/byzantine/edits.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
 import type { Mutator } from '#protocols/shared/byzantine/mutator.ts';
@@ -112,7 +112,7 @@ function appendOfNextTerm({ state }: Liar, append: AppendEntries): AppendEntries
 const falseLeader: Kind = {
   id: 'RB11',
   title: 'Pose as the leader, and send a false command',
-  isForFollowers: true,
+  targetsFollowers: true,
   waitsFor: 'following',
   forecast: () => `The other followers believe you, and commit the false command. ${oneIsEnough}`,
   convictedBy: [],
@@ -135,7 +135,7 @@ const twoLogs: Kind = {
   id: 'RB5',
   title: 'When you lead, send a false command',
   waitsFor: 'leading',
-  isForHalf: true,
+  targetsHalf: true,
   forecast: () => `Replicas execute logs that differ. ${oneIsEnough}`,
   convictedBy: ['E16'],
   begin: (behaviour, liar) =>
@@ -266,7 +266,7 @@ const answersClients: Kind = {
   begin: () => (event, step) => {
     if (event.type === 'request') return event.requests.map(lieTo);
     return step(event).map((effect) =>
-      effect.type === 'reply' ? { ...effect, reply: falsified(effect.reply) } : effect,
+      effect.type === 'reply' ? { ...effect, reply: falsifyReply(effect.reply) } : effect,
     );
   },
 };

@@ -1,7 +1,7 @@
 /** The deep states of Raft, and the numbers that its answers repeat. */
 import type { DeepState } from '#protocols/shared/checking/harness.ts';
-import { repeatsIn } from '#protocols/shared/checking/repeats.ts';
-import { logTruncated, readIndexRepeat, snapshotInstalled } from '#protocols/shared/log/faults.ts';
+import { echoRulesFor } from '#protocols/shared/checking/echo-rules.ts';
+import { logTruncated, readIndexEcho, snapshotInstalled } from '#protocols/shared/log/faults.ts';
 import type { RaftMessage } from '../messages.ts';
 import type { RaftNote } from '../events.ts';
 import type { RaftState } from '../state.ts';
@@ -31,7 +31,7 @@ export const deepStates: readonly DeepState<RaftState, RaftNote>[] = [
   },
 ];
 
-const repeat = repeatsIn<RaftMessage>();
+const repeat = echoRulesFor<RaftMessage>();
 
 export const repeats = [
   repeat('AppendEntries', 'AppendEntriesResponse', ['term', 'round'], ({ round }) => round === 0),
@@ -42,5 +42,5 @@ export const repeats = [
     ['term', 'preVote'],
     ({ preVote, voteGranted }) => preVote && !voteGranted,
   ),
-  readIndexRepeat,
+  readIndexEcho,
 ];

@@ -1,26 +1,26 @@
 /** What tests, the simulator and liars need from Raft. */
 import { genericCards } from '#protocols/shared/byzantine/menu.ts';
 import { harnessOf, type Milestone, typesIn } from '#protocols/shared/checking/harness.ts';
-import { compacting } from '#protocols/shared/log/faults.ts';
+import { withSnapshotInterval } from '#protocols/shared/log/faults.ts';
 import type { RaftNote } from '../events.ts';
 import { messageSchema } from '../messages.ts';
 import { raft } from '../protocol.ts';
 import { createReplica } from '../replica.ts';
 import { bugs } from './bugs.ts';
 import { raftBehaviours } from './byzantine.ts';
-import { deepStates, repeats } from './deep-states.ts';
+import { deepStates, echoRules } from './deep-states.ts';
 import { ClusterInvariants } from './invariants.ts';
 import { scenarios } from './scenarios.ts';
 import * as rules from '../rules.ts';
 
 export const raftHarness = harnessOf(raft, {
-  create: (context, snapshots) => createReplica(context, compacting(rules, snapshots)),
+  create: (context, snapshots) => createReplica(context, withSnapshotInterval(rules, snapshots)),
   // Pre-votes have their own names.
   messageNames: [...typesIn(messageSchema), 'PreVote', 'PreVoteResponse'],
   proposals: ['AppendEntries'],
-  questions: ['InstallSnapshot'],
+  fetchMessages: ['InstallSnapshot'],
   deepStates,
-  repeats,
+  echoRules,
   bugs,
   scenarios,
   behaviours: raftBehaviours,

@@ -16,7 +16,7 @@ import {
   type Log,
   type LogEntry,
   type LogPosition,
-  placedAt,
+  configurationAt,
   termAt,
 } from '#protocols/shared/log/log.ts';
 import type { RaftNote } from '../events.ts';
@@ -260,7 +260,7 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
   #checkConfigurations({ self, log }: RaftState): void {
     const latest = latestConfiguration(log);
     if (latest.index <= this.#committed.length) return;
-    const before = placedAt(log.configurations, latest.index - 1);
+    const before = configurationAt(log.configurations, latest.index - 1);
     if (before.index > this.#committed.length) {
       this.#found.fail('I15', `${self} has two uncommitted configurations`);
     }
@@ -455,8 +455,8 @@ class LocalInvariants {
 
 /** A leader's read indices (R36), lease (R39) and leadership transfer (I1). */
 function checkLeadership(leader: Leader, state: Readonly<RaftState>, found: Violation[]): void {
-  const { owed, round, leaseRound, transfer, toldSuccessor } = leader;
-  for (const { index, after } of owed) {
+  const { pendingReads, round, leaseRound, transfer, toldSuccessor } = leader;
+  for (const { index, after } of pendingReads) {
     if (after > round) {
       found.push({ id: 'R36', text: 'a read waits for a round that was never begun' });
     }

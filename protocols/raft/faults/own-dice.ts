@@ -2,7 +2,7 @@
 import { callsRandom, withRoll } from '#protocols/shared/checking/dice.ts';
 import type { Bug } from '#protocols/shared/checking/harness.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
-import { compacting } from '#protocols/shared/log/faults.ts';
+import { withSnapshotInterval } from '#protocols/shared/log/faults.ts';
 import type { RaftNote } from '../events.ts';
 import type { RaftMessage } from '../messages.ts';
 import { createReplica } from '../replica.ts';
@@ -25,7 +25,7 @@ export const ownDice: Bug<RaftMessage, RaftState, RaftNote> = {
       const command = withRoll(request.command, random);
       return honest.execute(service, { ...request, command }, index);
     };
-    const core = createReplica(context, compacting({ ...honest, execute }, snapshots));
+    const core = createReplica(context, withSnapshotInterval({ ...honest, execute }, snapshots));
     return {
       state: core.state,
       step(event) {

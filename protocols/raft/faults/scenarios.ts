@@ -1,5 +1,5 @@
 /** Moments of Raft that people ask about. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
-import type { Scenario, Stop, Task } from '#protocols/shared/checking/scenario.ts';
+import type { Scenario, CaptionedStop, Task } from '#protocols/shared/checking/scenario.ts';
 import {
   quietWorld,
   stepsAt,
@@ -85,7 +85,7 @@ const toC: readonly ScriptStep[] = [
 const toD = [...toC, ...byHand(2_000, crash(S1), ...comesBack(S5), ...heartbeat(S5))];
 const toE = [...toC, ...byHand(2_000, write(S1, 'rice'), deliverAll, crash(S1), ...comesBack(S5))];
 
-const letters = (c: string, d: string): readonly Stop[] => [
+const letters = (c: string, d: string): readonly CaptionedStop[] => [
   {
     at: 450,
     title: '(a)',
@@ -315,7 +315,7 @@ export const oldRound: Script = {
   bug: 'old-round-confirms-a-read',
 };
 
-const oldRoundStops = (refusal: string, outcome: string): readonly Stop[] => [
+const oldRoundStops = (refusal: string, outcome: string): readonly CaptionedStop[] => [
   {
     at: 550,
     title: 'A slow heartbeat',

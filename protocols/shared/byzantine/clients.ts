@@ -4,17 +4,18 @@ import type { ClientReply, Result } from '#protocols/shared/contract/service/cli
 import type { ClientId } from '#protocols/shared/contract/ids.ts';
 import type { Event } from '#protocols/shared/contract/replica.ts';
 import { withRequests } from './edits.ts';
+import { genericLie } from './lie-ids.ts';
 import type { Mutator } from './mutator.ts';
 
-type Kind = BehaviourKind<unknown, unknown, unknown>;
+type LieKind = BehaviourKind<unknown, unknown, unknown>;
 
-export function lyingToClients(mutator: Mutator<unknown>): readonly Kind[] {
+export function clientLies(mutator: Mutator<unknown>): readonly LieKind[] {
   return [censor(mutator), reorder, answerWrongly];
 }
 
-function censor(mutator: Mutator<unknown>): Kind {
+function censor(mutator: Mutator<unknown>): LieKind {
   return {
-    id: 'G11',
+    id: genericLie.censor,
     title: 'Ignore the commands of one person',
     waitsFor: 'command',
     forecast: ({ f }) =>
@@ -22,10 +23,10 @@ function censor(mutator: Mutator<unknown>): Kind {
         ? 'As long as it leads, that client gets nothing done.'
         : 'The client asks all replicas; they wait for the leader, then replace it.',
     convictedBy: [],
-    mishears: true,
+    altersInput: true,
     begin: () => {
       let victim: ClientId | null = null;
-      const without = (event: Event<unknown>): Event<unknown> | null => {
+      const censorEvent = (event: Event<unknown>): Event<unknown> | null => {
         if (event.type === 'request') victim ??= event.requests[0]?.client ?? null;
         if (victim === null) return event;
         const censored = victim;
@@ -36,25 +37,25 @@ function censor(mutator: Mutator<unknown>): Kind {
         return message === null ? null : { ...event, message };
       };
       return (event, step) => {
-        const left = without(event);
-        return left === null ? [] : step(left);
+        const remaining = censorEvent(event);
+        return remaining === null ? [] : step(remaining);
       };
     },
   };
 }
 
-const reorder: Kind = {
-  id: 'G12',
+const reorder: LieKind = {
+  id: genericLie.reorder,
   title: 'Reorder what clients asked for',
   waitsFor: 'two commands',
   forecast: () => 'Allowed: no protocol here promises an order among simultaneous requests.',
   convictedBy: [],
-  mishears: true,
+  altersInput: true,
   begin: () => (event, step) => step(withRequests(event, (requests) => [...requests].reverse())),
 };
 
-const answerWrongly: Kind = {
-  id: 'G13',
+const answerWrongly: LieKind = {
+  id: genericLie.falseReplies,
   title: 'Give people false answers',
   waitsFor: 'command',
   forecast: ({ f, liars }) => {
@@ -65,12 +66,12 @@ const answerWrongly: Kind = {
   convictedBy: [],
   begin: () => (event, step) =>
     step(event).map((effect) =>
-      effect.type === 'reply' ? { ...effect, reply: falsified(effect.reply) } : effect,
+      effect.type === 'reply' ? { ...effect, reply: falsifyReply(effect.reply) } : effect,
     ),
 };
 
 /** The reply with a false result, if it has a result. */
-export function falsified(reply: ClientReply): ClientReply {
+export function falsifyReply(reply: ClientReply): ClientReply {
   return 'result' in reply ? { ...reply, result: falseResult(reply.result) } : reply;
 }
 

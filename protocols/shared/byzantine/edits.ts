@@ -4,10 +4,10 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Effect, Event } from '#protocols/shared/contract/replica.ts';
 import { isSend } from './liar.ts';
 
-type Room = Pick<LiarContext<unknown, unknown, unknown>, 'voters' | 'self'>;
+type Roster = Pick<LiarContext<unknown, unknown, unknown>, 'voters' | 'self'>;
 
 /** The victims: the members in `to`, or all others. Never the liar itself, whose own copy must stay correct. */
-export function victimsOf({ to }: Behaviour, { voters, self }: Room): ReplicaId[] {
+export function victimsOf({ to }: Behaviour, { voters, self }: Roster): ReplicaId[] {
   return voters.filter((id, place) => id !== self && (to === null || to.includes(place)));
 }
 
@@ -15,10 +15,10 @@ export function victimsOf({ to }: Behaviour, { voters, self }: Room): ReplicaId[
  * The replicas that get the second version of an equivocation: those in `to`, or else those with an odd roster index. If
  * only the liar has an odd index, the last other replica gets it.
  */
-export function halfOf(behaviour: Behaviour, room: Room): ReplicaId[] {
-  const victims = victimsOf(behaviour, room);
+export function halfOf(behaviour: Behaviour, roster: Roster): ReplicaId[] {
+  const victims = victimsOf(behaviour, roster);
   if (behaviour.to !== null) return victims;
-  const odd = victims.filter((id) => room.voters.indexOf(id) % 2 === 1);
+  const odd = victims.filter((id) => roster.voters.indexOf(id) % 2 === 1);
   return odd.length > 0 ? odd : victims.slice(-1);
 }
 
@@ -28,15 +28,15 @@ export function audiences(
   victims: readonly ReplicaId[],
   accomplices: readonly ReplicaId[],
 ): readonly [first: ReplicaId[], second: ReplicaId[]] {
-  const isBoth = (id: ReplicaId): boolean => accomplices.includes(id);
+  const isAccomplice = (id: ReplicaId): boolean => accomplices.includes(id);
   return [
-    to.filter((id) => !victims.includes(id) || isBoth(id)),
-    to.filter((id) => victims.includes(id) || isBoth(id)),
+    to.filter((id) => !victims.includes(id) || isAccomplice(id)),
+    to.filter((id) => victims.includes(id) || isAccomplice(id)),
   ];
 }
 
 /** The other Byzantine replicas that collude with this liar. */
-export function accomplicesOf({ with: places }: Behaviour, { voters, self }: Room): ReplicaId[] {
+export function accomplicesOf({ with: places }: Behaviour, { voters, self }: Roster): ReplicaId[] {
   return voters.filter((id, place) => id !== self && places.includes(place));
 }
 
@@ -54,31 +54,31 @@ export function editSend<M, N>(
   victims: readonly ReplicaId[],
   edit: (message: M, to: readonly ReplicaId[]) => readonly Effect<M, N>[],
 ): readonly Effect<M, N>[] {
-  if (!isSend(effect) || isGarbage(effect.message)) return [effect];
-  const [hit, spared] = split(effect.to, victims);
-  if (hit.length === 0) return [effect];
-  const edited = edit(effect.message, hit);
+  if (!isSend(effect) || isMalformed(effect.message)) return [effect];
+  const [targeted, spared] = split(effect.to, victims);
+  if (targeted.length === 0) return [effect];
+  const edited = edit(effect.message, targeted);
   return spared.length > 0 ? [{ ...effect, to: spared }, ...edited] : edited;
 }
 
-const garbage = new WeakSet<object>();
+const malformed = new WeakSet<object>();
 
 /** Marks a value that may not be a valid message, so that other lies do not try to read it. */
-export function asGarbage(value: object): object {
-  garbage.add(value);
+export function markMalformed(value: object): object {
+  malformed.add(value);
   return value;
 }
 
-function isGarbage(message: unknown): boolean {
-  return typeof message === 'object' && message !== null && garbage.has(message);
+function isMalformed(message: unknown): boolean {
+  return typeof message === 'object' && message !== null && malformed.has(message);
 }
 
 /** The members of `to` that are in `some`, and the rest. */
 export function split(
   to: readonly ReplicaId[],
-  some: readonly ReplicaId[],
+  subset: readonly ReplicaId[],
 ): [ReplicaId[], ReplicaId[]] {
-  return [to.filter((id) => some.includes(id)), to.filter((id) => !some.includes(id))];
+  return [to.filter((id) => subset.includes(id)), to.filter((id) => !subset.includes(id))];
 }
 
 /** Sends one message to several replicas. */

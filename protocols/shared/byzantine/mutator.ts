@@ -8,7 +8,7 @@ export interface Mutator<M> {
    * Changed versions of a message, each in the liar's own name (ByzzFuzz). For example, the view or term is one higher
    * or lower, or a value comes from another replica.
    */
-  mutations(message: M, heard: readonly M[], self: ReplicaId): readonly M[];
+  mutations(message: M, received: readonly M[], self: ReplicaId): readonly M[];
   /** The message with a view or term so large that no honest replica reaches it. */
   withHugeView(message: M, self: ReplicaId): M;
   /** The message in the name of `as`, with an invalid signature; `null` if only the link identifies the sender. */

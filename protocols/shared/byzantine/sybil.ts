@@ -11,19 +11,20 @@ import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import { ownerOf, type MemberId } from '#protocols/shared/contract/ids.ts';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import type { Effect } from '#protocols/shared/contract/replica.ts';
-import { seatsForOrder } from '#protocols/shared/contract/service/rights.ts';
+import { adminQuorum } from '#protocols/shared/contract/service/rights.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import type { RequestDraft } from '#protocols/shared/kit/signatures/request-jobs.ts';
 import { send, victimsOf } from './edits.ts';
+import { genericLie } from './lie-ids.ts';
 
-type Kind = BehaviourKind<unknown, unknown, unknown>;
+type LieKind = BehaviourKind<unknown, unknown, unknown>;
 
 /** New Sybil identities in one burst. Every other tab needs a few milliseconds to check each key. */
 export const keysPerBurst = 32;
 /** The identities of a burst that write a long value. The others read. */
 const writersPerBurst = 4;
 /** Requests of the first burst that each later one repeats. */
-const replayed = 4;
+const replaysPerBurst = 4;
 const longValue = 'x'.repeat(4_096);
 
 /** Marks the sessions of these lies, so that two liars do not answer each other's requests for ever. */
@@ -32,50 +33,50 @@ const nonceOf = (session: number): string =>
   noncePrefix + (session % 0x1_0000).toString(16).padStart(4, '0');
 
 /** The real client's command that triggers a burst. */
-interface Occasion {
+interface Trigger {
   /** Its index in the log. It numbers the burst's keys and requests, so they are new also after a restart. */
   readonly index: number;
   readonly writer: MemberId;
 }
 
-interface Burst extends Occasion {
+interface Burst extends Trigger {
   /** The index that the last burst followed; 0 for none. */
   readonly lastIndex: number;
   /** The requests of the first burst; empty until they are signed. */
-  readonly first: Batch;
+  readonly firstBurst: Batch;
   readonly seats: number;
 }
 
-const fillWithKeys = bringingRequests(fillingDrafts, {
-  id: 'G22',
+const sybilFlood = injectRequests(floodDrafts, {
+  id: genericLie.sybilFlood,
   title: 'Send commands under keys that you make up',
   forecast: () =>
     'All made-up keys together get one small share of the store. The others write on as before.',
 });
 
 /** Tries to fill the client table with keys and with sessions, and the store with long values. */
-function fillingDrafts({ index, lastIndex }: Burst): RequestDraft[] {
+function floodDrafts({ index, lastIndex }: Burst): RequestDraft[] {
   const put = (key: string): Command => ({ op: 'put', key: `made-up ${key}`, value: longValue });
-  const once = { nonce: nonceOf(0), seq: 1, ackedBelow: 1 };
-  const ofNewKeys = Array.from({ length: keysPerBurst }, (_, i): RequestDraft => {
+  const firstRequest = { nonce: nonceOf(0), seq: 1, ackedBelow: 1 };
+  const sybilDrafts = Array.from({ length: keysPerBurst }, (_, i): RequestDraft => {
     const key = index * keysPerBurst + i;
     const command: Command =
       i < writersPerBurst ? put(`key ${key}`) : { op: 'get', key: 'made-up' };
-    return { ...once, key, command };
+    return { ...firstRequest, key, command };
   });
   return [
     { key: 'own', nonce: nonceOf(0), seq: index, ackedBelow: index, command: put(`seat ${index}`) },
     // A Sybil identity overwrites the seat's last write, to try to free the seat's quota.
-    { ...once, key: 0, nonce: nonceOf(index), command: put(`seat ${lastIndex}`) },
-    ...ofNewKeys,
+    { ...firstRequest, key: 0, nonce: nonceOf(index), command: put(`seat ${lastIndex}`) },
+    ...sybilDrafts,
   ];
 }
 
-const commandWithoutRight = bringingRequests(forbiddenDrafts, {
-  id: 'G23',
+const unauthorizedAdmin = injectRequests(adminDrafts, {
+  id: genericLie.unauthorizedAdmin,
   title: 'End the epoch without the right to do so',
   forecast: ({ n, f, liars }) => {
-    const needed = seatsForOrder(n, f);
+    const needed = adminQuorum(n, f);
     return liars < needed
       ? `Every replica refuses it. It takes the founder or ${needed} seats, and a made-up key is no seat.`
       : 'So many seats can stand in for the founder: if all liars do this, the epoch ends.';
@@ -83,11 +84,11 @@ const commandWithoutRight = bringingRequests(forbiddenDrafts, {
 });
 
 /** The seat and f + 1 Sybil identities send the same commands. So does every other liar, so that their seats add up. */
-function forbiddenDrafts({ index, writer, first, seats }: Burst): RequestDraft[] {
-  const madeUp = first.slice(-1).map(({ client }) => ownerOf(client));
+function adminDrafts({ index, writer, firstBurst, seats }: Burst): RequestDraft[] {
+  const sybils = firstBurst.slice(-1).map(({ client }) => ownerOf(client));
   const commands: Command[] = [
     { op: 'withdraw', member: writer },
-    ...madeUp.map((member): Command => ({ op: 'grant', member })),
+    ...sybils.map((member): Command => ({ op: 'grant', member })),
     { op: 'stop', successor: 'a lie' },
   ];
   const keys = ['own' as const, ...Array(faultsTolerated(seats) + 1).keys()];
@@ -99,23 +100,23 @@ function forbiddenDrafts({ index, writer, first, seats }: Burst): RequestDraft[]
 }
 
 /** Every protocol with a log and signed requests has these lies on its menu. */
-export function madeUpKeys<M, S, N>(): readonly BehaviourKind<M, S, N>[] {
-  const lies: readonly unknown[] = [fillWithKeys, commandWithoutRight];
+export function sybilLies<M, S, N>(): readonly BehaviourKind<M, S, N>[] {
+  const lies: readonly unknown[] = [sybilFlood, unauthorizedAdmin];
   return lies as readonly BehaviourKind<M, S, N>[];
 }
 
 /** A lie that follows the protocol, and brings at most one burst of requests in each election timeout. */
-function bringingRequests(
+function injectRequests(
   draftsOf: (burst: Burst) => RequestDraft[],
-  card: Pick<Kind, 'id' | 'title' | 'forecast'>,
-): Kind {
+  card: Pick<LieKind, 'id' | 'title' | 'forecast'>,
+): LieKind {
   const timer = `byzantine ${card.id}`;
-  const begin: Kind['begin'] = (behaviour, liar) => {
+  const begin: LieKind['begin'] = (behaviour, liar) => {
     const victims = victimsOf(behaviour, liar);
     const ticks = liar.timing.electionTicksMax;
     let isPausing = false;
     let lastIndex = 0;
-    let first: Batch = [];
+    let firstBurst: Batch = [];
     return (event, step) => {
       if (event.type === 'timeout' && event.timer === timer) {
         isPausing = false;
@@ -125,17 +126,17 @@ function bringingRequests(
       if (event.type === 'wake') isPausing = false;
       const answer = event.type === 'answer' ? event.answer : null;
       if (answer?.type === 'requestsSigned' && answer.lie === card.id) {
-        const requests = [...answer.requests, ...first.slice(0, replayed)];
-        if (first.length === 0) first = answer.requests;
+        const requests = [...answer.requests, ...firstBurst.slice(0, replaysPerBurst)];
+        if (firstBurst.length === 0) firstBurst = answer.requests;
         const message = { type: 'REQUEST', requests };
         return [...send(victims, message), ...step({ type: 'receive', from: liar.self, message })];
       }
       const effects = step(event);
-      const occasion = isPausing ? null : occasionIn(effects, lastIndex);
-      if (!occasion) return effects;
-      const drafts = draftsOf({ ...occasion, lastIndex, first, seats: liar.voters.length });
+      const trigger = isPausing ? null : triggerIn(effects, lastIndex);
+      if (!trigger) return effects;
+      const drafts = draftsOf({ ...trigger, lastIndex, firstBurst, seats: liar.voters.length });
       isPausing = true;
-      lastIndex = occasion.index;
+      lastIndex = trigger.index;
       return [
         ...effects,
         { type: 'setTimer', timer, ticksMin: ticks, ticksMax: ticks },
@@ -147,15 +148,15 @@ function bringingRequests(
 }
 
 /** The first command of a person that these effects answer, if it executed after `lastIndex`. */
-function occasionIn(
+function triggerIn(
   effects: readonly Effect<unknown, unknown>[],
   lastIndex: number,
-): Occasion | null {
+): Trigger | null {
   for (const effect of effects) {
     if (effect.type !== 'reply' || effect.reply.type !== 'done') continue;
     const { to, reply } = effect;
-    const isOfLie = to.includes(`/${noncePrefix}`);
-    if (!isOfLie && reply.index > lastIndex) return { index: reply.index, writer: ownerOf(to) };
+    const isInjected = to.includes(`/${noncePrefix}`);
+    if (!isInjected && reply.index > lastIndex) return { index: reply.index, writer: ownerOf(to) };
   }
   return null;
 }

@@ -11,13 +11,14 @@ import {
   isSignedRequest,
   notYetSigned,
 } from '#protocols/shared/kit/signatures/signed.ts';
-import { asGarbage, editSends, send, victimsOf } from './edits.ts';
+import { markMalformed, editSends, send, victimsOf } from './edits.ts';
 import { isSend } from './liar.ts';
+import { genericLie } from './lie-ids.ts';
 
 /** How many earlier values of each field a liar keeps. */
 const valuesKept = 4;
 /** How many messages of others it may pass on for each of its own. Without a limit, two liars would never stop. */
-const passedPerOwn = 2;
+const relaysPerSend = 2;
 
 /** Every protocol that signs has these lies on its menu. */
 export function tampering<M, S, N>(): readonly BehaviourKind<M, S, N>[] {
@@ -26,7 +27,7 @@ export function tampering<M, S, N>(): readonly BehaviourKind<M, S, N>[] {
 
 const lies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
   {
-    id: 'G19',
+    id: genericLie.tamperUnsigned,
     title: 'Change the parts of messages that nobody signed',
     waitsFor: 'message',
     forecast: ({ f, liars }) =>
@@ -36,11 +37,11 @@ const lies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
     convictedBy: [],
     begin: (behaviour, liar) => {
       const forger = new Forger();
-      let turn = 0;
+      let sentCount = 0;
       const edit = editSends<unknown, unknown>(victimsOf(behaviour, liar), (message, to) => {
         // The changed message comes first, in case the receiver keeps only the first. Every other one has no true copy.
         const changed = send(to, forger.changed(message));
-        return turn++ % 2 === 0 ? [...changed, ...send(to, message)] : changed;
+        return sentCount++ % 2 === 0 ? [...changed, ...send(to, message)] : changed;
       });
       return (event, step) => {
         if (event.type === 'receive') forger.remember(event.message);
@@ -49,7 +50,7 @@ const lies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
     },
   },
   {
-    id: 'G20',
+    id: genericLie.relayOthers,
     title: 'Pass on the messages of others as your own',
     waitsFor: 'message',
     forecast: () =>
@@ -57,15 +58,15 @@ const lies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
     convictedBy: [],
     begin: (behaviour, liar) => {
       const forger = new Forger();
-      let turn = 0;
-      return passingOn(liar.self, victimsOf(behaviour, liar), (message) => {
+      let sentCount = 0;
+      return relayCopies(liar.self, victimsOf(behaviour, liar), (message) => {
         forger.remember(message);
-        return turn++ % 2 === 0 ? message : forger.changed(message);
+        return sentCount++ % 2 === 0 ? message : forger.changed(message);
       });
     },
   },
   {
-    id: 'G21',
+    id: genericLie.signCopies,
     title: 'Copy the statements of others, and sign them yourself',
     waitsFor: 'message',
     forecast: ({ f, liars }) =>
@@ -74,22 +75,22 @@ const lies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
         : 'More liars than the protocol tolerates: their copies can complete a quorum for anything.',
     convictedBy: 'E1 E2 E3 E4 E5 E6 E7 E8 E9 E10 E11 E13 E14 E15 E17'.split(' '),
     begin: (behaviour, liar) =>
-      passingOn(liar.self, victimsOf(behaviour, liar), (message) => signedBy(liar.self, message)),
+      relayCopies(liar.self, victimsOf(behaviour, liar), (message) => signedBy(liar.self, message)),
   },
 ];
 
 /** Follows the protocol, and also sends the victims a copy of what it receives from others. */
-function passingOn(
+function relayCopies(
   self: ReplicaId,
   victims: readonly ReplicaId[],
   copyOf: (message: unknown) => unknown,
 ): Lie<unknown, unknown> {
-  let allowed = passedPerOwn;
+  let relaysLeft = relaysPerSend;
   return (event, step) => {
     const effects = step(event);
-    if (effects.some(isSend)) allowed = passedPerOwn;
-    if (event.type !== 'receive' || event.from === self || allowed === 0) return effects;
-    allowed--;
+    if (effects.some(isSend)) relaysLeft = relaysPerSend;
+    if (event.type !== 'receive' || event.from === self || relaysLeft === 0) return effects;
+    relaysLeft--;
     return [...send(victims, copyOf(event.message)), ...effects];
   };
 }
@@ -104,7 +105,7 @@ function signedBy(self: ReplicaId, value: unknown): unknown {
 }
 
 /** A field of a message, or an item of a list in it, that can be replaced without breaking a signature. */
-interface Part {
+interface MutablePart {
   /** The path of the field. Values with the same path can replace each other. */
   readonly name: string;
   readonly value: unknown;
@@ -117,7 +118,7 @@ class Forger {
   /** The last values of each part, by its name. */
   readonly #seen = new Map<string, unknown[]>();
   /** How many copies it has made of each type of message. */
-  readonly #made = new Map<unknown, number>();
+  readonly #copyCounts = new Map<unknown, number>();
 
   remember(message: unknown): void {
     for (const { name, value } of partsOf(message)) {
@@ -130,29 +131,29 @@ class Forger {
   /** Changes the parts of each type of message in turn. */
   changed(message: unknown): unknown {
     const { type } = message as { readonly type: unknown };
-    const made = this.#made.get(type) ?? 0;
-    this.#made.set(type, made + 1);
+    const copyCount = this.#copyCounts.get(type) ?? 0;
+    this.#copyCounts.set(type, copyCount + 1);
     const choices = partsOf(message)
-      .map((part) => ({ part, others: this.#othersFor(part) }))
+      .map((part) => ({ part, others: this.#alternativesFor(part) }))
       .filter(({ others }) => others.length > 0);
     this.remember(message);
-    const choice = choices[made % choices.length];
+    const choice = choices[copyCount % choices.length];
     if (!choice) return message;
     const { part, others } = choice;
     // Its type may no longer fit its content, so a further lie must not read it.
-    return asGarbage(
-      part.with(others[Math.floor(made / choices.length) % others.length]) as object,
+    return markMalformed(
+      part.with(others[Math.floor(copyCount / choices.length) % others.length]) as object,
     );
   }
 
-  #othersFor({ name, value }: Part): unknown[] {
+  #alternativesFor({ name, value }: MutablePart): unknown[] {
     const earlier = this.#seen.get(name) ?? [];
-    return [...nearTo(value), ...earlier].filter((other) => !isSame(other, value));
+    return [...nearbyValues(value), ...earlier].filter((other) => !isSame(other, value));
   }
 }
 
 /** Values of the same type that differ slightly from `value`. */
-function nearTo(value: unknown): unknown[] {
+function nearbyValues(value: unknown): unknown[] {
   if (typeof value === 'boolean') return [!value];
   if (typeof value === 'number') return [value + 1, Math.max(0, value - 1), 0, value + 1_000];
   if (!Array.isArray(value) || value.length === 0) return [];
@@ -162,7 +163,7 @@ function nearTo(value: unknown): unknown[] {
 }
 
 /** The type of a message may be exchanged for that of another message with the same fields. */
-function partsOf(message: unknown): Part[] {
+function partsOf(message: unknown): MutablePart[] {
   const { type, ...fields } = message as { readonly type: string };
   const name = `type of ${Object.keys(fields).toSorted().join(' ')}`;
   return [
@@ -171,21 +172,21 @@ function partsOf(message: unknown): Part[] {
   ];
 }
 
-/** All parts inside `whole`; of a list only those of the last item. A signed part has none. */
-function partsIn(whole: Part): Part[] {
-  const { name, value } = whole;
+/** All parts inside `parent`; of a list only those of the last item. A signed part has none. */
+function partsIn(parent: MutablePart): MutablePart[] {
+  const { name, value } = parent;
   if (!isObject(value)) return [];
   if (isSigned(value) || isSignedRequest(value) || isAggregate(value)) return [];
-  const parts: Part[] = Array.isArray(value)
+  const parts: MutablePart[] = Array.isArray(value)
     ? value.slice(-1).map((last: unknown) => ({
         name: `${name}[]`,
         value: last,
-        with: (other) => whole.with(value.with(-1, other)),
+        with: (other) => parent.with(value.with(-1, other)),
       }))
     : Object.entries(value).map(([field, inner]) => ({
         name: `${name}.${field}`,
         value: inner,
-        with: (other) => whole.with({ ...value, [field]: other }),
+        with: (other) => parent.with({ ...value, [field]: other }),
       }));
   return parts.flatMap((part) => [part, ...partsIn(part)]);
 }

@@ -5,17 +5,18 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Effect, Event } from '#protocols/shared/contract/replica.ts';
 import { accomplicesOf, halfOf } from './edits.ts';
 import { isSend } from './liar.ts';
+import { genericLie } from './lie-ids.ts';
 
 type Effects = readonly Effect<unknown, unknown>[];
 type Context = LiarContext<unknown, unknown, unknown>;
 
 type Twin = 'first' | 'second';
 
-const prefix = 'twin ';
+const timerPrefix = 'twin ';
 
-export const twins: readonly BehaviourKind<unknown, unknown, unknown>[] = [
+export const twinLies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
   {
-    id: 'G9',
+    id: genericLie.twin,
     title: 'Run two replicas with one name',
     waitsFor: 'message',
     forecast: ({ f, liars }) => {
@@ -30,7 +31,7 @@ export const twins: readonly BehaviourKind<unknown, unknown, unknown>[] = [
     },
   },
   {
-    id: 'G10',
+    id: genericLie.amnesia,
     title: 'Forget everything you promised',
     waitsFor: 'message',
     forecast: ({ f, liars }) =>
@@ -45,51 +46,51 @@ export const twins: readonly BehaviourKind<unknown, unknown, unknown>[] = [
 /**
  * Runs a second honest replica beside the liar's own, and shows each of them to its part of the cluster.
  *
- * @param chosen replicas that talk to the second twin; all others talk to the first
+ * @param secondPeers replicas that talk to the second twin; all others talk to the first
  * @param accomplices replicas that talk to both
  * @param understands whether a twin in this state can use a message of an accomplice; if not, it is meant for the other
  * twin
  */
 export function twin(
   liar: Context,
-  chosen: readonly ReplicaId[],
+  secondPeers: readonly ReplicaId[],
   accomplices: readonly ReplicaId[],
   understands: (state: unknown, message: unknown) => boolean = () => true,
 ): Lie<unknown, unknown> {
   const { self } = liar;
-  const talksTo = (who: Twin, id: ReplicaId): boolean =>
-    id === self || accomplices.includes(id) || chosen.includes(id) === (who === 'second');
-  const second = liar.another();
-  const reorder = reordering();
+  const talksTo = (side: Twin, id: ReplicaId): boolean =>
+    id === self || accomplices.includes(id) || secondPeers.includes(id) === (side === 'second');
+  const second = liar.createTwin();
+  const reorder = createReorderer();
   /** Which twin sent each message to itself, in the order in which they come back. */
   const selfSenders: Twin[] = [];
-  let begun = false;
+  let hasStarted = false;
   const begin = (): Effects => {
-    begun = true;
+    hasStarted = true;
     return second.step({ type: 'start', durable: liar.durable(), incarnation: 1 });
   };
-  const routed = (effects: Effects, who: Twin): Effects =>
+  const route = (effects: Effects, side: Twin): Effects =>
     effects.flatMap((effect): Effects => {
-      if (who === 'second' && !isSend(effect)) return hostEffectsOfSecond(effect);
+      if (side === 'second' && !isSend(effect)) return hostEffectsOfSecond(effect);
       if (!isSend(effect)) return [effect];
-      if (effect.to.includes(self)) selfSenders.push(who);
-      const to = effect.to.filter((id) => talksTo(who, id));
+      if (effect.to.includes(self)) selfSenders.push(side);
+      const to = effect.to.filter((id) => talksTo(side, id));
       return to.length > 0 ? [{ ...effect, to }] : [];
     });
   return (event, step) => {
-    const started = begun || event.type === 'start' ? [] : routed(begin(), 'second');
-    const own = event.type === 'receive' && event.from === self ? selfSenders.shift() : undefined;
-    const hears = (who: Twin): boolean => {
+    const started = hasStarted || event.type === 'start' ? [] : route(begin(), 'second');
+    const selfSender = event.type === 'receive' && event.from === self ? selfSenders.shift() : undefined;
+    const receives = (side: Twin): boolean => {
       if (event.type !== 'receive') return true;
-      if (event.from === self) return own === who;
-      const { state } = who === 'first' ? liar : second;
+      if (event.from === self) return selfSender === side;
+      const { state } = side === 'first' ? liar : second;
       const isForBoth = accomplices.includes(event.from);
-      return talksTo(who, event.from) && (!isForBoth || understands(state, event.message));
+      return talksTo(side, event.from) && (!isForBoth || understands(state, event.message));
     };
-    const ofFirst = hears('first') && !isOfSecond(event) ? routed(step(event), 'first') : [];
-    const forSecond = hears('second') && begun ? eventOfSecond(event, reorder) : null;
-    const ofSecond = forSecond ? routed(second.step(forSecond), 'second') : [];
-    return [...started, ...ofFirst, ...ofSecond];
+    const firstEffects = receives('first') && !isTwinTimeout(event) ? route(step(event), 'first') : [];
+    const secondEvent = receives('second') && hasStarted ? eventOfSecond(event, reorder) : null;
+    const secondEffects = secondEvent ? route(second.step(secondEvent), 'second') : [];
+    return [...started, ...firstEffects, ...secondEffects];
   };
 }
 
@@ -97,11 +98,11 @@ export function twin(
 function hostEffectsOfSecond(effect: Effect<unknown, unknown>): Effects {
   if (effect.type === 'ask') return [effect];
   if (effect.type !== 'setTimer' && effect.type !== 'cancelTimer') return [];
-  return [{ ...effect, timer: prefix + effect.timer }];
+  return [{ ...effect, timer: timerPrefix + effect.timer }];
 }
 
-function isOfSecond(event: Event<unknown>): boolean {
-  return event.type === 'timeout' && event.timer.startsWith(prefix);
+function isTwinTimeout(event: Event<unknown>): boolean {
+  return event.type === 'timeout' && event.timer.startsWith(timerPrefix);
 }
 
 /** The event that the second twin gets for `event`; `null` for none. */
@@ -111,7 +112,7 @@ function eventOfSecond(
 ): Event<unknown> | null {
   if (event.type === 'start') return null;
   if (event.type === 'timeout') {
-    return isOfSecond(event) ? { ...event, timer: event.timer.slice(prefix.length) } : null;
+    return isTwinTimeout(event) ? { ...event, timer: event.timer.slice(timerPrefix.length) } : null;
   }
   if (event.type !== 'request') return event;
   const requests = reorder(event.requests);
@@ -119,27 +120,27 @@ function eventOfSecond(
 }
 
 /** Reverses the order of requests. A single request is held until the next one comes. */
-function reordering(): (requests: readonly ClientMessage[]) => readonly ClientMessage[] {
+function createReorderer(): (requests: readonly ClientMessage[]) => readonly ClientMessage[] {
   let held: ClientMessage | null = null;
   return (requests) => {
-    const turned = [...requests].reverse();
-    if (held) turned.push(held);
+    const reversed = [...requests].reverse();
+    if (held) reversed.push(held);
     held = null;
-    if (turned.length > 1) return turned;
-    held = turned[0] ?? null;
+    if (reversed.length > 1) return reversed;
+    held = reversed[0] ?? null;
     return [];
   };
 }
 
 function amnesia(liar: Context): Lie<unknown, unknown> {
-  const fresh = liar.another();
-  let begun = false;
+  const fresh = liar.createTwin();
+  let hasStarted = false;
   return (event, step) => {
     // The honest replica must have started, because it goes on when the lie ends.
     if (event.type === 'start') step(event);
     const effects: Effect<unknown, unknown>[] = [];
-    if (!begun) effects.push(...fresh.step({ type: 'start', durable: new Map(), incarnation: 1 }));
-    begun = true;
+    if (!hasStarted) effects.push(...fresh.step({ type: 'start', durable: new Map(), incarnation: 1 }));
+    hasStarted = true;
     if (event.type !== 'start') effects.push(...fresh.step(event));
     return effects.filter(({ type }) => type !== 'persist' && type !== 'apply');
   };

@@ -25,14 +25,14 @@ interface Message {
  *
  * @param isIdleLeader whether the honest replica would propose a command at once, and has no other
  */
-export function waitingForTwo<M extends Message, N>(
+export function awaitTwoCommands<M extends Message, N>(
   { electionTicksMin }: Timing,
   isIdleLeader: () => boolean,
 ): Lie<M, N> {
   const ticks = Math.floor((electionTicksMin * 2) / 3);
   const held: Event<M>[] = [];
   return (event, step) => {
-    const release = (): Effect<M, N>[] => held.splice(0).flatMap(firstAlone).flatMap(step);
+    const release = (): Effect<M, N>[] => held.splice(0).flatMap(splitOffFirst).flatMap(step);
     if (event.type === 'timeout' && event.timer === timer) return release();
     // After a sleep the timer is lost.
     if (event.type === 'wake') return [...step(event), ...release()];
@@ -45,12 +45,12 @@ export function waitingForTwo<M extends Message, N>(
 }
 
 function commandsIn(event: Event<Message>): readonly ClientRequest[] {
-  if (event.type === 'request') return event.requests.flatMap((one) => (isQuery(one) ? [] : one));
+  if (event.type === 'request') return event.requests.flatMap((request) => (isQuery(request) ? [] : request));
   return event.type === 'receive' ? (event.message.requests ?? []) : [];
 }
 
 /** Gives the first request its own event, because requests that arrive together would go into one batch. */
-function firstAlone<M>(event: Event<M>): Event<M>[] {
+function splitOffFirst<M>(event: Event<M>): Event<M>[] {
   if (event.type !== 'request' || event.requests.length < 2) return [event];
   const parts = [event.requests.slice(0, 1), event.requests.slice(1)];
   return parts.map((requests) => ({ ...event, requests }));
@@ -59,7 +59,7 @@ function firstAlone<M>(event: Event<M>): Event<M>[] {
 /** The other half's batch: the same commands in reverse order, or another waiting command, or none. */
 export function otherBatch(batch: Batch, waiting: Iterable<SignedRequest>): Batch {
   if (batch.length > 1) return batch.toReversed();
-  const taken = batch.map(requestKey);
-  for (const request of waiting) if (!taken.includes(requestKey(request))) return [request];
+  const batchKeys = batch.map(requestKey);
+  for (const request of waiting) if (!batchKeys.includes(requestKey(request))) return [request];
   return [];
 }

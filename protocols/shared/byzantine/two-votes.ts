@@ -6,7 +6,7 @@ import { send, victimsOf } from './edits.ts';
 import { isSend } from './liar.ts';
 
 /** A digest of something that nobody has proposed. */
-export const madeUpDigest = (digest: string): string => sha256Hex(`not ${digest}`);
+export const fakeDigest = (digest: string): string => sha256Hex(`not ${digest}`);
 
 /**
  * Sends a second vote after each true one. The true one counts, so the cluster goes on. Nobody passes votes on, so both
@@ -68,7 +68,7 @@ interface LiesByRole<M, S, N> {
  * The first lie on a leader's menu. Another replica may lead when the next command comes. So the liar equivocates if it
  * leads, and votes twice unless its two proposals already convict it.
  */
-export function inEitherRole<M, S, N>(
+export function equivocateOrVoteTwice<M, S, N>(
   id: string,
   { equivocate, voteTwice, watchProposals }: LiesByRole<M, S, N>,
 ): BehaviourKind<M, S, N> {
@@ -82,7 +82,7 @@ export function inEitherRole<M, S, N>(
         ? 'You propose two commands, or vote twice if somebody else leads by then. The others compare, and convict you.'
         : equivocate.forecast(room),
     convictedBy: [...equivocate.convictedBy, ...voteTwice.convictedBy],
-    isForHalf: true,
+    targetsHalf: true,
     isSkippedByRandomRuns: true,
     begin(behaviour, liar) {
       const asLeader = equivocate.begin(behaviour, liar);

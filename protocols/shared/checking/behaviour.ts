@@ -10,7 +10,7 @@ import type { Timing } from '#protocols/shared/contract/timing.ts';
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(limits.integerMax));
 
-const places = v.pipe(
+const rosterIndices = v.pipe(
   v.array(v.pipe(count, v.maxValue(limits.votersMax))),
   v.maxLength(limits.votersMax),
 );
@@ -24,9 +24,9 @@ export const behaviourSchema = v.strictObject({
   /** The id of the lie, from a `lie-ids.ts`. */
   what: v.pipe(v.string(), v.regex(/^[A-Z]{1,2}\d{1,2}$/)),
   /** The victims' indices in the roster, from 0; `null`: everybody. */
-  to: v.nullable(places),
+  to: v.nullable(rosterIndices),
   /** The roster indices of the accomplices. If the liar equivocates, they get both versions. */
-  with: places,
+  with: rosterIndices,
   /** The terms or views in which it lies, both ends included; `null`: always. */
   when: v.nullable(v.strictObject({ from: count, until: count })),
   /** Only with {@link ownLieId}: its TypeScript. It never leaves the liar's tab, except in a saved run. */
@@ -48,7 +48,7 @@ export function declaredLies(
 }
 
 /** The size of the cluster, its fault threshold, and its number of Byzantine replicas. */
-export interface LiarsRoom {
+export interface ClusterCounts {
   readonly n: number;
   /** How many liars the protocol tolerates; 0 for one that tolerates only crashes. */
   readonly f: number;
@@ -64,25 +64,25 @@ export interface LiarContext<M, S, N> {
   readonly timing: Timing;
   readonly state: Readonly<S>;
   /** Creates a second honest replica with the same identity, not yet started. */
-  readonly another: () => Replica<M, S, N>;
+  readonly createTwin: () => Replica<M, S, N>;
   /** The content of its machine's disk. */
   readonly durable: () => DurableState;
 }
 
 /** Declared as methods, so that lies about specific messages can be assigned to lists of general lies. */
-interface Acting<M, N> {
+interface LieMethods<M, N> {
   step(event: Event<M>): readonly Effect<M, N>[];
-  lie(event: Event<M>, step: Acting<M, N>['step']): readonly Effect<M, N>[];
+  lie(event: Event<M>, step: LieMethods<M, N>['step']): readonly Effect<M, N>[];
 }
 
 /**
  * Runs between the host and an honest replica: sees each event, decides when and with what the replica may `step`, and
  * returns the effects for the host.
  */
-export type Lie<M, N> = Acting<M, N>['lie'];
+export type Lie<M, N> = LieMethods<M, N>['lie'];
 
 /** What must happen before a replica can tell a lie. Without a log, an input takes the place of a command. */
-export type LieOccasion =
+export type LieTrigger =
   /** The lie changes no message, so nothing shows when it is told. */
   | 'nothing'
   /** The liar sends or gets any message. */
@@ -110,21 +110,21 @@ export interface BehaviourKind<M, S, N> {
    * *In* or *With*: `When you lead, invent a command`.
    */
   readonly title: string;
-  readonly waitsFor: LieOccasion;
+  readonly waitsFor: LieTrigger;
   /** Set if it changes the liar's own votes. Then it also waits while the honest replica casts none. */
   readonly needsOwnVote?: true;
   /** The expected effect in this room, in one sentence. */
-  forecast(room: LiarsRoom): string;
+  forecast(room: ClusterCounts): string;
   /** The kinds of evidence that may convict the liar; empty if the lie is harmless or cannot be proved. */
   readonly convictedBy: readonly string[];
   /** Set if it alters what it receives, and then follows the protocol honestly. */
-  readonly mishears?: true;
+  readonly altersInput?: true;
   /** Set if it does nothing in a protocol without signatures. A script may still name it there; the menu does not. */
   readonly needsSignatures?: true;
   /** Set if some replica must still get the honest messages. By default the menu then targets half of the others. */
-  readonly isForHalf?: true;
+  readonly targetsHalf?: true;
   /** Set if the lie targets only followers, so that it needs a third replica. */
-  readonly isForFollowers?: true;
+  readonly targetsFollowers?: true;
   /** Set if random runs never choose this lie. A longer list to choose from would change the runs of all recorded seeds. */
   readonly isSkippedByRandomRuns?: true;
   begin(behaviour: Behaviour, liar: LiarContext<M, S, N>): Lie<M, N>;

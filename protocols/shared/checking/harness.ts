@@ -6,7 +6,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Protocol, ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { Replica } from '#protocols/shared/contract/replica.ts';
 import type { TimingModel } from '#protocols/shared/contract/timing.ts';
-import type { Repeat } from './repeats.ts';
+import type { EchoRule } from './echo-rules.ts';
 import type { Scenario } from './scenario.ts';
 import type { Script, ScriptWorld } from './schedule.ts';
 import { ServiceInvariants } from './service-invariants.ts';
@@ -54,11 +54,11 @@ export interface TestHarness<M, S, N> {
   /** The names of all its messages, for links that filter by name. */
   readonly messageNames: readonly string[];
   /** The names of the messages that request missing data. Only a timer may resend them, never a reply. */
-  readonly questions: readonly string[];
+  readonly fetchMessages: readonly string[];
   /** The names of the messages that propose a value and begin a phase of votes. */
   readonly proposals: readonly string[];
   /** The fields that a reply must echo from its request: rounds, offsets and nonces. */
-  readonly repeats: readonly Repeat<NoInfer<M>>[];
+  readonly echoRules: readonly EchoRule<NoInfer<M>>[];
   readonly deepStates: readonly DeepState<S, N>[];
   readonly bugs: readonly Bug<M, S, N>[];
   /** Changes to the rules that keep the protocol correct. A script selects one by name, like a bug. */
@@ -97,7 +97,7 @@ export interface TestHarness<M, S, N> {
   /** For randomized protocols: an instance takes more phases than this with a probability below 10^-9. */
   phasesMax?(n: number, on: readonly string[]): number;
   /** Whether a crash erases a replica's state when the switches `on` are on. It then counts as failed until it has recovered. */
-  forgets(on: readonly string[]): boolean;
+  crashLosesState(on: readonly string[]): boolean;
   /**
    * Which replicas must follow one leader after all faults have ended. `quorum`: a replica that gave up on a leader
    * alone may stay without one until others do the same, and only learn their decisions. `none`: the
@@ -136,18 +136,18 @@ export function messageNamesWith(
   return messageNames.filter((name) => !unused.includes(name));
 }
 
-/** The harness of `protocol`. Defaults for what `its` leaves out: no liars, and equal state machines (K1). */
+/** The harness of `protocol`. Defaults for what `overrides` leaves out: no liars, and equal state machines (K1). */
 export function harnessOf<M, S, N>(
   protocol: Protocol<M, S, N>,
-  its: Partial<TestHarness<M, S, N>>,
+  overrides: Partial<TestHarness<M, S, N>>,
 ): TestHarness<M, S, N> {
   return {
     protocol,
     create: (context) => protocol.create(context),
     messageNames: typesIn(protocol.message),
-    questions: [],
+    fetchMessages: [],
     proposals: [],
-    repeats: [],
+    echoRules: [],
     deepStates: [],
     bugs: [],
     variants: [],
@@ -160,11 +160,11 @@ export function harnessOf<M, S, N>(
     timing: protocol.timing ?? 'partially synchronous',
     answerTimeoutsMax: (failed) => 5 + 3 * failed,
     backsOff: false,
-    forgets: () => false,
+    crashLosesState: () => false,
     convergence: 'all',
     createChecker: equalStates,
     milestoneOf: () => null,
-    ...its,
+    ...overrides,
   };
 }
 
@@ -172,9 +172,9 @@ function equalStates(): Checker<unknown, unknown, unknown> {
   const service = new ServiceInvariants('K1');
   return {
     check(state, effects) {
-      const found: Violation[] = [];
-      service.check((state as { readonly self: ReplicaId }).self, effects, found);
-      return found;
+      const violations: Violation[] = [];
+      service.check((state as { readonly self: ReplicaId }).self, effects, violations);
+      return violations;
     },
     checkSent: () => [],
     markCrashed: () => undefined,

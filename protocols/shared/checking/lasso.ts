@@ -11,16 +11,16 @@ export interface Lasso {
 }
 
 /**
- * @param next runs a round and returns everything that later rounds depend on; `null` once nothing is left to decide
+ * @param runRound runs a round and returns everything that later rounds depend on; `null` once nothing is left to decide
  * @returns `null` if the run ended, or did not repeat a state within `roundsMax`
  */
-export function findLasso(next: () => string | null, roundsMax: number): Lasso | null {
+export function findLasso(runRound: () => string | null, roundsMax: number): Lasso | null {
   const seen = new Map<string, number>();
   for (let round = 0; round < roundsMax; round++) {
-    const state = next();
+    const state = runRound();
     if (state === null) return null;
-    const before = seen.get(state);
-    if (before !== undefined) return { stem: before, loop: round - before };
+    const firstRound = seen.get(state);
+    if (firstRound !== undefined) return { stem: firstRound, loop: round - firstRound };
     seen.set(state, round);
   }
   return null;

@@ -3,7 +3,7 @@ import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { Script, ScriptStep } from './schedule.ts';
 
-export interface Stop {
+export interface CaptionedStop {
   readonly at: Ticks;
   /** A few words for its button. */
   readonly title: string;
@@ -20,7 +20,7 @@ export interface Version {
   /** The planted bug of all replicas; `null`: they are honest. */
   readonly bug: string | null;
   /** In the order of time. */
-  readonly stops: readonly Stop[];
+  readonly stops: readonly CaptionedStop[];
 }
 
 export interface Task {

@@ -19,7 +19,7 @@ import { storeSnapshotSchema } from '#protocols/shared/contract/service/state-ma
 import { paceSchema } from '#protocols/shared/contract/timing.ts';
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(limits.integerMax));
-const signed = v.pipe(v.number(), v.safeInteger());
+const signedInteger = v.pipe(v.number(), v.safeInteger());
 const machine = v.pipe(count, v.maxValue(2 * limits.votersMax));
 const machines = v.pipe(v.array(machine), v.maxLength(2 * limits.votersMax));
 const at = count;
@@ -123,7 +123,7 @@ export const stepSchema = v.variant('type', [
   v.strictObject({ type: v.literal('wake'), at, machine }),
   v.strictObject({ type: v.literal('slow'), at, machine, ticks: count }),
   v.strictObject({ type: v.literal('jump'), at, machine, ticks: count }),
-  v.strictObject({ type: v.literal('drift'), at, machine, millionths: signed }),
+  v.strictObject({ type: v.literal('drift'), at, machine, millionths: signedInteger }),
   v.strictObject({ type: v.literal('clock'), at, machine, clock: clockSchema }),
   v.strictObject({ type: v.literal('disk'), at, machine, disk: diskFaultSchema }),
   v.strictObject({

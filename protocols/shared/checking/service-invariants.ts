@@ -10,13 +10,13 @@ import type { ClientId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Effect } from '#protocols/shared/contract/replica.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 
-type Done = Extract<ClientReply, { type: 'done' }>;
+type DoneReply = Extract<ClientReply, { type: 'done' }>;
 
-/** Adds violations to `found`. */
+/** Adds violations to `violations`. */
 export class ServiceInvariants {
   readonly #applied: { readonly command: Command | null; readonly result: Result }[] = [];
   /** By client and `seq`. */
-  readonly #answered = new Map<ClientId, Map<number, Done>>();
+  readonly #answered = new Map<ClientId, Map<number, DoneReply>>();
   readonly #snapshots = new Map<number, unknown>();
   readonly #invariant: string;
 
@@ -26,44 +26,44 @@ export class ServiceInvariants {
   }
 
   /** Checks that every index has the same command and result everywhere, and every request one outcome. */
-  check(self: ReplicaId, effects: readonly Effect<unknown, unknown>[], found: Violation[]): void {
+  check(self: ReplicaId, effects: readonly Effect<unknown, unknown>[], violations: Violation[]): void {
     for (const effect of effects) {
       if (effect.type === 'apply') {
         const known = (this.#applied[effect.index - 1] ??= effect);
         const id = this.#invariant;
         const { index } = effect;
         if (!isSame(known.command, effect.command)) {
-          found.push({ id, text: `${self} applied something else at ${index}` });
+          violations.push({ id, text: `${self} applied something else at ${index}` });
         } else if (!isSame(known.result, effect.result)) {
-          found.push({ id, text: `${self} got another result from the same command at ${index}` });
+          violations.push({ id, text: `${self} got another result from the same command at ${index}` });
         }
       } else if (effect.type === 'reply' && effect.reply.type === 'done') {
         // A tentative result may be undone, so it is no outcome yet.
         if (effect.reply.tentative !== undefined) continue;
-        this.#checkAnswer(effect.to, effect.reply, found);
+        this.#checkAnswer(effect.to, effect.reply, violations);
       }
     }
   }
 
   /** Checks that all snapshots up to one index are equal. */
-  checkSnapshot(self: ReplicaId, index: number, snapshot: unknown, found: Violation[]): void {
+  checkSnapshot(self: ReplicaId, index: number, snapshot: unknown, violations: Violation[]): void {
     const known = this.#snapshots.get(index) ?? snapshot;
     this.#snapshots.set(index, known);
     if (!isSame(known, snapshot)) {
-      found.push({ id: this.#invariant, text: `${self} has a different snapshot of ${index}` });
+      violations.push({ id: this.#invariant, text: `${self} has a different snapshot of ${index}` });
     }
   }
 
-  #checkAnswer(client: ClientId, reply: Done, found: Violation[]): void {
+  #checkAnswer(client: ClientId, reply: DoneReply, violations: Violation[]): void {
     const { seq, index, result } = reply;
     if (!wasExecuted(result)) return;
-    const answered = this.#answered.get(client) ?? new Map<number, Done>();
+    const answered = this.#answered.get(client) ?? new Map<number, DoneReply>();
     const known = answered.get(seq);
     if (known === undefined) {
       answered.set(seq, reply);
       this.#answered.set(client, answered);
     } else if (known.index !== index || !isSame(known.result, result)) {
-      found.push({
+      violations.push({
         id: this.#invariant,
         text: `request ${seq} of client ${client} had two outcomes`,
       });

@@ -3,7 +3,7 @@ import type { ClientReply } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 
 /** How many equal answers of distinct replicas a client waits for. */
-export interface Needed {
+export interface ReplyThresholds {
   /** Final answers: 1, or f + 1 if replicas may lie. */
   readonly replies: number;
   /** Answers of which some may be tentative: any two sets of this size share an honest replica. */
@@ -20,7 +20,7 @@ export type ReplyResult = Pick<
   readonly tentative?: number;
 };
 
-interface Given {
+interface LastReply {
   readonly text: string;
   /** The view of a tentative answer; `null`: final. */
   readonly view: number | null;
@@ -28,7 +28,7 @@ interface Given {
 
 export class Answers {
   /** Only the last answer of each replica: a newer one replaces it. */
-  readonly #given = new Map<ReplicaId, Given>();
+  readonly #lastReplies = new Map<ReplicaId, LastReply>();
 
   /**
    * Adds the `answer` of `from`. Tentative answers count together only if they are from the same view: a view change
@@ -36,26 +36,26 @@ export class Answers {
    *
    * @returns how certain the result is now; `null`: not yet
    */
-  add(from: ReplicaId, answer: ReplyResult, needed: Needed): Certainty | null {
+  add(from: ReplicaId, answer: ReplyResult, needed: ReplyThresholds): Certainty | null {
     const { index, result, tentative = null } = answer;
     if (needed.replies === 1 && tentative === null) return 'final';
     const { ok, value } = result;
     const text = JSON.stringify([index, ok, ok ? null : result.error, value]);
     // A final answer stays final: a tentative one that arrives later was sent earlier.
-    const holdsFinal = this.#given.get(from)?.view === null;
-    if (tentative === null || !holdsFinal) this.#given.set(from, { text, view: tentative });
-    const alike = [...this.#given.values()].filter((given) => given.text === text);
-    const final = alike.filter(({ view }) => view === null).length;
+    const holdsFinal = this.#lastReplies.get(from)?.view === null;
+    if (tentative === null || !holdsFinal) this.#lastReplies.set(from, { text, view: tentative });
+    const matching = [...this.#lastReplies.values()].filter((reply) => reply.text === text);
+    const final = matching.filter(({ view }) => view === null).length;
     if (final >= needed.replies) return 'final';
-    const views = new Set(alike.map(({ view }) => view));
-    const inOneView = [...views].some((of) => {
-      return alike.filter(({ view }) => view === null || view === of).length >= needed.quorum;
+    const views = new Set(matching.map(({ view }) => view));
+    const inOneView = [...views].some((candidate) => {
+      return matching.filter(({ view }) => view === null || view === candidate).length >= needed.quorum;
     });
     return inOneView ? 'tentative' : null;
   }
 
   /** The number of replicas that answered. */
   get size(): number {
-    return this.#given.size;
+    return this.#lastReplies.size;
   }
 }

@@ -12,10 +12,10 @@ import type {
   ReadMode,
   Result,
 } from '#protocols/shared/contract/service/client.ts';
-import { isOrder, type Command } from '#protocols/shared/contract/service/commands.ts';
+import { isAdminCommand, type Command } from '#protocols/shared/contract/service/commands.ts';
 import { Answers } from './answers.ts';
 import { Directory } from './directory.ts';
-import { addTo, isForAll, newPending, type Pending } from './pending.ts';
+import { addTo, isQuorumRead, newPending, type PendingRequest } from './pending.ts';
 import type { ClientId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
@@ -59,29 +59,29 @@ export const timersPerRetry = 8;
 /** How often a client without a grant retries while the common quota is full. Its grant is usually on its way. */
 export const retriesForGrant = 10;
 
-type Patience = Pick<ClientOptions, 'retryTicks' | 'flightTicks'>;
+type RetryTiming = Pick<ClientOptions, 'retryTicks' | 'flightTicks'>;
 
 /**
  * After this many periods without any answer, the replica that was asked may be gone. It is well below the shortest
  * election timeout, so a further replica has the requests when the next leader is elected.
  */
-function periodsOfSilence({ retryTicks, flightTicks }: Patience): number {
+function suspicionPeriods({ retryTicks, flightTicks }: RetryTiming): number {
   return timersPerRetry / 4 + Math.floor((4 * flightTicks * timersPerRetry) / retryTicks);
 }
 
 /** How long a request waits at a replica that is gone, before others get it. */
-export function ticksOfSilence(patience: Patience): Ticks {
-  return Math.ceil((periodsOfSilence(patience) * patience.retryTicks) / timersPerRetry);
+export function suspicionTicks(timing: RetryTiming): Ticks {
+  return Math.ceil((suspicionPeriods(timing) * timing.retryTicks) / timersPerRetry);
 }
 
-const bytesOf = ({ request }: Pending): number => requestBytes(request);
+const bytesOf = ({ request }: PendingRequest): number => requestBytes(request);
 
 /**
  * Whether the client ignores this `result` and retries, because it expects a quota of its own (T10). Only its own retries
  * count: a Byzantine replica can replay the request, and have it refused any number of times.
  */
-function waitsForGrant(pending: Pending<ClientRequest>, result: Result): boolean {
-  if (result.ok || result.error !== 'too-many-clients' || isOrder(pending.request.command))
+function waitsForGrant(pending: PendingRequest<ClientRequest>, result: Result): boolean {
+  if (result.ok || result.error !== 'too-many-clients' || isAdminCommand(pending.request.command))
     return false;
   pending.retriesLeft ??= retriesForGrant;
   pending.answers = new Answers();
@@ -91,16 +91,16 @@ function waitsForGrant(pending: Pending<ClientRequest>, result: Result): boolean
 export class Client {
   readonly #options: ClientOptions;
   /** Sent but unanswered commands, by ascending `seq`. */
-  readonly #pending = new Map<number, Pending<ClientRequest>>();
+  readonly #pending = new Map<number, PendingRequest<ClientRequest>>();
   /** Sent but unanswered queries, by ascending number. */
-  readonly #queries = new Map<number, Pending<ClientQuery>>();
+  readonly #queries = new Map<number, PendingRequest<ClientQuery>>();
   /** Queries that were turned into commands: from the command's `seq` to the query's number. */
-  readonly #ordered = new Map<number, number>();
+  readonly #queryBySeq = new Map<number, number>();
   /** Commands not sent yet, because the window is full. */
-  readonly #waiting: { readonly seq: number; readonly command: Command; readonly time?: number }[] =
+  readonly #unsent: { readonly seq: number; readonly command: Command; readonly time?: number }[] =
     [];
   /** The timestamp of the last command. It never decreases. */
-  #stampedAt = 0;
+  #lastTimestamp = 0;
   #nextSeq = 1;
   #nextQuery = 1;
   /** Every `seq` below this is answered. */
@@ -143,7 +143,7 @@ export class Client {
       seq,
       command: request.command,
     }));
-    return [...sent, ...this.#waiting];
+    return [...sent, ...this.#unsent];
   }
 
   /**
@@ -153,11 +153,11 @@ export class Client {
    *   clock was set back, they get the time of the last stamp, and their higher `seq` decides (NC2)
    */
   submit(commands: readonly Command[], timeOfDay: number | null = null): readonly ClientEffect[] {
-    this.#stampedAt = Math.max(this.#stampedAt, timeOfDay ?? 0);
+    this.#lastTimestamp = Math.max(this.#lastTimestamp, timeOfDay ?? 0);
     for (const command of commands) {
       const seq = this.#nextSeq++;
-      this.#waiting.push(
-        timeOfDay === null ? { seq, command } : { seq, command, time: this.#stampedAt },
+      this.#unsent.push(
+        timeOfDay === null ? { seq, command } : { seq, command, time: this.#lastTimestamp },
       );
     }
     return this.#withTimer(this.#sendWaiting());
@@ -172,8 +172,8 @@ export class Client {
     const request = { client, query, key, read, minIndex: this.#highestIndex };
     const pending = newPending<ClientQuery>(request, this.target);
     this.#queries.set(query, pending);
-    const asked = asksAll ? replicas : [this.target];
-    return this.#withTimer(asked.flatMap((replica) => this.#send(replica, [pending])));
+    const targets = asksAll ? replicas : [this.target];
+    return this.#withTimer(targets.flatMap((replica) => this.#send(replica, [pending])));
   }
 
   /**
@@ -182,7 +182,7 @@ export class Client {
    */
   onReply(from: ReplicaId, replies: readonly ClientReply[]): readonly ClientEffect[] {
     const effects: ClientEffect[] = [];
-    const redirected = new Map<ReplicaId, Pending[]>();
+    const redirected = new Map<ReplicaId, PendingRequest[]>();
     if (!this.#directory.has(from)) return effects;
     for (const reply of replies) {
       this.#directory.learn(from, reply.leader);
@@ -200,43 +200,43 @@ export class Client {
   /** One period has passed: sends again what has waited too long for an answer (Raft §8, PBFT §4.1). */
   onTimer(): readonly ClientEffect[] {
     this.#timerRuns = false;
-    const open = this.#open();
+    const open = this.#allPending();
     this.#silentPeriods = open.length > 0 ? this.#silentPeriods + 1 : 0;
     for (const pending of open) pending.age++;
-    return this.#withTimer([...this.#retryDue(), ...this.#spreadIfSilent()]);
+    return this.#withTimer([...this.#retryDue(), ...this.#hedgeIfSilent()]);
   }
 
   /** Sends everything again, as if it had waited long enough. For a frozen room, in which no timer runs. */
   retry(): readonly ClientEffect[] {
-    for (const pending of this.#open()) pending.age = timersPerRetry;
+    for (const pending of this.#allPending()) pending.age = timersPerRetry;
     return this.#withTimer(this.#retryDue());
   }
 
   /** The host knows that `replica` has crashed or is paused, so its requests go elsewhere at once. Our addition. */
   onUnavailable(replica: ReplicaId): readonly ClientEffect[] {
-    this.#directory.markAway(replica);
-    const stranded = this.#open().filter(({ request, sentTo }) => {
-      return sentTo === replica && !isForAll(request);
+    this.#directory.markDown(replica);
+    const stranded = this.#allPending().filter(({ request, sentTo }) => {
+      return sentTo === replica && !isQuorumRead(request);
     });
     return this.#withTimer(this.#retry(stranded));
   }
 
   /** `replica` is back, and gets new commands again if it comes first in the order of preference. Our addition. */
   onAvailable(replica: ReplicaId): void {
-    this.#directory.markBack(replica);
+    this.#directory.markUp(replica);
   }
 
-  #open(): Pending[] {
+  #allPending(): PendingRequest[] {
     return [...this.#pending.values(), ...this.#queries.values()];
   }
 
   /** Sends again whatever was refused, or has waited long enough. */
   #retryDue(): ClientEffect[] {
-    const due: Pending[] = [];
-    for (const pending of this.#open()) {
+    const due: PendingRequest[] = [];
+    for (const pending of this.#allPending()) {
       pending.redirected = false;
       if (pending.age < timersPerRetry) continue;
-      if (isForAll(pending.request)) {
+      if (isQuorumRead(pending.request)) {
         this.#readThroughLog(pending.request);
         continue;
       }
@@ -248,19 +248,19 @@ export class Client {
   }
 
   /** Nothing is answered, so the oldest requests also go to the next replica, or to all if replicas may lie. */
-  #spreadIfSilent(): ClientEffect[] {
-    if (this.#silentPeriods < periodsOfSilence(this.#options)) return [];
+  #hedgeIfSilent(): ClientEffect[] {
+    if (this.#silentPeriods < suspicionPeriods(this.#options)) return [];
     this.#silentPeriods = 0;
-    const doubtful = this.#open().filter((pending) => this.#isDoubtful(pending));
-    const [oldest = []] = cutIntoBatches(doubtful, bytesOf, limits.requestsSpreadMax);
+    const stuck = this.#allPending().filter((pending) => this.#mayBeStuck(pending));
+    const [oldest = []] = cutIntoBatches(stuck, bytesOf, limits.hedgedRequestsMax);
     for (const { sentTo } of oldest) this.#directory.suspect(sentTo);
     return this.#retry(oldest);
   }
 
   /** Whether the replica that has the request may be unable to serve it. */
-  #isDoubtful({ request, sentTo, age, isWithAll, retriesLeft }: Pending): boolean {
+  #mayBeStuck({ request, sentTo, age, isBroadcast, retriesLeft }: PendingRequest): boolean {
     const { own, backupsWatchRequests } = this.#options;
-    if (age === 0 || isWithAll || retriesLeft !== null || isForAll(request)) return false;
+    if (age === 0 || isBroadcast || retriesLeft !== null || isQuorumRead(request)) return false;
     // The tab's own replica is up, and keeps the request for the next leader. Only as the leader it may be the problem.
     return sentTo !== own || this.#directory.leader === own || backupsWatchRequests;
   }
@@ -280,11 +280,11 @@ export class Client {
     if (certainty === null || waitsForGrant(pending, result)) return;
     this.#pending.delete(seq);
     this.#highestIndex = Math.max(this.#highestIndex, index);
-    const query = this.#ordered.get(seq);
+    const query = this.#queryBySeq.get(seq);
     const { command } = request;
     const answer = { index, result, tentative: certainty === 'tentative' };
     if (query !== undefined && command.op === 'get') {
-      this.#ordered.delete(seq);
+      this.#queryBySeq.delete(seq);
       effects.push({ type: 'answered', query, key: command.key, served: 'log', ...answer });
     } else {
       effects.push({ type: 'settled', seq, command, ...answer });
@@ -301,7 +301,7 @@ export class Client {
     const pending = this.#queries.get(query);
     if (!pending) return;
     const { request, answers } = pending;
-    if (isForAll(request)) {
+    if (isQuorumRead(request)) {
       const { replicas, quorum } = this.#options;
       const certainty = answers.add(from, reply, { replies: quorum, quorum });
       if (certainty === null) {
@@ -318,17 +318,17 @@ export class Client {
   /** No quorum gave equal answers in time, so the read becomes a command in the log. */
   #readThroughLog({ query, key }: ClientQuery): void {
     this.#queries.delete(query);
-    this.#ordered.set(this.#nextSeq, query);
-    this.#waiting.push({ seq: this.#nextSeq++, command: { op: 'get', key } });
+    this.#queryBySeq.set(this.#nextSeq, query);
+    this.#unsent.push({ seq: this.#nextSeq++, command: { op: 'get', key } });
   }
 
   /** Sends a refused request to the leader at once if another one is known (Raft §8). Otherwise the timer repeats it. */
   #onRefused(
     from: ReplicaId,
     reply: Extract<ClientReply, { type: 'refused' | 'readRefused' }>,
-    redirected: Map<ReplicaId, Pending[]>,
+    redirected: Map<ReplicaId, PendingRequest[]>,
   ): void {
-    const pending: Pending | undefined =
+    const pending: PendingRequest | undefined =
       reply.type === 'refused' ? this.#pending.get(reply.seq) : this.#queries.get(reply.query);
     if (pending?.sentTo !== from) return;
     const { leader } = this.#directory;
@@ -345,9 +345,9 @@ export class Client {
   #sendWaiting(): ClientEffect[] {
     this.#advanceAckedBelow();
     const windowEnd = this.#ackedBelow + limits.resultsPerClientMax;
-    const fresh: Pending<ClientRequest>[] = [];
+    const fresh: PendingRequest<ClientRequest>[] = [];
     const { target } = this;
-    for (const { seq, command, time } of this.#waiting) {
+    for (const { seq, command, time } of this.#unsent) {
       if (seq >= windowEnd) break;
       const { self: client } = this.#options;
       const request = { client, seq, ackedBelow: this.#ackedBelow, command };
@@ -356,35 +356,35 @@ export class Client {
       this.#pending.set(seq, pending);
       fresh.push(pending);
     }
-    this.#waiting.splice(0, fresh.length);
+    this.#unsent.splice(0, fresh.length);
     return this.#send(target, fresh);
   }
 
   #advanceAckedBelow(): void {
-    const sentBelow = this.#nextSeq - this.#waiting.length;
+    const sentBelow = this.#nextSeq - this.#unsent.length;
     while (this.#ackedBelow < sentBelow && !this.#pending.has(this.#ackedBelow)) this.#ackedBelow++;
   }
 
   /** Resends each request to another replica; in a BFT protocol, to all replicas. */
-  #retry(due: readonly Pending[]): ClientEffect[] {
+  #retry(due: readonly PendingRequest[]): ClientEffect[] {
     if (this.#options.repliesNeeded > 1) {
       const effects = this.#options.replicas.flatMap((replica) => this.#send(replica, due));
-      for (const pending of due) pending.isWithAll = true;
+      for (const pending of due) pending.isBroadcast = true;
       return effects;
     }
-    const byTarget = new Map<ReplicaId, Pending[]>();
+    const byTarget = new Map<ReplicaId, PendingRequest[]>();
     for (const pending of due) {
-      const { sentTo, left } = pending;
-      left.add(sentTo);
-      const next = this.#directory.insteadOf(sentTo, left);
+      const { sentTo, tried } = pending;
+      tried.add(sentTo);
+      const next = this.#directory.nextTarget(sentTo, tried);
       // Every replica has been tried, so the next round of retries begins.
-      if (left.has(next) && next !== this.#directory.leader) left.clear();
+      if (tried.has(next) && next !== this.#directory.leader) tried.clear();
       addTo(byTarget, next, pending);
     }
     return [...byTarget].flatMap(([to, list]) => this.#send(to, list));
   }
 
-  #send(to: ReplicaId, list: readonly Pending[]): ClientEffect[] {
+  #send(to: ReplicaId, list: readonly PendingRequest[]): ClientEffect[] {
     for (const pending of list) {
       pending.sentTo = to;
       pending.age = 0;

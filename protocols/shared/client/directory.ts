@@ -5,10 +5,10 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 export class Directory {
   readonly #replicas: readonly ReplicaId[];
   readonly #own: ReplicaId | null;
-  readonly #mayLie: boolean;
+  readonly #isBft: boolean;
   readonly #hints: LeaderHints;
   /** Known to be crashed or paused. */
-  readonly #away = new Set<ReplicaId>();
+  readonly #down = new Set<ReplicaId>();
   /** The replicas that let a request time out, and have answered none since. */
   readonly #suspected = new Set<ReplicaId>();
 
@@ -16,7 +16,7 @@ export class Directory {
     if (replicas.length === 0) throw new Error('a client needs a replica');
     this.#replicas = replicas;
     this.#own = own;
-    this.#mayLie = repliesNeeded > 1;
+    this.#isBft = repliesNeeded > 1;
     this.#hints = new LeaderHints(repliesNeeded);
   }
 
@@ -31,8 +31,8 @@ export class Directory {
    */
   get target(): ReplicaId {
     const { leader } = this.#hints;
-    if (this.#mayLie && leader !== null) return leader;
-    const best = this.#best(this.#replicas);
+    if (this.#isBft && leader !== null) return leader;
+    const best = this.#healthiest(this.#replicas);
     const preferred = best.find((replica) => replica === this.#own || replica !== leader);
     return (preferred ?? best[0] ?? this.#replicas[0]) as ReplicaId;
   }
@@ -43,7 +43,7 @@ export class Directory {
 
   /** `from` says that `leader` leads; `null`: it knows no leader. */
   learn(from: ReplicaId, leader: ReplicaId | null): void {
-    if (leader === null || !this.has(leader) || this.#away.has(leader)) return;
+    if (leader === null || !this.has(leader) || this.#down.has(leader)) return;
     this.#hints.learn(from, leader);
   }
 
@@ -64,14 +64,14 @@ export class Directory {
   }
 
   /** The host says that `replica` has crashed or is paused. */
-  markAway(replica: ReplicaId): void {
-    this.#away.add(replica);
+  markDown(replica: ReplicaId): void {
+    this.#down.add(replica);
     this.#hints.forgetLeader(replica);
   }
 
   /** The host says that `replica` runs again. */
-  markBack(replica: ReplicaId): void {
-    this.#away.delete(replica);
+  markUp(replica: ReplicaId): void {
+    this.#down.delete(replica);
     this.#suspected.delete(replica);
   }
 
@@ -79,18 +79,18 @@ export class Directory {
    * The replica to try after `replica`: the leader, unless it is suspected. Otherwise the next one in the list,
    * preferably one that is not in `tried`. If all others are down, it is `replica` again.
    */
-  insteadOf(replica: ReplicaId, left: ReadonlySet<ReplicaId>): ReplicaId {
+  nextTarget(replica: ReplicaId, tried: ReadonlySet<ReplicaId>): ReplicaId {
     const { leader } = this.#hints;
     if (leader !== null && !this.#suspected.has(leader)) return leader;
-    const here = this.#replicas.indexOf(replica);
-    const others = [...this.#replicas.slice(here + 1), ...this.#replicas.slice(0, here)];
-    const untried = others.filter((other) => !left.has(other));
-    return this.#best(untried)[0] ?? this.#best(others)[0] ?? replica;
+    const position = this.#replicas.indexOf(replica);
+    const others = [...this.#replicas.slice(position + 1), ...this.#replicas.slice(0, position)];
+    const untried = others.filter((other) => !tried.has(other));
+    return this.#healthiest(untried)[0] ?? this.#healthiest(others)[0] ?? replica;
   }
 
   /** Those of `replicas` that are not away, and if possible not suspected. */
-  #best(replicas: readonly ReplicaId[]): ReplicaId[] {
-    const present = replicas.filter((replica) => !this.#away.has(replica));
+  #healthiest(replicas: readonly ReplicaId[]): ReplicaId[] {
+    const present = replicas.filter((replica) => !this.#down.has(replica));
     const trusted = present.filter((replica) => !this.#suspected.has(replica));
     return trusted.length > 0 ? trusted : present;
   }
@@ -100,7 +100,7 @@ export class Directory {
 class LeaderHints {
   readonly #needed: number;
   /** The last hint of each replica. */
-  readonly #last = new Map<ReplicaId, ReplicaId>();
+  readonly #lastHints = new Map<ReplicaId, ReplicaId>();
   #leader: ReplicaId | null = null;
 
   /** @param needed how many replicas must give the same hint. */
@@ -114,10 +114,10 @@ class LeaderHints {
 
   /** The replica `from` says that `leader` leads. */
   learn(from: ReplicaId, leader: ReplicaId): void {
-    this.#last.set(from, leader);
-    let same = 0;
-    for (const hint of this.#last.values()) if (hint === leader) same++;
-    if (same >= this.#needed) this.#leader = leader;
+    this.#lastHints.set(from, leader);
+    let matching = 0;
+    for (const hint of this.#lastHints.values()) if (hint === leader) matching++;
+    if (matching >= this.#needed) this.#leader = leader;
   }
 
   /** `replica` is gone or did not answer, so it is no longer considered the leader. */

@@ -7,43 +7,43 @@ import {
 } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 
-export interface Pending<R extends ClientMessage = ClientMessage> {
+export interface PendingRequest<R extends ClientMessage = ClientMessage> {
   /** Sent again unchanged, so that every replica recognises it. */
   readonly request: R;
   sentTo: ReplicaId;
   /** The replicas that did not answer this request. The client tries all others before it tries one of these again. */
-  readonly left: Set<ReplicaId>;
+  readonly tried: Set<ReplicaId>;
   /** Timer periods since it was last sent. */
   age: number;
   /** Already redirected by a hint since the last timeout: two stale hints must not send it back and forth. */
   redirected: boolean;
   /** It was sent to all replicas. */
-  isWithAll: boolean;
+  isBroadcast: boolean;
   answers: Answers;
   /** The retries that remain while the client waits for a grant; `null` until the common quota refuses the request. */
   retriesLeft: number | null;
 }
 
-export function newPending<R extends ClientMessage>(request: R, sentTo: ReplicaId): Pending<R> {
+export function newPending<R extends ClientMessage>(request: R, sentTo: ReplicaId): PendingRequest<R> {
   return {
     request,
     sentTo,
-    left: new Set(),
+    tried: new Set(),
     age: 0,
     redirected: false,
-    isWithAll: false,
+    isBroadcast: false,
     answers: new Answers(),
     retriesLeft: null,
   };
 }
 
 /** Whether the request is a query that goes to all replicas at once and is not sent again. */
-export function isForAll(request: ClientMessage): request is ClientQuery {
+export function isQuorumRead(request: ClientMessage): request is ClientQuery {
   return isQuery(request) && request.read === 'quorum';
 }
 
 /** Adds `pending` to the list of requests for `to`. */
-export function addTo(lists: Map<ReplicaId, Pending[]>, to: ReplicaId, pending: Pending): void {
+export function addTo(lists: Map<ReplicaId, PendingRequest[]>, to: ReplicaId, pending: PendingRequest): void {
   const list = lists.get(to);
   if (list) list.push(pending);
   else lists.set(to, [pending]);

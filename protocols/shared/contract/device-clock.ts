@@ -26,5 +26,5 @@ export const isTrueClock = ({ rate, offsetMs }: ClockSetting): boolean =>
 export const trueTicks = (ticks: Ticks, rate: ClockRate): Ticks => Math.ceil(ticks / rate);
 
 /** The true time that a running timer still takes after a change of rate, if it had `leftTicks` to go before (CK2). */
-export const bentTicks = (leftTicks: Ticks, before: ClockRate, after: ClockRate): Ticks =>
+export const rescaleTicks = (leftTicks: Ticks, before: ClockRate, after: ClockRate): Ticks =>
   Math.round((leftTicks * before) / after);

@@ -23,13 +23,13 @@ export const limits = {
   /** The whole key-value state, so that a snapshot fits through a phone's link and an epoch change stays short. */
   stateBytesMax: 1_048_576,
   /** A member's store quota, as a fraction of the space that the others leave free: 352 KiB if it is alone. */
-  storeShareMax: 1 / 2,
+  storeFractionMax: 1 / 2,
   /** The bytes of the store that are guaranteed to each member. They are reserved for every possible grant. */
-  storeBytesKept: 2_048,
+  storeBytesReserved: 2_048,
   /** Members that have their own quota at one time: twice a full room. */
   grantsMax: 128,
   /** The one quota for all keys without a grant, so that Sybil identities gain nothing. */
-  strangers: {
+  commonQuota: {
     /** Keys in the client table, and their sessions besides the newest of each. */
     membersMax: 64,
     olderSessionsMax: 128,
@@ -57,7 +57,7 @@ export const limits = {
   /** Queries waiting in a replica for their index, which may never come. Above this the oldest is refused. */
   queriesWaitingMax: 4_096,
   /** ReadIndex requests that wait at a leader. Above this it tells their senders to retry later. */
-  readIndicesOwedMax: 4_096,
+  pendingReadsMax: 4_096,
   /** Requests that a replica removed from its log and remembers, so that it can report if they return. */
   removedRequestsMax: 64,
   /** Entries that a leader accepts beyond the committed ones (R21); above this clients are told to wait. */
@@ -66,9 +66,9 @@ export const limits = {
    * Requests that a replica has forwarded or ordered, and that are not yet executed, by `requestBytes`: four full
    * messages. A later request waits behind all of them, so the rest stay in a pool in which members take turns.
    */
-  requestBytesPassedMax: 4_194_304,
+  requestBytesInFlightMax: 4_194_304,
   /** Requests that a client also sends to other replicas when no reply comes: a slow cluster must not get a flood. */
-  requestsSpreadMax: 128,
+  hedgedRequestsMax: 128,
   /** Entries executed between two snapshots: keeps the log from filling the disk and makes restarts short. */
   entriesPerSnapshot: 8_192,
   /** Entries kept before a snapshot, so that a follower that is slightly behind needs no snapshot. */
@@ -86,9 +86,9 @@ export const limits = {
   /** Decided Paxos slots kept before a snapshot, so that a replica that is slightly behind needs no snapshot. */
   slotsBehindSnapshot: 256,
   /** Characters of a fetched chunk of a snapshot: at 6 bytes each, below the limit of a message. */
-  pieceCharactersMax: 131_072,
+  fetchCharactersMax: 131_072,
   /** Bytes of entries and chunks that are resent to one replica per half election timeout: two full messages. */
-  repeatedBytesAnsweredMax: 2_097_152,
+  resentBytesMax: 2_097_152,
   /** Slots between PBFT's stable checkpoint and its high water mark (L): the most that one view change may list. */
   slotsInWindowMax: 32,
   /** Rounds of a binary agreement that a replica keeps beyond its own. It asks again for the messages of later ones. */
@@ -114,9 +114,9 @@ export const limits = {
   /** Unexecuted requests of members that a replica keeps. Above this clients are told to retry later. */
   requestsWaitingMax: 16_384,
   /** A member's pool quota, as a fraction of the space that the others leave free: 2,048 requests if it is alone. */
-  requestsShareMax: 1 / 8,
+  poolFractionMax: 1 / 8,
   /** Chunks of a fetched state: a Byzantine replica's list must not fill the memory before its digest is checked. */
-  statePiecesMax: 4_224,
+  stateChunksMax: 4_224,
   /** HotStuff blocks executed between two checkpoints: keeps the stored chain from filling the disk. */
   blocksPerCheckpoint: 512,
   /** HotStuff blocks in one answer: each has a certificate that must be checked. */

@@ -4,7 +4,7 @@ import type { Codec } from '#protocols/shared/kit/encoding/binary.ts';
 import type { Counts } from './display/counts.ts';
 import type { ClientMessage, ReadMode } from './service/client.ts';
 import type { TestHarness } from '#protocols/shared/checking/harness.ts';
-import type { EventTable, LeaderRequest, RequestTurn } from './display/events.ts';
+import type { EventTable, LeaderRequest, RequestProgress } from './display/events.ts';
 import type { Guide } from './display/guide.ts';
 import type { Accountability } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { Service } from './service/service.ts';
@@ -56,7 +56,7 @@ export interface CountedVote {
   readonly wanted: number;
 }
 
-export interface Form {
+export interface ProtocolForm {
   /** The common title of all forms. */
   readonly of: string;
   /** The title of this form, such as `Chained`. */
@@ -76,7 +76,7 @@ export interface ProtocolOutline<M, S, N> {
   /** One sentence that says when to choose this protocol. */
   readonly promise: string;
   /** Set if the protocol has several forms: people choose the protocol first, then the form. */
-  readonly form?: Form;
+  readonly form?: ProtocolForm;
   readonly terms: Terms;
   /** Set if it decides single values. It then has neither clients nor a log. */
   readonly instances?: Instances;
@@ -99,7 +99,7 @@ export interface ProtocolOutline<M, S, N> {
   /** The events that its replicas report to screens. */
   readonly events: EventTable<N>;
   /** Whether a note of the replica `from` continues or ends an operator's request. Absent: leaders accept no such requests. */
-  turnOf?(note: N, from: ReplicaId, request: LeaderRequest): RequestTurn | null;
+  turnOf?(note: N, from: ReplicaId, request: LeaderRequest): RequestProgress | null;
   /** Whether its replicas and clients sign their messages; if so, the host signs and verifies all of them. */
   readonly signed: boolean;
   /** How its signed statements can convict their signers; `null` if nothing is signed. */
@@ -118,13 +118,13 @@ export interface ProtocolOutline<M, S, N> {
    * For protocols whose latency under load is random even without faults: a time that few commands exceed. Absent: a
    * command takes a fixed number of messages.
    */
-  unluckyTicks?(timing: Timing): Ticks;
+  tailLatencyTicks?(timing: Timing): Ticks;
   /** Optimisations and other options that an epoch may turn on. */
   readonly switches: readonly Switch[];
   /** Whether its replicas add aggregate signature shares when the switches `on` are on; absent: they never do. */
-  sharing?(on: readonly string[]): boolean;
+  usesAggregates?(on: readonly string[]): boolean;
   /** Whether its replicas need threshold keys (`kit/signatures/threshold.ts`). The tab that starts an epoch deals them. */
-  readonly isDealt?: true;
+  readonly needsDealer?: true;
   /** How many matching replies of distinct replicas a client waits for when the switches `on` are on. */
   repliesNeeded(n: number, on: readonly string[]): number;
   /** Set if backups suspect a leader only over requests that they hold. A client without a reply then broadcasts. */

@@ -21,7 +21,7 @@ export function isMajority<Id>(tally: ReadonlySet<Id>, voters: readonly Id[]): b
  * The greatest value that a majority of `values` has reached. With one match index per voter, this is the index that
  * may be committed by counting alone (Raft Fig. 2). `values` must not be empty.
  */
-export function majorityReached(values: readonly number[]): number {
+export function majorityIndex(values: readonly number[]): number {
   const needed = majority(values.length);
   let reached: number | null = null;
   for (const value of values) {

@@ -26,7 +26,7 @@ export class FileError extends Error {
 }
 
 /** Formats a failure as `Line 12: This call does not end.` */
-export const failureInWords = ({ text, line }: FileFailure): string =>
+export const formatFailure = ({ text, line }: FileFailure): string =>
   line === null ? text : `Line ${line}: ${text}`;
 
 /** A longer file is refused. The sample Raft has about a tenth of this. */

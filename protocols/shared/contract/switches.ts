@@ -36,7 +36,7 @@ export function withSwitch(
   isOn: boolean,
   offered: readonly Switch[],
 ): string[] {
-  const excluded = offered.find((one) => one.name === name)?.excludes ?? [];
+  const excluded = offered.find((option) => option.name === name)?.excludes ?? [];
   const others = on.filter((other) => other !== name);
   return isOn ? [...others.filter((other) => !excluded.includes(other)), name] : others;
 }
@@ -45,7 +45,7 @@ export function withSwitch(
 export function switchesProblem(on: readonly string[], offered: readonly Switch[]): string | null {
   for (const { name, title, excludes = [] } of offered) {
     if (!on.includes(name)) continue;
-    const other = offered.find((one) => excludes.includes(one.name) && on.includes(one.name));
+    const other = offered.find((option) => excludes.includes(option.name) && on.includes(option.name));
     if (other) return `“${title}” and “${other.title}” exclude each other.`;
   }
   return null;

@@ -49,8 +49,8 @@ export const profileTitles: Readonly<Record<ProfileName, string>> = {
 /** Why `timing` cannot work, or `null`. If a heartbeat takes as long as the election timeout, elections never end. */
 export function timingProblem(timing: Timing): string | null {
   if (timing.electionTicksMin > timing.electionTicksMax) return 'election timeouts: min above max';
-  const spoken = timing.heartbeatTicks + timing.flightTicks;
-  if (spoken * 2 > timing.electionTicksMin) {
+  const heartbeatGap = timing.heartbeatTicks + timing.flightTicks;
+  if (heartbeatGap * 2 > timing.electionTicksMin) {
     return 'heartbeat plus flight must be at most half the shortest election timeout';
   }
   return null;
@@ -89,14 +89,14 @@ export const paceSchema = v.union([
 /** A disk write plus delays of a busy page, in ms: what a broadcast takes in addition to the network. */
 const machineMs = 20;
 /** Raft §5.6: the broadcast time should be an order of magnitude less than the election timeout. */
-const magnitude = 10;
+const timeoutFactor = 10;
 
 /** The timing of a small cluster. {@link clusterTiming} has that of any cluster. */
 export function timingOf(pace: PaceChoice): Timing {
   if (typeof pace === 'string') return profiles[pace];
-  const least = profiles.fast.electionTicksMin;
-  const broadcast = magnitude * (Math.min(pace.tripMs, tripMsMax) + machineMs);
-  const electionTicksMin = Math.max(least, Math.ceil(broadcast / 50) * 50);
+  const timeoutMin = profiles.fast.electionTicksMin;
+  const broadcast = timeoutFactor * (Math.min(pace.tripMs, tripMsMax) + machineMs);
+  const electionTicksMin = Math.max(timeoutMin, Math.ceil(broadcast / 50) * 50);
   const electionTicksMax = 2 * electionTicksMin;
   return {
     heartbeatTicks: Math.floor(electionTicksMin / 6),

@@ -11,13 +11,13 @@ import { bitSchema, type Bit, type Instances } from '#protocols/shared/contract/
 /** A field that shows a value as its word. */
 export const valueField = ({ values }: Instances): Field<Bit> => ({
   schema: bitSchema,
-  say: (value) => values[value],
+  format: (value) => values[value],
 });
 
 /** @param era the protocol's word for a phase */
 export function instanceEvents(instances: Instances, era: string) {
   const value = valueField(instances);
-  const phase: Field<number> = { ...number, say: (phase) => (phase === 0 ? '' : `${phase}`) };
+  const phase: Field<number> = { ...number, format: (phase) => (phase === 0 ? '' : `${phase}`) };
   return {
     inputTaken: event(
       'plain',

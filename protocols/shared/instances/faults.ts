@@ -15,7 +15,7 @@ export function milestoneOf(note: AnyNote): Milestone | null {
   return shared.note === 'instanceDecided' ? { type: 'decision', index: shared.instance } : null;
 }
 
-/** Gets the steps of honest replicas, and adds violations to `found`. */
+/** Gets the steps of honest replicas, and adds violations to `violations`. */
 export class InstanceInvariants {
   readonly #ids: Readonly<Record<'agreement' | 'validity', string>>;
   readonly #inputs = new Map<number, Set<Bit>>();
@@ -27,7 +27,7 @@ export class InstanceInvariants {
   }
 
   /** Agreement: all decide the same. Validity: the decision was the input of an honest replica. */
-  check(self: ReplicaId, effects: readonly Effect<unknown, AnyNote>[], found: Violation[]): void {
+  check(self: ReplicaId, effects: readonly Effect<unknown, AnyNote>[], violations: Violation[]): void {
     for (const effect of effects) {
       if (effect.type !== 'note') continue;
       const note = effect.note as InstanceNote;
@@ -41,9 +41,9 @@ export class InstanceInvariants {
       this.#decisions.set(instance, first);
       const what = `${self} decided ${value} in instance ${instance}`;
       if (first.value !== value) {
-        found.push({ id: this.#ids.agreement, text: `${what}, and ${first.by} ${first.value}` });
+        violations.push({ id: this.#ids.agreement, text: `${what}, and ${first.by} ${first.value}` });
       } else if (!this.#inputs.get(instance)?.has(value)) {
-        found.push({ id: this.#ids.validity, text: `${what}, which was no honest input` });
+        violations.push({ id: this.#ids.validity, text: `${what}, which was no honest input` });
       }
     }
   }

@@ -51,8 +51,8 @@ export function createSeries(
 /** Loads the series, and returns the records that {@link persistWhileOpen} wrote in the open instance. */
 export function recoverSeries(series: Series, durable: DurableState): Map<string, Json> {
   Object.assign(series, durable.get(seriesKey));
-  const kept = [...durable].filter(([key]) => key.startsWith(openPrefix));
-  return new Map(kept.map(([key, value]) => [key.slice(openPrefix.length), value]));
+  const records = [...durable].filter(([key]) => key.startsWith(openPrefix));
+  return new Map(records.map(([key, value]) => [key.slice(openPrefix.length), value]));
 }
 
 /** Writes a record that is deleted when the replica leaves the open instance. */
@@ -89,7 +89,7 @@ export function takeInput(
   return true;
 }
 
-/** Decides the open instance, which stays open until {@link moveTo}. */
+/** Decides the open instance, which stays open until {@link openInstance}. */
 export function decide(series: Series, value: Bit, phase: number, effects: Effects): void {
   const { instance } = series.open;
   series.open = { ...series.open, decision: value, phase };
@@ -98,7 +98,7 @@ export function decide(series: Series, value: Bit, phase: number, effects: Effec
 }
 
 /** Leaves the open instance for a later one. */
-export function moveTo(series: Series, instance: number, effects: Effects): void {
+export function openInstance(series: Series, instance: number, effects: Effects): void {
   const { open, past } = series;
   const isWorthKeeping = open.input !== null || open.decision !== null;
   if (isWorthKeeping) series.past = [...past, open].slice(-limits.instancesKept);
@@ -123,15 +123,15 @@ export function decisionsFrom(series: Series, first: number): InstanceDecision[]
 }
 
 /** Notes that the voter `from` announced a decision. Only its first announcement for an instance counts. */
-export function hearDecision(
+export function recordAnnouncement(
   series: Series,
   from: ReplicaId,
   { instance, value }: InstanceDecision,
 ): void {
-  const told = series.announced.get(from) ?? new Map<number, Bit>();
-  series.announced.set(from, told);
-  if (!told.has(instance)) told.set(instance, value);
-  if (told.size > limits.instancesKept + 1) told.delete(Math.min(...told.keys()));
+  const decisions = series.announced.get(from) ?? new Map<number, Bit>();
+  series.announced.set(from, decisions);
+  if (!decisions.has(instance)) decisions.set(instance, value);
+  if (decisions.size > limits.instancesKept + 1) decisions.delete(Math.min(...decisions.keys()));
 }
 
 /** The voters that have announced this decision. */

@@ -34,5 +34,5 @@ export const instanceTerms = (era: string): Terms => ({
   pace: () => 'No timeout decides anything.',
   dots: [{ shape: 'request', heavy: true, means: `A message, in the colour of its ${era}` }],
   legend: { leader: null, candidate: null, follower: `A replica, with its ${era}` },
-  patience: [],
+  leaderTimers: [],
 });

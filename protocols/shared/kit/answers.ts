@@ -10,17 +10,17 @@ import type { Effect, Ticks } from '#protocols/shared/contract/replica.ts';
 import type { Timing } from '#protocols/shared/contract/timing.ts';
 
 /** How often each peer was sent each item in this period, which begins with the first reply. */
-export type Answered = Map<MemberId, Map<string, number>>;
+export type AnswerCounts = Map<MemberId, Map<string, number>>;
 
 /**
- * Whether `asker` may get `what` once more in this period, at most `timesMax` times. If so, this counts as one time.
+ * Whether `requester` may get `item` once more in this period, at most `timesMax` times. If so, this counts as one time.
  */
-export function mayGive(answered: Answered, asker: MemberId, what: string, timesMax = 1): boolean {
-  const given = answered.get(asker) ?? new Map<string, number>();
-  answered.set(asker, given);
-  const times = given.get(what) ?? 0;
+export function takeAllowance(answered: AnswerCounts, requester: MemberId, item: string, timesMax = 1): boolean {
+  const counts = answered.get(requester) ?? new Map<string, number>();
+  answered.set(requester, counts);
+  const times = counts.get(item) ?? 0;
   if (times >= timesMax) return false;
-  given.set(what, times + 1);
+  counts.set(item, times + 1);
   return true;
 }
 
@@ -28,74 +28,74 @@ export function mayGive(answered: Answered, asker: MemberId, what: string, times
 export const answersTimer = 'answers';
 
 /** The length of a period: the least time that an honest replica waits before it asks again. */
-export function periodOf({ electionTicksMin }: Timing): Ticks {
+export function retryPeriodOf({ electionTicksMin }: Timing): Ticks {
   return Math.ceil(electionTicksMin / 2);
 }
 
 /** The parts of a replica that are needed to limit its answers. */
-export interface Answering<M = never> {
+export interface Responder<M = never> {
   readonly state: {
     readonly self: ReplicaId;
     readonly setting: { readonly voters: readonly ReplicaId[] };
-    readonly answered: Answered;
+    readonly answered: AnswerCounts;
   };
   readonly context: Pick<ReplicaContext, 'timing'>;
   readonly effects: { push(effect: Effect<M, never>): unknown };
 }
 
-/** {@link mayGive} for a replica, which answers only the other voters. */
+/** {@link takeAllowance} for a replica, which answers only the other voters. */
 export function mayAnswer(
-  { state, context, effects }: Answering,
-  asker: ReplicaId,
-  what: string,
+  { state, context, effects }: Responder,
+  requester: ReplicaId,
+  item: string,
   timesMax = 1,
 ): boolean {
   const { self, setting, answered } = state;
-  if (asker === self || !setting.voters.includes(asker)) return false;
+  if (requester === self || !setting.voters.includes(requester)) return false;
   if (answered.size === 0) {
-    const ticks = periodOf(context.timing);
+    const ticks = retryPeriodOf(context.timing);
     effects.push({ type: 'setTimer', timer: answersTimer, ticksMin: ticks, ticksMax: ticks });
   }
-  return mayGive(answered, asker, what, timesMax);
+  return takeAllowance(answered, requester, item, timesMax);
 }
 
-/** The entry of {@link Answered} that counts the characters of large answers. */
-const spent = 'bytes';
+/** The entry of {@link AnswerCounts} that counts the characters of large answers. */
+const bytesKey = 'bytes';
 
-/** Whether `asker` has used up its byte quota for this period. It must retry later, or ask another replica. */
-function hasHadEnough({ state }: Pick<Answering, 'state'>, asker: ReplicaId): boolean {
-  return (state.answered.get(asker)?.get(spent) ?? 0) >= limits.answerBytesMax;
+/** Whether `requester` has used up its byte quota for this period. It must retry later, or ask another replica. */
+function isOverQuota({ state }: Pick<Responder, 'state'>, requester: ReplicaId): boolean {
+  return (state.answered.get(requester)?.get(bytesKey) ?? 0) >= limits.answerBytesMax;
 }
 
 /**
- * Sends all messages of a large reply, or none if `asker` has used up its byte quota. That quota bounds the sum over
+ * Sends all messages of a large reply, or none if `requester` has used up its byte quota. That quota bounds the sum over
  * different items. {@link mayAnswer} must have allowed the reply.
  */
-export function sendAnswer<M>(giver: Answering<M>, asker: ReplicaId, ...messages: M[]): void {
-  const given = giver.state.answered.get(asker);
-  if (!given || hasHadEnough(giver, asker)) return;
+export function sendAnswer<M>(responder: Responder<M>, requester: ReplicaId, ...messages: M[]): void {
+  const counts = responder.state.answered.get(requester);
+  if (!counts || isOverQuota(responder, requester)) return;
   for (const message of messages) {
-    given.set(spent, (given.get(spent) ?? 0) + JSON.stringify(message).length);
-    giver.effects.push({ type: 'send', to: [asker], message });
+    counts.set(bytesKey, (counts.get(bytesKey) ?? 0) + JSON.stringify(message).length);
+    responder.effects.push({ type: 'send', to: [requester], message });
   }
 }
 
 /** Requests of one peer per period that may yield no data. An honest replica rarely asks for what it was just sent. */
-const fruitlessQuestionsMax = 16;
+const emptyLookupsMax = 16;
 
 /**
- * Runs `answer`, which searches the history, unless `asker` has used up its byte quota. A request that yields no data
+ * Runs `answer`, which searches the history, unless `requester` has used up its byte quota. A request that yields no data
  * still costs that search, so only a few such requests are served in a period.
  */
 export function answerFromHistory(
-  giver: Pick<Answering, 'state'>,
-  asker: ReplicaId,
+  responder: Pick<Responder, 'state'>,
+  requester: ReplicaId,
   answer: () => void,
 ): void {
-  const { answered } = giver.state;
-  const count = (what: string): number => answered.get(asker)?.get(what) ?? 0;
-  if (hasHadEnough(giver, asker) || count('fruitless') >= fruitlessQuestionsMax) return;
-  const before = count(spent);
+  const { answered } = responder.state;
+  const count = (item: string): number => answered.get(requester)?.get(item) ?? 0;
+  if (isOverQuota(responder, requester) || count('fruitless') >= emptyLookupsMax) return;
+  const bytesBefore = count(bytesKey);
   answer();
-  if (count(spent) === before) answered.get(asker)?.set('fruitless', count('fruitless') + 1);
+  if (count(bytesKey) === bytesBefore) answered.get(requester)?.set('fruitless', count('fruitless') + 1);
 }

@@ -6,27 +6,27 @@
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { firstAnswerSize, sizeOf } from './answer-sizes.ts';
-import { type Answering, mayAnswer, sendAnswer } from './answers.ts';
+import { type Responder, mayAnswer, sendAnswer } from './answers.ts';
 import { sha256Hex } from './encoding/digest.ts';
 import { slicesOf } from './encoding/slices.ts';
 
 /** A state as text in chunks, each of which fits a message and a record. */
-export interface Pieces {
-  readonly pieces: readonly string[];
-  readonly pieceDigests: readonly string[];
+export interface ChunkedState {
+  readonly chunks: readonly string[];
+  readonly chunkDigests: readonly string[];
 }
 
 /** The state as JSON text, in chunks of at most `limits.chunkCharactersMax` characters. */
-export function cutIntoPieces(state: object): string[] {
+export function cutIntoChunks(state: object): string[] {
   return slicesOf(JSON.stringify(state), limits.chunkCharactersMax);
 }
 
-export function withDigests(pieces: readonly string[]): Pieces {
-  return { pieces, pieceDigests: pieces.map(sha256Hex) };
+export function withDigests(chunks: readonly string[]): ChunkedState {
+  return { chunks, chunkDigests: chunks.map(sha256Hex) };
 }
 
 /** Whether `data` is the chunk that has this digest. A protocol's rules export it, so that tests can replace it. */
-export function isPiece(data: string, digest: string): boolean {
+export function isValidChunk(data: string, digest: string): boolean {
   return sha256Hex(data) === digest;
 }
 
@@ -34,32 +34,32 @@ export function isPiece(data: string, digest: string): boolean {
 const savingMin = 3 * firstAnswerSize;
 
 /** Whether a replica should fetch `state` in place of the decisions or blocks that lead to it (K24). */
-export function isCheaperThan(state: Pieces, history: Iterable<object>): boolean {
-  let rest = sizeOf(state.pieces) + sizeOf(state.pieceDigests) + savingMin;
+export function isCheaperThan(state: ChunkedState, history: Iterable<object>): boolean {
+  let sizeLeft = sizeOf(state.chunks) + sizeOf(state.chunkDigests) + savingMin;
   for (const item of history) {
-    rest -= sizeOf(item);
-    if (rest < 0) return true;
+    sizeLeft -= sizeOf(item);
+    if (sizeLeft < 0) return true;
   }
   return false;
 }
 
 /** The chunks that a replica asks for, of the state at `checkpoint`. */
-interface Asked {
+interface RequestedChunks {
   readonly by: ReplicaId;
   readonly checkpoint: number;
   readonly wanted: readonly number[];
 }
 
 /** Sends the chunks that exist. The requester gets each chunk once in a period (K11). */
-export function givePieces<M>(
-  giver: Answering<M>,
-  { by, checkpoint, wanted }: Asked,
-  { pieces }: Pieces,
-  messageOf: (piece: number, data: string) => M,
+export function serveChunks<M>(
+  responder: Responder<M>,
+  { by, checkpoint, wanted }: RequestedChunks,
+  { chunks }: ChunkedState,
+  messageOf: (chunk: number, data: string) => M,
 ): void {
-  for (const piece of wanted) {
-    const data = pieces[piece];
-    if (data === undefined || !mayAnswer(giver, by, `piece ${checkpoint} ${piece}`)) continue;
-    sendAnswer(giver, by, messageOf(piece, data));
+  for (const chunk of wanted) {
+    const data = chunks[chunk];
+    if (data === undefined || !mayAnswer(responder, by, `piece ${checkpoint} ${chunk}`)) continue;
+    sendAnswer(responder, by, messageOf(chunk, data));
   }
 }

@@ -2,7 +2,7 @@
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 
-const nothing: readonly Violation[] = [];
+const noViolations: readonly Violation[] = [];
 
 /** Collects violations until the checker drains them. */
 export class Violations {
@@ -14,7 +14,7 @@ export class Violations {
   }
 
   drain(): readonly Violation[] {
-    if (this.list.length === 0) return nothing;
+    if (this.list.length === 0) return noViolations;
     const found = this.list;
     this.list = [];
     return found;

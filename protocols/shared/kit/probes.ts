@@ -7,7 +7,7 @@ import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { type Answering, mayAnswer, periodOf } from './answers.ts';
+import { type Responder, mayAnswer, retryPeriodOf } from './answers.ts';
 
 export const probeSchema = v.strictObject({
   type: v.literal('PROBE'),
@@ -20,52 +20,52 @@ export type Probe = Readonly<v.InferOutput<typeof probeSchema>>;
 
 export const probeTimer = 'probe';
 
-export interface Probing {
+export interface ProbeState {
   /** The number of the last request. */
-  question: number;
+  requestId: number;
   /** The replica that has that request; `null` if no answer is awaited. */
-  awaited: ReplicaId | null;
+  awaitedPeer: ReplicaId | null;
 }
 
-/** Starts the probe timer. Call it after each request to `helper`. */
-export function awaitAnswer(asker: Answering, probing: Probing, helper: ReplicaId): void {
-  probing.question++;
-  probing.awaited = helper;
-  armProbe(asker);
+/** Starts the probe timer. Call it after each request to `peer`. */
+export function awaitAnswer(replica: Responder, probing: ProbeState, peer: ReplicaId): void {
+  probing.requestId++;
+  probing.awaitedPeer = peer;
+  armProbe(replica);
 }
 
 const probesPerPeriod = 3;
 
-function armProbe({ context: { timing }, effects }: Answering): void {
-  const ticks = Math.ceil(periodOf(timing) / probesPerPeriod) + 2 * timing.flightTicks;
+function armProbe({ context: { timing }, effects }: Responder): void {
+  const ticks = Math.ceil(retryPeriodOf(timing) / probesPerPeriod) + 2 * timing.flightTicks;
   effects.push({ type: 'setTimer', timer: probeTimer, ticksMin: ticks, ticksMax: ticks });
 }
 
-export function stopProbing({ effects }: Answering, probing: Probing): void {
-  if (probing.awaited === null) return;
-  probing.awaited = null;
+export function stopProbing({ effects }: Responder, probing: ProbeState): void {
+  if (probing.awaitedPeer === null) return;
+  probing.awaitedPeer = null;
   effects.push({ type: 'cancelTimer', timer: probeTimer });
 }
 
 /** Sends a PROBE, again and again until the answer comes or the turn ends. Our addition (K24). */
-export function onProbeTimeout(asker: Answering<Probe>, { question, awaited }: Probing): void {
-  if (awaited === null) return;
-  const message: Probe = { type: 'PROBE', tag: question, isReply: false };
-  asker.effects.push({ type: 'send', to: [awaited], message });
-  armProbe(asker);
+export function onProbeTimeout(replica: Responder<Probe>, { requestId, awaitedPeer }: ProbeState): void {
+  if (awaitedPeer === null) return;
+  const message: Probe = { type: 'PROBE', tag: requestId, isReply: false };
+  replica.effects.push({ type: 'send', to: [awaitedPeer], message });
+  armProbe(replica);
 }
 
 /** The rate limit on PROBEs: an honest replica probes for its own requests, and once for each STATUS (K11). */
 const probesAnsweredMax = probesPerPeriod + limits.statusesAnsweredMax;
 
 /** Echoes the PROBE of another replica. For an echo of its own, returns whether the pending request was lost. */
-export function takeProbe(
-  replica: Answering<Probe>,
-  probing: Probing,
+export function handleProbe(
+  replica: Responder<Probe>,
+  probing: ProbeState,
   from: ReplicaId,
   probe: Probe,
 ): boolean {
-  if (probe.isReply) return from === probing.awaited && probe.tag === probing.question;
+  if (probe.isReply) return from === probing.awaitedPeer && probe.tag === probing.requestId;
   if (mayAnswer(replica, from, 'probe', probesAnsweredMax)) {
     replica.effects.push({ type: 'send', to: [from], message: { ...probe, isReply: true } });
   }

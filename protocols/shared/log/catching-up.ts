@@ -15,8 +15,8 @@ import {
   baseDuringTransfers,
   mayServeEntries,
   type TransferSource,
-  servePiece,
-  type Wanted,
+  serveChunk,
+  type PartRequest,
 } from './transfers.ts';
 import {
   bytesOfEntries,
@@ -27,7 +27,7 @@ import {
   type LogEntry,
 } from './log.ts';
 import { entriesSchema } from './messages.ts';
-import { collect, type Collected, type Piece, pieceFields } from './pieces.ts';
+import { appendChunk, type ChunkBuffer, type Chunk, chunkFields } from './chunks.ts';
 import { compact, replaceAll } from './snapshots.ts';
 import type { LogCore, LogState } from './state.ts';
 
@@ -36,24 +36,24 @@ export interface CatchUpPart {
   /** The index before `entries`, or the last index of the snapshot. */
   readonly after: number;
   readonly entries: readonly LogEntry[];
-  readonly piece: SnapshotPiece | null;
+  readonly piece: SnapshotChunk | null;
   /** The end of the sender's log, and its commit index. */
   readonly last: number;
   readonly commit: number;
 }
 
-interface SnapshotPiece extends Piece {
+interface SnapshotChunk extends Chunk {
   /** The term of the snapshot's last entry. */
   readonly term: number;
 }
 
 /** The log of another replica, as far as it has arrived. */
-export interface Copy {
+export interface LogCopy {
   readonly from: ReplicaId;
   /** `entries` follow this index. Up to it, the replica's own log or `snapshot` equals the log of `from`. */
   after: number;
   entries: LogEntry[];
-  snapshot: (Collected & { readonly term: number }) | null;
+  snapshot: (ChunkBuffer & { readonly term: number }) | null;
   /** New entries that `from` has sent meanwhile, by index. They join `entries` once these reach them. */
   readonly ahead: Map<number, LogEntry>;
   /** The copy is complete at this index: the end of the log when its first part was sent. */
@@ -64,7 +64,7 @@ export interface Copy {
   readonly window: FetchWindow;
 }
 
-export const wantedSchema = v.strictObject({
+export const partRequestSchema = v.strictObject({
   after: integerSchema,
   snapshot: integerSchema,
   offset: integerSchema,
@@ -74,13 +74,13 @@ export const wantedSchema = v.strictObject({
 export const partSchema: v.GenericSchema<unknown, CatchUpPart> = v.strictObject({
   after: integerSchema,
   entries: entriesSchema,
-  piece: v.nullable(v.strictObject({ term: integerSchema, ...pieceFields })),
+  piece: v.nullable(v.strictObject({ term: integerSchema, ...chunkFields })),
   last: integerSchema,
   commit: integerSchema,
 });
 
 /** Up to `after` the replica's log must be known to equal that of `from`, as it does up to its commit index. */
-export function beginCopy(from: ReplicaId, after: number): Copy {
+export function beginCopy(from: ReplicaId, after: number): LogCopy {
   return {
     from,
     after,
@@ -94,12 +94,12 @@ export function beginCopy(from: ReplicaId, after: number): Copy {
 }
 
 /** The first part after the index `after`, for a replica that has not asked yet. */
-export function firstWanted(after: number): Wanted {
+export function firstPartRequest(after: number): PartRequest {
   return { after, snapshot: 0, offset: 0, size: firstAnswerSize };
 }
 
 /** The part that `copy` needs next. */
-export function wantedBy(copy: Copy): Wanted {
+export function nextPartRequest(copy: LogCopy): PartRequest {
   const size = sizeToAsk(copy.window);
   if (copy.snapshot && !copy.snapshot.done) {
     // The replica's own position is gone from the sender's log, so any index below the base asks for the snapshot.
@@ -109,12 +109,12 @@ export function wantedBy(copy: Copy): Wanted {
 }
 
 /** The last index of what has arrived. */
-export function endOfCopy(copy: Copy): number {
+export function endOfCopy(copy: LogCopy): number {
   return copy.after + copy.entries.length;
 }
 
 /** Whether its snapshot has arrived only in part. Until the rest has, no entries can follow. */
-function lacksPieces(copy: Copy): boolean {
+function lacksChunks(copy: LogCopy): boolean {
   return copy.snapshot !== null && !copy.snapshot.done;
 }
 
@@ -128,21 +128,21 @@ export function partAfter(
   return { after, entries, piece: null, last: lastIndexOf(log), commit: commitIndex };
 }
 
-/** The answer to `wanted`; `null` if `asker` has used up its quota, and must ask again later. */
+/** The answer to `request`; `null` if `requester` has used up its quota, and must ask again later. */
 export function partFor(
   source: TransferSource,
-  asker: ReplicaId,
-  wanted: Wanted,
+  requester: ReplicaId,
+  request: PartRequest,
 ): CatchUpPart | null {
   const { log, snapshot, commitIndex: commit } = source.state;
-  if (!snapshot || wanted.after >= log.baseIndex) {
-    const part = partAfter(source.state, wanted.after, wanted.size);
+  if (!snapshot || request.after >= log.baseIndex) {
+    const part = partAfter(source.state, request.after, request.size);
     const { after, entries } = part;
     const span = { after, last: after + entries.length, bytes: () => bytesOfEntries(entries) };
-    return mayServeEntries(source, asker, span) ? part : null;
+    return mayServeEntries(source, requester, span) ? part : null;
   }
   const newest = { position: snapshot.lastIncludedIndex, snapshot };
-  const served = servePiece(source, asker, wanted, newest);
+  const served = serveChunk(source, requester, request, newest);
   if (!served) return null;
   const piece = { term: served.snapshot.lastIncludedTerm, ...served.piece };
   return { after: served.position, entries: [], piece, last: lastIndexOf(log), commit };
@@ -168,24 +168,24 @@ const entriesMax = 2 * (limits.uncommittedEntriesMax + limits.entriesPerSnapshot
  * Keeps the entries after the index `after`, which the source of the copy has just ordered. Otherwise the replica would
  * have to ask for them too, one part in each round trip, and people may write faster than that.
  */
-export function keepAhead({ ahead }: Copy, after: number, entries: readonly LogEntry[]): void {
+export function bufferEntries({ ahead }: LogCopy, after: number, entries: readonly LogEntry[]): void {
   if (ahead.size > entriesMax) return;
   for (const [i, entry] of entries.entries()) ahead.set(after + 1 + i, entry);
 }
 
 /** Adds what is new in `part`. Returns whether the copy grew or is complete: if not, the part was repeated or early. */
-export function addPart(copy: Copy, part: CatchUpPart): boolean {
+export function addPart(copy: LogCopy, part: CatchUpPart): boolean {
   copy.last ??= part.last;
   copy.commit = Math.max(copy.commit, part.commit);
-  const hasGrown = part.piece ? addPiece(copy, part.after, part.piece) : addEntries(copy, part);
+  const hasGrown = part.piece ? addChunk(copy, part.after, part.piece) : addEntries(copy, part);
   if (!hasGrown) return isComplete(copy);
-  joinAhead(copy);
+  appendBuffered(copy);
   resizeWindow(copy.window, sizeOf(part));
   return true;
 }
 
-function addEntries(copy: Copy, part: CatchUpPart): boolean {
-  if (lacksPieces(copy)) return false;
+function addEntries(copy: LogCopy, part: CatchUpPart): boolean {
+  if (lacksChunks(copy)) return false;
   if (copy.entries.length > entriesMax) return false;
   const leavesGap = part.after > endOfCopy(copy);
   if (leavesGap) return false;
@@ -194,9 +194,9 @@ function addEntries(copy: Copy, part: CatchUpPart): boolean {
   return fresh.length > 0;
 }
 
-/** Adds those of the entries kept by `keepAhead` that now follow without a gap. */
-function joinAhead(copy: Copy): void {
-  if (lacksPieces(copy)) return;
+/** Adds those of the entries kept by `bufferEntries` that now follow without a gap. */
+function appendBuffered(copy: LogCopy): void {
+  if (lacksChunks(copy)) return;
   for (;;) {
     const next = copy.ahead.get(endOfCopy(copy) + 1);
     if (!next) return;
@@ -204,7 +204,7 @@ function joinAhead(copy: Copy): void {
   }
 }
 
-function addPiece(copy: Copy, index: number, piece: SnapshotPiece): boolean {
+function addChunk(copy: LogCopy, index: number, piece: SnapshotChunk): boolean {
   // Refuses an index so large that later entries would exceed the integer limit (K7).
   if (index > limits.integerMax / 2) return false;
   if (piece.offset === 0 && index > endOfCopy(copy)) {
@@ -213,12 +213,12 @@ function addPiece(copy: Copy, index: number, piece: SnapshotPiece): boolean {
     copy.snapshot = { term: piece.term, data: '', done: false };
   }
   if (copy.snapshot === null || index !== copy.after) return false;
-  return collect(copy.snapshot, piece);
+  return appendChunk(copy.snapshot, piece);
 }
 
 /** Whether `copy` has all that the sender's log held when its first part was sent. */
-export function isComplete(copy: Copy): boolean {
-  if (copy.last === null || lacksPieces(copy)) return false;
+export function isComplete(copy: LogCopy): boolean {
+  if (copy.last === null || lacksChunks(copy)) return false;
   return endOfCopy(copy) >= copy.last;
 }
 
@@ -227,7 +227,7 @@ export function isComplete(copy: Copy): boolean {
  * writes, which the caller persists together with its label; `null` if the copy's snapshot is corrupt. The caller also
  * raises the commit index.
  */
-export function adoptCopy(core: LogCore, copy: Copy): Write[] | null {
+export function adoptCopy(core: LogCore, copy: LogCopy): Write[] | null {
   const { state } = core;
   const { from, after, entries, snapshot } = copy;
   let writes: Write[] | null = [];
@@ -245,9 +245,9 @@ export function adoptCopy(core: LogCore, copy: Copy): Write[] | null {
     core.effects.push({ type: 'note', note });
   }
   // Entries that the log has already are not written again.
-  let kept = Math.max(after, state.commitIndex);
-  while (isSameEntry(entryAt(state.log, kept + 1), entries[kept - after])) kept++;
-  return [...writes, ...replaceFrom(core, from, kept + 1, entries.slice(kept - after))];
+  let lastKept = Math.max(after, state.commitIndex);
+  while (isSameEntry(entryAt(state.log, lastKept + 1), entries[lastKept - after])) lastKept++;
+  return [...writes, ...replaceFrom(core, from, lastKept + 1, entries.slice(lastKept - after))];
 }
 
 function isSameEntry(a: LogEntry | undefined, b: LogEntry | undefined): boolean {

@@ -8,7 +8,7 @@ import {
   isQuery,
 } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { ForClients } from './messages.ts';
+import type { ProxyMessage } from './messages.ts';
 import { askNewLeader, onQueries, onReadIndex, onReadIndexResponse, updateReads } from './reads.ts';
 import {
   onForwardReplies,
@@ -36,7 +36,7 @@ function isRequest(message: ClientMessage): message is ClientRequest {
  * Passes on to its handler a message that another replica sends on behalf of clients. Our addition to Raft §8 (R38,
  * R41).
  */
-export function onForClients(core: LogCore, from: ReplicaId, message: ForClients): void {
+export function onProxyMessage(core: LogCore, from: ReplicaId, message: ProxyMessage): void {
   switch (message.type) {
     case 'ForwardRequests':
       return onForwardRequests(core, from, message.requests);
@@ -54,7 +54,7 @@ export function updateClients(core: LogCore): void {
   const { state } = core;
   if (hasLeaderChanged(state)) {
     const { leaderId: leader, currentTerm: term } = state;
-    state.handedTo = leader === null ? null : { leader, term };
+    state.forwardedTo = leader === null ? null : { leader, term };
     queueAgain(core);
     askNewLeader(core);
   }
@@ -63,7 +63,7 @@ export function updateClients(core: LogCore): void {
 }
 
 /** The same replica in a later term counts as another leader: it may have dropped what it was handed. */
-function hasLeaderChanged({ handedTo, leaderId, currentTerm }: LogState): boolean {
-  if (handedTo === null) return leaderId !== null;
-  return handedTo.leader !== leaderId || handedTo.term !== currentTerm;
+function hasLeaderChanged({ forwardedTo, leaderId, currentTerm }: LogState): boolean {
+  if (forwardedTo === null) return leaderId !== null;
+  return forwardedTo.leader !== leaderId || forwardedTo.term !== currentTerm;
 }

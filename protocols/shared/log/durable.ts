@@ -8,7 +8,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { DurableState, Json, Write } from '#protocols/shared/contract/replica.ts';
 import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
-import { damage } from '#protocols/shared/kit/damage.ts';
+import { corruptionError } from '#protocols/shared/kit/corruption.ts';
 import { requestKey } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { slicesOf } from '#protocols/shared/kit/encoding/slices.ts';
 import { restore } from './execution.ts';
@@ -31,8 +31,8 @@ import type { LogCore, LogState, Snapshot } from './state.ts';
 
 const logPrefix = 'log/';
 const snapshotPrefix = 'snapshot/';
-const logPrefixes = padded(logPrefix);
-const snapshotPrefixes = padded(snapshotPrefix);
+const logPrefixes = paddedPrefixes(logPrefix);
+const snapshotPrefixes = paddedPrefixes(snapshotPrefix);
 /** The size of one record of a snapshot: writes should stay small, and a journal's record below 64 KiB. */
 const recordCharactersMax = 8_192;
 const snapshotSchema = v.strictObject({
@@ -45,16 +45,16 @@ const snapshotSchema = v.strictObject({
 
 /** `log/0000000000000012`: 16 digits are enough for every index, and the keys sort in the order of the log. */
 export function logKey(index: number): string {
-  return numbered(logPrefixes, index);
+  return numberedKey(logPrefixes, index);
 }
 
 /** `prefix` with as many zeros as a number of 0, 1, 2 … digits needs to fill 16 places. */
-export function padded(prefix: string): readonly string[] {
+export function paddedPrefixes(prefix: string): readonly string[] {
   return Array.from({ length: 17 }, (_, digits) => prefix + '0'.repeat(16 - digits));
 }
 
-/** The key with the number `index` in 16 digits, for `prefixes` from `padded`. */
-export function numbered(prefixes: readonly string[], index: number): string {
+/** The key with the number `index` in 16 digits, for `prefixes` from `paddedPrefixes`. */
+export function numberedKey(prefixes: readonly string[], index: number): string {
   const text = String(index);
   return (prefixes[text.length] as string) + text;
 }
@@ -89,7 +89,7 @@ export function snapshotWrites(
     { type: 'deleteRange', from: snapshotPrefix, to: `${snapshotPrefix}~` },
     { type: 'put', key: 'snapshot', value: header as unknown as Json },
     ...pieces.map((value, i): Write => {
-      return { type: 'put', key: numbered(snapshotPrefixes, i), value };
+      return { type: 'put', key: numberedKey(snapshotPrefixes, i), value };
     }),
     truncationWrite(from, to),
   ];
@@ -107,9 +107,9 @@ export function snapshotPositionOf(durable: DurableState): LogPosition | undefin
 }
 
 /** Why the replica stopped voting before it crashed, or `null`. */
-export function stoppedIn(durable: DurableState): string | null {
+export function stopReasonIn(durable: DurableState): string | null {
   const stopped = durable.get('stopped') ?? null;
-  return stopped === null || typeof stopped === 'string' ? stopped : damage('stopped');
+  return stopped === null || typeof stopped === 'string' ? stopped : corruptionError('stopped');
 }
 
 /**
@@ -149,31 +149,31 @@ function rememberRemoved({ log, removed }: LogState, first: number): void {
 export function loadLog(core: LogCore, durable: DurableState, currentTerm: number): string | null {
   const { state } = core;
   const log = emptyLog(latestConfiguration(state.log).configuration);
-  const found = recoverSnapshot(durable, log);
-  if (!found.ok) return damage('snapshot');
-  const { snapshot } = found;
+  const recovered = recoverSnapshot(durable, log);
+  if (!recovered.ok) return corruptionError('snapshot');
+  const { snapshot } = recovered;
   let lastTerm = log.baseTerm;
-  if (lastTerm > currentTerm) return damage('snapshot');
+  if (lastTerm > currentTerm) return corruptionError('snapshot');
   for (;;) {
     const index = lastIndexOf(log) + 1;
     const record = durable.get(logKey(index));
     if (record === undefined) break;
     const parsed = v.safeParse(logEntrySchema, record);
-    if (!parsed.success) return damage(`entry ${index}`);
+    if (!parsed.success) return corruptionError(`entry ${index}`);
     const entry = parsed.output;
-    if (entry.term < lastTerm || entry.term > currentTerm) return damage(`term of entry ${index}`);
+    if (entry.term < lastTerm || entry.term > currentTerm) return corruptionError(`term of entry ${index}`);
     lastTerm = entry.term;
     appendTo(log, [entry]);
   }
   // A record that the loop has not reached lies behind a gap.
   let records = 0;
   for (const key of durable.keys()) if (key.startsWith(logPrefix)) records++;
-  if (records !== log.entries.length) return damage(`entry ${lastIndexOf(log) + 1}`);
+  if (records !== log.entries.length) return corruptionError(`entry ${lastIndexOf(log) + 1}`);
   if (snapshot && termAt(log, snapshot.lastIncludedIndex) !== snapshot.lastIncludedTerm) {
-    return damage(`entry ${snapshot.lastIncludedIndex}`);
+    return corruptionError(`entry ${snapshot.lastIncludedIndex}`);
   }
   if (snapshot) {
-    if (!restore(core, snapshot)) return damage('snapshot');
+    if (!restore(core, snapshot)) return corruptionError('snapshot');
     restartLog(state.log, { index: log.baseIndex, term: log.baseTerm }, snapshot.configuration);
   }
   appendTo(state.log, log.entries);
@@ -192,7 +192,7 @@ function recoverSnapshot(
   const { position, configuration, base, pieces } = parsed.output;
   const texts: string[] = [];
   while (texts.length < pieces) {
-    const text = durable.get(numbered(snapshotPrefixes, texts.length));
+    const text = durable.get(numberedKey(snapshotPrefixes, texts.length));
     if (typeof text !== 'string') return { ok: false };
     texts.push(text);
   }

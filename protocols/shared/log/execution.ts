@@ -12,7 +12,7 @@ import { entryAt } from './log.ts';
 import { answerAll, type Replies, addReply } from './requests.ts';
 import type { LogCore, Snapshot } from './state.ts';
 
-const nothing: Result = { ok: true, value: null };
+const emptyResult: Result = { ok: true, value: null };
 
 /** Fig. 2 (all servers): applies each entry that is committed but not yet applied, one after the other. */
 export function applyCommitted(core: LogCore): void {
@@ -26,7 +26,7 @@ export function applyCommitted(core: LogCore): void {
     if (!entry) throw new Error(`committed entry ${index} is not in the log`);
     if (entry.kind === 'config') service.setSeats(entry.configuration.voters);
     if (entry.kind !== 'command') {
-      effects.push({ type: 'apply', index, command: null, result: nothing });
+      effects.push({ type: 'apply', index, command: null, result: emptyResult });
       continue;
     }
     const { command, client } = entry.request;

@@ -1,18 +1,18 @@
 /** The parts of a test harness that all protocols on the log layer use. */
 import { forgedCommand } from '#protocols/shared/contract/service/forged-command.ts';
 import type { DeepState } from '#protocols/shared/checking/harness.ts';
-import { repeatsIn } from '#protocols/shared/checking/repeats.ts';
+import { echoRulesFor } from '#protocols/shared/checking/echo-rules.ts';
 import type { ScriptWorld } from '#protocols/shared/checking/schedule.ts';
 import type { ClientRequest } from '#protocols/shared/contract/service/client.ts';
 import type { ClientId } from '#protocols/shared/contract/ids.ts';
 import type { LogNote } from './events.ts';
 import type { Log, LogEntry } from './log.ts';
-import type { ForClients } from './messages.ts';
+import type { ProxyMessage } from './messages.ts';
 import type { LogRules } from './rules.ts';
 import type { LogState } from './state.ts';
 
 /** `rules`, but a snapshot is taken after every `every` entries and leaves `kept` of them in the log. 0: `rules`. */
-export function compacting<R extends LogRules>(
+export function withSnapshotInterval<R extends LogRules>(
   rules: R,
   { every, kept }: ScriptWorld['snapshots'],
 ): R {
@@ -41,13 +41,13 @@ export function withoutForwarded<M extends { readonly type: string }>(
 ): M | null {
   if (message.type !== 'ForwardRequests' || !('requests' in message)) return message;
   const requests = (message.requests as readonly ClientRequest[]).filter(
-    (one) => one.client !== client,
+    (request) => request.client !== client,
   );
   return requests.length > 0 ? { ...message, requests } : null;
 }
 
 /** A ReadIndexResponse must echo the context of its request, by which the follower finds the waiting reads. */
-export const readIndexRepeat = repeatsIn<ForClients>()('ReadIndex', 'ReadIndexResponse', [
+export const readIndexEcho = echoRulesFor<ProxyMessage>()('ReadIndex', 'ReadIndexResponse', [
   'context',
 ]);
 
@@ -61,8 +61,8 @@ export const logTruncated: LogDeepState = {
 
 export const snapshotInstalled: LogDeepState = {
   title: 'a state installed from another replica',
-  isReachedBy(told) {
-    const note = told as LogNote;
+  isReachedBy(anyNote) {
+    const note = anyNote as LogNote;
     return note.note === 'snapshotRestored' && note.from !== null;
   },
 };

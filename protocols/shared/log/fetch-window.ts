@@ -11,7 +11,7 @@ export interface FetchWindow {
 }
 
 /** The size that a retry asks for. It is small, since the reply to the first request may still be arriving. */
-const repeatSize = 2_000;
+const retrySize = 2_000;
 /** The largest window. One message rarely holds more. */
 const sizeMax = 16 * firstAnswerSize;
 
@@ -20,18 +20,18 @@ export function initialWindow(): FetchWindow {
 }
 
 export function sizeToAsk({ size, timeouts }: FetchWindow): number {
-  return timeouts > 0 ? repeatSize : size;
+  return timeouts > 0 ? retrySize : size;
 }
 
 /**
  * Adapts the window after a useful reply. It doubles, unless the reply took longer than an earlier one. A late, large
  * reply halves it. A late, small reply answers a retry: the first reply was only lost, so the window stays.
  */
-export function resizeWindow(fetchWindow: FetchWindow, answered: number): void {
+export function resizeWindow(fetchWindow: FetchWindow, answerSize: number): void {
   const { size, timeouts } = fetchWindow;
   const timeoutsMin = Math.min(timeouts, fetchWindow.timeoutsMin ?? timeouts);
   if (timeouts === timeoutsMin) fetchWindow.size = Math.min(2 * size, sizeMax);
-  else if (answered > firstAnswerSize) fetchWindow.size = Math.max(size / 2, firstAnswerSize);
+  else if (answerSize > firstAnswerSize) fetchWindow.size = Math.max(size / 2, firstAnswerSize);
   fetchWindow.timeouts = 0;
   fetchWindow.timeoutsMin = timeoutsMin;
 }

@@ -45,17 +45,17 @@ export const configurationSchema = v.pipe(
 );
 
 /** A configuration and the index of the entry that names it, or of the snapshot it came with. */
-export interface PlacedConfiguration {
+export interface IndexedConfiguration {
   readonly index: number;
   readonly configuration: Configuration;
 }
 
-/** The last configuration at or below `index`; `placed` must be sorted. */
-export function placedAt(
-  placed: readonly PlacedConfiguration[],
+/** The last configuration at or below `index`; `indexed` must be sorted. */
+export function configurationAt(
+  indexed: readonly IndexedConfiguration[],
   index: number,
-): PlacedConfiguration {
-  const found = placed.findLast((one) => one.index <= index) ?? placed[0];
+): IndexedConfiguration {
+  const found = indexed.findLast((one) => one.index <= index) ?? indexed[0];
   if (!found) throw new Error('a log without a configuration');
   return found;
 }
@@ -85,7 +85,7 @@ export interface Log {
   /** `entries[0]` has index `baseIndex + 1`. Terms never decrease along the array. */
   readonly entries: LogEntry[];
   /** In order of index: the configuration in force at the base, then one for each `config` entry above. Never empty. */
-  readonly configurations: PlacedConfiguration[];
+  readonly configurations: IndexedConfiguration[];
 }
 
 /** `initial` is in force until an entry or a snapshot names another configuration. */
@@ -139,7 +139,7 @@ export function compactTo(log: Log, index: number): void {
   log.entries.splice(0, index - log.baseIndex);
   log.baseIndex = index;
   log.baseTerm = term;
-  const before = log.configurations.filter((placed) => placed.index <= index).length;
+  const before = log.configurations.filter((indexed) => indexed.index <= index).length;
   if (before > 1) log.configurations.splice(0, before - 1);
 }
 
@@ -152,7 +152,7 @@ export function restartLog(log: Log, base: LogPosition, configuration: Configura
 }
 
 /** The latest configuration in the log, committed or not (R27). Called after every step, so it must be fast. */
-export function latestConfiguration({ configurations }: Log): PlacedConfiguration {
+export function latestConfiguration({ configurations }: Log): IndexedConfiguration {
   const latest = configurations[configurations.length - 1];
   if (!latest) throw new Error('a log without a configuration');
   return latest;
@@ -184,8 +184,8 @@ function entryBytes(entry: LogEntry): number {
       return requestBytes(entry.request);
     case 'config': {
       const { voters, votersOld, learners, next } = entry.configuration;
-      const nexts = next ? [next.voters, next.learners, next.added] : [];
-      return 192 + 35 * [voters, votersOld, learners, ...nexts].flat().length;
+      const plannedLists = next ? [next.voters, next.learners, next.added] : [];
+      return 192 + 35 * [voters, votersOld, learners, ...plannedLists].flat().length;
     }
     case 'noop':
       return 64;

@@ -79,7 +79,7 @@ export interface AddressedReply {
   readonly reply: ClientReply;
 }
 
-export type ForClients = ReadIndex | ReadIndexResponse | ForwardRequests | ForwardReplies;
+export type ProxyMessage = ReadIndex | ReadIndexResponse | ForwardRequests | ForwardReplies;
 
 const readContextSchema = v.strictObject({ incarnation: integerSchema, number: integerSchema });
 const leaderReadSchema = v.picklist(['index', 'lease']);
@@ -95,7 +95,7 @@ const repliesSchema = v.pipe(
   v.array(v.strictObject({ client: clientIdSchema, reply: clientReplySchema })),
 );
 
-export const forClientsSchemas = [
+export const proxySchemas = [
   v.strictObject({
     type: v.literal('ReadIndex'),
     context: readContextSchema,

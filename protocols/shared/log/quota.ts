@@ -6,10 +6,10 @@
  */
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { bytesOfText } from '#protocols/shared/kit/requests/batches.ts';
-import type { Piece } from './pieces.ts';
+import type { Chunk } from './chunks.ts';
 
 /** What was sent to one peer so far. */
-export interface Given {
+export interface SendQuota {
   /** High-water marks: the last entry sent, the newest snapshot sent, and the offset reached in that snapshot. */
   entry: number;
   snapshot: number;
@@ -26,29 +26,29 @@ export interface LogSpan {
   bytes(): number;
 }
 
-export function nothingGiven(): Given {
+export function initialSendQuota(): SendQuota {
   return { entry: 0, snapshot: 0, offset: 0, repeatedBytes: 0 };
 }
 
 /** Whether the replica may get these entries. If so, they count as given. */
-export function mayGiveEntries(given: Given, span: LogSpan): boolean {
-  if (span.after < given.entry && !mayRepeat(given, span.bytes())) return false;
-  given.entry = Math.max(given.entry, span.last);
+export function maySendEntries(quota: SendQuota, span: LogSpan): boolean {
+  if (span.after < quota.entry && !mayResend(quota, span.bytes())) return false;
+  quota.entry = Math.max(quota.entry, span.last);
   return true;
 }
 
 /** Whether the peer may get this chunk of the snapshot at `position`, which is no older than any sent before. */
-export function mayGivePiece(given: Given, position: number, { offset, data }: Piece): boolean {
-  if (position === given.snapshot && offset < given.offset) {
-    return mayRepeat(given, bytesOfText([data]));
+export function maySendChunk(quota: SendQuota, position: number, { offset, data }: Chunk): boolean {
+  if (position === quota.snapshot && offset < quota.offset) {
+    return mayResend(quota, bytesOfText([data]));
   }
-  given.snapshot = position;
-  given.offset = offset + data.length;
+  quota.snapshot = position;
+  quota.offset = offset + data.length;
   return true;
 }
 
-function mayRepeat(given: Given, bytes: number): boolean {
-  if (given.repeatedBytes + bytes > limits.repeatedBytesAnsweredMax) return false;
-  given.repeatedBytes += bytes;
+function mayResend(quota: SendQuota, bytes: number): boolean {
+  if (quota.repeatedBytes + bytes > limits.resentBytesMax) return false;
+  quota.repeatedBytes += bytes;
   return true;
 }

@@ -8,9 +8,9 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import type { ReadIndex, ReadIndexResponse } from './messages.ts';
 import {
   type LogCore,
-  type Leading,
-  leadingOf,
-  type OwedReadIndex,
+  type LeaderRole,
+  leaderRoleOf,
+  type PendingRead,
   type WaitingQuery,
 } from './state.ts';
 
@@ -19,36 +19,36 @@ import {
  * never answered from a state older than its client has seen, whatever index the leader gives (R40).
  */
 export function onQueries(core: LogCore, queries: readonly ClientQuery[]): void {
-  const { role, queries: all } = core.state;
+  const { role, queries: waitingQueries } = core.state;
   if (role.name === 'stopped') return refuseQueries(core, queries, 'stopped-voting');
   const arrived = queries.map((query): WaitingQuery => {
     const { read, minIndex } = query;
-    return { query, served: read, needsIndex: read !== 'local', asked: null, index: minIndex };
+    return { query, served: read, needsIndex: read !== 'local', requestId: null, index: minIndex };
   });
   for (const waiting of arrived) {
     const key = `${waiting.query.client} ${waiting.query.query}`;
-    all.delete(key);
-    all.set(key, waiting);
+    waitingQueries.delete(key);
+    waitingQueries.set(key, waiting);
   }
-  if (all.size > limits.queriesWaitingMax) refuseQueries(core, evictQueries(all), 'overloaded');
+  if (waitingQueries.size > limits.queriesWaitingMax) refuseQueries(core, evictQueries(waitingQueries), 'overloaded');
   askLeader(core, arrived);
 }
 
 /** Too many queries wait, so the members that have the most lose their oldest (K11). Returns those. */
-function evictQueries(all: Map<string, WaitingQuery>): ClientQuery[] {
-  const shares = new Map<MemberId, string[]>();
-  for (const [key, { query }] of all) {
+function evictQueries(waitingQueries: Map<string, WaitingQuery>): ClientQuery[] {
+  const keysByMember = new Map<MemberId, string[]>();
+  for (const [key, { query }] of waitingQueries) {
     const member = ownerOf(query.client);
-    const share = shares.get(member) ?? [];
-    share.push(key);
-    shares.set(member, share);
+    const keys = keysByMember.get(member) ?? [];
+    keys.push(key);
+    keysByMember.set(member, keys);
   }
   const evicted: ClientQuery[] = [];
-  while (all.size > limits.queriesWaitingMax) {
-    const largest = [...shares.values()].reduce((a, b) => (b.length > a.length ? b : a));
+  while (waitingQueries.size > limits.queriesWaitingMax) {
+    const largest = [...keysByMember.values()].reduce((a, b) => (b.length > a.length ? b : a));
     const key = largest.shift() as string;
-    evicted.push(queryOf(all.get(key) as WaitingQuery));
-    all.delete(key);
+    evicted.push(queryOf(waitingQueries.get(key) as WaitingQuery));
+    waitingQueries.delete(key);
   }
   return evicted;
 }
@@ -66,18 +66,18 @@ function askLeader(core: LogCore, queries: readonly WaitingQuery[]): void {
   const { state, effects } = core;
   const { self, leaderId, incarnation } = state;
   for (const read of ['index', 'lease'] as const) {
-    const alike = queries.filter(({ query, needsIndex }) => needsIndex && query.read === read);
-    if (alike.length === 0) continue;
+    const sameMode = queries.filter(({ query, needsIndex }) => needsIndex && query.read === read);
+    if (sameMode.length === 0) continue;
     const context = { incarnation, number: ++state.readIndicesAsked };
-    for (const waiting of alike) waiting.asked = context.number;
-    const leader = leadingOf(state);
+    for (const waiting of sameMode) waiting.requestId = context.number;
+    const leader = leaderRoleOf(state);
     if (leaderId === null) {
-      refuseQueries(core, alike.map(queryOf), 'no-leader');
+      refuseQueries(core, sameMode.map(queryOf), 'no-leader');
     } else if (!leader) {
       effects.push({ type: 'send', to: [leaderId], message: { type: 'ReadIndex', context, read } });
     } else {
       const isQueued = queueReadIndex(leader, { to: self, context, read });
-      if (!isQueued) refuseQueries(core, alike.map(queryOf), 'overloaded');
+      if (!isQueued) refuseQueries(core, sameMode.map(queryOf), 'overloaded');
     }
   }
 }
@@ -96,9 +96,9 @@ export function onReadIndexResponse(
   const { incarnation, leaderId, queries } = core.state;
   const { context } = response;
   if (context.incarnation !== incarnation || from !== leaderId) return;
-  const answered = [...queries.values()].filter(({ asked }) => asked === context.number);
+  const answered = [...queries.values()].filter(({ requestId }) => requestId === context.number);
   for (const waiting of answered) {
-    waiting.asked = null;
+    waiting.requestId = null;
     if (!response.success) continue;
     waiting.needsIndex = false;
     waiting.served = response.served;
@@ -149,7 +149,7 @@ function refuseQueries(
  */
 export function onReadIndex(core: LogCore, from: ReplicaId, { context, read }: ReadIndex): void {
   const { state, effects } = core;
-  const leader = leadingOf(state);
+  const leader = leaderRoleOf(state);
   if (leader && queueReadIndex(leader, { to: from, context, read })) return;
   const message = { type: 'ReadIndexResponse', success: false, context } as const;
   effects.push({ type: 'send', to: [from], message });
@@ -157,58 +157,58 @@ export function onReadIndex(core: LogCore, from: ReplicaId, { context, read }: R
 
 /** Queues a ReadIndex request. Returns `false` if its sender already uses as much of the queue as is still free (K11). */
 function queueReadIndex(
-  leader: Leading,
-  asked: Pick<OwedReadIndex, 'to' | 'context' | 'read'>,
+  leader: LeaderRole,
+  request: Pick<PendingRead, 'to' | 'context' | 'read'>,
 ): boolean {
-  const free = limits.readIndicesOwedMax - leader.owed.length;
-  if (leader.owed.filter(({ to }) => to === asked.to).length >= free) return false;
-  leader.owed.push({ ...asked, index: null, after: leader.round });
+  const free = limits.pendingReadsMax - leader.pendingReads.length;
+  if (leader.pendingReads.filter(({ to }) => to === request.to).length >= free) return false;
+  leader.pendingReads.push({ ...request, index: null, after: leader.round });
   return true;
 }
 
 /** After every step: sends confirmed read indices and begins a round for the rest. Returns the leader's own. */
 function updateReadIndices(core: LogCore): ReadIndexResponse[] {
   const { state, leaderHooks } = core;
-  const leader = leadingOf(state);
-  if (!leader || leader.owed.length === 0) return [];
+  const leader = leaderRoleOf(state);
+  if (!leader || leader.pendingReads.length === 0) return [];
   const { commitIndex } = state;
   if (!leaderHooks.mayGiveReadIndex(core, leader)) return [];
-  for (const owed of leader.owed) {
-    if (owed.index !== null) continue;
-    owed.index = commitIndex;
-    owed.after = leader.round;
+  for (const pending of leader.pendingReads) {
+    if (pending.index !== null) continue;
+    pending.index = commitIndex;
+    pending.after = leader.round;
   }
-  const own = giveConfirmed(core, leader);
+  const ownResponses = answerConfirmed(core, leader);
   // While a round for reads is unconfirmed, new requests wait for the next one, which may be a heartbeat.
-  const needsRound = leader.owed.some(({ after }) => after >= leader.round);
-  if (!needsRound) return own;
-  if (leader.readRound > leaderHooks.roundConfirmed(core, leader)) return own;
+  const needsRound = leader.pendingReads.some(({ after }) => after >= leader.round);
+  if (!needsRound) return ownResponses;
+  if (leader.readRound > leaderHooks.roundConfirmed(core, leader)) return ownResponses;
   leaderHooks.beginRound(core, leader);
   leader.readRound = leader.round;
   // A single voter confirms its own round at once.
-  return [...own, ...giveConfirmed(core, leader)];
+  return [...ownResponses, ...answerConfirmed(core, leader)];
 }
 
 /** Answers each pending read once a quorum has confirmed a later round of heartbeats, or under a lease (R36, R39). */
-function giveConfirmed(core: LogCore, leader: Leading): ReadIndexResponse[] {
+function answerConfirmed(core: LogCore, leader: LeaderRole): ReadIndexResponse[] {
   const { state, leaderHooks, effects } = core;
   const confirmed = leaderHooks.roundConfirmed(core, leader);
   const mayRelyOnLease = leaderHooks.holdsLease?.(core, leader, confirmed) ?? false;
-  const own: ReadIndexResponse[] = [];
-  const left: OwedReadIndex[] = [];
-  for (const owed of leader.owed) {
-    const { to, context, index } = owed;
-    const isConfirmed = confirmed > owed.after;
-    const isUnderLease = owed.read === 'lease' && mayRelyOnLease;
+  const ownResponses: ReadIndexResponse[] = [];
+  const unconfirmed: PendingRead[] = [];
+  for (const pending of leader.pendingReads) {
+    const { to, context, index } = pending;
+    const isConfirmed = confirmed > pending.after;
+    const isUnderLease = pending.read === 'lease' && mayRelyOnLease;
     if (index === null || !(isConfirmed || isUnderLease)) {
-      left.push(owed);
+      unconfirmed.push(pending);
       continue;
     }
     const served = isConfirmed ? 'index' : 'lease';
     const message = { type: 'ReadIndexResponse', success: true, context, served, index } as const;
-    if (to === state.self) own.push(message);
+    if (to === state.self) ownResponses.push(message);
     else effects.push({ type: 'send', to: [to], message });
   }
-  leader.owed.splice(0, Infinity, ...left);
-  return own;
+  leader.pendingReads.splice(0, Infinity, ...unconfirmed);
+  return ownResponses;
 }

@@ -13,7 +13,7 @@ import {
 } from '#protocols/shared/kit/requests/batches.ts';
 import { RequestPool } from '#protocols/shared/kit/requests/request-pool.ts';
 import type { AddressedReply, ForwardReplies } from './messages.ts';
-import { type LogCore, leadingOf, type LogState, type OpenRequest } from './state.ts';
+import { type LogCore, leaderRoleOf, type LogState, type OpenRequest } from './state.ts';
 
 /**
  * Keeps the requests of clients that wait at the replica `contact`. While no leader can order them, it also refuses them:
@@ -27,25 +27,25 @@ export function acceptRequests(
   const { state, leaderHooks } = core;
   if (state.role.name === 'stopped')
     return refuseRequests(core, contact, requests, 'stopped-voting');
-  const leader = leadingOf(state);
+  const leader = leaderRoleOf(state);
   if (!leader) forwardAgain(core, requests);
-  const tooMany: ClientRequest[] = [];
-  const kept: ClientRequest[] = [];
+  const overQuota: ClientRequest[] = [];
+  const accepted: ClientRequest[] = [];
   for (const request of requests) {
-    if (keepOpen(core, contact, request)) kept.push(request);
-    else tooMany.push(request);
+    if (keepOpen(core, contact, request)) accepted.push(request);
+    else overQuota.push(request);
   }
-  refuseRequests(core, contact, tooMany, 'overloaded');
+  refuseRequests(core, contact, overQuota, 'overloaded');
   const reason = leader && leaderHooks.reasonToWait?.(leader);
-  if (reason) refuseRequests(core, contact, kept, reason);
-  if (state.leaderId === null) refuseRequests(core, contact, kept, 'no-leader');
+  if (reason) refuseRequests(core, contact, accepted, reason);
+  if (state.leaderId === null) refuseRequests(core, contact, accepted, 'no-leader');
 }
 
 /** Adds a request to the pool, or adds `contact` to a known one. Returns `false` if its member's quota is full. */
 function keepOpen(core: LogCore, contact: ReplicaId, request: ClientRequest): boolean {
   const { open } = core.state;
   const { service } = core.context;
-  const known = open.passed.get(request) ?? open.queued.get(request);
+  const known = open.inFlight.get(request) ?? open.queued.get(request);
   if (known) {
     if (!known.contacts.includes(contact)) known.contacts = [...known.contacts, contact];
     return true;
@@ -62,13 +62,13 @@ function keepOpen(core: LogCore, contact: ReplicaId, request: ClientRequest): bo
  * lost ones that no client retries any more, so the first request in flight is then forwarded again too.
  */
 function forwardAgain(core: LogCore, requests: readonly ClientRequest[]): void {
-  const { queued, passed } = core.state.open;
-  const again = requests.filter((request) => passed.has(request));
+  const { queued, inFlight } = core.state.open;
+  const resent = requests.filter((request) => inFlight.has(request));
   if (requests.some((request) => queued.has(request))) {
-    const [first] = passed.inTurn();
-    if (first) again.push(first.request);
+    const [first] = inFlight.inTurn();
+    if (first) resent.push(first.request);
   }
-  forward(core, again);
+  forward(core, resent);
 }
 
 /**
@@ -100,22 +100,22 @@ export function onForwardReplies(core: LogCore, message: ForwardReplies): void {
 /** Requeues the requests of this replica's own clients, which the former leader may never have ordered (R41). */
 export function queueAgain(core: LogCore): void {
   const { open, self } = core.state;
-  const all = [...open.passed.inTurn(), ...open.queued.inTurn()];
+  const all = [...open.inFlight.inTurn(), ...open.queued.inTurn()];
   const own = all.filter(({ contacts }) => contacts.includes(self));
   open.queued = new RequestPool();
-  open.passed = new RequestPool();
-  open.bytesPassed = 0;
-  for (const one of own) open.queued.add({ ...one, contacts: [self] }, core.context.service);
+  open.inFlight = new RequestPool();
+  open.bytesInFlight = 0;
+  for (const pending of own) open.queued.add({ ...pending, contacts: [self] }, core.context.service);
 }
 
 /** Forwards or orders the requests whose turn it is. All of one step become one append (§5.3). */
 export function forwardOrOrder(core: LogCore): void {
   const { state, rules, leaderHooks } = core;
   if (state.open.queued.size === 0 || state.leaderId === null) return;
-  const leader = leadingOf(state);
-  if (!leader) return forward(core, nextInTurn(core, Infinity));
+  const leader = leaderRoleOf(state);
+  if (!leader) return forward(core, dequeueFairly(core, Infinity));
   if (leaderHooks.reasonToWait?.(leader)) return;
-  const next = nextInTurn(core, rules.roomForRequests(state));
+  const next = dequeueFairly(core, rules.roomForRequests(state));
   const admitted = leaderHooks.admit?.(core, leader, next) ?? next;
   const term = state.currentTerm;
   const entries = admitted.map((request) => ({ kind: 'command', term, request }) as const);
@@ -123,23 +123,23 @@ export function forwardOrOrder(core: LogCore): void {
 }
 
 /** Moves requests from `queued` to `inFlight`, up to the limits (R21). A duplicate is answered at once (§8). */
-function nextInTurn(core: LogCore, countMax: number): ClientRequest[] {
+function dequeueFairly(core: LogCore, countMax: number): ClientRequest[] {
   const { open } = core.state;
   const { service } = core.context;
   const next: ClientRequest[] = [];
   const replies: Replies = new Map();
-  for (const one of open.queued.inTurn()) {
-    const outcome = service.outcomeOf(one);
+  for (const pending of open.queued.inTurn()) {
+    const outcome = service.outcomeOf(pending);
     if (outcome) {
-      addReply(core, one, outcome, replies);
+      addReply(core, pending, outcome, replies);
       continue;
     }
-    const bytes = open.bytesPassed + one.bytes;
-    if (next.length >= countMax || bytes > limits.requestBytesPassedMax) break;
-    open.queued.delete(one);
-    open.passed.add(one, service);
-    open.bytesPassed = bytes;
-    next.push(one.request);
+    const bytes = open.bytesInFlight + pending.bytes;
+    if (next.length >= countMax || bytes > limits.requestBytesInFlightMax) break;
+    open.queued.delete(pending);
+    open.inFlight.add(pending, service);
+    open.bytesInFlight = bytes;
+    next.push(pending.request);
   }
   answerAll(core, replies);
   return next;
@@ -155,7 +155,7 @@ function forward({ state, effects }: LogCore, requests: readonly ClientRequest[]
 
 // Answers.
 
-type Name = Pick<ClientRequest, 'client' | 'seq'>;
+type RequestId = Pick<ClientRequest, 'client' | 'seq'>;
 
 /** The answers of one step, by contact. */
 export type Replies = Map<ReplicaId, AddressedReply[]>;
@@ -163,7 +163,7 @@ export type Replies = Map<ReplicaId, AddressedReply[]>;
 /** A request has executed. If it is open, adds its answer to `replies`, for each of its contacts. */
 export function addReply(
   { state }: LogCore,
-  name: Name,
+  name: RequestId,
   outcome: RequestOutcome,
   replies: Replies,
 ): void {
@@ -180,10 +180,10 @@ export function addReply(
 }
 
 /** Forgets a request. Returns it if it was open. */
-function closeRequest({ open }: LogState, name: Name): OpenRequest | undefined {
-  const passed = open.passed.delete(name);
-  if (passed) open.bytesPassed -= passed.bytes;
-  return passed ?? open.queued.delete(name);
+function closeRequest({ open }: LogState, name: RequestId): OpenRequest | undefined {
+  const inFlight = open.inFlight.delete(name);
+  if (inFlight) open.bytesInFlight -= inFlight.bytes;
+  return inFlight ?? open.queued.delete(name);
 }
 
 /** Tells the clients, through their `contact`, that their requests are not ordered now, and whom to ask instead. */

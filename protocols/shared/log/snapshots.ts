@@ -2,7 +2,7 @@
 import type { Write } from '#protocols/shared/contract/replica.ts';
 import { snapshotWrites } from './durable.ts';
 import { restore } from './execution.ts';
-import { compactTo, lastIndexOf, placedAt, restartLog, termAt } from './log.ts';
+import { compactTo, lastIndexOf, configurationAt, restartLog, termAt } from './log.ts';
 import type { LogCore, Snapshot } from './state.ts';
 
 /** Takes a snapshot of the whole state, and removes the entries up to `upTo` from the log. */
@@ -14,7 +14,7 @@ export function compact(core: LogCore, upTo: number): void {
   const snapshot: Snapshot = {
     lastIncludedIndex: lastApplied,
     lastIncludedTerm,
-    configuration: placedAt(log.configurations, lastApplied).configuration,
+    configuration: configurationAt(log.configurations, lastApplied).configuration,
     data: JSON.stringify(context.service.checkpoint()),
   };
   const from = log.baseIndex + 1;

@@ -11,7 +11,7 @@ import type { Effect } from '#protocols/shared/contract/replica.ts';
 import { RequestPool } from '#protocols/shared/kit/requests/request-pool.ts';
 import type { LogNote } from './events.ts';
 import { type Configuration, emptyLog, type Log, type LogEntry } from './log.ts';
-import type { ForClients, LeaderRead, ReadContext } from './messages.ts';
+import type { ProxyMessage, LeaderRead, ReadContext } from './messages.ts';
 import type { LogRules } from './rules.ts';
 
 /** Replaces every entry up to `lastIncludedIndex`, which is applied. Never changed, only replaced by a newer one. */
@@ -44,13 +44,13 @@ export interface OpenRequests {
   /** Waiting for a leader, or for their turn. */
   queued: RequestPool<OpenRequest>;
   /** Forwarded to the leader in `LogState.forwardedTo`, or appended to the log if this replica is that leader. */
-  passed: RequestPool<OpenRequest>;
-  /** The size of the requests in `passed`; at most `limits.requestBytesPassedMax`. */
-  bytesPassed: number;
+  inFlight: RequestPool<OpenRequest>;
+  /** The size of the requests in `inFlight`; at most `limits.requestBytesInFlightMax`. */
+  bytesInFlight: number;
 }
 
 /** A ReadIndex request that waits until the leader has confirmed that it still leads (R36). */
-export interface OwedReadIndex {
+export interface PendingRead {
   readonly to: ReplicaId;
   readonly context: ReadContext;
   readonly read: LeaderRead;
@@ -68,25 +68,25 @@ export interface WaitingQuery {
   /** It has no read index yet, and needs one. */
   needsIndex: boolean;
   /** The number of its pending ReadIndex request; `null` if it has none. */
-  asked: number | null;
+  requestId: number | null;
   /** The query is answered once this index is applied. */
   index: number;
 }
 
 /** The role of a replica that orders requests. A protocol adds its own fields. */
-export interface Leading {
+export interface LeaderRole {
   readonly name: 'leader';
   /** How many rounds of heartbeats have begun in this term. Never falls. */
   round: number;
-  /** Unanswered ReadIndex requests, oldest first; at most `limits.readIndicesOwedMax`. */
-  readonly owed: OwedReadIndex[];
+  /** Unanswered ReadIndex requests, oldest first; at most `limits.pendingReadsMax`. */
+  readonly pendingReads: PendingRead[];
   /** The latest round begun for reads; 0 before the first. `readRound <= round`. */
   readRound: number;
 }
 
 export interface LogState {
   readonly self: ReplicaId;
-  /** The layer knows two names: `leader`, which is a {@link Leading}, and `stopped`. */
+  /** The layer knows two names: `leader`, which is a {@link LeaderRole}, and `stopped`. */
   role: { readonly name: string };
   /** Durable. The latest term, view, ballot or epoch; never decreases. */
   currentTerm: number;
@@ -105,7 +105,7 @@ export interface LogState {
   /** How often the replica was started, this time included. */
   incarnation: number;
   /** `leaderId` and `currentTerm` when the waiting requests and queries were last handed to a leader. */
-  handedTo: LeaderOfTerm | null;
+  forwardedTo: LeaderOfTerm | null;
   readonly open: OpenRequests;
   /** Waiting queries by client and number, oldest first; at most `limits.queriesWaitingMax`. */
   readonly queries: Map<string, WaitingQuery>;
@@ -119,7 +119,7 @@ export interface LogState {
 }
 
 /** What the layer asks of a protocol, only while the replica leads. */
-export interface LeaderHooks<C = LogCore, L = Leading> {
+export interface LeaderHooks<C = LogCore, L = LeaderRole> {
   /** Why the leader accepts no requests for the moment. Absent or `null`: it accepts them. */
   reasonToWait?(leader: L): Refusal | null;
   /** Those of `requests` that need an entry. The others are in the log already. Absent: all. */
@@ -143,11 +143,11 @@ export interface LogCore {
   readonly rules: LogRules;
   readonly leaderHooks: LeaderHooks;
   /** Effects of the event being handled, in order. */
-  effects: { push(effect: Effect<ForClients, LogNote>): unknown };
+  effects: { push(effect: Effect<ProxyMessage, LogNote>): unknown };
 }
 
 /**
- * Spread this and `initialLeading` last. If an object literal begins with a spread, V8 gives each such object its own
+ * Spread this and `initialLeaderRole` last. If an object literal begins with a spread, V8 gives each such object its own
  * shape, and all handlers become slower by a third or more.
  */
 export function initialLogState({ self, voters }: ReplicaContext): Omit<LogState, 'role'> {
@@ -160,20 +160,20 @@ export function initialLogState({ self, voters }: ReplicaContext): Omit<LogState
     lastApplied: 0,
     leaderId: null,
     incarnation: 0,
-    handedTo: null,
-    open: { queued: new RequestPool(), passed: new RequestPool(), bytesPassed: 0 },
+    forwardedTo: null,
+    open: { queued: new RequestPool(), inFlight: new RequestPool(), bytesInFlight: 0 },
     queries: new Map(),
     readIndicesAsked: 0,
     removed: new Map(),
   };
 }
 
-export function initialLeading(): Leading {
-  return { name: 'leader', round: 0, owed: [], readRound: 0 };
+export function initialLeaderRole(): LeaderRole {
+  return { name: 'leader', round: 0, pendingReads: [], readRound: 0 };
 }
 
-export function leadingOf({ role }: LogState): Leading | null {
-  return role.name === 'leader' ? (role as Leading) : null;
+export function leaderRoleOf({ role }: LogState): LeaderRole | null {
+  return role.name === 'leader' ? (role as LeaderRole) : null;
 }
 
 /** Sets `timer`, or sets it again. The host draws the delay. */
@@ -190,4 +190,4 @@ export function armTimer(
  * How long a new commit index may wait to be piggybacked on the next append. A client that has just been answered often
  * sends its next command within this time, which saves a message. Otherwise followers learn of the commit later.
  */
-export const commitNewsTicks = 2;
+export const commitNoticeTicks = 2;

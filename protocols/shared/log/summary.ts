@@ -8,7 +8,7 @@ import {
   type BatchSummary,
 } from '#protocols/shared/contract/display/summary.ts';
 import { lastIndexOf, latestConfiguration, type Log, type LogEntry } from './log.ts';
-import type { ForClients } from './messages.ts';
+import type { ProxyMessage } from './messages.ts';
 import type { LogState } from './state.ts';
 
 /** The fields of a `ReplicaSummary` that the layer knows. */
@@ -25,7 +25,7 @@ export function summarizeLog({ currentTerm, leaderId, commitIndex, log, snapshot
   };
 }
 
-export function summarizeForClients(message: ForClients): MessageSummary {
+export function summarizeProxyMessage(message: ProxyMessage): MessageSummary {
   const request = { name: message.type, term: null, shape: 'request', heavy: true } as const;
   switch (message.type) {
     case 'ForwardRequests':

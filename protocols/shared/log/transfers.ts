@@ -5,13 +5,13 @@
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { periodOf } from '#protocols/shared/kit/answers.ts';
-import { type Piece, pieceOf } from './pieces.ts';
-import { type Given, mayGiveEntries, mayGivePiece, nothingGiven, type LogSpan } from './quota.ts';
+import { retryPeriodOf } from '#protocols/shared/kit/answers.ts';
+import { type Chunk, chunkOf } from './chunks.ts';
+import { type SendQuota, maySendEntries, maySendChunk, initialSendQuota, type LogSpan } from './quota.ts';
 import { armTimer, type LogCore, type LogState, type Snapshot } from './state.ts';
 
 /** The part that a replica needs next. */
-export interface Wanted {
+export interface PartRequest {
   /** It has everything up to this position. */
   readonly after: number;
   /** The position of the snapshot that has arrived in part, or 0; and how many of its characters have. */
@@ -22,7 +22,7 @@ export interface Wanted {
 }
 
 /** A snapshot, and the last position that it replaces. */
-export interface PlacedSnapshot {
+export interface IndexedSnapshot {
   readonly position: number;
   readonly snapshot: Snapshot;
 }
@@ -38,7 +38,7 @@ interface Transfer {
 
 /** The sender's record of a peer that has requested history since the sender started. */
 interface Receiver {
-  readonly given: Given;
+  readonly quota: SendQuota;
   /** `null` once the receiver has stopped asking. The timer runs as long as any receiver has a transfer. */
   transfer: Transfer | null;
 }
@@ -56,53 +56,53 @@ export const transfersTimer = 'loans';
 /** A requester repeats its request in each period. After this many without one, it has finished or is gone. */
 export const idlePeriodsMax = 4;
 
-/** Whether `asker` may get these entries. If so, they count as given. */
-export function mayServeEntries(source: TransferSource, asker: ReplicaId, span: LogSpan): boolean {
+/** Whether `requester` may get these entries. If so, they count as given. */
+export function mayServeEntries(source: TransferSource, requester: ReplicaId, span: LogSpan): boolean {
   const transfer = { position: span.after, snapshot: null, idlePeriods: 0 };
-  const { given } = recordQuestion(source, asker, transfer);
-  return mayGiveEntries(given, span);
+  const { quota } = recordRequest(source, requester, transfer);
+  return maySendEntries(quota, span);
 }
 
 /** The chunk for a requester that needs entries which are gone; `null` if it has used up its quota. */
-export function servePiece(
+export function serveChunk(
   source: TransferSource,
-  asker: ReplicaId,
-  wanted: Wanted,
-  newest: PlacedSnapshot,
-): (PlacedSnapshot & { readonly piece: Piece }) | null {
-  const { position, snapshot } = snapshotBegun(source, asker, wanted) ?? newest;
-  const { given } = recordQuestion(source, asker, { position, snapshot, idlePeriods: 0 });
-  const offset = wanted.snapshot === position ? wanted.offset : 0;
-  const piece = pieceOf(snapshot.data, offset, Math.min(wanted.size, limits.pieceCharactersMax));
-  return mayGivePiece(given, position, piece) ? { position, snapshot, piece } : null;
+  requester: ReplicaId,
+  request: PartRequest,
+  newest: IndexedSnapshot,
+): (IndexedSnapshot & { readonly piece: Chunk }) | null {
+  const { position, snapshot } = snapshotInTransfer(source, requester, request) ?? newest;
+  const { quota } = recordRequest(source, requester, { position, snapshot, idlePeriods: 0 });
+  const offset = request.snapshot === position ? request.offset : 0;
+  const piece = chunkOf(snapshot.data, offset, Math.min(request.size, limits.fetchCharactersMax));
+  return maySendChunk(quota, position, piece) ? { position, snapshot, piece } : null;
 }
 
 /**
- * The snapshot that `asker` has begun to fetch, if it still needs it. The snapshot named in the request is ignored:
+ * The snapshot that `requester` has begun to fetch, if it still needs it. The snapshot named in the request is ignored:
  * otherwise delayed retries could restart the transfer again and again.
  */
-function snapshotBegun(
+function snapshotInTransfer(
   source: TransferSource,
-  asker: ReplicaId,
-  wanted: Wanted,
-): PlacedSnapshot | null {
-  const transfer = source.state.receivers.get(asker)?.transfer;
-  if (!transfer?.snapshot || transfer.position <= wanted.after) return null;
+  requester: ReplicaId,
+  request: PartRequest,
+): IndexedSnapshot | null {
+  const transfer = source.state.receivers.get(requester)?.transfer;
+  if (!transfer?.snapshot || transfer.position <= request.after) return null;
   return { position: transfer.position, snapshot: transfer.snapshot };
 }
 
-/** `asker` has asked again, so its transfer goes on from the given position. */
-function recordQuestion(source: TransferSource, asker: ReplicaId, transfer: Transfer): Receiver {
+/** `requester` has asked again, so its transfer goes on from the given position. */
+function recordRequest(source: TransferSource, requester: ReplicaId, transfer: Transfer): Receiver {
   const { receivers } = source.state;
   if (!hasTransfers(receivers)) beginQuotaPeriod(source);
-  const receiver = receivers.get(asker) ?? { given: nothingGiven(), transfer };
+  const receiver = receivers.get(requester) ?? { quota: initialSendQuota(), transfer };
   receiver.transfer = transfer;
-  receivers.set(asker, receiver);
+  receivers.set(requester, receiver);
   return receiver;
 }
 
 function beginQuotaPeriod(source: TransferSource): void {
-  armTimer(source, transfersTimer, periodOf(source.context.timing));
+  armTimer(source, transfersTimer, retryPeriodOf(source.context.timing));
 }
 
 function hasTransfers(receivers: Receivers): boolean {
@@ -116,7 +116,7 @@ function hasTransfers(receivers: Receivers): boolean {
 export function endQuotaPeriod(source: TransferSource): void {
   const { receivers } = source.state;
   for (const receiver of receivers.values()) {
-    receiver.given.repeatedBytes = 0;
+    receiver.quota.repeatedBytes = 0;
     if (!receiver.transfer) continue;
     receiver.transfer.idlePeriods++;
     if (receiver.transfer.idlePeriods > idlePeriodsMax) receiver.transfer = null;

@@ -2,20 +2,20 @@
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { Program, ProgramEffect, ProgramEvent } from './program.ts';
 
-export interface Polled {
+export interface PollResult {
   readonly key: string;
   readonly value: string | null;
 }
 
-type Effects = readonly ProgramEffect<Polled>[];
+type Effects = readonly ProgramEffect<PollResult>[];
 
 /** Its input is the list of keys from now on. Each key has at most one read in flight. */
-export class PollProgram implements Program<readonly string[], Polled> {
+export class PollProgram implements Program<readonly string[], PollResult> {
   readonly #everyTicks: Ticks;
   #keys: readonly string[] = [];
   /** The key of each read in flight, by its id. */
   readonly #inFlight = new Map<number, string>();
-  #sent = 0;
+  #lastId = 0;
 
   constructor(everyTicks: Ticks) {
     this.#everyTicks = everyTicks;
@@ -33,11 +33,11 @@ export class PollProgram implements Program<readonly string[], Polled> {
 
   #read(): Effects {
     if (this.#keys.length === 0) return [{ type: 'clearTimer', timer: 'poll' }];
-    const asked = new Set(this.#inFlight.values());
-    const effects: ProgramEffect<Polled>[] = [];
-    for (const key of this.#keys.filter((one) => !asked.has(one))) {
-      this.#inFlight.set(++this.#sent, key);
-      effects.push({ type: 'send', id: this.#sent, command: { op: 'get', key } });
+    const pendingKeys = new Set(this.#inFlight.values());
+    const effects: ProgramEffect<PollResult>[] = [];
+    for (const key of this.#keys.filter((one) => !pendingKeys.has(one))) {
+      this.#inFlight.set(++this.#lastId, key);
+      effects.push({ type: 'send', id: this.#lastId, command: { op: 'get', key } });
     }
     return [...effects, { type: 'setTimer', timer: 'poll', ticks: this.#everyTicks }];
   }

@@ -10,7 +10,7 @@ import type { Ticks } from '#protocols/shared/contract/replica.ts';
 export type ProgramCommand = Extract<StoreCommand, { readonly op: 'get' | 'cas' }>;
 
 /** The clocks and the randomness that a program gets at each step. */
-export interface Moment {
+export interface StepContext {
   /**
    * The device's clock, from 0 at the program's start. It follows the rate that a person has set, never goes back, runs
    * on during a pause, and stands still during a freeze (CK2, CK5).
@@ -45,12 +45,12 @@ export type ProgramEffect<Output> =
       readonly command: ProgramCommand;
       readonly store?: string;
     }
-  /** It expires after `ticks` of {@link Moment.now}, and replaces a running timer of this name. */
+  /** It expires after `ticks` of {@link StepContext.now}, and replaces a running timer of this name. */
   | { readonly type: 'setTimer'; readonly timer: string; readonly ticks: Ticks }
   | { readonly type: 'clearTimer'; readonly timer: string }
   | { readonly type: 'output'; readonly output: Output };
 
 export interface Program<Input, Output> {
   /** Must be deterministic, and accept every event in every state. The effects are performed in order. */
-  step(event: ProgramEvent<Input>, moment: Moment): readonly ProgramEffect<Output>[];
+  step(event: ProgramEvent<Input>, context: StepContext): readonly ProgramEffect<Output>[];
 }

@@ -40,9 +40,9 @@ function write(values: Values, key: string, value: string | null): void {
 export class ChangeFeed {
   readonly #service: Service;
   readonly #prefixes: readonly string[];
-  readonly #tell: (news: WatchUpdate) => void;
+  readonly #publish: (update: WatchUpdate) => void;
   /** Oldest first. A `load` has the watched keys as the service has loaded them. */
-  #held: (WatchEvent | { readonly type: 'load'; readonly values: Values })[];
+  #uncommitted: (WatchEvent | { readonly type: 'load'; readonly values: Values })[];
 
   /**
    * Replaces an earlier feed of `service`. It must be made between two steps.
@@ -52,15 +52,15 @@ export class ChangeFeed {
   constructor(
     service: Service,
     { prefixes, committed }: { readonly prefixes: readonly string[]; readonly committed: number },
-    tell: (news: WatchUpdate) => void,
+    publish: (update: WatchUpdate) => void,
   ) {
     this.#service = service;
     this.#prefixes = prefixes;
-    this.#tell = tell;
+    this.#publish = publish;
     const index = Math.max(committed, service.executedAt);
-    this.#held = [{ type: 'gap', index, values: [...this.#values()] }];
+    this.#uncommitted = [{ type: 'gap', index, values: [...this.#values()] }];
     service.onChange = (change) => this.#hold(change);
-    if (index === committed) tell({ events: this.#release(index), index });
+    if (index === committed) publish({ events: this.#release(index), index });
   }
 
   /** To be called with the effects of each step. */
@@ -72,23 +72,23 @@ export class ChangeFeed {
       return type === 'apply' ? this.#release(reached) : [];
     });
     // The first gap may still wait for the commit of a tentative batch.
-    if (this.#held[0]?.type !== 'gap') this.#tell({ events, index });
+    if (this.#uncommitted[0]?.type !== 'gap') this.#publish({ events, index });
   }
 
   #hold(change: StoreChange): void {
-    if (change.type === 'load') this.#held.push({ type: 'load', values: this.#values() });
-    else if (this.#isWatched(change.key)) this.#held.push(change);
+    if (change.type === 'load') this.#uncommitted.push({ type: 'load', values: this.#values() });
+    else if (this.#isWatched(change.key)) this.#uncommitted.push(change);
   }
 
   #release(index: number): WatchEvent[] {
-    const end = this.#held.findIndex((one) => one.type === 'load' || one.index > index);
-    return this.#held.splice(0, end < 0 ? this.#held.length : end) as WatchEvent[];
+    const end = this.#uncommitted.findIndex((one) => one.type === 'load' || one.index > index);
+    return this.#uncommitted.splice(0, end < 0 ? this.#uncommitted.length : end) as WatchEvent[];
   }
 
   /** The gap event for a restored state. Changes before the load were never committed; those after it were executed again. */
   #restored(index: number): WatchEvent {
-    const place = this.#held.findIndex(({ type }) => type === 'load');
-    const load = this.#held.splice(0, place + 1).at(-1);
+    const loadIndex = this.#uncommitted.findIndex(({ type }) => type === 'load');
+    const load = this.#uncommitted.splice(0, loadIndex + 1).at(-1);
     const values = load?.type === 'load' ? load.values : this.#values();
     for (const event of this.#release(index)) {
       if (event.type === 'change') write(values, event.key, event.value);
@@ -115,7 +115,7 @@ export class KeyWatch {
   readonly values: Values = new Map();
 
   /** Applies an update, and returns those of its events that are new. */
-  addNews({ events, index }: WatchUpdate): readonly WatchEvent[] {
+  applyUpdate({ events, index }: WatchUpdate): readonly WatchEvent[] {
     // An update for an earlier watch may still be on its way.
     if (this.index < 0 && events[0]?.type !== 'gap') return [];
     const fresh: WatchEvent[] = [];

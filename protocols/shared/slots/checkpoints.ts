@@ -14,7 +14,7 @@ import {
   type SlotState,
   type Snapshot,
   stopSigning,
-  stretchFrom,
+  segmentFrom,
 } from './state.ts';
 
 /** After every K-th slot, takes a checkpoint and sends its digest to all (§4.3; P11). */
@@ -48,32 +48,32 @@ export function onCheckpoint(core: SlotsCore, checkpoint: Signed<Checkpoint>): v
   const { signer } = checkpoint;
   const { n } = checkpoint.body;
   if (!state.setting.voters.includes(signer)) return;
-  noteReached(state, signer, n);
+  recordPeerCheckpoint(state, signer, n);
   keepCheckpoint(state, checkpoint);
   tryProveCheckpoint(core, n);
 }
 
 /** Notes that `id` claims checkpoint `n`. A replica that claims a later one than it has only loses help from others. */
-export function noteReached(state: SlotState, id: ReplicaId, n: number): void {
+export function recordPeerCheckpoint(state: SlotState, id: ReplicaId, n: number): void {
   state.reached.set(id, Math.max(n, state.reached.get(id) ?? 0));
-  forgetPast(state);
+  pruneDecisions(state);
 }
 
 /** Keeps a signer's first CHECKPOINT for each slot near the window, and only its highest beyond, to bound memory (K11). */
 export function keepCheckpoint(state: SlotState, checkpoint: Signed<Checkpoint>): void {
   const { checkpoints, stable, setting } = state;
   const { n } = checkpoint.body;
-  const held = checkpoints.get(checkpoint.signer) ?? new Map<number, Signed<Checkpoint>>();
-  checkpoints.set(checkpoint.signer, held);
+  const bySlot = checkpoints.get(checkpoint.signer) ?? new Map<number, Signed<Checkpoint>>();
+  checkpoints.set(checkpoint.signer, bySlot);
   if (n <= stable.n) return;
   if (n % setting.checkpointEvery !== 0) return;
-  if (held.has(n)) return;
+  if (bySlot.has(n)) return;
   if (!isNear(n, state)) {
-    const beyond = [...held.keys()].filter((other) => !isNear(other, state));
+    const beyond = [...bySlot.keys()].filter((other) => !isNear(other, state));
     if (beyond.some((other) => other > n)) return;
-    for (const other of beyond) held.delete(other);
+    for (const other of beyond) bySlot.delete(other);
   }
-  held.set(n, checkpoint);
+  bySlot.set(n, checkpoint);
 }
 
 /** Checks whether a quorum signed the same checkpoint for slot `n`. */
@@ -84,12 +84,12 @@ function tryProveCheckpoint(core: SlotsCore, n: number): void {
     const checkpoint = state.checkpoints.get(voter)?.get(n);
     if (!checkpoint) continue;
     const { digest } = checkpoint.body;
-    const same = byDigest.get(digest) ?? [];
-    byDigest.set(digest, same);
-    same.push(checkpoint);
+    const matching = byDigest.get(digest) ?? [];
+    byDigest.set(digest, matching);
+    matching.push(checkpoint);
   }
-  for (const same of byDigest.values()) {
-    const proof = rules.stableProof(same, state.setting);
+  for (const matching of byDigest.values()) {
+    const proof = rules.stableProof(matching, state.setting);
     if (proof) return learnProof(core, proof);
   }
 }
@@ -114,16 +114,16 @@ export function learnProof(core: SlotsCore, proof: CheckpointProof): void {
 export function makeStable(core: SlotsCore, proof: CheckpointProof, snapshot: Snapshot): void {
   const { state, ordering, effects } = core;
   const { n } = proof;
-  keepPast(core, proof, snapshot);
+  retainDecisions(core, proof, snapshot);
   state.stable = proof;
   state.stableSnapshot = snapshot;
   ordering.forget(n);
   for (const key of state.snapshots.keys()) if (key <= n) state.snapshots.delete(key);
-  for (const held of state.checkpoints.values()) {
-    for (const key of held.keys()) if (key <= n) held.delete(key);
+  for (const bySlot of state.checkpoints.values()) {
+    for (const key of bySlot.keys()) if (key <= n) bySlot.delete(key);
   }
   if (state.proven && state.proven.n <= n) state.proven = null;
-  forgetPast(state);
+  pruneDecisions(state);
   effects.push({ type: 'persist', writes: stableWrites(proof, snapshot, ordering.slotPrefixes) });
   effects.push({ type: 'note', note: { note: 'checkpointStable', n } });
 }
@@ -136,8 +136,8 @@ export function awaitsCheckpoint(state: SlotState): boolean {
 /** f + 1 others, so at least one honest one, have executed slots beyond this replica's window (P12). */
 function hasFallenBehind({ checkpoints, stable, setting }: SlotState): boolean {
   let beyond = 0;
-  for (const held of checkpoints.values()) {
-    if ([...held.keys()].some((n) => n > stable.n + setting.window)) beyond++;
+  for (const bySlot of checkpoints.values()) {
+    if ([...bySlot.keys()].some((n) => n > stable.n + setting.window)) beyond++;
   }
   return beyond >= weakQuorumOf(setting);
 }
@@ -155,11 +155,11 @@ export function relevanceOfCheckpoint(
   if (!setting.voters.includes(signer)) return 'needed';
   if (n <= stable.n) return 'settled';
   if (!isNear(n, state)) return 'needed';
-  let held = executed >= n ? 1 : 0;
+  let bySlot = executed >= n ? 1 : 0;
   for (const [id, own] of checkpoints) {
-    if (id !== self && own.get(n)?.body.digest === digest) held++;
+    if (id !== self && own.get(n)?.body.digest === digest) bySlot++;
   }
-  return { countsFor: `CHECKPOINT ${n} ${digest}`, wanted: quorumOf(setting) - held };
+  return { countsFor: `CHECKPOINT ${n} ${digest}`, wanted: quorumOf(setting) - bySlot };
 }
 
 // A replica keeps offered states and the decisions after them for others that are behind (P12). Catching up takes time, and
@@ -169,7 +169,7 @@ export function relevanceOfCheckpoint(
 // There are at most two such segments: the first stays available until the second is full too.
 
 /** Keeps the decisions up to `proof`, just before it becomes the stable checkpoint and its slots are deleted. */
-function keepPast(core: SlotsCore, proof: CheckpointProof, snapshot: Snapshot): void {
+function retainDecisions(core: SlotsCore, proof: CheckpointProof, snapshot: Snapshot): void {
   const { state, ordering } = core;
   const [first, last = first] = state.past;
   for (let n = state.stable.n + 1; n <= proof.n; n++) {
@@ -179,17 +179,17 @@ function keepPast(core: SlotsCore, proof: CheckpointProof, snapshot: Snapshot): 
     last.bytes += ordering.bytesOf(decided);
   }
   last.stable.set(proof.n, proof);
-  const bytesMax = Math.max(listBytesMax, bytesOfText(snapshot.pieces));
+  const bytesMax = Math.max(listBytesMax, bytesOfText(snapshot.chunks));
   if (last.bytes < bytesMax) return;
-  state.past = [last, stretchFrom(proof)];
+  state.past = [last, segmentFrom(proof)];
 }
 
 /** Deletes old decisions once every other replica has reached the stable checkpoint, and the states that are of no use. */
-function forgetPast(state: SlotState): void {
+function pruneDecisions(state: SlotState): void {
   const { self, setting, past, reached, stable, offered } = state;
   const isBehind = (id: ReplicaId): boolean => id !== self && (reached.get(id) ?? 0) < stable.n;
   if (past[0].start !== stable && !setting.voters.some(isBehind))
-    state.past = [stretchFrom(stable)];
+    state.past = [segmentFrom(stable)];
   for (const [id, { proof }] of offered) {
     if (proof.n < state.past[0].start.n || proof.n <= (reached.get(id) ?? 0)) offered.delete(id);
   }

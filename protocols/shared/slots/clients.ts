@@ -18,7 +18,7 @@ export function takeRequests(core: SlotsCore, messages: readonly ClientMessage[]
  */
 export function onForwarded(core: SlotsCore, requests: readonly SignedRequest[]): void {
   for (const request of requests) {
-    if (committedOutcome(core, request) === null) waitFor(core, request);
+    if (committedOutcome(core, request) === null) addToPool(core, request);
   }
 }
 
@@ -26,21 +26,21 @@ export function onForwarded(core: SlotsCore, requests: readonly SignedRequest[])
 function enqueue(core: SlotsCore, requests: readonly SignedRequest[]): SignedRequest[] {
   const { context } = core;
   const fresh: SignedRequest[] = [];
-  const tooMany: SignedRequest[] = [];
+  const overQuota: SignedRequest[] = [];
   for (const request of requests) {
     const outcome = context.service.outcomeOf(request);
     if (outcome !== null) answer(core, request, outcome);
     if (committedOutcome(core, request) !== null) continue;
-    const isKept = waitFor(core, request);
+    const isKept = addToPool(core, request);
     if (isKept) fresh.push(request);
-    else tooMany.push(request);
+    else overQuota.push(request);
   }
-  refuse(core, tooMany, 'overloaded');
+  refuse(core, overQuota, 'overloaded');
   return fresh;
 }
 
 /** Keeps a request until it executes. `false` if its member's quota is full. */
-function waitFor(core: SlotsCore, request: SignedRequest): boolean {
+function addToPool(core: SlotsCore, request: SignedRequest): boolean {
   const { requests } = core.state;
   const { service } = core.context;
   if (requests.has(request)) return true;

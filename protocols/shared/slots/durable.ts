@@ -6,7 +6,7 @@ import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { DurableState, Json, Write } from '#protocols/shared/contract/replica.ts';
-import { readAs, readAt } from '#protocols/shared/kit/damage.ts';
+import { readAs, readAt } from '#protocols/shared/kit/corruption.ts';
 import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { signedSchema } from '#protocols/shared/kit/signatures/signed.ts';
@@ -34,7 +34,7 @@ export function batchWrite(n: number, digest: string, batch: Batch): Write {
 }
 
 /** Deletes the batch of slot `n` with this digest. */
-export function noBatchWrite(n: number, digest: string): Write {
+export function deleteBatchWrite(n: number, digest: string): Write {
   const key = `batch/${digits(n)}/${digest}`;
   return { type: 'deleteRange', from: key, to: `${key}~` };
 }
@@ -51,13 +51,13 @@ export function stoppedWrite(reason: string): Write {
 /** Replaces the previous snapshot and all slots up to `n`. Must be one `persist`, so that a crash loses neither. */
 export function stableWrites(
   { n, digest, checkpoints }: CheckpointProof,
-  held: Snapshot,
+  snapshot: Snapshot,
   slotPrefixes: readonly string[],
 ): Write[] {
   return [
     { type: 'deleteRange', from: stablePrefix, to: `${stablePrefix}~` },
-    putWrite('stable', { n, digest, checkpoints, pieces: held.pieces.length }),
-    ...held.pieces.map((piece, i) => putWrite(stablePrefix + digits(i), piece)),
+    putWrite('stable', { n, digest, checkpoints, pieces: snapshot.chunks.length }),
+    ...snapshot.chunks.map((chunk, i) => putWrite(stablePrefix + digits(i), chunk)),
     ...[...slotPrefixes, checkpointPrefix].map((prefix): Write => ({
       type: 'deleteRange',
       from: prefix,
@@ -70,28 +70,28 @@ const stableSchema = v.strictObject({
   n: integerSchema,
   digest: digestSchema,
   checkpoints: v.array(signedSchema(checkpointSchema)),
-  pieces: v.pipe(integerSchema, v.maxValue(limits.statePiecesMax)),
+  pieces: v.pipe(integerSchema, v.maxValue(limits.stateChunksMax)),
 });
 
-export interface Stored {
+export interface StoredSlotState {
   readonly stable: CheckpointProof | null;
   /** The chunks of the state at `stable`. */
-  readonly pieces: readonly string[];
+  readonly chunks: readonly string[];
   readonly checkpoints: readonly Checkpoint[];
   /** Why it stopped before it crashed, or `null`. */
   readonly stopped: string | null;
 }
 
 /** Reads the layer's records. Call it within `readBack`. */
-export function readStored(durable: DurableState): Stored {
+export function readStored(durable: DurableState): StoredSlotState {
   const header = readAt(durable, stableSchema, 'stable');
-  const pieces = Array.from({ length: header?.pieces ?? 0 }, (_, i) =>
+  const chunks = Array.from({ length: header?.pieces ?? 0 }, (_, i) =>
     readAs(v.string(), 'stable', durable.get(stablePrefix + digits(i))),
   );
   const own = [...durable].filter(([key]) => key.startsWith(checkpointPrefix));
   return {
     stable: header && { n: header.n, digest: header.digest, checkpoints: header.checkpoints },
-    pieces,
+    chunks,
     checkpoints: own.map(([key, value]) => readAs(checkpointSchema, key, value)),
     stopped: readAt(durable, v.string(), 'stopped'),
   };

@@ -13,7 +13,7 @@ import {
   quoted,
 } from '#protocols/shared/contract/display/events.ts';
 
-interface Words {
+interface ProtocolTerms {
   /** The displayed name of the protocol. */
   readonly title: string;
   /** Its word for a slot. */
@@ -23,7 +23,7 @@ interface Words {
   readonly transfer: string;
 }
 
-export const slotEvents = ({ title, slot, checkpoints, transfer }: Words) => ({
+export const slotEvents = ({ title, slot, checkpoints, transfer }: ProtocolTerms) => ({
   proofRefused: event(
     'warning',
     { from: replica },

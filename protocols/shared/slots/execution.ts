@@ -7,7 +7,7 @@ import {
   serviceCheckpointSchema,
 } from '#protocols/shared/contract/service/service.ts';
 import type { RequestOutcome } from '#protocols/shared/contract/service/sessions.ts';
-import { cutIntoPieces, withDigests } from '#protocols/shared/kit/certified-state.ts';
+import { cutIntoChunks, withDigests } from '#protocols/shared/kit/certified-state.ts';
 import { digestSchema, sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { parseSlices } from '#protocols/shared/kit/encoding/slices.ts';
@@ -30,7 +30,7 @@ export function executeSlot(
 ): void {
   const { state, rules, context } = core;
   state.executed++;
-  remember(state, state.executed, digest);
+  addToLedger(state, state.executed, digest);
   if (state.transfer)
     state.transfer.received += sizeOf(core.ordering.decided(state.executed) ?? batch);
   for (const [i, request] of batch.entries()) {
@@ -51,7 +51,7 @@ export function executeSlot(
 export const emptyHistory = '0'.repeat(64);
 
 /** Notes that slot `n` was executed. Two windows of slots are kept, more than one step can execute. */
-function remember(state: SlotState, n: number, digest: string): void {
+function addToLedger(state: SlotState, n: number, digest: string): void {
   const { ledger, setting } = state;
   const slot: LedgerSlot = { n, digest, history: null };
   ledger.set(n, slot);
@@ -109,19 +109,19 @@ export function snapshotOf(
   service: Service,
   rules: SlotRules,
 ): Snapshot {
-  const pieces = cutIntoPieces({ index, history, service: rules.checkpointed(service) });
-  return snapshotFrom(n, pieces, rules);
+  const chunks = cutIntoChunks({ index, history, service: rules.checkpointed(service) });
+  return snapshotFrom(n, chunks, rules);
 }
 
 /** The snapshot after slot `n` that consists of these chunks, with its digests. */
-export function snapshotFrom(n: number, pieces: readonly string[], rules: SlotRules): Snapshot {
-  const held = withDigests(pieces);
-  return { n, digest: rules.checkpointDigest(held.pieceDigests), ...held };
+export function snapshotFrom(n: number, chunks: readonly string[], rules: SlotRules): Snapshot {
+  const chunked = withDigests(chunks);
+  return { n, digest: rules.checkpointDigest(chunked.chunkDigests), ...chunked };
 }
 
-/** The state in `pieces`, or `null` if they are malformed. */
-export function parseState(pieces: readonly string[]): CheckpointState | null {
-  return parseSlices(stateSchema, pieces);
+/** The state in `chunks`, or `null` if they are malformed. */
+export function parseState(chunks: readonly string[]): CheckpointState | null {
+  return parseSlices(stateSchema, chunks);
 }
 
 /** Continues from `snapshot`: everything up to it counts as executed. `false` if it is malformed. */
@@ -129,20 +129,20 @@ export function restoreState(
   { state, context, ordering, effects }: SlotsCore,
   snapshot: Snapshot,
 ): boolean {
-  const read = parseState(snapshot.pieces);
-  if (!read) return false;
+  const parsed = parseState(snapshot.chunks);
+  if (!parsed) return false;
   const { service } = context;
   const wasStopped = service.stopped;
-  service.resume(read.service);
+  service.resume(parsed.service);
   state.executed = snapshot.n;
-  state.index = read.index;
-  resumeHistory(state, snapshot.n, read.history);
-  effects.push({ type: 'restore', index: read.index });
+  state.index = parsed.index;
+  resumeHistory(state, snapshot.n, parsed.history);
+  effects.push({ type: 'restore', index: parsed.index });
   state.requests.deleteAnswered(service);
   ordering.onRestored();
-  if (read.service.stoppedAt !== null && !wasStopped) {
+  if (parsed.service.stoppedAt !== null && !wasStopped) {
     const digest = service.digest();
-    const note = { note: 'epochEnded', index: read.service.stoppedAt, digest } as const;
+    const note = { note: 'epochEnded', index: parsed.service.stoppedAt, digest } as const;
     effects.push({ type: 'note', note });
   }
   return true;

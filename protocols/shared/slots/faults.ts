@@ -1,7 +1,7 @@
 /** The layer's part of a protocol's harness: its invariants, its milestones and its corrupted messages. */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { DeepState, Milestone } from '#protocols/shared/checking/harness.ts';
-import type { Repeat } from '#protocols/shared/checking/repeats.ts';
+import type { EchoRule } from '#protocols/shared/checking/echo-rules.ts';
 import { ServiceInvariants } from '#protocols/shared/checking/service-invariants.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Effect } from '#protocols/shared/contract/replica.ts';
@@ -11,7 +11,7 @@ import type { SlotMessage } from './messages.ts';
 import type { SlotState } from './state.ts';
 
 /** The numbers that the protocol's README gives these invariants. */
-interface Ids {
+interface InvariantIds {
   /** All replicas execute the same commands in the same order, and never less than before. */
   readonly execution: string;
   /** The stable checkpoint never moves back, and memory is bounded whatever others send (K11). */
@@ -22,7 +22,7 @@ interface Ids {
 
 /** Follows one cluster. Feed it each honest replica after each step. */
 export class SlotInvariants {
-  readonly #ids: Ids;
+  readonly #ids: InvariantIds;
   readonly #service: ServiceInvariants;
   readonly #lives = new Incarnations((state: Readonly<SlotState>) => ({
     state,
@@ -35,30 +35,30 @@ export class SlotInvariants {
   /** Commands executed up to a slot. */
   readonly #indices = new Map<number, number>();
 
-  constructor(ids: Ids) {
+  constructor(ids: InvariantIds) {
     this.#ids = ids;
     this.#service = new ServiceInvariants(ids.execution);
   }
 
-  /** Adds violations to `found`. */
+  /** Adds violations to `violations`. */
   check(
     state: Readonly<SlotState>,
     effects: readonly Effect<unknown, unknown>[],
-    found: Violation[],
+    violations: Violation[],
   ): void {
     const { self, executed, index, stable, snapshots, stopped } = state;
     const { execution, bounds, checkpoints } = this.#ids;
-    const fail = (id: string, text: string) => found.push({ id, text: `${self} ${text}` });
+    const fail = (id: string, text: string) => violations.push({ id, text: `${self} ${text}` });
     const life = this.#lives.of(state);
     if (executed !== life.executed && differs(this.#indices, executed, index)) {
       fail(execution, `executed ${index} commands up to ${executed}`);
     }
-    const taken = stable.n === life.stable ? snapshots.values() : [...snapshots.values(), stable];
-    for (const { n, digest } of taken) {
+    const toCompare = stable.n === life.stable ? snapshots.values() : [...snapshots.values(), stable];
+    for (const { n, digest } of toCompare) {
       if (differs(this.#checkpoints, n, digest))
         fail(checkpoints, `has another state after slot ${n}`);
     }
-    this.#service.check(self, effects, found);
+    this.#service.check(self, effects, violations);
     if (stable.n < life.stable) fail(bounds, 'lowered h');
     if (executed < life.executed || index < life.index)
       fail(execution, 'executed less than before');
@@ -96,8 +96,8 @@ function excessOf({
 }
 
 /** The milestone that one of the layer's notes reports; `null` for all other notes. */
-export function slotMilestoneOf(told: { readonly note: string }): Milestone | null {
-  const note = told as SlotNote;
+export function slotMilestoneOf(anyNote: { readonly note: string }): Milestone | null {
+  const note = anyNote as SlotNote;
   if (note.note === 'checkpointStable') return { type: 'snapshotTaken' };
   return note.note === 'stateInstalled' && note.from !== null
     ? { type: 'snapshotInstalled' }
@@ -110,13 +110,13 @@ export const stateInstalled: DeepState<unknown, { readonly note: string }> = {
 };
 
 /** A DATA message must echo the checkpoint and the chunk index of a FETCH. */
-export const pieceRepeat: Repeat<unknown> = {
-  askedIn(received) {
+export const chunkEcho: EchoRule<unknown> = {
+  inRequest(received) {
     const message = received as SlotMessage;
     if (message.type !== 'FETCH') return [];
     return message.pieces.map((piece) => `FETCH with n ${message.n}, piece ${piece}`);
   },
-  answeredIn(sent) {
+  inReply(sent) {
     const message = sent as SlotMessage;
     return message.type === 'DATA' ? `FETCH with n ${message.n}, piece ${message.piece}` : null;
   },

@@ -104,7 +104,7 @@ export const slotSchemas = [
   v.strictObject({
     type: v.literal('STATE'),
     checkpoints: voters(signedSchema(checkpointSchema)),
-    pieces: v.pipe(v.array(digestSchema), v.maxLength(limits.statePiecesMax)),
+    pieces: v.pipe(v.array(digestSchema), v.maxLength(limits.stateChunksMax)),
   }),
   v.strictObject({
     type: v.literal('DATA'),

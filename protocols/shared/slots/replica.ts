@@ -3,12 +3,12 @@ import { answerFromHistory } from '#protocols/shared/kit/answers.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { onCheckpoint, sendCheckpoint } from './checkpoints.ts';
 import { onForwarded } from './clients.ts';
-import type { Stored } from './durable.ts';
+import type { StoredSlotState } from './durable.ts';
 import { restoreState, snapshotFrom } from './execution.ts';
-import { onFetch, onFetchDecided } from './helping.ts';
+import { onFetch, onFetchDecided } from './serving.ts';
 import type { SlotMessage } from './messages.ts';
-import { endRepetition } from './repeats.ts';
-import { type SlotsCore, stretchFrom } from './state.ts';
+import { endResend } from './resending.ts';
+import { type SlotsCore, segmentFrom } from './state.ts';
 import { onAhead, onProbe, onStable, onState, onStateData } from './transfer.ts';
 
 /** Hands a message of the layer to its handler: requests (PBFT §4.1), checkpoints (§4.3) and state transfer. */
@@ -25,7 +25,7 @@ export function onSlotMessage(core: SlotsCore, from: ReplicaId, message: SlotMes
     case 'FETCH-DECIDED':
       return answerFromHistory(core, from, () => onFetchDecided(core, from, message));
     case 'PROBE':
-      endRepetition(core, from, message);
+      endResend(core, from, message);
       return onProbe(core, from, message);
     case 'STATE':
       return onState(core, from, message);
@@ -42,20 +42,20 @@ export function refuseUnless({ effects }: SlotsCore, from: ReplicaId, isProof: b
 }
 
 /** Goes on from the stable checkpoint on the disk. `false` if its state is corrupt. */
-export function loadStable(core: SlotsCore, { stable, pieces }: Stored): boolean {
+export function loadStable(core: SlotsCore, { stable, chunks }: StoredSlotState): boolean {
   const { state, rules, effects } = core;
   if (!stable) return true;
-  const snapshot = snapshotFrom(stable.n, pieces, rules);
+  const snapshot = snapshotFrom(stable.n, chunks, rules);
   if (snapshot.digest !== stable.digest || !restoreState(core, snapshot)) return false;
   state.stable = stable;
   state.stableSnapshot = snapshot;
-  state.past = [stretchFrom(stable)];
+  state.past = [segmentFrom(stable)];
   effects.push({ type: 'note', note: { note: 'stateInstalled', n: stable.n, from: null } });
   return true;
 }
 
 /** Repeats its own checkpoints after a restart. `false` if it had stopped signing before: it stays stopped. */
-export function resumeSigning(core: SlotsCore, stored: Stored): boolean {
+export function resumeSigning(core: SlotsCore, stored: StoredSlotState): boolean {
   core.state.stopped = stored.stopped;
   if (stored.stopped !== null) {
     core.effects.push({ type: 'note', note: { note: 'assumptionBroken', text: stored.stopped } });

@@ -9,7 +9,7 @@ import type { Checkpoint } from './messages.ts';
 import { quorumOf, type SlotSetting } from './setting.ts';
 import type { CheckpointProof, SlotState } from './state.ts';
 
-export { isPiece } from '#protocols/shared/kit/certified-state.ts';
+export { isValidChunk } from '#protocols/shared/kit/certified-state.ts';
 
 export type SlotRules = typeof import('./rules.ts');
 
@@ -45,8 +45,8 @@ export function checkpointed(service: Service): ServiceCheckpoint {
 }
 
 /** Covers the digests of all chunks of the state, so that each chunk can be checked as it arrives (P11, P12). */
-export function checkpointDigest(pieceDigests: readonly string[]): string {
-  return sha256Hex(`synod/pbft/checkpoint/1 ${pieceDigests.join(' ')}`);
+export function checkpointDigest(chunkDigests: readonly string[]): string {
+  return sha256Hex(`synod/pbft/checkpoint/1 ${chunkDigests.join(' ')}`);
 }
 
 /**

@@ -4,11 +4,11 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { Effect } from '#protocols/shared/contract/replica.ts';
 import type { RequestOutcome } from '#protocols/shared/contract/service/sessions.ts';
-import type { Answered } from '#protocols/shared/kit/answers.ts';
-import type { Pieces } from '#protocols/shared/kit/certified-state.ts';
+import type { AnswerCounts } from '#protocols/shared/kit/answers.ts';
+import type { ChunkedState } from '#protocols/shared/kit/certified-state.ts';
 import { NumberTable } from '#protocols/shared/kit/collections/number-table.ts';
 import type { Downloads } from '#protocols/shared/kit/downloads.ts';
-import { helperAfter, initialTurns, type Turns } from '#protocols/shared/kit/helper-turns.ts';
+import { peerAfter, initialRotation, type PeerRotation } from '#protocols/shared/kit/peer-rotation.ts';
 import { RequestPool } from '#protocols/shared/kit/requests/request-pool.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { stoppedWrite } from './durable.ts';
@@ -18,7 +18,7 @@ import type { SlotRules } from './rules.ts';
 import type { SlotSetting } from './setting.ts';
 
 /** The whole state after a slot, as text in chunks. */
-export interface Snapshot extends Pieces {
+export interface Snapshot extends ChunkedState {
   readonly n: number;
   /** The digest of the checkpoint. It covers the digests of all chunks. */
   readonly digest: string;
@@ -47,7 +47,7 @@ export interface ProvenState {
 }
 
 /** The decisions after an old checkpoint. */
-export interface Stretch<D> {
+export interface HistorySegment<D> {
   readonly start: CheckpointProof;
   /** By sequence number. */
   readonly decided: Map<number, D>;
@@ -60,15 +60,15 @@ export interface Stretch<D> {
 /** A transfer from other replicas to this one. */
 export interface StateTransfer {
   /** The peer from which decisions are being fetched. */
-  helper: ReplicaId;
+  peer: ReplicaId;
   /** The size of the decisions that were executed since the pending request. */
   received: number;
   /** The `downloadProgress` when the turn began. */
-  piecesAtTurn: number;
+  chunksAtTurnStart: number;
   /** The last slot of each replica that says that it is ahead; each is above `executed`. */
   readonly ahead: Map<ReplicaId, number>;
   /** Peers that claimed to be ahead, but delivered nothing. Their claims are ignored until the next useful reply. */
-  readonly doubted: Set<ReplicaId>;
+  readonly suspected: Set<ReplicaId>;
   /** True until a state is installed. Then the replica prefers decisions, or it might never catch up under load. */
   takesState: boolean;
   /** The states that are sent in place of decisions. */
@@ -94,7 +94,7 @@ export interface SlotState<D = unknown> {
   /** The state at the stable checkpoint; `null` before the first. */
   stableSnapshot: Snapshot | null;
   /** Old decisions, for replicas that are behind. Oldest first. */
-  past: readonly [Stretch<D>] | readonly [Stretch<D>, Stretch<D>];
+  past: readonly [HistorySegment<D>] | readonly [HistorySegment<D>, HistorySegment<D>];
   /** For each replica the state that it fetches from this one. `past` has the decisions after it. */
   readonly offered: Map<ReplicaId, ProvenState>;
   /** For each other replica the last checkpoint that it claims to have. */
@@ -107,17 +107,17 @@ export interface SlotState<D = unknown> {
   proven: CheckpointProof | null;
   transfer: StateTransfer | null;
   /** The replica that was asked for help last, and that a transfer asks first (K23). */
-  helper: ReplicaId;
-  readonly turns: Turns;
-  /** The slot that f + 1 others had reached at the last call of `helperIfLagging`. */
-  due: number;
+  peer: ReplicaId;
+  readonly rotation: PeerRotation;
+  /** The slot that f + 1 others had reached at the last call of `peerIfLagging`. */
+  targetSlot: number;
 
   /** Known requests that have not executed, with a quota for each member (P3, K11). */
   readonly requests: RequestPool;
   /** What this replica sent to others recently (K11). */
-  readonly answered: Answered;
+  readonly answered: AnswerCounts;
   /** The replicas to which a large retransmission may still be on its way (K24). */
-  readonly repeatingTo: Set<ReplicaId>;
+  readonly resendingTo: Set<ReplicaId>;
 }
 
 /** What the layer needs from the protocol that fills the slots. */
@@ -142,8 +142,8 @@ export interface Ordering<D> {
   askForStatus(id: ReplicaId): void;
   /** A request has begun to wait. */
   onWaiting?(request: SignedRequest): void;
-  /** An answer to `asker` has reached the last executed slot. */
-  onAllSent?(asker: ReplicaId): void;
+  /** An answer to `requester` has reached the last executed slot. */
+  onAllSent?(requester: ReplicaId): void;
   onStopped?(): void;
   /** The view in which this outcome is only tentative; `null` if it is final. */
   tentativeIn?(outcome: RequestOutcome): number | null;
@@ -172,24 +172,24 @@ export function initialSlotState<D>(self: ReplicaId, setting: SlotSetting): Slot
     ledger: new NumberTable(),
     stable: genesis,
     stableSnapshot: null,
-    past: [stretchFrom(genesis)],
+    past: [segmentFrom(genesis)],
     offered: new Map(),
     reached: new Map(),
     snapshots: new Map(),
     checkpoints: new Map(),
     proven: null,
     transfer: null,
-    helper: helperAfter(self, setting.voters, setting.voters),
-    turns: initialTurns(),
-    due: 0,
+    peer: peerAfter(self, setting.voters, setting.voters),
+    rotation: initialRotation(),
+    targetSlot: 0,
     requests: new RequestPool(),
     answered: new Map(),
-    repeatingTo: new Set(),
+    resendingTo: new Set(),
   };
 }
 
 /** A segment that begins at this stable checkpoint, without decisions yet. */
-export function stretchFrom<D>(start: CheckpointProof): Stretch<D> {
+export function segmentFrom<D>(start: CheckpointProof): HistorySegment<D> {
   return { start, decided: new Map(), stable: new Map([[start.n, start]]), bytes: 0 };
 }
 

@@ -1,36 +1,36 @@
 /**
- * A replica that is behind asks the others in turn for the missing decisions (`kit/helper-turns.ts`; P12). If these are
+ * A replica that is behind asks the others in turn for the missing decisions (`kit/peer-rotation.ts`; P12). If these are
  * deleted or larger than the state, it is offered a state instead, and fetches that in chunks from all
  * (`kit/downloads.ts`). Then it asks for the decisions after that state.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { mayAnswer } from '#protocols/shared/kit/answers.ts';
-import type { Pieces } from '#protocols/shared/kit/certified-state.ts';
+import type { ChunkedState } from '#protocols/shared/kit/certified-state.ts';
 import {
   admitOffer,
-  askAfterTimeout,
+  retryChunks,
   downloadProgress,
   dropDownloadsUpTo,
   fastestSource,
-  hasGiven,
+  hasDelivered,
   isFetching,
   isIdle,
   noDownloads,
-  type PieceQuestion,
-  takeOffer,
-  takePiece,
+  type ChunkRequest,
+  acceptOffer,
+  acceptChunk,
 } from '#protocols/shared/kit/downloads.ts';
 import {
   backOff,
   countAnswer,
-  endTurns,
+  endRotation,
   extendTurn,
-  helperAfter,
+  peerAfter,
   startTurn,
-} from '#protocols/shared/kit/helper-turns.ts';
+} from '#protocols/shared/kit/peer-rotation.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
-import { awaitAnswer, type Probe, takeProbe } from '#protocols/shared/kit/probes.ts';
+import { awaitAnswer, type Probe, handleProbe } from '#protocols/shared/kit/probes.ts';
 import { keepCheckpoint, learnProof, makeStable } from './checkpoints.ts';
 import { restoreState } from './execution.ts';
 import type { Checkpoint, SlotMessage, StateData } from './messages.ts';
@@ -40,7 +40,7 @@ import {
   type SlotsCore,
   othersThan,
   type SlotState,
-  stretchFrom,
+  segmentFrom,
   type StateTransfer,
 } from './state.ts';
 
@@ -76,37 +76,37 @@ export function updateTransfer(core: SlotsCore): void {
   dropDownloadsUpTo(transfer.downloads, executed);
   for (const [id, n] of transfer.ahead) if (n <= executed) transfer.ahead.delete(id);
   // During a reply, wait for its closing AHEAD: the peer may have executed more slots.
-  if (transfer.received === 0) endIfLevel(core, transfer);
+  if (transfer.received === 0) endIfCaughtUp(core, transfer);
 }
 
 /** Ends the transfer if nobody is known to be ahead. Returns whether it did. */
-function endIfLevel(core: SlotsCore, { ahead }: StateTransfer): boolean {
+function endIfCaughtUp(core: SlotsCore, { ahead }: StateTransfer): boolean {
   const { state } = core;
   if (state.proven || ahead.size > 0) return false;
   state.transfer = null;
-  endTurns(core, state.turns);
+  endRotation(core, state.rotation);
   return true;
 }
 
 /** Begins a transfer if this replica is behind a proven checkpoint, unless one runs. */
 export function catchUp(core: SlotsCore): void {
-  const { proven, transfer, helper } = core.state;
-  if (proven && !transfer) beginTransfer(core, helper, new Map());
+  const { proven, transfer, peer } = core.state;
+  if (proven && !transfer) beginTransfer(core, peer, new Map());
 }
 
-function beginTransfer(core: SlotsCore, helper: ReplicaId, ahead: StateTransfer['ahead']): void {
+function beginTransfer(core: SlotsCore, peer: ReplicaId, ahead: StateTransfer['ahead']): void {
   const transfer: StateTransfer = {
-    helper,
+    peer,
     received: 0,
-    piecesAtTurn: 0,
+    chunksAtTurnStart: 0,
     ahead,
-    doubted: new Set(),
+    suspected: new Set(),
     takesState: true,
     downloads: noDownloads(),
   };
   core.state.transfer = transfer;
-  beginTurn(core, transfer, helper);
-  askForDecisions(core, transfer, copiesAsked(core));
+  beginTurn(core, transfer, peer);
+  askForDecisions(core, transfer, fanOut(core));
 }
 
 /**
@@ -124,14 +124,14 @@ export function onAhead(core: SlotsCore, from: ReplicaId, n: number): void {
     if (mayBegin) beginTransfer(core, from, new Map([[from, n]]));
     return;
   }
-  if (transfer.received > 0) transfer.doubted.clear();
-  if (n > executed && !transfer.doubted.has(from)) transfer.ahead.set(from, n);
+  if (transfer.received > 0) transfer.suspected.clear();
+  if (n > executed && !transfer.suspected.has(from)) transfer.ahead.set(from, n);
   // Without proofs, the answer of any replica may be the one that completes f + 1.
-  const isAwaited = from === transfer.helper || core.ordering.lacksProofs;
+  const isAwaited = from === transfer.peer || core.ordering.lacksProofs;
   if (!isAwaited || transfer.received === 0) return;
-  countAnswer(state.turns, transfer.received * copiesAsked(core));
-  if (state.turns.isEnding) beginTurn(core, transfer, nextHelper(state, transfer));
-  askForDecisions(core, transfer, copiesAsked(core));
+  countAnswer(state.rotation, transfer.received * fanOut(core));
+  if (state.rotation.isEnding) beginTurn(core, transfer, nextPeer(state, transfer));
+  askForDecisions(core, transfer, fanOut(core));
 }
 
 /** Ends the peer's turn, and asks silent sources of a state again. Our addition (P12, K23). */
@@ -140,36 +140,36 @@ export function onFetchTimeout(core: SlotsCore): void {
   const { transfer, setting } = state;
   if (!transfer) return;
   const { downloads } = transfer;
-  askForPieces(core, askAfterTimeout(downloads));
-  if (extendTurn(core, state.turns)) return;
-  if (downloadProgress(downloads, setting.voters) <= transfer.piecesAtTurn) {
+  requestChunks(core, retryChunks(downloads));
+  if (extendTurn(core, state.rotation)) return;
+  if (downloadProgress(downloads, setting.voters) <= transfer.chunksAtTurnStart) {
     // Byzantine replicas alone must not keep a transfer going. An honest replica repeats its claim after the next STATUS.
-    if (isSurelyBehind(state)) backOff(core, state.turns);
-    else doubt(transfer, transfer.helper);
+    if (isSurelyBehind(state)) backOff(core, state.rotation);
+    else suspect(transfer, transfer.peer);
   }
-  askNextHelper(core, transfer);
+  askNextPeer(core, transfer);
 }
 
 /** Asks the next peer at once if the answer is lost. While a state is fetched, the timer must run out. Our addition (K24). */
 export function onProbe(core: SlotsCore, from: ReplicaId, probe: Probe): void {
   const { state } = core;
   const { transfer } = state;
-  const isLost = takeProbe(core, state.turns, from, probe);
+  const isLost = handleProbe(core, state.rotation, from, probe);
   if (!isLost || !transfer || !isIdle(transfer.downloads)) return;
-  if (!isSurelyBehind(state)) doubt(transfer, from);
-  askNextHelper(core, transfer);
+  if (!isSurelyBehind(state)) suspect(transfer, from);
+  askNextPeer(core, transfer);
 }
 
-function doubt({ ahead, doubted }: StateTransfer, helper: ReplicaId): void {
-  ahead.delete(helper);
-  doubted.add(helper);
+function suspect({ ahead, suspected }: StateTransfer, peer: ReplicaId): void {
+  ahead.delete(peer);
+  suspected.add(peer);
 }
 
 /** Repeats the pending request, unless nobody is left to ask. */
-function askNextHelper(core: SlotsCore, transfer: StateTransfer): void {
+function askNextPeer(core: SlotsCore, transfer: StateTransfer): void {
   const { state } = core;
-  if (endIfLevel(core, transfer)) return;
-  beginTurn(core, transfer, nextHelper(state, transfer));
+  if (endIfCaughtUp(core, transfer)) return;
+  beginTurn(core, transfer, nextPeer(state, transfer));
   askForDecisions(core, transfer, 1);
 }
 
@@ -178,24 +178,24 @@ function isSurelyBehind({ proven, transfer, setting }: SlotState): boolean {
   return proven !== null || (transfer?.ahead.size ?? 0) >= weakQuorumOf(setting);
 }
 
-function beginTurn(core: SlotsCore, transfer: StateTransfer, helper: ReplicaId): void {
+function beginTurn(core: SlotsCore, transfer: StateTransfer, peer: ReplicaId): void {
   const { state } = core;
-  transfer.helper = helper;
-  // Without a proof, a Byzantine replica could choose whom `helperIfLagging` names.
-  if (state.proven) state.helper = helper;
-  transfer.piecesAtTurn = downloadProgress(transfer.downloads, state.setting.voters);
-  startTurn(core, state.turns);
+  transfer.peer = peer;
+  // Without a proof, a Byzantine replica could choose whom `peerIfLagging` names.
+  if (state.proven) state.peer = peer;
+  transfer.chunksAtTurnStart = downloadProgress(transfer.downloads, state.setting.voters);
+  startTurn(core, state.rotation);
 }
 
 /** The next peer that claims to be ahead. If at most f do, and a checkpoint proves the lag, any peer may be next. */
-function nextHelper(state: SlotState, { helper, ahead }: StateTransfer): ReplicaId {
+function nextPeer(state: SlotState, { peer, ahead }: StateTransfer): ReplicaId {
   const mayAllLie = ahead.size < weakQuorumOf(state.setting);
   const candidates = state.proven && mayAllLie ? othersThan(state) : [...ahead.keys()];
-  return helperAfter(helper, state.setting.voters, candidates);
+  return peerAfter(peer, state.setting.voters, candidates);
 }
 
 /** How many replicas get a new request. Without proofs, f + 1 must answer although f are silent. */
-function copiesAsked({ state, ordering }: SlotsCore): number {
+function fanOut({ state, ordering }: SlotsCore): number {
   return ordering.lacksProofs ? quorumOf(state.setting) : 1;
 }
 
@@ -210,27 +210,27 @@ export function transferProgress({ executed, transfer, setting }: SlotState): st
  */
 function askForDecisions(core: SlotsCore, transfer: StateTransfer, count: number): void {
   const { state, effects } = core;
-  const { helper, takesState, downloads } = transfer;
+  const { peer, takesState, downloads } = transfer;
   const others = othersThan(state);
-  const next = others.indexOf(helper) + 1;
-  const inTurn = [...others.slice(next), ...others.slice(0, next)];
-  const to = inTurn.slice(-count).filter((id) => !takesState || !hasGiven(downloads, id));
+  const next = others.indexOf(peer) + 1;
+  const rotated = [...others.slice(next), ...others.slice(0, next)];
+  const to = rotated.slice(-count).filter((id) => !takesState || !hasDelivered(downloads, id));
   transfer.received = 0;
   if (to.length === 0) return;
   const message: SlotMessage = {
     type: 'FETCH-DECIDED',
     stable: state.stable.n,
     executed: state.executed,
-    size: Math.ceil(state.turns.size / copiesAsked(core)),
+    size: Math.ceil(state.rotation.size / fanOut(core)),
     takesState,
   };
   effects.push({ type: 'send', to, message });
-  awaitAnswer(core, state.turns, helper);
+  awaitAnswer(core, state.rotation, peer);
 }
 
-function askForPieces({ effects }: SlotsCore, questions: readonly PieceQuestion[]): void {
-  for (const { to, checkpoint, pieces } of questions) {
-    effects.push({ type: 'send', to: [to], message: { type: 'FETCH', n: checkpoint, pieces } });
+function requestChunks({ effects }: SlotsCore, requests: readonly ChunkRequest[]): void {
+  for (const { to, checkpoint, chunks } of requests) {
+    effects.push({ type: 'send', to: [to], message: { type: 'FETCH', n: checkpoint, pieces: chunks } });
   }
 }
 
@@ -241,16 +241,16 @@ function askForPieces({ effects }: SlotsCore, questions: readonly PieceQuestion[
  *
  * @param positions for each other replica the last slot that it says it has reached
  */
-export function helperIfLagging(state: SlotState, positions: readonly number[]): ReplicaId | null {
+export function peerIfLagging(state: SlotState, positions: readonly number[]): ReplicaId | null {
   const { transfer, proven, executed, setting } = state;
   const reached = positions.toSorted((a, b) => b - a)[weakQuorumOf(setting) - 1] ?? 0;
-  const due = Math.min(state.due, reached);
-  state.due = reached;
+  const targetSlot = Math.min(state.targetSlot, reached);
+  state.targetSlot = reached;
   // A transfer has its own turns, but a Byzantine replica may have begun it with an old proof.
   const covered = transfer && proven ? proven.n + setting.window : executed;
-  if (covered >= due) return null;
-  state.helper = helperAfter(state.helper, setting.voters, othersThan(state));
-  return state.helper;
+  if (covered >= targetSlot) return null;
+  state.peer = peerAfter(state.peer, setting.voters, othersThan(state));
+  return state.peer;
 }
 
 /**
@@ -260,18 +260,18 @@ export function helperIfLagging(state: SlotState, positions: readonly number[]):
 export function onState(
   core: SlotsCore,
   from: ReplicaId,
-  { checkpoints, pieces: pieceDigests }: Extract<SlotMessage, { type: 'STATE' }>,
+  { checkpoints, pieces: chunkDigests }: Extract<SlotMessage, { type: 'STATE' }>,
 ): void {
   const { state, rules, effects } = core;
   const { transfer, setting, executed, stableSnapshot: own } = state;
   const others = othersThan(state);
   if (!transfer || !others.includes(from)) return;
   const proof = rules.stableProof(checkpoints, setting);
-  if (!proof || rules.checkpointDigest(pieceDigests) !== proof.digest) {
+  if (!proof || rules.checkpointDigest(chunkDigests) !== proof.digest) {
     effects.push({ type: 'note', note: { note: 'stateRefused', n: proof?.n ?? 0, from } });
-    if (from === transfer.helper) {
-      doubt(transfer, from);
-      askNextHelper(core, transfer);
+    if (from === transfer.peer) {
+      suspect(transfer, from);
+      askNextPeer(core, transfer);
     }
     return;
   }
@@ -281,8 +281,8 @@ export function onState(
   if (!isFetching(downloads, n)) {
     effects.push({ type: 'note', note: { note: 'stateFetched', n, from } });
   }
-  const offer = { checkpoint: n, proof, pieceDigests };
-  askForPieces(core, takeOffer(downloads, { from, offer, others, own }));
+  const offer = { checkpoint: n, proof, chunkDigests };
+  requestChunks(core, acceptOffer(downloads, { from, offer, others, own }));
 }
 
 /**
@@ -294,32 +294,32 @@ export function onStateData(core: SlotsCore, from: ReplicaId, { n, piece, data }
   const { transfer } = state;
   if (!transfer) return;
   const { downloads } = transfer;
-  const outcome = takePiece(downloads, { from, checkpoint: n, piece, data }, rules);
+  const outcome = acceptChunk(downloads, { from, checkpoint: n, chunk: piece, data }, rules);
   switch (outcome.type) {
     case 'false':
       effects.push({ type: 'note', note: { note: 'stateRefused', n, from } });
       return;
     case 'incomplete':
-      return askForPieces(core, outcome.questions);
+      return requestChunks(core, outcome.requests);
     case 'whole': {
-      const helper = fastestSource(downloads, state.setting.voters) ?? transfer.helper;
+      const peer = fastestSource(downloads, state.setting.voters) ?? transfer.peer;
       dropDownloadsUpTo(downloads, n);
       install(core, outcome.proof, outcome.state, from);
       transfer.takesState = false;
-      beginTurn(core, transfer, helper);
-      return askForDecisions(core, transfer, copiesAsked(core));
+      beginTurn(core, transfer, peer);
+      return askForDecisions(core, transfer, fanOut(core));
     }
   }
 }
 
 /** Installs the state, the client table and the stable checkpoint in one step (P12). */
-function install(core: SlotsCore, proof: CheckpointProof, whole: Pieces, from: ReplicaId): void {
+function install(core: SlotsCore, proof: CheckpointProof, chunked: ChunkedState, from: ReplicaId): void {
   const { state, effects } = core;
   const { n, digest } = proof;
-  const snapshot = { n, digest, ...whole };
+  const snapshot = { n, digest, ...chunked };
   if (!restoreState(core, snapshot)) return;
   makeStable(core, proof, snapshot);
-  state.past = [stretchFrom(proof)];
+  state.past = [segmentFrom(proof)];
   state.offered.clear();
   effects.push({ type: 'note', note: { note: 'stateInstalled', n, from } });
   core.ordering.executeReady();

@@ -7,13 +7,14 @@ import {
   send,
   victimsOf,
 } from '#protocols/shared/byzantine/edits.ts';
-import { madeUpKeys } from '#protocols/shared/byzantine/sybil.ts';
+import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
+import { sybilLies } from '#protocols/shared/byzantine/sybil.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
 import { forge, isOwn, type Mutator, withoutClient } from '#protocols/shared/byzantine/mutator.ts';
-import { otherBatch, waitingForTwo } from '#protocols/shared/byzantine/two-commands.ts';
+import { otherBatch, awaitTwoCommands } from '#protocols/shared/byzantine/two-commands.ts';
 import {
-  inEitherRole,
-  madeUpDigest,
+  equivocateOrVoteTwice,
+  fakeDigest,
   onceProposed,
   twoVotes,
 } from '#protocols/shared/byzantine/two-votes.ts';
@@ -132,7 +133,7 @@ const twoProposals: Kind = {
     const { state, timing, self } = liar;
     const isIdle = (): boolean =>
       proposerOf(state.current.n, 0, liar) === self && state.requests.size === 0;
-    const waiting = waitingForTwo<TendermintMessage, TendermintNote>(timing, isIdle);
+    const waiting = awaitTwoCommands<TendermintMessage, TendermintNote>(timing, isIdle);
     return (event, step) =>
       waiting(event, step).flatMap((effect) => {
         if (effect.type !== 'send' || !isProposal(effect.message, liar)) return [effect];
@@ -314,7 +315,7 @@ const voteTwice: Kind = twoVotes('TL10', ['E2', 'E14'], (message, { self }) => {
   if (message.type !== 'PREVOTE' || !isOwn(message, self)) return null;
   const { digest } = message.statement.body;
   if (digest === null) return null;
-  return withBody(message, { digest: madeUpDigest(digest), validRound: null });
+  return withBody(message, { digest: fakeDigest(digest), validRound: null });
 });
 
 /** Lies that do more together: a fork in one round, a fork across rounds, both at once, hidden locks, and twins. */
@@ -323,7 +324,7 @@ export const plots: readonly (readonly string[])[] = [
   ['TL4'],
   ['TL4', 'TL5'],
   ['TL2', 'TL6'],
-  ['G9'],
+  [genericLie.twin],
 ];
 
 export const behaviours: readonly Kind[] = [
@@ -337,12 +338,12 @@ export const behaviours: readonly Kind[] = [
   farRounds,
   falseProof,
   voteTwice,
-  inEitherRole('TL11', {
+  equivocateOrVoteTwice('TL11', {
     equivocate: twoProposals,
     voteTwice,
     watchProposals: onceProposed(isProposal),
   }),
   ...genericBehaviours<TendermintMessage, TendermintState, TendermintNote>(mutator),
   ...tampering<TendermintMessage, TendermintState, TendermintNote>(),
-  ...madeUpKeys<TendermintMessage, TendermintState, TendermintNote>(),
+  ...sybilLies<TendermintMessage, TendermintState, TendermintNote>(),
 ];

@@ -1,9 +1,10 @@
 /** What tests, the simulator and liars need of Tendermint. */
+import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { genericCards } from '#protocols/shared/byzantine/menu.ts';
 import { harnessOf } from '#protocols/shared/checking/harness.ts';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import { checkpointing } from '#protocols/shared/slots/setting.ts';
-import { pieceRepeat, slotMilestoneOf } from '#protocols/shared/slots/faults.ts';
+import { chunkEcho, slotMilestoneOf } from '#protocols/shared/slots/faults.ts';
 import { tendermint } from '../protocol.ts';
 import { createReplica } from '../replica.ts';
 import * as rules from '../rules.ts';
@@ -17,13 +18,13 @@ import { scenarios } from './scenarios.ts';
 export const tendermintHarness = harnessOf(tendermint, {
   create: (context, snapshots) => createReplica(context, rules, checkpointing(snapshots)),
   proposals: ['PROPOSAL'],
-  questions: ['FETCH', 'FETCH-BATCH', 'FETCH-DECIDED'],
+  fetchMessages: ['FETCH', 'FETCH-BATCH', 'FETCH-DECIDED'],
   deepStates,
-  repeats: [pieceRepeat],
+  echoRules: [chunkEcho],
   bugs,
   scenarios,
   behaviours,
-  cards: ['TL10', 'G1', 'TL1', 'TL2', 'TL3', 'TL4', 'TL7', 'TL9', ...genericCards],
+  cards: ['TL10', genericLie.silentToAll, 'TL1', 'TL2', 'TL3', 'TL4', 'TL7', 'TL9', ...genericCards],
   firstLies: { leader: 'TL11', other: 'TL10' },
   plots,
   // Each liar can delay its own turn, and then let it time out.

@@ -1,15 +1,15 @@
 /** Moments of Tendermint that people ask about. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
-import type { Scenario, Stop } from '#protocols/shared/checking/scenario.ts';
+import type { Scenario, CaptionedStop } from '#protocols/shared/checking/scenario.ts';
 import { amnesia, deadProposer, lockOpens, oldProof } from './schedules.ts';
 
 /** The moment after move number `move` of a schedule. */
-const after = (move: number, title: string, text: string): Stop => ({
+const after = (move: number, title: string, text: string): CaptionedStop => ({
   at: 100 * move + 90,
   title,
   text,
 });
 
-const once = (...stops: Stop[]): Scenario['versions'] => [{ title: '', bug: null, stops }];
+const once = (...stops: CaptionedStop[]): Scenario['versions'] => [{ title: '', bug: null, stops }];
 
 const twoLocks = [
   after(

@@ -5,7 +5,7 @@ import type { Bug } from '#protocols/shared/checking/harness.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
 import { truncationWrite } from '#protocols/shared/log/durable.ts';
 import { lastIndexOf, lastPositionOf, truncateFrom } from '#protocols/shared/log/log.ts';
-import { compacting } from '#protocols/shared/log/faults.ts';
+import { withSnapshotInterval } from '#protocols/shared/log/faults.ts';
 import type { VrNote } from '../events.ts';
 import type { VrMessage } from '../messages.ts';
 import { createReplica } from '../replica.ts';
@@ -20,7 +20,7 @@ function bug(description: Description, replaced: Partial<Rules>): VrBug {
   return {
     breaks: 'safety',
     scripts: [],
-    create: (context, snapshots) => createReplica(context, compacting(rules, snapshots)),
+    create: (context, snapshots) => createReplica(context, withSnapshotInterval(rules, snapshots)),
     ...description,
   };
 }
@@ -28,7 +28,7 @@ function bug(description: Description, replaced: Partial<Rules>): VrBug {
 /** §5.2 of the paper: a replica that hears of a later view cuts its log to its commit number, and then asks. */
 function cutsFirst({ takesLabel }: { readonly takesLabel: boolean }): VrBug['create'] {
   return (context, snapshots) => {
-    const replica = createReplica(context, compacting(honest, snapshots));
+    const replica = createReplica(context, withSnapshotInterval(honest, snapshots));
     const state = replica.state as VrState;
     const step: typeof replica.step = (event) => {
       const effects = replica.step(event);

@@ -77,7 +77,7 @@ const lies: readonly Omit<Kind, 'convictedBy'>[] = [
     id: 'VB3',
     title: 'When you lead, send a false command',
     waitsFor: 'leading',
-    isForHalf: true,
+    targetsHalf: true,
     forecast: () => `Replicas execute logs that differ. ${oneIsEnough}`,
     begin: (behaviour, liar) =>
       editSends(halfOf(behaviour, liar), (message, to) =>
@@ -126,7 +126,7 @@ const lies: readonly Omit<Kind, 'convictedBy'>[] = [
   {
     id: 'VB7',
     title: 'Pose as the leader, and send a false command',
-    isForFollowers: true,
+    targetsFollowers: true,
     waitsFor: 'following',
     forecast: () => `The other backups believe you, and commit the false command. ${oneIsEnough}`,
     isSkippedByRandomRuns: true,

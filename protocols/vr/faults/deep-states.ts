@@ -1,7 +1,7 @@
 /** The deep states of VR, and the numbers that its answers repeat. */
 import type { DeepState } from '#protocols/shared/checking/harness.ts';
-import { repeatsIn } from '#protocols/shared/checking/repeats.ts';
-import { logTruncated, readIndexRepeat, snapshotInstalled } from '#protocols/shared/log/faults.ts';
+import { echoRulesFor } from '#protocols/shared/checking/echo-rules.ts';
+import { logTruncated, readIndexEcho, snapshotInstalled } from '#protocols/shared/log/faults.ts';
 import type { VrMessage } from '../messages.ts';
 import type { VrNote } from '../events.ts';
 import { memoryOnly, type VrState } from '../state.ts';
@@ -29,11 +29,11 @@ export const deepStates: readonly DeepState<VrState, VrNote>[] = [
   },
 ];
 
-const repeat = repeatsIn<VrMessage>();
+const repeat = echoRulesFor<VrMessage>();
 
 export const repeats = [
   repeat('Commit', 'PrepareOk', ['view', 'round'], ({ round }) => round === 0),
   repeat('GetState', 'NewState', ['view']),
   repeat('Recovery', 'RecoveryResponse', ['nonce']),
-  readIndexRepeat,
+  readIndexEcho,
 ];

@@ -2,28 +2,28 @@
 import * as rules from '../rules.ts';
 import { genericCards } from '#protocols/shared/byzantine/menu.ts';
 import { harnessOf } from '#protocols/shared/checking/harness.ts';
-import { compacting } from '#protocols/shared/log/faults.ts';
+import { withSnapshotInterval } from '#protocols/shared/log/faults.ts';
 import { vr } from '../protocol.ts';
 import { createReplica } from '../replica.ts';
 import { memoryOnly } from '../state.ts';
 import { bugs } from './bugs.ts';
 import { behaviours } from './byzantine.ts';
-import { deepStates, repeats } from './deep-states.ts';
+import { deepStates, echoRules } from './deep-states.ts';
 import { VrInvariants } from './invariants.ts';
 import { scenarios } from './scenarios.ts';
 
 export const vrHarness = harnessOf(vr, {
-  create: (context, snapshots) => createReplica(context, compacting(rules, snapshots)),
+  create: (context, snapshots) => createReplica(context, withSnapshotInterval(rules, snapshots)),
   proposals: ['Prepare', 'StartView'],
-  questions: ['GetState', 'Recovery'],
+  fetchMessages: ['GetState', 'Recovery'],
   deepStates,
-  repeats,
+  echoRules,
   bugs,
   scenarios,
   behaviours,
   cards: ['VB3', 'VB2', 'VB1', 'VB4', 'VB5', 'VB6', ...genericCards],
   firstLies: { leader: 'VB3', other: 'VB7' },
-  forgets: (switches) => switches.includes(memoryOnly.name),
+  crashLosesState: (switches) => switches.includes(memoryOnly.name),
   createChecker: (diskOf) => new VrInvariants(diskOf),
   milestoneOf(note) {
     if (note.note === 'viewStarted') return { type: 'leader' };

@@ -1,8 +1,8 @@
 /** Moments of VR that people ask about. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
-import type { Scenario, Stop } from '#protocols/shared/checking/scenario.ts';
+import type { Scenario, CaptionedStop } from '#protocols/shared/checking/scenario.ts';
 import { longestLoses, oneMissesStart, withoutDisks } from './schedules.ts';
 
-const beforeTheChoice: readonly Stop[] = [
+const beforeTheChoice: readonly CaptionedStop[] = [
   {
     at: 39,
     title: 'A long log',
@@ -15,7 +15,7 @@ const beforeTheChoice: readonly Stop[] = [
   },
 ];
 
-const pizzaIsCommitted: Stop = {
+const pizzaIsCommitted: CaptionedStop = {
   at: 29,
   title: 'Committed',
   text: 'S1 has committed “pizza”, and its client got the answer. All three have it, but S2 and S3 do not know yet that it is committed.',

@@ -1,7 +1,7 @@
 /** The classic mistakes. Each is the honest protocol with a rule replaced: the checkers must notice. */
 import type { Bug } from '#protocols/shared/checking/harness.ts';
 import { appendTo, lastPositionOf } from '#protocols/shared/log/log.ts';
-import { compacting } from '#protocols/shared/log/faults.ts';
+import { withSnapshotInterval } from '#protocols/shared/log/faults.ts';
 import type { ZabNote } from '../events.ts';
 import type { ZabMessage } from '../messages.ts';
 import { createReplica } from '../replica.ts';
@@ -27,7 +27,7 @@ function bug(name: string, title: string, seenIn: string, replaced: Partial<hone
     seenIn,
     breaks: 'safety',
     scripts: provoking[name] ?? [],
-    create: (context, snapshots) => createReplica(context, compacting(rules, snapshots)),
+    create: (context, snapshots) => createReplica(context, withSnapshotInterval(rules, snapshots)),
   };
 }
 

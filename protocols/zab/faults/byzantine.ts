@@ -10,7 +10,7 @@ import type { ZabMessage } from '../messages.ts';
 import type { ZabState } from '../state.ts';
 
 type Kind = BehaviourKind<ZabMessage, ZabState, ZabNote>;
-type About = Pick<Kind, 'id' | 'title' | 'waitsFor' | 'isForHalf'>;
+type About = Pick<Kind, 'id' | 'title' | 'waitsFor' | 'targetsHalf'>;
 
 const lie = (about: About, effect: string, begin: Kind['begin']): Kind => ({
   ...about,
@@ -55,7 +55,7 @@ const own: readonly Kind[] = [
       id: 'ZL3',
       title: 'When you lead, send a false command to half of the others',
       waitsFor: 'leading',
-      isForHalf: true,
+      targetsHalf: true,
     },
     'Replicas execute logs that differ.',
     (behaviour, liar) =>

@@ -1,7 +1,7 @@
 /** The deep states of Zab, and the numbers that its answers repeat. */
 import type { DeepState } from '#protocols/shared/checking/harness.ts';
-import { repeatsIn } from '#protocols/shared/checking/repeats.ts';
-import { logTruncated, readIndexRepeat, snapshotInstalled } from '#protocols/shared/log/faults.ts';
+import { echoRulesFor } from '#protocols/shared/checking/echo-rules.ts';
+import { logTruncated, readIndexEcho, snapshotInstalled } from '#protocols/shared/log/faults.ts';
 import type { ZabMessage } from '../messages.ts';
 import type { ZabNote } from '../events.ts';
 import type { ZabState } from '../state.ts';
@@ -26,12 +26,12 @@ export const deepStates: readonly DeepState<ZabState, ZabNote>[] = [
   },
 ];
 
-const repeat = repeatsIn<ZabMessage>();
+const repeat = echoRulesFor<ZabMessage>();
 
 export const repeats = [
   repeat('Ping', 'Ack', ['epoch', 'round'], ({ round }) => round === 0),
   repeat('Vote', 'WouldFollow', ['round']),
   repeat('NewEpoch', 'AckEpoch', ['epoch']),
   repeat('NewLeader', 'AckNewLeader', ['epoch']),
-  readIndexRepeat,
+  readIndexEcho,
 ];

@@ -1,22 +1,22 @@
 /** What tests, the simulator and liars need from Zab. */
 import { genericCards } from '#protocols/shared/byzantine/menu.ts';
 import { harnessOf } from '#protocols/shared/checking/harness.ts';
-import { compacting } from '#protocols/shared/log/faults.ts';
+import { withSnapshotInterval } from '#protocols/shared/log/faults.ts';
 import { zab } from '../protocol.ts';
 import { createReplica } from '../replica.ts';
 import * as rules from '../rules.ts';
 import { bugs } from './bugs.ts';
 import { behaviours } from './byzantine.ts';
-import { deepStates, repeats } from './deep-states.ts';
+import { deepStates, echoRules } from './deep-states.ts';
 import { ZabInvariants } from './invariants.ts';
 import { scenarios } from './scenarios.ts';
 
 export const zabHarness = harnessOf(zab, {
-  create: (context, snapshots) => createReplica(context, compacting(rules, snapshots)),
+  create: (context, snapshots) => createReplica(context, withSnapshotInterval(rules, snapshots)),
   proposals: ['Propose', 'NewLeader'],
-  questions: ['GetHistory'],
+  fetchMessages: ['GetHistory'],
   deepStates,
-  repeats,
+  echoRules,
   bugs,
   scenarios,
   behaviours,

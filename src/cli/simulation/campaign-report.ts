@@ -103,7 +103,7 @@ function modelOf(harness: AnyHarness, n: number, on: readonly string[]): string 
   const faults = harness.faultsTolerated(n, on);
   const liars = harness.liarsTolerated(n, on);
   const how = liars > 0 ? 'crash or lie' : 'crash, none may lie';
-  const disk = harness.forgets(on) ? 'a crash erases the state' : 'disks survive crashes';
+  const disk = harness.crashLosesState(on) ? 'a crash erases the state' : 'disks survive crashes';
   const phases = harness.phasesMax?.(n, on);
   const luck = phases ? `; ends with probability 1, judged after ${phases} phases` : '';
   return `${faults} of ${n} may ${how}; ${disk}; ${timing} (${timingLabels[timing]})${luck}`;

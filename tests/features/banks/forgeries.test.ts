@@ -35,7 +35,7 @@ test.each(bySuiteSize({ quick: forgeries.slice(0, 1), full: forgeries }))(
 );
 
 if (isFullSize) {
-  test('[SH6] a bank whose people fill their shares after both holds still settles, and then refuses new transfers', () => {
+  test('[SH6] a bank whose people fill their quotas after both holds still settles, and then refuses new transfers', () => {
     const fixture = new BanksFixture();
     fixture.payUntil(ana, ben, 'decide');
     const { clients } = fixture.banks.simulationOf(0);

@@ -1,7 +1,7 @@
 /** What a seed means to each search. Each has a command of its own, which repeats one run and tells more. */
 import { lessons as allLessons } from '#features/workshop/lessons/content/index.ts';
 import { votersMinOf, withSwitch } from '#protocols/shared/contract/switches.ts';
-import { protocolNames, seatsEnough } from '#protocols/registry.ts';
+import { protocolNames, seatsForOneFault } from '#protocols/registry.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import { runSeed, simulationModes } from '#runtime/simulator/run.ts';
 import type { Violation } from '#protocols/shared/checking/checker.ts';
@@ -36,7 +36,7 @@ function cores(seed: number): SearchRun {
   const switches = protocol.switches
     .filter(() => random.chance(200))
     .reduce<string[]>((on, one) => withSwitch(on, one.name, true, protocol.switches), []);
-  const smallest = Math.max(seatsEnough(name, switches), votersMinOf(protocol, switches));
+  const smallest = Math.max(seatsForOneFault(name, switches), votersMinOf(protocol, switches));
   const nodes = Math.min(protocol.votersMax, smallest + random.pick([0, 0, 0, 1, 2, 3, 4]));
   // Without a log there are no clients that could keep a cluster busy.
   const mode = random.pick(simulationModes.filter((one) => one !== 'busy' || !protocol.instances));

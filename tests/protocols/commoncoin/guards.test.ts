@@ -455,7 +455,7 @@ test('it needs n − f replicas, f + 1 shares, signatures and dealt keys', () =>
   ]);
   expect(commonCoin).toMatchObject({
     signed: true,
-    isDealt: true,
+    needsDealer: true,
     operations: ['propose', 'toss'],
   });
   expect(commonCoin.reads([])).toEqual([]);

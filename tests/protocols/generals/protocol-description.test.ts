@@ -192,7 +192,7 @@ test('screens tell a late order once for each sender, and an order that is not b
     { note: 'late', ...told, about: null },
     { note: 'notBegun', instance: 2, reason: 'old' },
   ];
-  const topics = notes.map((note) => generals.events.tell(note, scene)?.topic);
+  const topics = notes.map((note) => generals.events.describe(note, scene)?.topic);
   expect(topics).toEqual([`late 2 ${r(2)}`, 'notBegun 2']);
 });
 

@@ -249,7 +249,7 @@ test('events that repeat are told once for each slot, and routine ones belong to
     { note: 'subsetAgreed', n: 3, batches: 4, without: [] } as const,
     { note: 'garbageIgnored', n: 3, of: r(1) } as const,
     { note: 'repeatAsked', n: 3 } as const,
-  ].map((note) => badgerEvents.tell(note, scene));
+  ].map((note) => badgerEvents.describe(note, scene));
   expect(told.map((line) => [line?.topic, line?.decision])).toEqual([
     [null, '3'],
     [`batchRefused ${r(1)} 3 second-batch`, null],
@@ -258,7 +258,7 @@ test('events that repeat are told once for each slot, and routine ones belong to
     [`garbageIgnored 3 ${r(1)}`, null],
     ['repeatAsked 3', null],
   ]);
-  expect(badgerEvents.tell({ note: 'proposed', n: 3, batch: {} }, scene)).toBeNull();
+  expect(badgerEvents.describe({ note: 'proposed', n: 3, batch: {} }, scene)).toBeNull();
 });
 
 test.each<[BadgerNote, string, string]>([
@@ -273,7 +273,7 @@ test.each<[BadgerNote, string, string]>([
   [{ note: 'stateInstalled', n: 8, from: r(1) }, 'slot 8', 'HBR11'],
 ])('event %# passes the schema, and is told with its fields and its rule', (note, words, rule) => {
   expect(v.is(badgerEvents.schema, note)).toBe(true);
-  const told = badgerEvents.tell(note, { who: r(0), nameOf: () => 'Ana', waited: '' });
+  const told = badgerEvents.describe(note, { who: r(0), nameOf: () => 'Ana', waited: '' });
   expect(told).toMatchObject({ text: expect.stringContaining(words), rule });
 });
 
@@ -291,7 +291,7 @@ test('each kind of message in a slot has letters of its own, and a title where i
 test('it needs n − f replicas, f + 1 equal answers, signatures and dealt keys', () => {
   expect([4, 5, 7].map((n) => honeyBadger.quorum(n, []))).toEqual([3, 4, 5]);
   expect([4, 5, 7].map((n) => honeyBadger.repliesNeeded(n, []))).toEqual([2, 2, 3]);
-  expect(honeyBadger).toMatchObject({ signed: true, isDealt: true, operations: [] });
+  expect(honeyBadger).toMatchObject({ signed: true, needsDealer: true, operations: [] });
   expect(honeyBadger.reads([])).toEqual([]);
   expect(honeyBadger.switches?.map(({ name }) => name)).toEqual(['real-coins', 'no-encryption']);
 });

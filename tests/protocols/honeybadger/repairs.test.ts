@@ -235,13 +235,13 @@ describe('[HBR14] a replica that is behind', () => {
     const ahead = new BadgerTestBench({ checkpointEvery: 2 });
     ahead.advance(2);
     const { checkpoints } = ahead.state.stable;
-    const { pieces = [], pieceDigests = [] } = ahead.state.stableSnapshot ?? {};
+    const { pieces = [], chunkDigests = [] } = ahead.state.stableSnapshot ?? {};
     const bench = new BadgerTestBench({ checkpointEvery: 2 });
     bench.receiveEach([1, 2], inSlot(9));
     bench.announceExecuted(2, batch(2));
     bench.announceExecuted(3, batch(3));
     bench.receive(1, { type: 'STABLE', checkpoints });
-    bench.receive(1, { type: 'STATE', checkpoints, pieces: pieceDigests });
+    bench.receive(1, { type: 'STATE', checkpoints, pieces: chunkDigests });
     const effects = bench.receive(1, { type: 'DATA', n: 2, piece: 0, data: pieces.join('') });
     expect(messagesIn(effects, 'STATUS')).toMatchObject([{ stable: 2, executed: 3 }]);
     expect([bench.state.told.size, bench.state.learned.size]).toEqual([0, 0]);

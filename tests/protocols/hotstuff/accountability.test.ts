@@ -165,7 +165,7 @@ test.each([
   'screens tell %j with its decision, and once if all replicas report it',
   (note, topic, decision) => {
     expect(
-      hotStuff.events.tell(note, { who: r(1), nameOf: () => 'Ana', waited: '' }),
+      hotStuff.events.describe(note, { who: r(1), nameOf: () => 'Ana', waited: '' }),
     ).toMatchObject({ topic, decision });
   },
 );

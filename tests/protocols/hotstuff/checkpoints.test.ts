@@ -188,7 +188,7 @@ describe('[C15] a state for a replica that is far behind', () => {
     const { bench } = behind();
     bench.receive(proof, bench.state.helper);
     const { height, snapshot } = stable;
-    if (listed) bench.receive({ type: 'STATE', height, pieces: snapshot.pieceDigests }, r(0));
+    if (listed) bench.receive({ type: 'STATE', height, pieces: snapshot.chunkDigests }, r(0));
     return bench;
   }
 

@@ -241,7 +241,7 @@ describe('[C15] a state', () => {
   const { bench: giver, blocks, stable } = giverAt(17);
   const later = giverAt(21).stable;
   const { height, snapshot } = stable;
-  const list = { type: 'STATE', height, pieces: snapshot.pieceDigests } as const;
+  const list = { type: 'STATE', height, pieces: snapshot.chunkDigests } as const;
   const piece = (i: number) =>
     ({ type: 'DATA', height, piece: i, data: snapshot.pieces[i] ?? '' }) as const;
   const behind = (): HotStuffTestBench =>

@@ -59,7 +59,7 @@ const stage = (type: 'PRE-COMMIT' | 'COMMIT' | 'DECIDE', shown: Certificate): Ho
   type,
   certificate: shown,
 });
-const share = limits.requestsWaitingMax * limits.requestsShareMax;
+const share = limits.requestsWaitingMax * limits.poolFractionMax;
 const many = (from: number, length: number) =>
   Array.from({ length }, (_, i) => signedRequest(from + i));
 
@@ -489,7 +489,7 @@ test.each([
 ])(
   '[C28] the switches %j choose the leaders and the form of certificates',
   (on, rotation, form) => {
-    expect([rotationOf(on), certificatesOf(on), hotStuff.sharing?.(on)]).toEqual([
+    expect([rotationOf(on), certificatesOf(on), hotStuff.usesAggregates?.(on)]).toEqual([
       rotation,
       form,
       form === 'aggregate',

@@ -1,4 +1,4 @@
-/** Requests that wait for a slot: help for a replica that loses, turns and shares of members, and a change of leaders. */
+/** Requests that wait for a slot: help for a replica that loses, turns and quotas of members, and a change of leaders. */
 import { describe, expect, test } from 'vitest';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { noop, type Value } from '#protocols/paxos/messages.ts';
@@ -46,7 +46,7 @@ function winAll(bench: PaxosTestBench): Value[] {
   return values;
 }
 
-const ofOneMember = limits.requestsWaitingMax * limits.requestsShareMax;
+const ofOneMember = limits.requestsWaitingMax * limits.poolFractionMax;
 
 describe('[SP10] help', () => {
   test('a replica asks all others when its value loses a slot, and again only after a timeout', () => {
@@ -174,7 +174,7 @@ describe('[SP10] help', () => {
   });
 });
 
-describe('[SP11] turns and shares', () => {
+describe('[SP11] turns and quotas', () => {
   const clientsIn = ({ requests }: Value) =>
     requests.map(({ client }) => Number(client.slice(4, 32)));
 
@@ -237,7 +237,7 @@ describe('[SP11] turns and shares', () => {
     ]);
   });
 
-  test('[K11] a member that has filled its share is refused, and another is not', () => {
+  test('[K11] a member that has filled its quota is refused, and another is not', () => {
     const bench = new PaxosTestBench(multiPaxos);
     const { replies } = bench.write(words(ofOneMember + 1, 5));
     expect(replies).toMatchObject([
@@ -247,7 +247,7 @@ describe('[SP11] turns and shares', () => {
     expect(bench.state.unanswered.size).toBe(ofOneMember + 1);
   });
 
-  test('[K11] a replica that forwards for many members fills only its own share', () => {
+  test('[K11] a replica that forwards for many members fills only its own quota', () => {
     const bench = new PaxosTestBench(multiPaxos);
     bench.stand();
     for (let i = 0; i < 50; i++) bench.receive(2, forwarded(words(ofOneMember, 10 + i)));
@@ -257,9 +257,9 @@ describe('[SP11] turns and shares', () => {
     expect(bench.receive(0, forwarded(words(ofOneMember, 60))).effects).toEqual([]);
   });
 
-  test('[K11] [T10] strangers have one share together', () => {
+  test('[K11] [T10] strangers have one quota together', () => {
     const bench = new PaxosTestBench(multiPaxos);
-    const { requestsWaitingMax } = limits.strangers;
+    const { requestsWaitingMax } = limits.commonQuota;
     expect(bench.write(words(requestsWaitingMax, grantedClients)).replies).toEqual([]);
     expect(bench.write(words(1, grantedClients + 1)).replies).toMatchObject([
       { reason: 'overloaded' },

@@ -38,7 +38,7 @@ describe('the summary of a replica', () => {
     const three = { taker: 0, requests: [X, Y, ownValue].flatMap(({ requests }) => requests) };
     const said = [noop, X, three].map((value) => {
       const note = { note: 'chosen', slot: 1, ballot: 1, value: summarizeValue(value) } as const;
-      const line = paxosEvents.tell(note, { who: r(0), nameOf: () => 'Ana', waited: '' });
+      const line = paxosEvents.describe(note, { who: r(0), nameOf: () => 'Ana', waited: '' });
       return /: (.*) is chosen/.exec(line?.text ?? '')?.[1];
     });
     expect(said).toEqual(['a no-op', 'put k = x', 'put k = x and 2 more']);
@@ -356,7 +356,7 @@ test.each<[PaxosNote, string]>([
   [{ note: 'recovered', slot: 4, votes: 0 }, 'fault null null'],
   [{ note: 'operationRefused', operation: 'toss' }, 'warning null null'],
 ])('the event %j has a whole sentence, a tone, a decision and a topic', (note, expected) => {
-  const told = paxosEvents.tell(note, { who: r(1), nameOf: () => 'Ana', waited: '' });
+  const told = paxosEvents.describe(note, { who: r(1), nameOf: () => 'Ana', waited: '' });
   expect(`${told?.tone} ${told?.decision} ${told?.topic}`).toBe(expected);
   expect(present(told).text).not.toMatch(/[{}]|undefined/);
 });

@@ -264,7 +264,7 @@ test.each([
 ] as const)(
   'screens tell %j with its decision, and once if all replicas report it',
   (note, told) => {
-    expect(pbft.events.tell(note, { who: r(1), nameOf: () => 'Ana', waited: '' })).toMatchObject(
+    expect(pbft.events.describe(note, { who: r(1), nameOf: () => 'Ana', waited: '' })).toMatchObject(
       told,
     );
   },

@@ -140,7 +140,7 @@ describe('a backup', () => {
         n,
         Array.from({ length: 700 }, (_, i) => signedRequest(700 * n + i)),
       );
-    expect(bench.state.requests.size).toBe(limits.requestsWaitingMax * limits.requestsShareMax);
+    expect(bench.state.requests.size).toBe(limits.requestsWaitingMax * limits.poolFractionMax);
   });
 
   test('[P3] forwards nothing and sets no timer for requests while it changes the view', () => {

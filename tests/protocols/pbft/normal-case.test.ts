@@ -272,7 +272,7 @@ describe('a backup', () => {
   test('[K11] accepts only a limited number of requests of one member', () => {
     const bench = new PbftTestBench();
     const requests = Array.from(
-      { length: limits.requestsWaitingMax * limits.requestsShareMax + 1 },
+      { length: limits.requestsWaitingMax * limits.poolFractionMax + 1 },
       (_, i) => signedRequest(i + 1),
     );
     const effects = bench.step({ type: 'request', requests });

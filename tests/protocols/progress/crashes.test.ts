@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { lyingDisk } from '#protocols/shared/contract/disk-fault.ts';
 import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
-import { seatsEnough } from '#protocols/registry.ts';
+import { seatsForOneFault } from '#protocols/registry.ts';
 import type { ClientCall } from '#runtime/simulator/clients.ts';
 import { harnessOf, sampleProtocols, logProtocols } from '../fixtures/harnesses.ts';
 import { crashFaultProtocols, ProgressCluster, range } from './cluster.ts';
@@ -101,7 +101,7 @@ describe.each(sampleProtocols(logProtocols))('%s', (name) => {
   test.each([1, 5])(
     '[K15, DK4] a replica whose disk lost %i acknowledged writes catches up',
     (lost) => {
-      const cluster = new ProgressCluster(name, { nodes: seatsEnough(name) });
+      const cluster = new ProgressCluster(name, { nodes: seatsForOneFault(name) });
       cluster.write(0);
       cluster.run(cluster.timeout);
       const forgetful = cluster.afterLeader(1);

@@ -1,6 +1,6 @@
 /** K11 in a whole room: one member cannot make the others send, wait or work without limit. */
 import { describe, expect, test } from 'vitest';
-import { type ProtocolName, protocolNames, seatsEnough } from '#protocols/registry.ts';
+import { type ProtocolName, protocolNames, seatsForOneFault } from '#protocols/registry.ts';
 import { harnessOf, logProtocols, sampleProtocols } from '../fixtures/harnesses.ts';
 import { put } from '../fixtures/ids.ts';
 import { repeatingLiars, withholdingLiar } from './liars.ts';
@@ -86,7 +86,7 @@ function workAtRest(
   on: string[],
   disturb: (cluster: ProgressCluster) => number[],
 ): Work {
-  const nodes = seatsEnough(name, on);
+  const nodes = seatsForOneFault(name, on);
   const work = new Map<string, Work>();
   const cluster = new ProgressCluster(
     name,
@@ -146,7 +146,7 @@ describe.each(sampleProtocols(protocolNames))('%s', (name) => {
 
 const withLiars = sampleProtocols(protocolNames).flatMap((name) => {
   const { liarsTolerated } = harnessOf(name);
-  const on = settingsOf(name).find((each) => liarsTolerated(seatsEnough(name, each), each) > 0);
+  const on = settingsOf(name).find((each) => liarsTolerated(seatsForOneFault(name, each), each) > 0);
   return on ? [[name, on] as const] : [];
 });
 

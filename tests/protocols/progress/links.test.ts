@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { quietWorld, type ScriptWorld } from '#protocols/shared/checking/schedule.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
-import { type ProtocolName, seatsEnough } from '#protocols/registry.ts';
+import { type ProtocolName, seatsForOneFault } from '#protocols/registry.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import { logProtocols, sampleProtocols } from '../fixtures/harnesses.ts';
 import { crashFaultProtocols, ProgressCluster, range } from './cluster.ts';
@@ -127,7 +127,7 @@ function secondsUntilLevel(name: ProtocolName, absence: Absence): number {
   const restored = new Set<string>();
   const cluster = new ProgressCluster(
     name,
-    { ...world, nodes: seatsEnough(name) },
+    { ...world, nodes: seatsForOneFault(name) },
     {
       checkers: 'off',
       trace({ replica, effects }) {
@@ -181,14 +181,14 @@ describe.each(sampleProtocols(logProtocols))('%s', (name) => {
   test.each([0, 4])(
     '[K18] it also gets level if the others sleep in the middle (snapshots: %i)',
     (every) => {
-      const nodes = seatsEnough(name);
+      const nodes = seatsForOneFault(name);
       const cluster = new ProgressCluster(name, { nodes, snapshots: { every, kept: 0 } });
       const writer = cluster.afterLeader(0);
       const away = cluster.afterLeader(2);
       cluster.setAway(away, 'both');
       for (const i of range(12)) cluster.waitFor(cluster.ask(writer, `k${i}`, 16_000));
       const committed = cluster.commitIndex(writer);
-      // The first answers are lost, and have used up its share of this period.
+      // The first answers are lost, and have used up its quota of this period.
       let isAnswered = false;
       cluster.onEnvelope = ({ to }, messages) => {
         isAnswered ||= to === away && JSON.stringify(messages).length > 16_000;

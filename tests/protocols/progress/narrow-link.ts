@@ -80,7 +80,7 @@ function writeHistory(
   const { clients } = cluster.simulation;
   for (const i of range(writes)) {
     const value = noise(`${i}`, characters, 'base64url');
-    // Three clients write, since each has only a share of the store.
+    // Three clients write, since each has only a quota of the store.
     clients.ask(present[i % 3] as number, put(`k${i % keys}`, value));
     if ((i + 1) % burst > 0) continue;
     cluster.run(60_000, () => clients.history.at(-1)?.answeredAt !== null);

@@ -93,7 +93,7 @@ test('the leader answers each contact’s requests in one message', () => {
   expect(effects.filter(({ type }) => type === 'reply')).toMatchObject([{ to: c(0) }]);
   const replies = messagesSentTo(effects, eva).filter(({ type }) => type === 'ForwardReplies');
   // Answered requests are forgotten.
-  expect(bench.state.open).toMatchObject({ passed: { size: 0 }, bytesPassed: 0 });
+  expect(bench.state.open).toMatchObject({ inFlight: { size: 0 }, bytesInFlight: 0 });
   expect(replies).toMatchObject([
     {
       replies: [

@@ -39,7 +39,7 @@ const put = (key: string, value: string): Command => ({ op: 'put', key, value })
 /** `null` for a message without a binary form. */
 function encode(message: RaftMessage): Uint8Array | null {
   const out = new Writer();
-  return out.tries(codec, message) ? out.taken() : null;
+  return out.tryWrite(codec, message) ? out.toBytes() : null;
 }
 
 function bytesOf(message: RaftMessage): Uint8Array {
@@ -110,14 +110,14 @@ describe('decoding returns what was encoded', () => {
 
 test('a message without a binary form leaves no bytes behind, nor the name of its client', () => {
   const alone = new Writer();
-  expect(alone.tries(codec, holding(put('k', 'v')))).toBe(true);
+  expect(alone.tryWrite(codec, holding(put('k', 'v')))).toBe(true);
   const after = new Writer();
   const configuration = { voters: [], votersOld: [], learners: [] };
   const { entries } = holding(put('k', 'v'));
   const config = { kind: 'config', term: 2, configuration } as const;
-  expect(after.tries(codec, append({ entries: [...entries, config] }))).toBe(false);
-  expect(after.tries(codec, holding(put('k', 'v')))).toBe(true);
-  expect(after.taken()).toEqual(alone.taken());
+  expect(after.tryWrite(codec, append({ entries: [...entries, config] }))).toBe(false);
+  expect(after.tryWrite(codec, holding(put('k', 'v')))).toBe(true);
+  expect(after.toBytes()).toEqual(alone.toBytes());
 });
 
 describe('bytes from outside', () => {

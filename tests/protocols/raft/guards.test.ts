@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
-import { compacting } from '#protocols/shared/log/faults.ts';
+import { withSnapshotInterval } from '#protocols/shared/log/faults.ts';
 import { type InstallSnapshot, messageSchema, type RaftMessage } from '#protocols/raft/messages.ts';
 import * as rules from '#protocols/raft/rules.ts';
 import { configurationOf, type RaftEffect } from '#protocols/raft/state.ts';
@@ -322,7 +322,7 @@ describe('a leader', () => {
 
   test('[R31] in a joint configuration commits only what the old voters hold too', () => {
     const joint = { voters: [ana, leo], votersOld: roster(3), learners: [] };
-    expect(rules.quorumReached((id) => (id === ana || id === leo ? 5 : 2), joint)).toBe(2);
+    expect(rules.quorumIndex((id) => (id === ana || id === leo ? 5 : 2), joint)).toBe(2);
   });
 
   test.each([
@@ -331,7 +331,7 @@ describe('a leader', () => {
     ['has been silent for longer', 13, 6],
   ])('keeps entries, or not, for a follower that %s', (_how, heartbeats, baseIndex) => {
     const bench = new RaftTestBench({
-      rules: compacting(rules, { every: 6, kept: 0 }),
+      rules: withSnapshotInterval(rules, { every: 6, kept: 0 }),
       term: 1,
       terms: [1],
     });

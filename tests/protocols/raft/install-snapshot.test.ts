@@ -1,7 +1,7 @@
 /** A snapshot goes from a leader to a follower (§7, dissertation chapter 5; R35). */
 import { describe, expect, test } from 'vitest';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { compacting } from '#protocols/shared/log/faults.ts';
+import { withSnapshotInterval } from '#protocols/shared/log/faults.ts';
 import type { InstallSnapshot, InstallSnapshotResponse } from '#protocols/raft/messages.ts';
 import * as rules from '#protocols/raft/rules.ts';
 import { slicesOf } from '#protocols/shared/kit/encoding/slices.ts';
@@ -208,7 +208,7 @@ describe('follower', () => {
 describe('leader', () => {
   /** Leads term 2 with a log that begins at 5, a snapshot of 6, and a last index of 8. */
   function leader(): RaftTestBench {
-    const bench = new RaftTestBench({ rules: compacting(rules, { every: 6, kept: 1 }) });
+    const bench = new RaftTestBench({ rules: withSnapshotInterval(rules, { every: 6, kept: 1 }) });
     bench.service.execute(request(1, put('long', 'v'.repeat(14_000)), c(1)), 1);
     bench.receive(eva, append(1, [0, 0], [1, 1, 1, 1, 1, 1, 1], 6));
     bench.lead();

@@ -60,9 +60,9 @@ describe('quorums', () => {
     const matched: Record<string, number> = { [ana]: 5, [ben]: 5, [eva]: 5, [leo]: 3, [mia]: 2 };
     const { configuration } = joint as Extract<LogEntry, { kind: 'config' }>;
     const of = (id: ReplicaId) => matched[id] ?? 0;
-    expect(rules.quorumReached(of, configuration)).toBe(3);
-    expect(rules.quorumReached(of, { ...configuration, votersOld: [] })).toBe(3);
-    expect(rules.quorumReached(of, { ...configuration, voters: [ana, ben] })).toBe(5);
+    expect(rules.quorumIndex(of, configuration)).toBe(3);
+    expect(rules.quorumIndex(of, { ...configuration, votersOld: [] })).toBe(3);
+    expect(rules.quorumIndex(of, { ...configuration, voters: [ana, ben] })).toBe(5);
   });
 });
 

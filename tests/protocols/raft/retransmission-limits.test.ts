@@ -1,7 +1,7 @@
 /** K11: small refusals of a follower do not draw the same entries or pieces without limit. */
 import { describe, expect, test } from 'vitest';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { compacting } from '#protocols/shared/log/faults.ts';
+import { withSnapshotInterval } from '#protocols/shared/log/faults.ts';
 import * as rules from '#protocols/raft/rules.ts';
 import type { RaftEffect } from '#protocols/raft/state.ts';
 import {
@@ -16,7 +16,7 @@ const ben = r(1);
 const eva = r(2);
 const text = 'x'.repeat(16_000);
 /** The quota counts 6 bytes for each character. */
-const quota = limits.repeatedBytesAnsweredMax / 6;
+const quota = limits.resentBytesMax / 6;
 
 function charactersTo(effects: readonly RaftEffect[]): number {
   const sizes = messagesSentTo(effects, ben).map((message) => {
@@ -28,7 +28,7 @@ function charactersTo(effects: readonly RaftEffect[]): number {
 
 /** Eva has acknowledged the no-op and 30 long texts, and Ben nothing. */
 function withTexts(snapshotEvery: number): RaftTestBench {
-  const bench = new RaftTestBench({ rules: compacting(rules, { every: snapshotEvery, kept: 0 }) });
+  const bench = new RaftTestBench({ rules: withSnapshotInterval(rules, { every: snapshotEvery, kept: 0 }) });
   bench.lead();
   const requests = Array.from({ length: 30 }, (_, i) => request(i + 1, put(`k${i}`, text)));
   bench.loopback(bench.step({ type: 'request', requests }));

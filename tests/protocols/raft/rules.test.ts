@@ -45,7 +45,7 @@ test.each<[string, Partial<Rules>, string[], number?]>([
   [
     '[R17] one acknowledgement less commits',
     {
-      quorumReached: (of, { voters }) =>
+      quorumIndex: (of, { voters }) =>
         voters.map(of).sort((a, b) => b - a)[majority(voters.length) - 2] ?? 0,
     },
     ['I6'],
@@ -56,7 +56,7 @@ test.each<[string, Partial<Rules>, string[], number?]>([
   ['[R31] nothing goes through a joint configuration', { mustBeJoint: () => false }, ['I15']],
   [
     '[R31] the new half alone commits',
-    { quorumReached: (of, { voters }) => honest.quorumReached(of, alone(voters)) },
+    { quorumIndex: (of, { voters }) => honest.quorumIndex(of, alone(voters)) },
     ['I6'],
     50,
   ],

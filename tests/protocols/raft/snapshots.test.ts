@@ -5,7 +5,7 @@ import { applyWrites } from '#runtime/host/storage.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { lastIndexOf } from '#protocols/shared/log/log.ts';
-import { compacting } from '#protocols/shared/log/faults.ts';
+import { withSnapshotInterval } from '#protocols/shared/log/faults.ts';
 import type { RaftState } from '#protocols/raft/state.ts';
 import * as rules from '#protocols/raft/rules.ts';
 import { append, RaftTestBench, noteEffectsOf } from '../fixtures/raft-test-bench.ts';
@@ -18,7 +18,7 @@ const ben = r(1);
 
 describe('own snapshots', () => {
   test('[§7] a snapshot replaces the applied entries, and a tail is kept', () => {
-    const bench = new RaftTestBench({ rules: compacting(rules, { every: 4, kept: 1 }) });
+    const bench = new RaftTestBench({ rules: withSnapshotInterval(rules, { every: 4, kept: 1 }) });
     const effects = bench.receive(ben, append(1, [0, 0], [1, 1, 1, 1, 1, 1], 5));
     expect(bench.state).toMatchObject({
       snapshot: { lastIncludedIndex: 5, lastIncludedTerm: 1 },
@@ -34,7 +34,7 @@ describe('own snapshots', () => {
   });
 
   test('snapshot and range delete are one persist', () => {
-    const bench = new RaftTestBench({ rules: compacting(rules, { every: 4, kept: 1 }) });
+    const bench = new RaftTestBench({ rules: withSnapshotInterval(rules, { every: 4, kept: 1 }) });
     const effects = bench.receive(ben, append(1, [0, 0], [1, 1, 1, 1, 1, 1], 5));
     const last = effects.findLast((effect) => effect.type === 'persist');
     expect(last?.writes.map((write) => (write.type === 'put' ? write.key : write))).toEqual([
@@ -137,7 +137,7 @@ describe('cluster', () => {
       fc.property(batches, options, fc.nat(11), (commands, { every, behind }, restartAt) => {
         const plain = new RaftTestBench();
         const disk = new Map<string, Json>();
-        const compacts = compacting(rules, { every, kept: behind });
+        const compacts = withSnapshotInterval(rules, { every, kept: behind });
         let compacted = new RaftTestBench({ rules: compacts });
         let index = 0;
         for (const [turn, batch] of commands.entries()) {

@@ -33,7 +33,7 @@ import {
   summarizeBatch,
 } from '#protocols/shared/contract/display/summary.ts';
 import { crashTerms } from '#protocols/shared/contract/display/terms.ts';
-import { type Answered, answersTimer, mayGive } from '#protocols/shared/kit/answers.ts';
+import { type AnswerCounts, answersTimer, takeAllowance } from '#protocols/shared/kit/answers.ts';
 
 const voteSchema = v.strictObject({
   slot: integerSchema,
@@ -87,7 +87,7 @@ const windowMax = limits.entriesPerAppendMax;
 class SmallReplica implements Replica<Message, State, Note> {
   readonly state: State;
   readonly #context: ReplicaContext;
-  readonly #answered: Answered = new Map();
+  readonly #answered: AnswerCounts = new Map();
   #effects: Effect<Message, Note>[] = [];
 
   constructor(context: ReplicaContext) {
@@ -289,7 +289,7 @@ class SmallReplica implements Replica<Message, State, Note> {
         ticksMax: ticks,
       });
     }
-    return mayGive(this.#answered, to, 'chosen');
+    return takeAllowance(this.#answered, to, 'chosen');
   }
 
   #onChosen(votes: readonly Vote[]): void {

@@ -292,7 +292,7 @@ test.each<[TendermintNote, string]>([
   [{ note: 'signingRefused', ...place, kind: 'PROPOSAL' }, 'warning null'],
   [{ note: 'recovered', ...place, lockedRound: null }, 'plain null'],
 ])('the event %j has a whole sentence, a tone and a decision', (note, expected) => {
-  const told = tendermint.events.tell(note, { who: r(1), nameOf: () => 'Ana', waited: '' });
+  const told = tendermint.events.describe(note, { who: r(1), nameOf: () => 'Ana', waited: '' });
   expect(`${told?.tone} ${told?.decision}`).toBe(expected);
   expect(present(told).text).not.toMatch(/[{}]|undefined/);
 });

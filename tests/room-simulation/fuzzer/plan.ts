@@ -3,7 +3,7 @@ import {
   defaultRoomSwitches,
   protocolNamed,
   roomProtocolNames,
-  seatsEnough,
+  seatsForOneFault,
   type RoomProtocolName,
 } from '#protocols/registry.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
@@ -135,7 +135,7 @@ export function protocolOfSeed(seed: number): RoomProtocolName {
 
 /** With some switches, a cluster may stop for good, waits for people, or needs more seats than a simulated room has. */
 const keepsPromises = (protocol: RoomProtocolName, name: string): boolean =>
-  !/^memory-only$|^without-|-by-hand$/.test(name) && seatsEnough(protocol, [name]) <= 5;
+  !/^memory-only$|^without-|-by-hand$/.test(name) && seatsForOneFault(protocol, [name]) <= 5;
 
 interface SetupOptions {
   readonly protocol?: RoomProtocolName | undefined;
@@ -156,7 +156,7 @@ export function roomSetupOfSeed(seed: number, options: SetupOptions): FuzzSetup 
   if (hasScript || !mainProtocols.includes(protocol) || random.chance(400))
     return { ...setup, beginning: 'cluster', isSlow };
   // A popup blocker lets one tab open.
-  const seats = seatsEnough(protocol);
+  const seats = seatsForOneFault(protocol);
   const tabs = random.pick([1, 2, 2, 2, seats, seats]);
   const people = [randomDeviceTraits(random), ...Array.from({ length: tabs - 1 }, () => ({}))];
   const demo = { pace: 'wifi', switches: [], keepWriting: true, beginning: 'demo' } as const;
@@ -180,7 +180,7 @@ function drawRoom(
     .filter((name) => keepsPromises(protocol, name));
   const switches = offered.length > 0 && random.chance(200) ? [random.pick(offered)] : [];
   switches.push(...defaultsTurnedOff(seed, protocol));
-  const least = seatsEnough(protocol, switches);
+  const least = seatsForOneFault(protocol, switches);
   const seats = Math.min(
     random.between(least, Math.max(least, 5)),
     protocolNamed(protocol).votersMax,

@@ -216,7 +216,7 @@ export class RecoveryCheck {
     const key = this.#oracle.writes.acknowledged.at(-1)?.key;
     const header = founder.view?.header;
     if (!header || !key || !hasLog(protocolNamed(header.protocol))) return null;
-    const modes = header.ways.filter((mode) => mode !== 'local' && mode !== 'lease');
+    const modes = header.readModes.filter((mode) => mode !== 'local' && mode !== 'lease');
     const readers = this.#members.filter(({ link }) => !link.includes('watch'));
     for (const [i, { screen }] of readers.entries()) {
       const read = modes[i % modes.length] ?? 'log';

@@ -1,6 +1,6 @@
 /** One press runs a cluster in the tabs of one browser. Bots take the seats of tabs that do not come. */
 import { expect, test } from 'vitest';
-import { protocolNames, seatsEnough } from '#protocols/registry.ts';
+import { protocolNames, seatsForOneFault } from '#protocols/registry.ts';
 import { sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
 import { ticketKey } from '#app/tabs/open-tab.ts';
 import { listAllSeatIds } from '#runtime/tab/storage/seat-index.ts';
@@ -248,7 +248,7 @@ test.each([
   (protocol, ending, device) =>
     play(async (room) => {
       room.invite(device);
-      const blocked = Array<'blocked'>(seatsEnough(protocol) - 2).fill('blocked');
+      const blocked = Array<'blocked'>(seatsForOneFault(protocol) - 2).fill('blocked');
       const ana = await pressRun(room, protocol, ['opens', ...blocked]);
       const ben = tabAt(room, 1);
       await expectOnScreens(room, room.people, hasCommitted, true);
@@ -354,6 +354,6 @@ test.each(sampleProtocols(protocolNames))('under %s, a title has a name and a ro
       await room.pass(1_500);
       expect(titleOf(ana)).toMatch(/^Ana · (?!starting)[a-z]/);
     },
-    { protocol, people: plainDevices(1), bots: seatsEnough(protocol) - 1 },
+    { protocol, people: plainDevices(1), bots: seatsForOneFault(protocol) - 1 },
   ),
 );

@@ -1,4 +1,4 @@
-/** T10 in a room: who gives a latecomer its share, who takes it back, and how a deputy ends an epoch. */
+/** T10 in a room: who gives a latecomer its quota, who takes it back, and how a deputy ends an epoch. */
 import { expect, test } from 'vitest';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { hasLog } from '#protocols/shared/contract/protocol.ts';
@@ -18,7 +18,7 @@ import {
 } from './helpers/story.ts';
 
 const essay = 'x'.repeat(limits.valueCharactersMax);
-/** The share of strangers has room for one essay, and not for two: the second needs a grant. */
+/** The quota of strangers has room for one essay, and not for two: the second needs a grant. */
 const ownShare = ['done', 'done'];
 
 async function writeTwoEssays(room: SimulatedRoom, person: Person): Promise<string[]> {
@@ -74,7 +74,7 @@ test('[T10] a latecomer writes during a lesson, whose log gets no grant', () =>
   }));
 
 test.each(bySuiteSize({ quick: ['raft'] as const, full: ['raft', 'pbft', 'hotstuff'] as const }))(
-  '[T10] %s: a latecomer gets its grant in a lesson too, if the share of strangers is used up',
+  '[T10] %s: a latecomer gets its grant in a lesson too, if the quota of strangers is used up',
   (protocol) =>
     inOrderedRoom({ protocol }, async (room, [ana]) => {
       const { configStore, id } = sessionOf(ana);

@@ -1,6 +1,6 @@
 /** A visitor tries the buttons from left to right: a fault, its opposite, and then the first lie on offer. */
 import { describe, expect, test } from 'vitest';
-import { protocolNamed, seatsEnough } from '#protocols/registry.ts';
+import { protocolNamed, seatsForOneFault } from '#protocols/registry.ts';
 import { titleText } from '#ui/cluster/headline/line.ts';
 import { isLeading } from '#ui/cluster/model/seat-view.ts';
 import { protocolsWithLies, sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
@@ -46,7 +46,7 @@ function wordsOn(viewer: Person): string {
 describe.each(bySuiteSize({ quick: ['pbft' as const], full: protocolsWithLies }))(
   '%s',
   (protocol) => {
-    const rules = { protocol, seats: Math.max(3, seatsEnough(protocol)), keepWriting: true };
+    const rules = { protocol, seats: Math.max(3, seatsForOneFault(protocol)), keepWriting: true };
 
     test.each([true, false])('the first lie happens after all faults; the liar led: %s', (leads) =>
       inOrderedRoom(rules, async (room, [ana]) => {
@@ -127,7 +127,7 @@ const protocolsWithQuorum = protocolsWithLies.filter((name) => !protocolNamed(na
 describe.each(bySuiteSize({ quick: ['raft' as const], full: protocolsWithQuorum }))(
   '%s, while a fault stands',
   (protocol) => {
-    const rules = { protocol, seats: Math.max(3, seatsEnough(protocol)) };
+    const rules = { protocol, seats: Math.max(3, seatsForOneFault(protocol)) };
 
     test.each([
       ['it is cut off', /^a link to the others$/],

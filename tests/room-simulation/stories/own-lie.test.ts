@@ -1,7 +1,7 @@
 /** A lie that a person has typed, in a running room of PBFT and in its saved run. */
 import { expect, test } from 'vitest';
 import { ownLieId } from '#protocols/shared/checking/behaviour.ts';
-import { failureInWords } from '#protocols/shared/contract/sandbox.ts';
+import { formatFailure } from '#protocols/shared/contract/sandbox.ts';
 import { lieSourceOf } from '../../runtime/lie/solutions.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
@@ -63,7 +63,7 @@ test('an own lie that hangs ends with its line, is never declared, and its repli
     );
     await writeKey(room, ana, 'lunch');
     const failure = await waitFor(room, 5_000, () => ownLiarViewOn(ben).own?.failure);
-    expect(failureInWords(failure)).toMatch(/^Line 2: .* does not end/);
+    expect(formatFailure(failure)).toMatch(/^Line 2: .* does not end/);
     await writeKey(room, ana, 'drink');
     await expectOnScreens(room, [ben], storeKeysOn, ['drink', 'lunch']);
     expect(declaredFaultsOn(ana)).toEqual([]);

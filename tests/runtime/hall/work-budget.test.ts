@@ -60,7 +60,7 @@ describe('the budget', () => {
     expect(new Crowd().msToServe(guests)).toBeLessThanOrEqual(1_000);
   });
 
-  // In the first seconds, the keys still have the bursts of their shares.
+  // In the first seconds, the keys still have the bursts of their quotas.
   test.each([
     { keys: 'after', afterMs: 2_000, mostMs: 1_600, student: (i: number) => i },
     { keys: 'after', afterMs: 30_000, mostMs: 1_600, student: (i: number) => i },
@@ -84,7 +84,7 @@ describe('the budget', () => {
     },
   );
 
-  test('a guest who has used up its share is served while new keys keep coming', () => {
+  test('a guest who has used up its quota is served while new keys keep coming', () => {
     const crowd = new Crowd();
     const nervous = new Guest(0);
     crowd.ask([nervous], 20);

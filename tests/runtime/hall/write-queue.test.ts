@@ -134,7 +134,7 @@ describe('the queue', () => {
 describe('the hall’s part of the store', () => {
   const userAt = (place: number) => ({ id: idAt(place), place });
 
-  test('[T5] a full hall writes on through three reloads, and the host still has two thirds of its share', async () => {
+  test('[T5] a full hall writes on through three reloads, and the host still has two thirds of its quota', async () => {
     const disk = memoryDisk();
     const store = new KeyValueStore();
     const host = idAt(9_999);

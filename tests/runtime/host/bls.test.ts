@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import {
   aggregateOf,
   bitmapOf,
-  namedBy,
+  signersInBitmap,
   statementsOf,
   type Aggregate,
 } from '#protocols/shared/kit/signatures/aggregate.ts';
@@ -129,7 +129,7 @@ describe('[rogue keys] a key computed from the keys of others', () => {
       signers: bitmapOf([at(voters, 0), at(voters, 1), at(voters, 3)], voters),
       aggregate: sign(shareText(domain, body), tag),
     };
-    expect(namedBy(forged.signers, voters)).toHaveLength(3);
+    expect(signersInBitmap(forged.signers, voters)).toHaveLength(3);
     const unproved = new BlsScheme(domain, voters, [at(keys, 0), at(keys, 1), at(keys, 2), rogue]);
     expect(unproved.isGood(forged)).toBe(true);
     expect(scheme.isGood(forged)).toBe(false);

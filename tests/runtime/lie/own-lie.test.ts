@@ -36,13 +36,13 @@ function liarWith(source: string) {
   const failures: FileFailure[] = [];
   const exchanges: LieCall[] = [];
   const setting = { self, voters, timing: timingOf('fast') };
-  const another = () => pbft.create({ ...setting, service: new Service() });
+  const createTwin = () => pbft.create({ ...setting, service: new Service() });
   const lie = ownLieKind(harness, sandbox, {
     stepped: (_, calls) => exchanges.push(...calls),
     failed: (_, failure) => failures.push(failure),
   }).begin(
     { ...behaviour, source },
-    { ...setting, state: another().state, another, durable: () => new Map() },
+    { ...setting, state: createTwin().state, createTwin, durable: () => new Map() },
   );
   function send(message: unknown, to: readonly ReplicaId[] = [second]) {
     const honest: Effect<unknown, unknown> = { type: 'send', to, message };

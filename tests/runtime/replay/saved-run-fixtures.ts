@@ -51,7 +51,7 @@ export function genesisOf(
       publicKey: '0'.repeat(64),
       name: `Replica ${i}`,
     })),
-    ...(protocols[protocol].isDealt && { deal: dealFor(context.voters.length) }),
+    ...(protocols[protocol].needsDealer && { deal: dealFor(context.voters.length) }),
     founder: memberOfClient(0),
     members: rights.members,
     carried: null,

@@ -3,10 +3,10 @@ import { describe, expect, test } from 'vitest';
 import { quietWorld, type ScriptAction } from '#protocols/shared/checking/schedule.ts';
 import { lyingDisk, slowDisk, type DiskFault } from '#protocols/shared/contract/disk-fault.ts';
 import {
-  compared,
+  defaultComparison,
   protocolNamed,
   protocolNames,
-  seatsEnough,
+  seatsForOneFault,
   type ProtocolName,
 } from '#protocols/registry.ts';
 import { runScript } from '#runtime/simulator/run.ts';
@@ -118,7 +118,7 @@ function pass(timeline: SimulationTimeline, ticks = 1_500): void {
 
 /** A cluster that has decided x = tea, or one value; and its machines, beginning with the leader. */
 async function atWork(protocol: ProtocolName, switches: string[] = []) {
-  const nodes = seatsEnough(protocol, switches);
+  const nodes = seatsForOneFault(protocol, switches);
   const world = { ...quietWorld, nodes, clients: nodes, switches };
   const timeline = await playTimeline({
     title: '',
@@ -164,7 +164,7 @@ const waitOf = ({ simulation }: SimulationTimeline): number => {
   return (answeredAt ?? Infinity) - calledAt;
 };
 
-describe.each(compared)('[DKS5] %s', (name) => {
+describe.each(defaultComparison)('[DKS5] %s', (name) => {
   /** B is down. L commits pizza with A. L and A crash, A and B go on, and L returns. */
   async function afterCrashes(...beforeCrash: DiskFault[]) {
     const { timeline, L, A, B } = await atWork(name);
@@ -295,7 +295,7 @@ test('the forecast warns of a disk that is slow for the timing profile', async (
 
 const diskless = protocolNames.flatMap((name) =>
   protocolNamed(name).switches.flatMap((one) =>
-    harnessOf(name).forgets([one.name]) ? [[name, one.name] as const] : [],
+    harnessOf(name).crashLosesState([one.name]) ? [[name, one.name] as const] : [],
   ),
 );
 

@@ -1,7 +1,7 @@
 /** Every protocol of the registry under random faults, with as many liars as it tolerates. `npm run lab -- search` has fresh seeds. */
 import { describe, expect, test } from 'vitest';
 import { votersMinOf } from '#protocols/shared/contract/switches.ts';
-import { protocolNames, seatsEnough } from '#protocols/registry.ts';
+import { protocolNames, seatsForOneFault } from '#protocols/registry.ts';
 import {
   runSeed,
   simulationModes,
@@ -24,7 +24,7 @@ describe.each(protocolNames.filter((name: string) => name !== 'small'))('%s', (n
     switches: readonly string[],
     seeds: number,
   ): SeedRunOptions[] {
-    const smallest = Math.max(seatsEnough(name, switches), votersMinOf(protocol, switches));
+    const smallest = Math.max(seatsForOneFault(name, switches), votersMinOf(protocol, switches));
     const sizes = [Math.max(smallest, 7), smallest, smallest + 1];
     const eventsMax = protocol.instances ? 700 : bySuiteSize({ quick: 1_000, full: 3_000 });
     return seedsUpTo(seeds).map((seed) => {

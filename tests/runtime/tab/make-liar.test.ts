@@ -41,7 +41,7 @@ async function turn(behaviours: readonly Behaviour[], step: AnyReplica['step'] =
     self: self as (typeof voters)[number],
     voters,
     timing: profiles.fast,
-    another: () => honest,
+    createTwin: () => honest,
     durable: () => new Map(),
   };
   const tell = (lie: LieReport) => lies.push(lie);

@@ -160,7 +160,7 @@ export class AttackObserver {
         .filter((one) => one.silenceMs > answerMsMax)
         .map((one) => `${one.name} waited ${one.silenceMs.toFixed(0)} ms`),
     );
-    // T10: an attacker fills only its own share of the store.
+    // T10: an attacker fills only its own quota of the store.
     verdict('none is refused', this.answered, reasons);
   }
 }

@@ -12,7 +12,7 @@ export class Budget {
   }
 
   /** A new budget with one of `parts` equal parts of the remaining steps. */
-  share(parts: number): Budget {
+  slice(parts: number): Budget {
     return new Budget(Math.max(1, Math.floor((this.max - this.spent) / parts)));
   }
 }

@@ -16,7 +16,7 @@
  * | `too-many-clients`, `too-many-in-flight`, `forgotten` | unknown: this copy of the request did not execute, but another copy may have, or still may |
  * | `epoch-ended` | never executed, and never will |
  *
- * `tellWitness` in `text.ts` turns a violation into text.
+ * `formatWitness` in `text.ts` turns a violation into text.
  *
  * An admin command, such as `stop`, belongs to no key and is ignored. A call and an answer in the same tick overlap, since the clock is too coarse
  * to order them.
@@ -60,27 +60,27 @@ export function checkLinearizability(
 ): HistoryVerdict {
   const byKey = operationsByKey(history);
   const budget = new Budget(stepsMax);
-  let open: HistoryVerdict | null = null;
+  let undecided: HistoryVerdict | null = null;
   let keysLeft = byKey.size;
   for (const [key, operations] of byKey) {
     // Each key gets an equal part of the remaining budget, so easy keys leave more for the others.
-    const share = budget.share(keysLeft--);
+    const slice = budget.slice(keysLeft--);
     const isRegister = operations.every(({ command }) => isRegisterCommand(command));
     const check = isRegister ? checkRegister : checkByReplay;
-    const found = check(key, operations, { initial, share, stepsMax });
-    if (typeof found === 'object') return { verdict: 'violation', ...found };
-    if (found === 'open') {
-      const why = `${operations.length} operations, no answer within ${Math.ceil(share.spent)} steps`;
-      open ??= { verdict: 'unknown', key, why };
+    const outcome = check(key, operations, { initial, slice, stepsMax });
+    if (typeof outcome === 'object') return { verdict: 'violation', ...outcome };
+    if (outcome === 'open') {
+      const why = `${operations.length} operations, no answer within ${Math.ceil(slice.spent)} steps`;
+      undecided ??= { verdict: 'unknown', key, why };
     }
-    budget.spend(share.spent);
+    budget.spend(slice.spent);
   }
-  return open ?? { verdict: 'ok' };
+  return undecided ?? { verdict: 'ok' };
 }
 
 interface KeyOptions extends Required<CheckOptions> {
   /** The budget for the search of this key. Shrinking a witness has its own budget. */
-  readonly share: Budget;
+  readonly slice: Budget;
 }
 
 /** `some`: an order explains every answer. `open`: the budget ran out. */
@@ -89,15 +89,15 @@ type KeyFinding = 'some' | 'open' | ViolationWitness;
 function checkRegister(
   key: string,
   operations: readonly HistoryOperation[],
-  { initial, share, stepsMax }: KeyOptions,
+  { initial, slice, stepsMax }: KeyOptions,
 ): KeyFinding {
   const steps = stepsOf(operations, initial.get(key) ?? null);
   // A short search finds most linearizations, and most violations that involve one value. So it runs first.
-  for (const effort of [share.share(16), share]) {
-    const found = search(steps, effort);
-    const part = violationIn(steps, found, share.share(8));
+  for (const effort of [slice.slice(16), slice]) {
+    const outcome = search(steps, effort);
+    const part = violationIn(steps, outcome, slice.slice(8));
     if (part) return smallestWitness(key, part, new Budget(stepsMax / 2));
-    if (found.order === 'some') return 'some';
+    if (outcome.order === 'some') return 'some';
   }
   return 'open';
 }
@@ -105,12 +105,12 @@ function checkRegister(
 function checkByReplay(
   key: string,
   operations: readonly HistoryOperation[],
-  { initial, share, stepsMax }: KeyOptions,
+  { initial, slice, stepsMax }: KeyOptions,
 ): KeyFinding {
-  const found = replayKey(operations, initial, share);
-  if (found.order !== 'none') return found.order;
+  const outcome = replayKey(operations, initial, slice);
+  if (outcome.order !== 'none') return outcome.order;
   const budget = new Budget(stepsMax / 2);
-  return { key, ...replayedWitness(operations, found.unexplained, { initial, budget }) };
+  return { key, ...replayedWitness(operations, outcome.unexplained, { initial, budget }) };
 }
 
 /**

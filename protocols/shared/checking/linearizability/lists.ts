@@ -38,20 +38,20 @@ export function linkedList(order: readonly number[]): LinkedList {
 }
 
 /** Equal moves without an answer. The one called earliest is used first, since it fits wherever the others fit. */
-interface Kind {
-  readonly needs: number;
-  readonly leaves: number;
+interface MoveGroup {
+  readonly reads: number;
+  readonly writes: number;
   readonly calledAt: number[];
   used: number;
 }
 
 export class OptionalMoves {
-  readonly #kinds: Kind[] = [];
+  readonly #kinds: MoveGroup[] = [];
   /** For each value: the groups of moves that write it. */
-  readonly #leaving = new Map<number, number[]>();
+  readonly #writersOf = new Map<number, number[]>();
   /** For each value: how many unused moves read it, and how many write it. */
-  readonly #needed: Int32Array;
-  readonly #left: Int32Array;
+  readonly #readerCounts: Int32Array;
+  readonly #writerCounts: Int32Array;
   readonly #keys = new Map<string, number>([['', 0]]);
   #key: number | null = 0;
 
@@ -59,18 +59,18 @@ export class OptionalMoves {
 
   constructor(optional: readonly ModelStep[], values: number, budget: Budget) {
     this.#budget = budget;
-    this.#needed = new Int32Array(values);
-    this.#left = new Int32Array(values);
+    this.#readerCounts = new Int32Array(values);
+    this.#writerCounts = new Int32Array(values);
     const numbers = new Map<string, number>();
-    for (const { needs, leaves, calledAt } of optional) {
-      const name = `${needs} ${leaves}`;
+    for (const { reads, writes, calledAt } of optional) {
+      const name = `${reads} ${writes}`;
       let number = numbers.get(name);
       if (number === undefined) {
-        number = this.#kinds.push({ needs, leaves, calledAt: [], used: 0 }) - 1;
+        number = this.#kinds.push({ reads, writes, calledAt: [], used: 0 }) - 1;
         numbers.set(name, number);
-        const list = this.#leaving.get(leaves);
+        const list = this.#writersOf.get(writes);
         if (list) list.push(number);
-        else this.#leaving.set(leaves, [number]);
+        else this.#writersOf.set(writes, [number]);
       }
       const kind = this.#kind(number);
       kind.calledAt.push(calledAt);
@@ -90,12 +90,12 @@ export class OptionalMoves {
 
   /** Whether an unused move needs `value`. */
   isNeeded(value: number): boolean {
-    return Boolean(this.#needed[value]);
+    return Boolean(this.#readerCounts[value]);
   }
 
   /** Whether an unused move writes `value`. */
-  isLeft(value: number): boolean {
-    return Boolean(this.#left[value]);
+  isWritten(value: number): boolean {
+    return Boolean(this.#writerCounts[value]);
   }
 
   use(number: number): void {
@@ -105,7 +105,7 @@ export class OptionalMoves {
     this.#key = null;
   }
 
-  giveBack(number: number): void {
+  release(number: number): void {
     const kind = this.#kind(number);
     kind.used--;
     this.#count(kind, 1);
@@ -115,38 +115,38 @@ export class OptionalMoves {
   /** Whether `chain` begins with a move that does not depend on the current value. */
   overwrites(chain: readonly number[]): boolean {
     const first = chain[0];
-    return first !== undefined && this.#kind(first).needs === anyValue;
+    return first !== undefined && this.#kind(first).reads === anyValue;
   }
 
-  valuesLeftBy(chain: readonly number[]): number[] {
-    return chain.map((kind) => this.#kind(kind).leaves);
+  valuesWrittenBy(chain: readonly number[]): number[] {
+    return chain.map((kind) => this.#kind(kind).writes);
   }
 
   /** The shortest chains of unused moves, called by `horizon`, that lead from value `from` to value `to`. */
-  chains(from: number, to: number, horizon: number, passed: readonly number[] = [to]): number[][] {
+  chains(from: number, to: number, horizon: number, visited: readonly number[] = [to]): number[][] {
     const chains: number[][] = [];
     this.#budget.spend(1);
     // Chains are rare, but a liar could cause many. Running out of budget here ends the whole search.
     if (this.#budget.isSpent) return chains;
-    for (const number of this.#leaving.get(to) ?? []) {
-      const { needs, calledAt, used } = this.#kind(number);
+    for (const number of this.#writersOf.get(to) ?? []) {
+      const { reads, calledAt, used } = this.#kind(number);
       if ((calledAt[used] ?? Infinity) > horizon) continue;
-      if (needs === anyValue || needs === from) {
+      if (reads === anyValue || reads === from) {
         chains.push([number]);
-      } else if (!passed.includes(needs)) {
-        const before = this.chains(from, needs, horizon, [...passed, needs]);
+      } else if (!visited.includes(reads)) {
+        const before = this.chains(from, reads, horizon, [...visited, reads]);
         chains.push(...before.map((chain) => [...chain, number]));
       }
     }
     return chains;
   }
 
-  #kind(number: number): Kind {
-    return this.#kinds[number] as Kind;
+  #kind(number: number): MoveGroup {
+    return this.#kinds[number] as MoveGroup;
   }
 
-  #count({ needs, leaves }: Kind, by: 1 | -1): void {
-    if (needs >= 0) this.#needed[needs] = (this.#needed[needs] ?? 0) + by;
-    this.#left[leaves] = (this.#left[leaves] ?? 0) + by;
+  #count({ reads, writes }: MoveGroup, delta: 1 | -1): void {
+    if (reads >= 0) this.#readerCounts[reads] = (this.#readerCounts[reads] ?? 0) + delta;
+    this.#writerCounts[writes] = (this.#writerCounts[writes] ?? 0) + delta;
   }
 }

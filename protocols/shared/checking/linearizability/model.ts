@@ -9,9 +9,9 @@ import type { HistoryOperation } from './index.ts';
 /** The content of the key: its value, or `null` if it is absent. */
 export type KeyContent = string | null;
 
-/** `needs` of a step that does not depend on the current value. */
+/** `reads` of a step that does not depend on the current value. */
 export const anyValue = -1;
-/** `needs` of a step that no state explains, such as a `put x` answered with `y`. */
+/** `reads` of a step that no state explains, such as a `put x` answered with `y`. */
 const noValue = -2;
 /** The number of the initial value. */
 export const initialValue = 0;
@@ -22,16 +22,16 @@ export interface ModelStep {
   /** How many operations did the same, each at some time between `calledAt` and `answeredAt`. */
   readonly times: number;
   /** The value that the register held before the step, or {@link anyValue}. */
-  readonly needs: number;
-  /** The value that the register holds after the step. If it equals `needs`, the step only read. */
-  readonly leaves: number;
+  readonly reads: number;
+  /** The value that the register holds after the step. If it equals `reads`, the step only read. */
+  readonly writes: number;
   readonly calledAt: number;
   /** `null`: it may have happened at any time after the call, or never. Otherwise an order must explain it. */
   readonly answeredAt: number | null;
 }
 
 /** A step with an answer. */
-export type Required = ModelStep & { readonly answeredAt: number };
+export type AnsweredStep = ModelStep & { readonly answeredAt: number };
 
 /** The commands that this model knows. `replay.ts` checks a key that has any other. */
 const registerOps = ['put', 'get', 'cas', 'delete'] as const;
@@ -40,8 +40,8 @@ type RegisterCommand = Extract<Command, { op: (typeof registerOps)[number] }>;
 export const isRegisterCommand = (command: Command): command is RegisterCommand =>
   registerOps.some((op) => op === command.op);
 
-/** `needs` is `undefined` if the operation does not depend on the current value. */
-type Effect = { readonly needs: KeyContent | undefined; readonly leaves: KeyContent };
+/** `reads` is `undefined` if the operation does not depend on the current value. */
+type Effect = { readonly reads: KeyContent | undefined; readonly writes: KeyContent };
 
 /** Converts the `operations` of one key, in order of calls. Leaves out those without any effect that can be seen. */
 export function stepsOf(operations: readonly HistoryOperation[], initial: KeyContent): ModelStep[] {
@@ -56,13 +56,13 @@ export function stepsOf(operations: readonly HistoryOperation[], initial: KeyCon
     const command = operation.command as RegisterCommand;
     const answer = answerOf(operation);
     if (!answer && (command.op === 'get' || neverExecutes(result))) return [];
-    const effect = answer ? effectSeen(command, answer.result) : effectOf(command);
-    const needs = effect?.needs === undefined ? anyValue : numberOf(effect.needs);
+    const effect = answer ? observedEffect(command, answer.result) : effectOf(command);
+    const reads = effect?.reads === undefined ? anyValue : numberOf(effect.reads);
     return {
       operation,
       times: 1,
-      needs: effect ? needs : noValue,
-      leaves: effect ? numberOf(effect.leaves) : noValue,
+      reads: effect ? reads : noValue,
+      writes: effect ? numberOf(effect.writes) : noValue,
       calledAt,
       answeredAt: answer?.at ?? null,
     };
@@ -79,19 +79,19 @@ export function neverExecutes(result: Result | null): boolean {
 }
 
 /** What `command` did, judging by its answer; `null` if it can never get that answer. */
-function effectSeen(command: RegisterCommand, result: Result): Effect | null {
+function observedEffect(command: RegisterCommand, result: Result): Effect | null {
   const { value } = result;
   if (!result.ok) {
     if (command.op !== 'put' && command.op !== 'cas') return null;
     const matched = command.op === 'put' || command.expected === value;
     const mayRefuse = result.error === (matched ? 'state-full' : 'cas-mismatch');
-    return mayRefuse ? { needs: value, leaves: value } : null;
+    return mayRefuse ? { reads: value, writes: value } : null;
   }
   switch (command.op) {
     case 'get':
-      return { needs: value, leaves: value };
+      return { reads: value, writes: value };
     case 'delete':
-      return { needs: value, leaves: null };
+      return { reads: value, writes: null };
     case 'put':
     case 'cas':
       return value === command.value ? effectOf(command) : null;
@@ -102,12 +102,12 @@ function effectSeen(command: RegisterCommand, result: Result): Effect | null {
 function effectOf(command: RegisterCommand): Effect {
   switch (command.op) {
     case 'cas':
-      return { needs: command.expected, leaves: command.value };
+      return { reads: command.expected, writes: command.value };
     case 'put':
-      return { needs: undefined, leaves: command.value };
+      return { reads: undefined, writes: command.value };
     case 'get':
     case 'delete':
-      return { needs: undefined, leaves: null };
+      return { reads: undefined, writes: null };
   }
 }
 
@@ -115,21 +115,21 @@ function effectOf(command: RegisterCommand): Effect {
  * Expands merged steps into single ones. Of many equal writes, the search needs only one for each step that may have read
  * the value, plus one for the final value.
  */
-export function apart(steps: readonly ModelStep[]): readonly ModelStep[] {
+export function expandSteps(steps: readonly ModelStep[]): readonly ModelStep[] {
   return steps.flatMap((step) => {
     if (step.times === 1) return step;
     const last = step.answeredAt ?? Infinity;
-    const found = steps.filter(({ needs, calledAt }) => needs === step.leaves && calledAt <= last);
-    return Array.from({ length: Math.min(step.times, found.length + 1) }, () => step);
+    const readers = steps.filter(({ reads, calledAt }) => reads === step.writes && calledAt <= last);
+    return Array.from({ length: Math.min(step.times, readers.length + 1) }, () => step);
   });
 }
 
 /** Whether the step only read. */
-export function onlyLooked({ needs, leaves }: ModelStep): boolean {
-  return needs === leaves;
+export function isReadStep({ reads, writes }: ModelStep): boolean {
+  return reads === writes;
 }
 
-export function isRequired(step: ModelStep): step is Required {
+export function isRequired(step: ModelStep): step is AnsweredStep {
   return step.answeredAt !== null;
 }
 
@@ -137,12 +137,12 @@ export function isRequired(step: ModelStep): step is Required {
  * Removes unanswered steps that explain nothing: a write whose value nobody needs may as well not have happened. A
  * chain of unanswered compare-and-swaps is checked from its end backwards.
  */
-export function withoutUseless(steps: readonly ModelStep[]): ModelStep[] {
-  const unknown = steps.filter((step) => !isRequired(step) && !onlyLooked(step));
-  const needed = new Set(steps.filter(isRequired).map(({ needs }) => needs));
+export function pruneUnanswered(steps: readonly ModelStep[]): ModelStep[] {
+  const unknown = steps.filter((step) => !isRequired(step) && !isReadStep(step));
+  const needed = new Set(steps.filter(isRequired).map(({ reads }) => reads));
   for (let before = -1; before < needed.size;) {
     before = needed.size;
-    for (const { needs, leaves } of unknown) if (needed.has(leaves)) needed.add(needs);
+    for (const { reads, writes } of unknown) if (needed.has(writes)) needed.add(reads);
   }
-  return steps.filter((step) => isRequired(step) || (!onlyLooked(step) && needed.has(step.leaves)));
+  return steps.filter((step) => isRequired(step) || (!isReadStep(step) && needed.has(step.writes)));
 }

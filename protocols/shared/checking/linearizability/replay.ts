@@ -44,7 +44,7 @@ export function replayKey(
   initial: ReadonlyMap<string, string>,
   budget: Budget,
 ): KeyReplay {
-  const operations = history.filter(matters);
+  const operations = history.filter(isRelevant);
   const deadlines = operations.map(deadlineOf);
   const keys = new Set(operations.flatMap(({ command }) => textsIn(command, 'key')));
   const first = new Map([...keys].map((key) => [key, initial.get(key) ?? null]));
@@ -53,7 +53,7 @@ export function replayKey(
   let furthest: HistoryOperation | null = null;
   for (let top = stack.pop(); top; top = stack.pop()) {
     if (budget.isSpent) return { order: 'open' };
-    const { next, pending, horizon } = admitted(top, operations, deadlines);
+    const { next, pending, horizon } = admitCalls(top, operations, deadlines);
     if (horizon === Infinity) return { order: 'some' };
     const name = `${next} ${pending.join()} ${JSON.stringify([...top.values.values()])}`;
     budget.spend(pending.length + name.length / charactersPerStep);
@@ -70,13 +70,13 @@ export function replayKey(
 }
 
 /** Whether an order must explain the operation, or may need it to explain another one. */
-function matters(operation: HistoryOperation): boolean {
+function isRelevant(operation: HistoryOperation): boolean {
   if (answerOf(operation)) return true;
   return !onlyReads(operation) && !neverExecutes(operation.result);
 }
 
 /** Adds the operations that were called by the `horizon`: the earliest answer that is not yet explained. */
-function admitted(
+function admitCalls(
   from: Configuration,
   operations: readonly HistoryOperation[],
   deadlines: readonly number[],
@@ -115,12 +115,12 @@ function movesFrom(
 function valuesAfter(operation: HistoryOperation, values: Values): Values | null {
   const read = (key: string): string | null => values.get(key) ?? null;
   const { result, writes } = executionOf(commandOf(operation), read);
-  const given = answerOf(operation)?.result;
+  const observed = answerOf(operation)?.result;
   // Whether the store is full depends on all other keys too, so any write may get this answer.
-  if (given && !given.ok && given.error === 'state-full') {
-    return writes[0] && read(writes[0].key) === given.value ? values : null;
+  if (observed && !observed.ok && observed.error === 'state-full') {
+    return writes[0] && read(writes[0].key) === observed.value ? values : null;
   }
-  if (given && !isSame(given, result)) return null;
+  if (observed && !isSame(observed, result)) return null;
   const after = new Map(values);
   for (const { key, value } of writes) after.set(key, value);
   return after;
@@ -133,20 +133,20 @@ export function replayedWitness(
   { initial, budget }: { readonly initial: ReadonlyMap<string, string>; readonly budget: Budget },
 ): Omit<ViolationWitness, 'key'> {
   const end = deadlineOf(unexplained);
-  let left = history.filter((operation) => matters(operation) && operation.calledAt <= end);
-  for (const read of left.filter((one) => onlyReads(one) && one !== unexplained).reverse()) {
+  let remaining = history.filter((operation) => isRelevant(operation) && operation.calledAt <= end);
+  for (const read of remaining.filter((one) => onlyReads(one) && one !== unexplained).reverse()) {
     if (budget.isSpent) break;
-    const less = left.filter((operation) => operation !== read);
-    budget.spend(less.length);
-    const found = replayKey(less, initial, budget);
-    if (found.order === 'none' && found.unexplained === unexplained) left = less;
+    const reduced = remaining.filter((operation) => operation !== read);
+    budget.spend(reduced.length);
+    const outcome = replayKey(reduced, initial, budget);
+    if (outcome.order === 'none' && outcome.unexplained === unexplained) remaining = reduced;
   }
-  const last = left.filter((operation) => operation !== unexplained).slice(1 - rowsMax);
+  const last = remaining.filter((operation) => operation !== unexplained).slice(1 - rowsMax);
   const witness = [...last, unexplained].sort((a, b) => a.calledAt - b.calledAt);
   return {
     witness,
     times: witness.map(() => 1),
-    others: left.length - witness.length,
+    others: remaining.length - witness.length,
     unexplained,
   };
 }

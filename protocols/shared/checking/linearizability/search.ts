@@ -12,16 +12,16 @@
 import type { Budget } from './budget.ts';
 import {
   anyValue,
-  apart,
+  expandSteps,
   initialValue,
   isRequired,
-  withoutUseless,
-  type Required,
+  pruneUnanswered,
+  type AnsweredStep,
   type ModelStep,
 } from './model.ts';
 import { linkedList, OptionalMoves, type LinkedList } from './lists.ts';
 
-export interface Found {
+export interface OrderSearchResult {
   /** Whether some order explains every answer; `open`: the budget ran out first. */
   readonly order: 'some' | 'none' | 'open';
   /** Values that were needed but absent. For each, the time up to which all answers could be explained without it. */
@@ -29,24 +29,24 @@ export interface Found {
 }
 
 /** Searches an order for the `steps` of one key, given in order of calls. */
-export function search(steps: readonly ModelStep[], budget: Budget): Found {
-  return new Search(apart(steps), budget).run();
+export function search(steps: readonly ModelStep[], budget: Budget): OrderSearchResult {
+  return new Search(expandSteps(steps), budget).run();
 }
 
 /** A frame of the backtracking stack: one move, with everything needed to undo it. */
 interface Frame {
   readonly move: number;
-  readonly ways: readonly (readonly number[])[];
-  readonly way: number;
+  readonly chains: readonly (readonly number[])[];
+  readonly chainIndex: number;
   /** Required moves taken, in order: hidden puts, the move itself, and the reads after it. */
-  readonly taken: number[];
+  readonly linearized: number[];
   readonly stateBefore: number;
 }
 
-const direct: readonly (readonly number[])[] = [[]];
+const emptyChainOnly: readonly (readonly number[])[] = [[]];
 
 class Search {
-  readonly #required: readonly Required[];
+  readonly #required: readonly AnsweredStep[];
   readonly #optional: OptionalMoves;
   readonly #budget: Budget;
   /** Remaining required moves, by call and by answer. */
@@ -54,20 +54,20 @@ class Search {
   readonly #answers: LinkedList;
   /** One bit per required move: whether it is taken. */
   readonly #bits: Uint32Array;
-  #takenCount = 0;
+  #linearizedCount = 0;
   #state = initialValue;
   /** For each value: how many remaining required moves read it, and how many write it. */
-  readonly #needing: Int32Array;
-  readonly #leaving: Int32Array;
+  readonly #readerCounts: Int32Array;
+  readonly #writerCounts: Int32Array;
   readonly #seen = new Set<string>();
   /** Per write: an equal one that was called and answered no later, or -1. */
-  readonly #sameBefore: Int32Array;
+  readonly #previousEqual: Int32Array;
   readonly #missing = new Map<number, number>();
 
   constructor(steps: readonly ModelStep[], budget: Budget) {
     const required = steps.filter(isRequired);
-    const optional = withoutUseless(steps).filter((step) => !isRequired(step));
-    const values = 1 + steps.reduce((most, { needs, leaves }) => Math.max(most, needs, leaves), 0);
+    const optional = pruneUnanswered(steps).filter((step) => !isRequired(step));
+    const values = 1 + steps.reduce((most, { reads, writes }) => Math.max(most, reads, writes), 0);
     this.#required = required;
     this.#optional = new OptionalMoves(optional, values, budget);
     this.#budget = budget;
@@ -77,50 +77,50 @@ class Search {
     this.#calls = linkedList(required.map((_, move) => move));
     this.#answers = linkedList(byAnswer.map(({ move }) => move));
     this.#bits = new Uint32Array((required.length >> 5) + 1);
-    this.#needing = new Int32Array(values);
-    this.#leaving = new Int32Array(values);
-    this.#sameBefore = sameBefore(required);
+    this.#readerCounts = new Int32Array(values);
+    this.#writerCounts = new Int32Array(values);
+    this.#previousEqual = previousEqualWrites(required);
     for (const move of required.keys()) this.#count(move, 1);
   }
 
-  run(): Found {
+  run(): OrderSearchResult {
     return { order: this.#run(), missing: this.#missing };
   }
 
-  #run(): Found['order'] {
+  #run(): OrderSearchResult['order'] {
     const end = this.#required.length;
     const frames: Frame[] = [];
-    this.#takeLooks([]);
+    this.#linearizeReads([]);
     let move = this.#calls.first;
-    let ways: readonly (readonly number[])[] | null = null;
-    let way = 0;
-    while (this.#takenCount < end) {
+    let chains: readonly (readonly number[])[] | null = null;
+    let chainIndex = 0;
+    while (this.#linearizedCount < end) {
       if (this.#budget.isSpent) return 'open';
       this.#budget.spend(1);
-      if (move === end || this.#at(move).calledAt > this.#horizon) {
+      if (move === end || this.#stepOf(move).calledAt > this.#horizon) {
         const frame = frames.pop();
         if (!frame) return 'none';
         this.#undo(frame);
-        ({ move, ways } = frame);
-        way = frame.way + 1;
+        ({ move, chains } = frame);
+        chainIndex = frame.chainIndex + 1;
         continue;
       }
-      ways ??= this.#waysTo(move);
-      if (way >= ways.length) {
+      chains ??= this.#chainsTo(move);
+      if (chainIndex >= chains.length) {
         move = this.#calls.after(move);
-        ways = null;
-        way = 0;
+        chains = null;
+        chainIndex = 0;
         continue;
       }
-      const frame = this.#make(move, ways, way);
+      const frame = this.#tryMove(move, chains, chainIndex);
       if (!frame) {
-        way++;
+        chainIndex++;
         continue;
       }
       frames.push(frame);
       move = this.#calls.first;
-      ways = null;
-      way = 0;
+      chains = null;
+      chainIndex = 0;
     }
     return 'some';
   }
@@ -128,41 +128,41 @@ class Search {
   /** The earliest answer not yet explained: moves called after it must come later. */
   get #horizon(): number {
     const first = this.#answers.first;
-    return first === this.#required.length ? Infinity : this.#at(first).answeredAt;
+    return first === this.#required.length ? Infinity : this.#stepOf(first).answeredAt;
   }
 
-  #at(move: number): Required {
-    return this.#required[move] as Required;
+  #stepOf(move: number): AnsweredStep {
+    return this.#required[move] as AnsweredStep;
   }
 
   /** The chains of unanswered moves that produce the value that `move` needs; an empty chain if it is already there. */
-  #waysTo(move: number): readonly (readonly number[])[] {
-    const { needs } = this.#at(move);
-    const before = this.#sameBefore[move] as number;
-    if (before >= 0 && !this.#isTaken(before)) return [];
-    if (needs === anyValue || needs === this.#state) return direct;
-    return this.#optional.chains(this.#state, needs, this.#horizon);
+  #chainsTo(move: number): readonly (readonly number[])[] {
+    const { reads } = this.#stepOf(move);
+    const before = this.#previousEqual[move] as number;
+    if (before >= 0 && !this.#isLinearized(before)) return [];
+    if (reads === anyValue || reads === this.#state) return emptyChainOnly;
+    return this.#optional.chains(this.#state, reads, this.#horizon);
   }
 
   /** Linearizes `move` after one of its `chains`. Returns `null` and changes nothing if that gives no new configuration. */
-  #make(move: number, ways: Frame['ways'], way: number): Frame | null {
-    const taken: number[] = [];
-    const frame: Frame = { move, ways, way, taken, stateBefore: this.#state };
-    const chain = ways[way] as readonly number[];
-    const { needs, leaves } = this.#at(move);
-    const overwrites = this.#optional.overwrites(chain) || (chain.length === 0 && needs < 0);
-    if (overwrites) this.#hidePuts(move, taken);
+  #tryMove(move: number, chains: Frame['chains'], chainIndex: number): Frame | null {
+    const linearized: number[] = [];
+    const frame: Frame = { move, chains, chainIndex, linearized, stateBefore: this.#state };
+    const chain = chains[chainIndex] as readonly number[];
+    const { reads, writes } = this.#stepOf(move);
+    const overwrites = this.#optional.overwrites(chain) || (chain.length === 0 && reads < 0);
+    if (overwrites) this.#hidePuts(move, linearized);
     for (const kind of chain) this.#optional.use(kind);
-    this.#applyMove(move, taken);
-    this.#state = leaves;
-    const left = [frame.stateBefore, ...this.#optional.valuesLeftBy(chain)];
-    const lost = left.find((value) => value !== leaves && this.#isLost(value));
+    this.#applyMove(move, linearized);
+    this.#state = writes;
+    const left = [frame.stateBefore, ...this.#optional.valuesWrittenBy(chain)];
+    const lost = left.find((value) => value !== writes && this.#isLost(value));
     if (lost !== undefined) {
-      this.#miss(lost);
+      this.#recordMissing(lost);
       this.#undo(frame);
       return null;
     }
-    this.#takeLooks(taken);
+    this.#linearizeReads(linearized);
     const key = this.#key();
     if (this.#seen.has(key)) {
       this.#undo(frame);
@@ -170,52 +170,52 @@ class Search {
     }
     this.#seen.add(key);
     const due = this.#answers.first;
-    if (due !== this.#required.length) this.#miss(this.#at(due).needs);
+    if (due !== this.#required.length) this.#recordMissing(this.#stepOf(due).reads);
     return frame;
   }
 
-  #miss(value: number): void {
+  #recordMissing(value: number): void {
     if (value < 0) return;
     const before = this.#missing.get(value) ?? 0;
     this.#missing.set(value, Math.max(before, this.#horizon));
   }
 
-  #undo({ ways, way, taken, stateBefore }: Frame): void {
-    for (let last = taken.pop(); last !== undefined; last = taken.pop()) {
+  #undo({ chains, chainIndex, linearized, stateBefore }: Frame): void {
+    for (let last = linearized.pop(); last !== undefined; last = linearized.pop()) {
       this.#calls.restore(last);
       this.#answers.restore(last);
       this.#count(last, 1);
       this.#bits[last >> 5] = this.#word(last >> 5) & ~(1 << (last & 31));
-      this.#takenCount--;
+      this.#linearizedCount--;
     }
-    for (const kind of ways[way] as readonly number[]) this.#optional.giveBack(kind);
+    for (const kind of chains[chainIndex] as readonly number[]) this.#optional.release(kind);
     this.#state = stateBefore;
   }
 
-  #applyMove(move: number, taken: number[]): void {
+  #applyMove(move: number, linearized: number[]): void {
     this.#calls.remove(move);
     this.#answers.remove(move);
     this.#count(move, -1);
     this.#bits[move >> 5] = this.#word(move >> 5) | (1 << (move & 31));
-    this.#takenCount++;
-    taken.push(move);
+    this.#linearizedCount++;
+    linearized.push(move);
   }
 
-  #count(move: number, by: 1 | -1): void {
-    const { needs, leaves } = this.#at(move);
-    if (needs >= 0) this.#needing[needs] = (this.#needing[needs] ?? 0) + by;
-    if (leaves >= 0 && leaves !== needs) this.#leaving[leaves] = (this.#leaving[leaves] ?? 0) + by;
+  #count(move: number, delta: 1 | -1): void {
+    const { reads, writes } = this.#stepOf(move);
+    if (reads >= 0) this.#readerCounts[reads] = (this.#readerCounts[reads] ?? 0) + delta;
+    if (writes >= 0 && writes !== reads) this.#writerCounts[writes] = (this.#writerCounts[writes] ?? 0) + delta;
   }
 
   /** Takes all reads that find the value they need. */
-  #takeLooks(taken: number[]): void {
+  #linearizeReads(linearized: number[]): void {
     const end = this.#required.length;
-    for (let move = this.#calls.first; move !== end && this.#needing[this.#state];) {
+    for (let move = this.#calls.first; move !== end && this.#readerCounts[this.#state];) {
       this.#budget.spend(1);
-      const { needs, leaves, calledAt } = this.#at(move);
+      const { reads, writes, calledAt } = this.#stepOf(move);
       if (calledAt > this.#horizon) return;
       const next = this.#calls.after(move);
-      if (needs === this.#state && leaves === needs) this.#applyMove(move, taken);
+      if (reads === this.#state && writes === reads) this.#applyMove(move, linearized);
       move = next;
     }
   }
@@ -224,39 +224,39 @@ class Search {
    * `move` is about to overwrite the value. First takes all other puts whose value is needed by nobody, or only by
    * reads that can be placed here too.
    */
-  #hidePuts(move: number, taken: number[]): void {
+  #hidePuts(move: number, linearized: number[]): void {
     const end = this.#required.length;
     const puts: number[] = [];
-    const looks = new Map<number, number[]>();
+    const readsByValue = new Map<number, number[]>();
     for (let other = this.#calls.first; other !== end; other = this.#calls.after(other)) {
       this.#budget.spend(1);
-      const { needs, leaves, calledAt } = this.#at(other);
+      const { reads, writes, calledAt } = this.#stepOf(other);
       if (calledAt > this.#horizon) break;
       if (other === move) continue;
-      if (needs === anyValue) puts.push(other);
-      else if (needs === leaves) looks.set(needs, [...(looks.get(needs) ?? []), other]);
+      if (reads === anyValue) puts.push(other);
+      else if (reads === writes) readsByValue.set(reads, [...(readsByValue.get(reads) ?? []), other]);
     }
     for (const put of puts) {
-      const { leaves } = this.#at(put);
-      const seenBy = looks.get(leaves) ?? [];
-      if (this.#needing[leaves] !== seenBy.length || this.#optional.isNeeded(leaves)) continue;
-      this.#applyMove(put, taken);
-      for (const look of seenBy) this.#applyMove(look, taken);
-      looks.delete(leaves);
+      const { writes } = this.#stepOf(put);
+      const seenBy = readsByValue.get(writes) ?? [];
+      if (this.#readerCounts[writes] !== seenBy.length || this.#optional.isNeeded(writes)) continue;
+      this.#applyMove(put, linearized);
+      for (const read of seenBy) this.#applyMove(read, linearized);
+      readsByValue.delete(writes);
     }
   }
 
-  #isUseless(value: number): boolean {
-    return !this.#needing[value] && !this.#optional.isNeeded(value);
+  #isUnread(value: number): boolean {
+    return !this.#readerCounts[value] && !this.#optional.isNeeded(value);
   }
 
   /** Whether `value` is still needed but no remaining move can restore it. */
   #isLost(value: number): boolean {
-    if (!this.#needing[value]) return false;
-    return !this.#leaving[value] && !this.#optional.isLeft(value);
+    if (!this.#readerCounts[value]) return false;
+    return !this.#writerCounts[value] && !this.#optional.isWritten(value);
   }
 
-  #isTaken(move: number): boolean {
+  #isLinearized(move: number): boolean {
     return (this.#word(move >> 5) & (1 << (move & 31))) !== 0;
   }
 
@@ -266,27 +266,27 @@ class Search {
 
   /** Identifies the configuration: the moves taken and the current value. Values that nobody needs count as equal. */
   #key(): string {
-    const state = this.#isUseless(this.#state) ? anyValue : this.#state;
+    const state = this.#isUnread(this.#state) ? anyValue : this.#state;
     const first = this.#calls.first >> 5;
     let key = `${state} ${this.#optional.key} ${first}`;
     // All moves in earlier words are taken.
-    let left = this.#takenCount - (first << 5);
+    let left = this.#linearizedCount - (first << 5);
     for (let index = first; left > 0; index++) {
       const word = this.#word(index);
       key += ` ${word}`;
-      left -= ones(word);
+      left -= popCount(word);
     }
     return key;
   }
 }
 
-function sameBefore(required: readonly Required[]): Int32Array {
+function previousEqualWrites(required: readonly AnsweredStep[]): Int32Array {
   const before = new Int32Array(required.length).fill(-1);
   /** Per kind of write, those that overlap the latest one. */
   const open = new Map<string, { readonly move: number; readonly answeredAt: number }[]>();
-  for (const [move, { needs, leaves, calledAt, answeredAt }] of required.entries()) {
-    if (needs === leaves) continue;
-    const kind = `${needs} ${leaves}`;
+  for (const [move, { reads, writes, calledAt, answeredAt }] of required.entries()) {
+    if (reads === writes) continue;
+    const kind = `${reads} ${writes}`;
     const same = (open.get(kind) ?? []).filter((other) => other.answeredAt >= calledAt);
     before[move] = same.findLast((other) => other.answeredAt <= answeredAt)?.move ?? -1;
     open.set(kind, [...same, { move, answeredAt }]);
@@ -295,7 +295,7 @@ function sameBefore(required: readonly Required[]): Int32Array {
 }
 
 /** The number of set bits in a 32-bit word. */
-function ones(word: number): number {
+function popCount(word: number): number {
   let pairs = word - ((word >>> 1) & 0x55555555);
   pairs = (pairs & 0x33333333) + ((pairs >>> 2) & 0x33333333);
   return Math.imul((pairs + (pairs >>> 4)) & 0x0f0f0f0f, 0x01010101) >>> 24;

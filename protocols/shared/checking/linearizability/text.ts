@@ -23,12 +23,12 @@ import type { ViolationWitness } from './witness.ts';
  *
  * @param nameOf what a client is called; its id by default
  */
-export function tellWitness(
+export function formatWitness(
   witness: ViolationWitness,
   nameOf: (client: string) => string = (client) => client,
 ): string {
-  const told = tellOperations(witness);
-  const rows = told.map(({ client, calledAt, answeredAt, command, answer }) => [
+  const operations = witnessRows(witness);
+  const rows = operations.map(({ client, calledAt, answeredAt, command, answer }) => [
     nameOf(client),
     `${calledAt}–${answeredAt ?? ''}`,
     command,
@@ -39,23 +39,23 @@ export function tellWitness(
     [],
   );
   const lines = rows.map((row, i) => {
-    const { isUnexplained = false, count = '' } = told[i] ?? {};
+    const { isUnexplained = false, count = '' } = operations[i] ?? {};
     const mark = isUnexplained ? '  ← cannot be explained' : '';
-    const many = count === '' ? '' : `  (${count})`;
+    const repeats = count === '' ? '' : `  (${count})`;
     const cells = row.map((cell, k) => cell.padEnd(widths[k] ?? 0)).join('  ');
-    return `  ${cells}${mark}${many}`.trimEnd();
+    return `  ${cells}${mark}${repeats}`.trimEnd();
   });
   const others = witness.others > 0 ? [`  and ${witness.others} more`] : [];
-  return [`${tellViolation(witness)}:`, ...lines, ...others].join('\n');
+  return [`${formatViolation(witness)}:`, ...lines, ...others].join('\n');
 }
 
 /** `No order of these operations explains every answer for the key "x"`. */
-export function tellViolation({ key }: ViolationWitness): string {
+export function formatViolation({ key }: ViolationWitness): string {
   return `No order of these operations explains every answer for the key ${quote(key)}`;
 }
 
 /** An operation of a witness as text. */
-export interface ToldOperation extends Pick<
+export interface WitnessRow extends Pick<
   HistoryOperation,
   'client' | 'calledAt' | 'answeredAt'
 > {
@@ -69,24 +69,24 @@ export interface ToldOperation extends Pick<
 }
 
 /** The operations of a witness as text, in order of calls. */
-export function tellOperations({ witness, times, unexplained }: ViolationWitness): ToldOperation[] {
+export function witnessRows({ witness, times, unexplained }: ViolationWitness): WitnessRow[] {
   return witness.map((operation, i) => {
     const { client, calledAt, answeredAt, command } = operation;
-    const many = times[i] ?? 1;
+    const repeats = times[i] ?? 1;
     return {
       client,
       calledAt,
       answeredAt,
-      command: tellCommand(command),
-      answer: tellAnswer(operation),
-      count: many > 1 ? `the last of ${many} that ${tellDeed(operation)}` : '',
+      command: formatCommand(command),
+      answer: formatAnswer(operation),
+      count: repeats > 1 ? `the last of ${repeats} that ${formatEffect(operation)}` : '',
       isUnexplained: operation === unexplained,
     };
   });
 }
 
 /** Describes the effect of the equal operations that one row stands for. Only those of a register are merged. */
-function tellDeed({ command, result }: HistoryOperation): string {
+function formatEffect({ command, result }: HistoryOperation): string {
   const written = command.op === 'put' || command.op === 'cas' ? quote(command.value) : null;
   if (result === null || !wasExecuted(result)) {
     return written === null ? 'may have deleted it' : `may have written ${written}`;
@@ -97,7 +97,7 @@ function tellDeed({ command, result }: HistoryOperation): string {
 }
 
 /** The command without its key, which the title names. A command with several keys is shown in full. */
-function tellCommand(command: Command): string {
+function formatCommand(command: Command): string {
   if (textsIn(command, 'key').length > 1) return describeCommand(command);
   const values = fieldsOf(command.op)
     .filter(({ holds }) => holds === 'value')
@@ -105,14 +105,14 @@ function tellCommand(command: Command): string {
   return `${command.op} ${values.join(' to ')}`.trimEnd();
 }
 
-function tellAnswer({ command, result }: HistoryOperation): string {
+function formatAnswer({ command, result }: HistoryOperation): string {
   if (result === null) return 'no answer';
-  if (!result.ok) return tellRefusal(result);
+  if (!result.ok) return formatRefusal(result);
   if (command.op === 'put' || command.op === 'cas') return 'done';
   return quote(result.value);
 }
 
-function tellRefusal({ error, value }: Extract<Result, { ok: false }>): string {
+function formatRefusal({ error, value }: Extract<Result, { ok: false }>): string {
   if (error === 'cas-mismatch') return `mismatch, holds ${quote(value)}`;
   return isStoreError(error) ? storeErrors[error].says : error;
 }

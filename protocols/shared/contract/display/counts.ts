@@ -34,7 +34,7 @@ export interface Received<M> {
 }
 
 /** Assigns kinds to messages. It sees everything that one replica receives and sends, in order. */
-export interface CountSorter<M> {
+export interface MessageClassifier<M> {
   /** A step begins, caused by this message, or by something else (`null`). */
   begin(cause: Received<M> | null): void;
   /** The id of the kind of a message to another replica. */
@@ -52,7 +52,7 @@ export interface Counts<M> {
   readonly formulas: readonly CountFormula[];
   /** How many decisions a replica has reached since the start of the epoch. */
   decided(summary: ReplicaSummary): number;
-  sorter(): CountSorter<M>;
+  sorter(): MessageClassifier<M>;
 }
 
 /** The ids of all kinds that a protocol counts; none if it has no `counts`. */

@@ -22,7 +22,7 @@ import { inSentence, list } from './words.ts';
 export type Tone = 'plain' | 'election' | 'commit' | 'fault' | 'room' | 'warning';
 
 /** What a sentence can mention in addition to the fields of its event. */
-export interface EventCircumstances {
+export interface EventContext {
   readonly who: ReplicaId;
   readonly nameOf: (id: ReplicaId) => string;
   /** `1.9 s`; empty if no timer caused the step. */
@@ -30,19 +30,19 @@ export interface EventCircumstances {
 }
 
 /** Text that may contain other fields as placeholders. Screens leave out an event if one of its fields gives `null`. */
-type Words = string | null;
+type Phrase = string | null;
 
 export interface Field<T> {
   readonly schema: v.GenericSchema<unknown, T>;
   /**
    * `fill` replaces placeholders in our own texts. Never pass a value through it: a name may look like a placeholder.
    */
-  say(value: T, nameOf: EventCircumstances['nameOf'], fill: (words: string) => string): Words;
+  format(value: T, nameOf: EventContext['nameOf'], fill: (wording: string) => string): Phrase;
 }
 type Fields = Readonly<Record<string, Field<unknown>>>;
 
 /** One text for the event, or one for each value of a field such as `reason`. */
-type ByValue = string | Readonly<Record<string, string>>;
+type TextByValue = string | Readonly<Record<string, string>>;
 
 /** The answer to "Why?": what the rule is good for, and the id of the lesson that shows it. */
 export interface Why {
@@ -62,23 +62,23 @@ interface Options<F> {
   /** The event comes with every decision, which these fields identify. Busy clusters send screens only a sample. */
   readonly decision?: readonly F[];
   /** The rule of the protocol's README that decided, such as `R4`. */
-  readonly rule?: ByValue;
+  readonly rule?: TextByValue;
   /**
    * The larger activity that the event belongs to, such as `election {term}`. A list shows the event until another one
    * names that activity in `sumsUp`.
    */
-  readonly stepOf?: ByValue;
+  readonly stepOf?: TextByValue;
   readonly sumsUp?: string;
   /** The replica says that it leads the term or view in this field. Screens check that against the other replicas. */
   readonly leads?: F;
 }
 
-interface Kind<F extends Fields> extends Options<string> {
+interface EventKind<F extends Fields> extends Options<string> {
   readonly tone: Tone;
   readonly fields: F;
-  readonly sentence: Words;
+  readonly sentence: Phrase;
 }
-type Kinds = Readonly<Record<string, Kind<Fields>>>;
+type EventKinds = Readonly<Record<string, EventKind<Fields>>>;
 
 /** The reasons that the event `N` can give. */
 export type ReasonOf<T, N extends string> = Extract<
@@ -88,28 +88,28 @@ export type ReasonOf<T, N extends string> = Extract<
 
 type ValueOf<F> = F extends Field<infer T> ? T : never;
 /** All events of a protocol, as a union discriminated by `note`. */
-export type NoteOf<K extends Kinds> = {
+export type NoteOf<K extends EventKinds> = {
   [N in keyof K & string]: { readonly note: N } & {
     readonly [F in keyof K[N]['fields']]: ValueOf<K[N]['fields'][F]>;
   };
 }[keyof K & string];
 
-export const number: Field<number> = { schema: integerSchema, say: String };
+export const number: Field<number> = { schema: integerSchema, format: String };
 
 export const replica: Field<ReplicaId> = {
   schema: replicaIdSchema,
-  say: (id, nameOf) => nameOf(id),
+  format: (id, nameOf) => nameOf(id),
 };
 
 /** A list of replicas, at most the voters of a joint configuration. */
 export function replicas(none = 'nobody'): Field<readonly ReplicaId[]> {
   return {
     schema: v.pipe(v.array(replicaIdSchema), v.maxLength(2 * limits.votersMax)),
-    say: (ids, nameOf) => (ids.length === 0 ? none : list(ids.map(nameOf))),
+    format: (ids, nameOf) => (ids.length === 0 ? none : list(ids.map(nameOf))),
   };
 }
 
-export const digestField: Field<string> = { schema: digestSchema, say: (digest) => digest };
+export const digestField: Field<string> = { schema: digestSchema, format: (digest) => digest };
 
 /** Untrusted text from a replica. Its quotation marks are replaced on arrival, so it cannot close the quotation around it. */
 export const quoted: Field<string> = {
@@ -118,12 +118,12 @@ export const quoted: Field<string> = {
     v.pipe(
       v.string(),
       v.maxLength(256),
-      v.transform((words) =>
-        words.replace(/[“”]/g, '"').replace(/[\p{Cc}\p{Bidi_Control}]/gu, ' '),
+      v.transform((wording) =>
+        wording.replace(/[“”]/g, '"').replace(/[\p{Cc}\p{Bidi_Control}]/gu, ' '),
       ),
     ),
   ),
-  say: (words) => words,
+  format: (wording) => wording,
 };
 
 /**
@@ -132,10 +132,10 @@ export const quoted: Field<string> = {
  *
  * @param none shown if there is no command
  */
-export function commandsField(none: Words = ''): Field<CommandsSummary> {
+export function commandsField(none: Phrase = ''): Field<CommandsSummary> {
   return {
     schema: commandsSummarySchema,
-    say(batch) {
+    format(batch) {
       if (!batch.command) return none;
       const command = withTexts(batch.command, inSentence);
       // A sentence has the short text, but with spaces around `=`, as people type it.
@@ -146,35 +146,35 @@ export function commandsField(none: Words = ''): Field<CommandsSummary> {
   };
 }
 
-/** One of the keys of `words`; each value is the text for its key. */
-export function oneOfField<const W extends Readonly<Record<string, Words>>>(
-  words: W,
+/** One of the keys of `wording`; each value is the text for its key. */
+export function oneOfField<const W extends Readonly<Record<string, Phrase>>>(
+  wording: W,
 ): Field<keyof W & string> {
   return {
-    schema: v.picklist(Object.keys(words) as (keyof W & string)[]),
-    say: (value, _, fill) => filled(words[value] ?? null, fill),
+    schema: v.picklist(Object.keys(wording) as (keyof W & string)[]),
+    format: (value, _, fill) => fillPhrase(wording[value] ?? null, fill),
   };
 }
 
-export function flag(yes: Words, no: Words): Field<boolean> {
-  return { schema: v.boolean(), say: (value, _, fill) => filled(value ? yes : no, fill) };
+export function flag(yes: Phrase, no: Phrase): Field<boolean> {
+  return { schema: v.boolean(), format: (value, _, fill) => fillPhrase(value ? yes : no, fill) };
 }
 
 /** A number and its noun: `count('one slot', '# slots')`. */
 export function countField(one: string, many: string, none = many): Field<number> {
-  const words = (value: number): string => (value === 0 ? none : value === 1 ? one : many);
-  return { schema: integerSchema, say: (value) => words(value).replace('#', String(value)) };
+  const wording = (value: number): string => (value === 0 ? none : value === 1 ? one : many);
+  return { schema: integerSchema, format: (value) => wording(value).replace('#', String(value)) };
 }
 
 /** A field that may be `null`, which is shown as `missing`. */
-export function optional<T>({ schema, say }: Field<T>, missing: Words = ''): Field<T | null> {
+export function optional<T>({ schema, format }: Field<T>, missing: Phrase = ''): Field<T | null> {
   return {
     schema: v.nullable(schema),
-    say: (value, nameOf, fill) => (value === null ? missing : say(value, nameOf, fill)),
+    format: (value, nameOf, fill) => (value === null ? missing : format(value, nameOf, fill)),
   };
 }
 
-const filled = (words: Words, fill: (words: string) => string): Words => words && fill(words);
+const fillPhrase = (wording: Phrase, fill: (wording: string) => string): Phrase => wording && fill(wording);
 
 /** A field that names the operation which a person requested from a replica. */
 export const operation = oneOfField({
@@ -187,9 +187,9 @@ export const operation = oneOfField({
 export function event<F extends Fields>(
   tone: Tone,
   fields: F,
-  sentence: Words,
+  sentence: Phrase,
   options: Options<keyof F & string> = {},
-): Kind<F> {
+): EventKind<F> {
   return { tone, fields, sentence, ...options };
 }
 
@@ -215,7 +215,7 @@ export interface LeaderRequest {
 }
 
 /** Whether a {@link LeaderRequest} is still in progress after an event. */
-export type RequestTurn = 'goes on' | 'over';
+export type RequestProgress = 'goes on' | 'over';
 
 /** The data with which the event list collapses similar events into one line. */
 export interface Folding {
@@ -248,16 +248,16 @@ export interface EventSentence {
 export interface EventTable<N> {
   readonly schema: v.GenericSchema<unknown, N>;
   /** `null`: the event is not shown. */
-  tell(note: N, scene: EventCircumstances): EventSentence | null;
+  describe(note: N, context: EventContext): EventSentence | null;
   /** Whether the event comes with every decision or is not shown: screens need only a sample of these. */
   isRoutine(note: N): boolean;
 }
 
 /** Matches an optional part in brackets, or the name of a field in braces. */
 const placeholders = /\[([^\]]*)\]|\{(\w+)\}/g;
-const nobody: EventCircumstances = { who: '' as ReplicaId, nameOf: () => '', waited: '' };
+const emptyContext: EventContext = { who: '' as ReplicaId, nameOf: () => '', waited: '' };
 
-export function eventTable<K extends Kinds>(
+export function eventTable<K extends EventKinds>(
   kinds: K,
   reasons: Readonly<Partial<Record<string, Why>>> = {},
 ): EventTable<NoteOf<K>> {
@@ -267,27 +267,27 @@ export function eventTable<K extends Kinds>(
   });
 
   /** Puts the fields of `note` into words. */
-  function wordsOf(note: NoteOf<K>, { who, nameOf, waited }: EventCircumstances) {
-    const { fields } = kinds[note.note] as Kind<Fields>;
-    const say = (name: string): Words => {
+  function formatterOf(note: NoteOf<K>, { who, nameOf, waited }: EventContext) {
+    const { fields } = kinds[note.note] as EventKind<Fields>;
+    const format = (name: string): Phrase => {
       if (name === 'who') return nameOf(who);
       if (name === 'waited') return waited;
       const field = fields[name];
-      return field ? field.say(note[name as keyof typeof note], nameOf, fill) : `{${name}}`;
+      return field ? field.format(note[name as keyof typeof note], nameOf, fill) : `{${name}}`;
     };
-    const fill = (words: string): string =>
-      words.replace(placeholders, (_, part: string | undefined, name: string) => {
-        if (part === undefined) return say(name) ?? '';
-        const isSaid = [...part.matchAll(placeholders)].every(([, , inPart]) => say(inPart ?? ''));
-        return isSaid ? fill(part) : '';
+    const fill = (wording: string): string =>
+      wording.replace(placeholders, (_, part: string | undefined, name: string) => {
+        if (part === undefined) return format(name) ?? '';
+        const isComplete = [...part.matchAll(placeholders)].every(([, , inPart]) => format(inPart ?? ''));
+        return isComplete ? fill(part) : '';
       });
-    return { fill, isShown: Object.keys(fields).every((name) => say(name) !== null) };
+    return { fill, isShown: Object.keys(fields).every((name) => format(name) !== null) };
   }
 
-  function tell(note: NoteOf<K>, scene: EventCircumstances): EventSentence | null {
-    const kind = kinds[note.note] as Kind<Fields>;
+  function describe(note: NoteOf<K>, context: EventContext): EventSentence | null {
+    const kind = kinds[note.note] as EventKind<Fields>;
     const { tone, sentence, once, decision } = kind;
-    const { fill, isShown } = wordsOf(note, scene);
+    const { fill, isShown } = formatterOf(note, context);
     if (sentence === null || !isShown) return null;
     const valueOf = (name: string): unknown => note[name as keyof typeof note];
     const keyOf = (names: readonly string[]): string =>
@@ -296,9 +296,9 @@ export function eventTable<K extends Kinds>(
         .map((value) => (value && typeof value === 'object' ? JSON.stringify(value) : value))
         .join(' ');
     const values: unknown[] = Object.values(note);
-    const chosen = (by: ByValue = {}): Words => {
+    const textFor = (by: TextByValue = {}): Phrase => {
       if (typeof by === 'string') return fill(by);
-      return filled(
+      return fillPhrase(
         Object.entries(by).find(([value]) => values.includes(value))?.[1] ?? null,
         fill,
       );
@@ -309,25 +309,25 @@ export function eventTable<K extends Kinds>(
       tone,
       topic: once ? keyOf(['note', ...once]) : null,
       decision: decision ? keyOf(decision) : null,
-      rule: chosen(kind.rule),
+      rule: textFor(kind.rule),
       why: reasons[`${note.note} ${String(valueOf('reason'))}`] ?? reasons[note.note] ?? null,
       isOfCluster: !sentence.includes('{who}'),
       leads: kind.leads === undefined ? null : Number(valueOf(kind.leads)),
       folding: {
-        who: scene.nameOf(scene.who),
-        action: filled(action, wordsOf(note, { ...scene, waited: '' }).fill),
-        stepOf: chosen(kind.stepOf),
-        sumsUp: chosen(kind.sumsUp),
+        who: context.nameOf(context.who),
+        action: fillPhrase(action, formatterOf(note, { ...context, waited: '' }).fill),
+        stepOf: textFor(kind.stepOf),
+        sumsUp: textFor(kind.sumsUp),
       },
     };
   }
 
   return {
     schema: v.variant('note', schemas as never),
-    tell,
+    describe,
     isRoutine: (note) => {
-      const { decision, sentence } = kinds[note.note] as Kind<Fields>;
-      return decision !== undefined || sentence === null || !wordsOf(note, nobody).isShown;
+      const { decision, sentence } = kinds[note.note] as EventKind<Fields>;
+      return decision !== undefined || sentence === null || !formatterOf(note, emptyContext).isShown;
     },
   };
 }

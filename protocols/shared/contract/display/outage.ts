@@ -16,10 +16,10 @@ export interface Outage {
 /** How many voters in a row are absent, from `first` on. After the last one of the roster comes the first. */
 export function absentInARow({ voters, absent }: Outage, first: ReplicaId | null): number {
   if (first === null) return 0;
-  const place = voters.indexOf(first);
-  const inTurn = [...voters.slice(place), ...voters.slice(0, place)];
+  const start = voters.indexOf(first);
+  const rotated = [...voters.slice(start), ...voters.slice(0, start)];
   return Math.max(
     0,
-    inTurn.findIndex((id) => !absent.has(id)),
+    rotated.findIndex((id) => !absent.has(id)),
   );
 }

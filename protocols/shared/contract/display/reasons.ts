@@ -1,12 +1,12 @@
 /** Answers to "Why?" that hold for several protocols. */
 import type { Why } from './events.ts';
 
-export const unproven: Why = {
+export const unprovenReason: Why = {
   lesson: 'find-the-liar',
   text: 'Any one replica may lie. So a replica checks every claim against signatures and digests, and refuses what they do not prove.',
 };
 
-export const twoStories: Why = {
+export const equivocationReason: Why = {
   lesson: 'find-the-liar',
   text: 'An honest replica signs only one proposal or vote for each place. If others accepted a second one, two different commands could both get a quorum.',
 };
@@ -29,7 +29,7 @@ export const sharedReasons = {
 /** The explanations that all BFT protocols use. */
 export const byzantineReasons = {
   ...sharedReasons,
-  stateRefused: unproven,
+  stateRefused: unprovenReason,
   operationRefused: {
     lesson: 'who-counts',
     text: 'In this protocol, a fixed rule chooses the leader, and only a facilitator can change the replicas.',

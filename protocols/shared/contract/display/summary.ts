@@ -107,7 +107,7 @@ export const writerOf = ([first]: readonly Pick<ClientRequest, 'client'>[]): Pic
 export type InstancesSummary = Frozen<v.InferOutput<typeof instancesSummarySchema>>;
 export type InstanceSummary = InstancesSummary['past'][number];
 
-const common = {
+const commonFields = {
   role: v.picklist(['follower', 'candidate', 'leader', 'stopped']),
   /** Raft's term, PBFT's and HotStuff's view. */
   term: integerSchema,
@@ -138,7 +138,7 @@ const common = {
   /** For protocols that decide single values. */
   instances: v.exactOptional(instancesSummarySchema),
 };
-const commonSchema = v.strictObject(common);
+const commonSchema = v.strictObject(commonFields);
 
 /** The summary of a replica that a screen shows. */
 export interface ReplicaSummary extends Frozen<v.InferOutput<typeof commonSchema>> {
@@ -150,7 +150,7 @@ export interface ReplicaSummary extends Frozen<v.InferOutput<typeof commonSchema
 export function summarySchema(
   detail: v.GenericSchema | undefined,
 ): v.GenericSchema<unknown, ReplicaSummary> {
-  return detail ? v.strictObject({ ...common, detail: v.exactOptional(detail) }) : commonSchema;
+  return detail ? v.strictObject({ ...commonFields, detail: v.exactOptional(detail) }) : commonSchema;
 }
 
 export const messageSummarySchema = v.strictObject({

@@ -91,16 +91,16 @@ export interface Terms {
   /** Describes the fault tolerance of `n` replicas when the switches `on` are on. */
   readonly size: (n: number, on?: readonly string[]) => SizeView;
   /** How many more of `n` voters may fail when `alive` are left; never below 0. */
-  readonly spare: (alive: number, n: number, on?: readonly string[]) => number;
+  readonly faultsLeft: (alive: number, n: number, on?: readonly string[]) => number;
   /** The verb for the tolerated faults: `fail`, or `fail or lie`. */
-  readonly may: string;
+  readonly faultVerb: string;
   /** The legend's entries for messages with letters, and for those without. */
   readonly letters: readonly LetterMeaning[];
   readonly dots: readonly DotMeaning[];
   /** The legend's text for each role; `null` for a role that the protocol does not have. */
   readonly legend: Readonly<Record<'leader' | 'candidate' | 'follower', string | null>>;
   /** The timers that the arc round a node shows: how long it waits for a leader. */
-  readonly patience: readonly string[];
+  readonly leaderTimers: readonly string[];
   /** What the sender of a message does, for its receiver: `asks for your vote`. Screens show others by name. */
   readonly says?: (message: MessageSummary) => string | undefined;
   /** The descriptions of timers, by name. Screens show the bare name of any other timer. */
@@ -111,7 +111,7 @@ export interface Terms {
   readonly countsCommands: boolean;
 }
 
-const many = (count: number, one: string, more = `${one}s`): string =>
+const pluralize = (count: number, one: string, more = `${one}s`): string =>
   `${count} ${count === 1 ? one : more}`;
 
 export const crashTerms: Terms = {
@@ -127,7 +127,7 @@ export const crashTerms: Terms = {
   eraMark: (term) => `${term}`,
   leads: (name, term) => `${name} leads term ${term}`,
   stillLeads: (name, term) => `${name} still believes it leads term ${term}`,
-  votes: (votes, quorum) => `${many(votes, 'vote')}, ${quorum} needed`,
+  votes: (votes, quorum) => `${pluralize(votes, 'vote')}, ${quorum} needed`,
   leaderKnown: 'Leader it knows',
   votedFor: 'Voted for',
   votesFor: 'Votes for it',
@@ -150,8 +150,8 @@ export const crashTerms: Terms = {
   pace: ({ heartbeatTicks, electionTicksMin, electionTicksMax }) =>
     `Heartbeat ${heartbeatTicks} ms, election after ${seconds(electionTicksMin)} to ${seconds(electionTicksMax)}.`,
   size: crashSize,
-  spare: (alive, n) => Math.max(0, alive - majority(n)),
-  may: 'fail',
+  faultsLeft: (alive, n) => Math.max(0, alive - majority(n)),
+  faultVerb: 'fail',
   letters: [],
   dots: [
     { shape: 'request', heavy: false, means: 'Heartbeat, in the colour of its term' },
@@ -168,7 +168,7 @@ export const crashTerms: Terms = {
     candidate: 'Candidate: 2 votes of 5, the tick is the majority',
     follower: 'Follower; the arc is its election timer running down',
   },
-  patience: ['election'],
+  leaderTimers: ['election'],
   timers: {},
   countsCommands: true,
 };
@@ -176,18 +176,18 @@ export const crashTerms: Terms = {
 function crashSize(n: number): SizeView {
   const crashes = crashesTolerated(n);
   const needed = majority(n);
-  const idle = n > 2 && n % 2 === 0 ? ' The last replica adds no fault tolerance.' : '';
-  const bears =
+  const evenRemark = n > 2 && n % 2 === 0 ? ' The last replica adds no fault tolerance.' : '';
+  const tolerance =
     crashes === 0
-      ? `${many(n, 'replica')}: no crash is tolerated, all are needed.`
-      : `n = ${n} tolerates ${many(crashes, 'crash', 'crashes')}: a majority of ${needed} goes on.`;
+      ? `${pluralize(n, 'replica')}: no crash is tolerated, all are needed.`
+      : `n = ${n} tolerates ${pluralize(crashes, 'crash', 'crashes')}: a majority of ${needed} goes on.`;
   return {
     figures: [
       { symbol: 'n', value: n, meaning: n === 1 ? 'replica' : 'replicas' },
       { symbol: 'crashes', value: crashes, meaning: 'may be down or cut off' },
       { symbol: 'majority', value: needed, meaning: 'must have an entry' },
     ],
-    text: `${bears}${idle} Lies tolerated: none.`,
+    text: `${tolerance}${evenRemark} Lies tolerated: none.`,
   };
 }
 
@@ -228,32 +228,32 @@ function sizeText(n: number, f: number, quorum: number): string {
   }
   const full = 3 * f + 1;
   const who = f === 1 ? 'any one replica' : `any ${f} replicas`;
-  if (n > full) return sparePlaces(n, { f, quorum, full });
-  const shared = 2 * quorum - n;
+  if (n > full) return surplusSeatsText(n, { f, quorum, full });
+  const overlap = 2 * quorum - n;
   return (
     `n = ${n} tolerates f = ${f}: ${who} may crash, be cut off or lie. ` +
-    `${quorum} must agree, because any two groups of ${quorum} share ${shared} replicas, ` +
+    `${quorum} must agree, because any two groups of ${quorum} share ${overlap} replicas, ` +
     `and at least one of them is honest.`
   );
 }
 
 /** The text for rooms with more than 3f + 1 seats but too few for the next f. */
-function sparePlaces(
+function surplusSeatsText(
   n: number,
   { f, quorum, full }: { readonly f: number; readonly quorum: number; readonly full: number },
 ): string {
-  const spare =
+  const faultsLeft =
     n === full + 1
       ? `the ${ordinals[n] ?? 'last'} replica adds no fault tolerance`
       : 'the last two replicas add no fault tolerance';
-  return `n = ${n} tolerates f = ${f}, like n = ${full}: ${spare}. ${quorum} must agree; f = ${f + 1} needs ${full + 3} replicas.`;
+  return `n = ${n} tolerates f = ${f}, like n = ${full}: ${faultsLeft}. ${quorum} must agree; f = ${f + 1} needs ${full + 3} replicas.`;
 }
 
 /** Terms for protocols that tolerate f Byzantine replicas among 3f + 1 replicas. */
 export const byzantineTerms = {
   size: byzantineSize,
-  spare: byzantineSpare,
-  may: 'fail or lie',
+  faultsLeft: byzantineSpare,
+  faultVerb: 'fail or lie',
   dots: otherDots,
   countsCommands: false,
 } as const satisfies Partial<Terms>;

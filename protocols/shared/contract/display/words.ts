@@ -5,16 +5,16 @@ const rightToLeft =
   /[\u0590-\u08ff\ufb1d-\ufdcf\ufdf0-\ufdff\ufe70-\ufefe\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
 
 /** `text` for use in a sentence. If it runs from right to left, it cannot reorder the words and numbers around it. */
-export const isolated = (text: string): string =>
+export const bidiIsolate = (text: string): string =>
   rightToLeft.test(text) ? `\u2068${text}\u2069` : text;
 
 /** Untrusted text in a sentence of ours can neither close its quotation marks nor reorder its words. */
 export const inSentence = (text: string): string =>
-  isolated(text.replace(/[“”]/g, '"').replace(/\p{Cc}/gu, ' '));
+  bidiIsolate(text.replace(/[“”]/g, '"').replace(/\p{Cc}/gu, ' '));
 
 /** `Ana, Ben and Eva`. */
 export function list(all: readonly string[]): string {
-  const names = all.map(isolated);
+  const names = all.map(bidiIsolate);
   if (names.length <= 1) return names[0] ?? 'nobody';
   return `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
 }

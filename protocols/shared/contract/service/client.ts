@@ -5,7 +5,7 @@ import {
   type Command,
   commandOps,
   fieldsOf,
-  isOrder,
+  isAdminCommand,
   isStoreError,
   keyField,
   type StoreError,
@@ -188,10 +188,10 @@ export const commandSchema = v.variant(
   ),
 ) as v.GenericSchema as v.GenericSchema<unknown, Command>;
 
-const foundSchema = untrustedText('result', v.nullable(valueField.schema));
+const resultValueSchema = untrustedText('result', v.nullable(valueField.schema));
 
 export const resultSchema: v.GenericSchema<unknown, Result> = v.variant('ok', [
-  v.strictObject({ ok: v.literal(true), value: foundSchema }),
+  v.strictObject({ ok: v.literal(true), value: resultValueSchema }),
   v.strictObject({
     ok: v.literal(false),
     error: v.picklist([
@@ -202,7 +202,7 @@ export const resultSchema: v.GenericSchema<unknown, Result> = v.variant('ok', [
       'too-many-in-flight',
       'forgotten',
     ]),
-    value: foundSchema,
+    value: resultValueSchema,
   }),
 ]);
 
@@ -230,7 +230,7 @@ export const stampedRequestSchema = v.strictObject({
   ackedBelow: integerSchema,
   command: v.pipe(
     commandSchema,
-    v.check((command) => !isOrder(command)),
+    v.check((command) => !isAdminCommand(command)),
   ),
   time: integerSchema,
 }) as v.GenericSchema as v.GenericSchema<unknown, StampedRequest>;

@@ -3,29 +3,29 @@ import { type Command, fieldIn, wordingOf, withTexts } from './commands.ts';
 import { entryCharactersMax, shorten } from '../display/words.ts';
 
 /** A parsed template: `put {key}={value}` has the head `put `, the field `key` followed by `=`, and the field `value`. */
-export interface Wording {
+export interface CommandTemplate {
   readonly head: string;
   readonly fields: readonly { readonly name: string; readonly after: string }[];
 }
 
-const known = new Map<string, Wording>();
+const templateCache = new Map<string, CommandTemplate>();
 
 /** Caches its results, because every summary of a log needs the same templates. */
-export function partsOfWording(text: string): Wording {
-  const wording = known.get(text) ?? {
+export function parseTemplate(text: string): CommandTemplate {
+  const wording = templateCache.get(text) ?? {
     head: text.split('{', 1)[0] ?? '',
     fields: [...text.matchAll(/\{(\w+)\}([^{]*)/g)].map(([, name = '', after = '']) => ({
       name,
       after,
     })),
   };
-  known.set(text, wording);
+  templateCache.set(text, wording);
   return wording;
 }
 
 /** @param absent stands for a field that is `null` */
 function fill(wording: string, command: Command, absent: string): string {
-  const { head, fields } = partsOfWording(wording);
+  const { head, fields } = parseTemplate(wording);
   let text = head;
   for (const { name, after } of fields) text += String(fieldIn(command, name) ?? absent) + after;
   return text;
@@ -44,10 +44,10 @@ export function describeCommand(command: Command): string {
 /** A copy whose keys and values are cut off so that its short text about fits into a table cell. */
 export function shortenCommand(command: Command): Command {
   if (shortCommand(command).length <= entryCharactersMax) return command;
-  let room = entryCharactersMax - shortCommand(withTexts(command, () => '')).length;
+  let charactersLeft = entryCharactersMax - shortCommand(withTexts(command, () => '')).length;
   return withTexts(command, (text) => {
-    const kept = shorten(text, Math.max(1, room));
-    room -= kept.length;
+    const kept = shorten(text, Math.max(1, charactersLeft));
+    charactersLeft -= kept.length;
     return kept;
   });
 }

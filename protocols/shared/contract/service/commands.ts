@@ -26,7 +26,7 @@ export type StoreCommand =
   | { readonly op: 'append'; readonly key: string; readonly value: string };
 
 /** A command that only the founder or a quorum of seats may issue (`rights.ts`). */
-export type Order =
+export type AdminCommand =
   /** Ends the epoch: nothing after it executes. `successor` is free text that describes what comes next. */
   | { readonly op: 'stop'; readonly successor: string }
   /** Gives `member` a quota of its own. */
@@ -34,12 +34,12 @@ export type Order =
   | { readonly op: 'withdraw'; readonly member: MemberId };
 
 /** What a client can put into the log. */
-export type Command = StoreCommand | Order;
+export type Command = StoreCommand | AdminCommand;
 
-const isOrderOp = (op: Command['op']): op is Order['op'] =>
+const isAdminOp = (op: Command['op']): op is AdminCommand['op'] =>
   op === 'stop' || op === 'grant' || op === 'withdraw';
 
-export const isOrder = (command: Command): command is Order => isOrderOp(command.op);
+export const isAdminCommand = (command: Command): command is AdminCommand => isAdminOp(command.op);
 
 /**
  * Why a command that executed changed nothing. `isCondition`: the command's own condition did not hold. That is an
@@ -158,17 +158,17 @@ interface StoreDefinition<C> extends Definition<C> {
 }
 
 type Definitions = { readonly [C in StoreCommand as C['op']]: StoreDefinition<C> } & {
-  readonly [C in Order as C['op']]: Definition<C>;
+  readonly [C in AdminCommand as C['op']]: Definition<C>;
 };
 
 /** Writes one key, and answers with its new value. */
-function written(key: string, value: string): Execution {
+function writeKey(key: string, value: string): Execution {
   return { result: { ok: true, value }, writes: [{ key, value }] };
 }
 
-/** Changes nothing, and answers with the value that the command `found`. */
-function refused(error: StoreError, found: string | null): Execution {
-  return { result: { ok: false, error, value: found }, writes: [] };
+/** Changes nothing, and answers with the value that the command `current`. */
+function refuse(error: StoreError, current: string | null): Execution {
+  return { result: { ok: false, error, value: current }, writes: [] };
 }
 
 /** The position of a row is the command's first byte on the wire, so new rows go at the end. */
@@ -178,7 +178,7 @@ const definitions: Definitions = {
     typed: 'put {key} = {value}',
     short: 'put {key}={value}',
     long: 'put {key} = {value}',
-    execute: ({ key, value }) => written(key, value),
+    execute: ({ key, value }) => writeKey(key, value),
     answer: () => '',
   },
   get: {
@@ -202,8 +202,8 @@ const definitions: Definitions = {
     title: 'cas, compare and swap',
     help: 'cas changes the value only if the old one is there.',
     execute({ key, expected, value }, read) {
-      const found = read(key);
-      return found === expected ? written(key, value) : refused('cas-mismatch', found);
+      const current = read(key);
+      return current === expected ? writeKey(key, value) : refuse('cas-mismatch', current);
     },
     answer: () => 'swapped',
   },
@@ -229,7 +229,7 @@ const definitions: Definitions = {
     short: 'append {key}={value}',
     long: 'append {key} = {value}',
     help: 'append adds the text to the end of the value.',
-    execute: ({ key, value }, read) => written(key, (read(key) ?? '') + value),
+    execute: ({ key, value }, read) => writeKey(key, (read(key) ?? '') + value),
     answer: () => 'appended',
   },
   grant: {
@@ -248,7 +248,7 @@ const definitions: Definitions = {
 
 /** The names of all commands, in the order of the table. */
 export const commandOps = Object.keys(definitions) as readonly Command['op'][];
-export const storeOps = commandOps.filter((op): op is StoreCommand['op'] => !isOrderOp(op));
+export const storeOps = commandOps.filter((op): op is StoreCommand['op'] => !isAdminOp(op));
 
 export function wordingOf(op: Command['op']): Pick<Definition<Command>, 'short' | 'long'> {
   return definitions[op];
@@ -305,7 +305,7 @@ export function executionOf(command: StoreCommand, read: ReadKey): Execution {
   for (let i = 0; i < execution.writes.length; i++) {
     const { key, value } = execution.writes[i] as StoreWrite;
     if (value !== null && value.length > limits.valueCharactersMax) {
-      return refused('value-too-long', read(key));
+      return refuse('value-too-long', read(key));
     }
   }
   return execution;

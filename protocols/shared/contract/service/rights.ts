@@ -12,15 +12,15 @@
 import * as v from 'valibot';
 import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { replicaIdSchema } from './client.ts';
-import type { Order } from './commands.ts';
+import type { AdminCommand } from './commands.ts';
 import type { MemberId, ReplicaId } from '../ids.ts';
 import { limits } from '../limits.ts';
 import { faultsTolerated, majority } from '../quorum.ts';
 
-export const strangers = 'strangers';
+export const commonQuota = 'strangers';
 
 /** The quota that a request is charged to: its member's own, or the common one. */
-export type Share = MemberId | typeof strangers;
+export type QuotaId = MemberId | typeof commonQuota;
 
 const idsSchema = (max: number) => v.pipe(v.array(replicaIdSchema), v.maxLength(max));
 
@@ -48,7 +48,7 @@ export const noRights: InitialRights = {
 };
 
 /** What seats vote on: a change of this member's grant, or the end of the epoch. */
-type Subject = MemberId | 'stop';
+type VoteSubject = MemberId | 'stop';
 
 /** A seat may have one open vote for each possible grant, so an honest seat loses none. */
 const subjectsPerSeatMax = limits.grantsMax;
@@ -71,14 +71,14 @@ export const rightsStateSchema = v.strictObject({
 type RightsState = v.InferOutput<typeof rightsStateSchema>;
 
 /** How many of `n` seats must send an admin command, if `f` of them may be Byzantine. */
-export const seatsForOrder = (n: number, f: number): number => (f > 0 ? f + 1 : majority(n));
+export const adminQuorum = (n: number, f: number): number => (f > 0 ? f + 1 : majority(n));
 
 export class Rights {
   readonly #founder: MemberId | null;
   readonly #toleratesLiars: boolean;
   #granted: Set<MemberId>;
   /** By seat: its votes for admin commands that still lack a quorum. */
-  #waiting = new Map<ReplicaId, Set<Subject>>();
+  #votes = new Map<ReplicaId, Set<VoteSubject>>();
 
   constructor({ founder, seats, members, toleratesLiars }: InitialRights) {
     this.#founder = founder;
@@ -92,28 +92,28 @@ export class Rights {
     return this.#granted.size;
   }
 
-  shareOf(member: MemberId): Share {
-    return this.#granted.has(member) ? member : strangers;
+  quotaOf(member: MemberId): QuotaId {
+    return this.#granted.has(member) ? member : commonQuota;
   }
 
   /**
    * Counts `command` as a vote of `sender`, and returns whether it takes effect now. If so, the caller performs it. A
    * grant or a withdrawal that changes nothing succeeds at once, and cancels the sender's vote for the opposite.
    */
-  authorize(sender: MemberId, order: Order): boolean {
-    const subject = order.op === 'stop' ? 'stop' : order.member;
-    const own = this.#waiting.get(sender);
-    if (sender !== this.#founder && !own) return false;
-    if (order.op !== 'stop' && this.#granted.has(order.member) === (order.op === 'grant')) {
-      own?.delete(subject);
+  authorize(sender: MemberId, command: AdminCommand): boolean {
+    const subject = command.op === 'stop' ? 'stop' : command.member;
+    const senderVotes = this.#votes.get(sender);
+    if (sender !== this.#founder && !senderVotes) return false;
+    if (command.op !== 'stop' && this.#granted.has(command.member) === (command.op === 'grant')) {
+      senderVotes?.delete(subject);
       return true;
     }
-    own?.add(subject);
-    if (own) evictOldest(own, subjectsPerSeatMax);
-    const all = [...this.#waiting.values()];
-    const seats = all.filter((subjects) => subjects.has(subject)).length;
+    senderVotes?.add(subject);
+    if (senderVotes) evictOldest(senderVotes, subjectsPerSeatMax);
+    const allVotes = [...this.#votes.values()];
+    const seats = allVotes.filter((subjects) => subjects.has(subject)).length;
     if (sender !== this.#founder && seats < this.#seatsNeeded) return false;
-    for (const subjects of all) subjects.delete(subject);
+    for (const subjects of allVotes) subjects.delete(subject);
     return true;
   }
 
@@ -128,25 +128,25 @@ export class Rights {
 
   /** Called after a membership change. The seats that remain keep their open votes. */
   setSeats(seats: readonly ReplicaId[]): void {
-    this.#waiting = new Map(seats.map((seat) => [seat, this.#waiting.get(seat) ?? new Set()]));
+    this.#votes = new Map(seats.map((seat) => [seat, this.#votes.get(seat) ?? new Set()]));
   }
 
   /** Equal rights serialise to equal texts. */
   snapshot(): RightsState {
     return {
-      seats: [...this.#waiting.keys()],
+      seats: [...this.#votes.keys()],
       granted: [...this.#granted].sort(),
-      waiting: [...this.#waiting.values()].map((subjects) => [...subjects]),
+      waiting: [...this.#votes.values()].map((subjects) => [...subjects]),
     };
   }
 
   restore({ seats, granted, waiting }: RightsState): void {
     this.#granted = new Set(granted);
-    this.#waiting = new Map(seats.map((seat, i) => [seat, new Set(waiting[i])]));
+    this.#votes = new Map(seats.map((seat, i) => [seat, new Set(waiting[i])]));
   }
 
   get #seatsNeeded(): number {
-    const n = this.#waiting.size;
-    return seatsForOrder(n, this.#toleratesLiars ? faultsTolerated(n) : 0);
+    const n = this.#votes.size;
+    return adminQuorum(n, this.#toleratesLiars ? faultsTolerated(n) : 0);
   }
 }

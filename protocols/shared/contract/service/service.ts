@@ -5,7 +5,7 @@
  */
 import * as v from 'valibot';
 import { integerSchema, type ClientRequest, type Result, type ResultError } from './client.ts';
-import { type Command, isOrder, type Order, type StoreWrite } from './commands.ts';
+import { type Command, isAdminCommand, type AdminCommand, type StoreWrite } from './commands.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { type ClientId, type MemberId, type ReplicaId } from '../ids.ts';
 import { limits } from '../limits.ts';
@@ -14,8 +14,8 @@ import {
   noRights,
   Rights,
   rightsStateSchema,
-  type Share,
-  strangers,
+  type QuotaId,
+  commonQuota,
 } from './rights.ts';
 import { Sessions, sessionTableSchema, type RequestOutcome } from './sessions.ts';
 import { KeyValueStore, type StoreSnapshot, storeSnapshotSchema } from './state-machine.ts';
@@ -41,7 +41,7 @@ export type StoreChange =
 
 interface Sender {
   readonly member: MemberId;
-  readonly share: Share;
+  readonly quota: QuotaId;
 }
 
 export class Service {
@@ -97,14 +97,14 @@ export class Service {
     if (shortage) return refuse(index, shortage);
     const result = this.#run(command, session.owner, index);
     const lacksSpace = !result.ok && result.error === 'state-full';
-    if (lacksSpace && session.owner.share === strangers) {
+    if (lacksSpace && session.owner.quota === commonQuota) {
       return refuse(index, 'too-many-clients');
     }
     const outcome = { index, result };
     this.#sessions.keep(session, seq, outcome);
     // This comes last, because a withdrawal may close the sender's own session.
     if (result.ok && (command.op === 'grant' || command.op === 'withdraw')) {
-      this.#sessions.updateShare(command.member);
+      this.#sessions.updateQuota(command.member);
     }
     return outcome;
   }
@@ -118,8 +118,8 @@ export class Service {
   }
 
   /** The quota that the requests of `client` are charged to. */
-  shareOf(client: ClientId): Share {
-    return this.#sessions.shareOf(client);
+  quotaOf(client: ClientId): QuotaId {
+    return this.#sessions.quotaOf(client);
   }
 
   /** An entry that changes the voters has been executed. */
@@ -159,29 +159,29 @@ export class Service {
     return sha256Hex(`synod/service/4 ${this.store.digest()} ${rest}`);
   }
 
-  #run(command: Command, { member, share }: Sender, index: number): Result {
+  #run(command: Command, { member, quota }: Sender, index: number): Result {
     const { onChange } = this;
     this.executedAt = index;
-    if (isOrder(command)) return this.#order(command, member, index);
-    if (!onChange) return this.store.apply(command, share);
-    return this.store.apply(command, share, (write) =>
+    if (isAdminCommand(command)) return this.#runAdmin(command, member, index);
+    if (!onChange) return this.store.apply(command, quota);
+    return this.store.apply(command, quota, (write) =>
       onChange({ type: 'change', index, ...write }),
     );
   }
 
-  #order(order: Order, sender: MemberId, index: number): Result {
+  #runAdmin(command: AdminCommand, sender: MemberId, index: number): Result {
     const rights = this.#rights;
-    if (!rights.authorize(sender, order)) return failure('not-authorized');
-    if (order.op === 'stop') {
+    if (!rights.authorize(sender, command)) return failure('not-authorized');
+    if (command.op === 'stop') {
       this.#stoppedAt = index;
-      return { ok: true, value: order.successor };
+      return { ok: true, value: command.successor };
     }
-    if (order.op === 'withdraw') rights.withdraw(order.member);
-    else if (rights.shareOf(order.member) === strangers) {
+    if (command.op === 'withdraw') rights.withdraw(command.member);
+    else if (rights.quotaOf(command.member) === commonQuota) {
       const { grants } = rights;
       const isFull = grants >= limits.grantsMax || grants + this.#sessions.members >= membersMax;
       if (isFull) return failure('too-many-clients');
-      rights.grant(order.member);
+      rights.grant(command.member);
     }
     return { ok: true, value: null };
   }

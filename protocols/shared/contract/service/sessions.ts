@@ -11,8 +11,8 @@ import * as v from 'valibot';
 import { clientIdSchema, integerSchema, resultSchema, type Result } from './client.ts';
 import { ownerOf, type ClientId, type MemberId } from '../ids.ts';
 import { limits } from '../limits.ts';
-import { type Rights, type Share, strangers } from './rights.ts';
-import { textBytesOf } from './share-bytes.ts';
+import { type Rights, type QuotaId, commonQuota } from './rights.ts';
+import { textBytesOf } from './quota-bytes.ts';
 import { NumberTable } from '#protocols/shared/kit/collections/number-table.ts';
 
 /** The result of a request, and the log index at which it executed. A retry gets the same outcome. */
@@ -40,17 +40,17 @@ type SessionTable = v.InferOutput<typeof sessionTableSchema>;
 
 interface Session {
   readonly client: ClientId;
-  readonly owner: Owner;
+  readonly owner: MemberRecord;
   /** Every result below this number is dropped: the client has acknowledged it, or it was evicted to make room. */
   forgottenBelow: number;
   readonly results: NumberTable<RequestOutcome>;
 }
 
 /** The part of the table that belongs to one member. */
-interface Owner {
+interface MemberRecord {
   readonly member: MemberId;
   /** Cached from `Rights`: each request needs it several times, and the lookups cost a twentieth of Raft's time. */
-  share: Share;
+  quota: QuotaId;
   /** By ascending id, so the oldest comes first. */
   readonly sessions: Session[];
   /** The youngest closed session: it and older ones never open again. */
@@ -64,30 +64,30 @@ const resultFrameBytes = 64;
 const errorFrameBytes = 12;
 
 /** Measures how much of one resource a member uses. */
-type Measure = (owner: Owner) => number;
+type Usage = (owner: MemberRecord) => number;
 
-const resultBytesOf: Measure = ({ resultBytes }) => resultBytes;
+const resultBytesOf: Usage = ({ resultBytes }) => resultBytes;
 /** A member's newest session is never closed. */
-const olderSessionsOf: Measure = ({ sessions }) => Math.max(0, sessions.length - 1);
-const ifStranger =
-  (held: Measure): Measure =>
+const olderSessionsOf: Usage = ({ sessions }) => Math.max(0, sessions.length - 1);
+const ifUngranted =
+  (usage: Usage): Usage =>
   (owner) =>
-    owner.share === strangers ? held(owner) : 0;
+    owner.quota === commonQuota ? usage(owner) : 0;
 
-const forgotten: RequestOutcome = {
+const forgottenOutcome: RequestOutcome = {
   index: 0,
   result: { ok: false, error: 'forgotten', value: null },
 };
 
 export class Sessions {
   readonly #sessions = new Map<ClientId, Session>();
-  readonly #owners = new Map<MemberId, Owner>();
-  readonly #rights: Pick<Rights, 'shareOf'>;
+  readonly #owners = new Map<MemberId, MemberRecord>();
+  readonly #rights: Pick<Rights, 'quotaOf'>;
   #resultBytes = 0;
   /** The part of `#resultBytes` that is charged to the common quota. */
-  #resultBytesOfStrangers = 0;
+  #commonResultBytes = 0;
 
-  constructor(rights: Pick<Rights, 'shareOf'>) {
+  constructor(rights: Pick<Rights, 'quotaOf'>) {
     this.#rights = rights;
   }
 
@@ -100,28 +100,28 @@ export class Sessions {
     return [...this.#sessions.keys()];
   }
 
-  shareOf(client: ClientId): Share {
-    return this.#sessions.get(client)?.owner.share ?? this.#rights.shareOf(ownerOf(client));
+  quotaOf(client: ClientId): QuotaId {
+    return this.#sessions.get(client)?.owner.quota ?? this.#rights.quotaOf(ownerOf(client));
   }
 
   /** The grant of `member` has changed. Without one, it keeps only what fits the common quota. */
-  updateShare(member: MemberId): void {
+  updateQuota(member: MemberId): void {
     const owner = this.#owners.get(member);
     if (!owner) return;
-    owner.share = this.#rights.shareOf(member);
-    this.#resultBytesOfStrangers = this.#sum(ifStranger(resultBytesOf));
-    if (owner.share !== strangers) return;
-    this.#trimSessionsOfStrangers();
-    this.#trimResultsOfStrangers(null);
+    owner.quota = this.#rights.quotaOf(member);
+    this.#commonResultBytes = this.#sum(ifUngranted(resultBytesOf));
+    if (owner.quota !== commonQuota) return;
+    this.#trimCommonSessions();
+    this.#trimCommonResults(null);
   }
 
   outcomeOf(client: ClientId, seq: number): RequestOutcome | null {
     const session = this.#sessions.get(client);
     if (session) {
-      return session.results.get(seq) ?? (seq < session.forgottenBelow ? forgotten : null);
+      return session.results.get(seq) ?? (seq < session.forgottenBelow ? forgottenOutcome : null);
     }
     const closed = this.#owners.get(ownerOf(client))?.closed ?? null;
-    return closed !== null && client <= closed ? forgotten : null;
+    return closed !== null && client <= closed ? forgottenOutcome : null;
   }
 
   /** The session of `client`, opened if necessary; `null` if the table admits no further key without a grant. */
@@ -129,11 +129,11 @@ export class Sessions {
     const known = this.#sessions.get(client);
     if (known) return known;
     if (!this.#hasPlaceFor(ownerOf(client))) return null;
-    if (this.shareOf(client) === strangers) this.#trimSessionsOfStrangers();
+    if (this.quotaOf(client) === commonQuota) this.#trimCommonSessions();
     if (this.#sessions.size >= limits.clientSessionsMax) {
-      const most = this.#most(olderSessionsOf);
-      if (!most) return null;
-      this.#closeOldest(most);
+      const heaviest = this.#heaviestUser(olderSessionsOf);
+      if (!heaviest) return null;
+      this.#closeOldest(heaviest);
     }
     return this.#add(client, 1);
   }
@@ -155,7 +155,7 @@ export class Sessions {
    */
   makeRoom(session: Session): 'too-many-in-flight' | 'too-many-clients' | null {
     if (session.results.size >= limits.resultsPerClientMax) return 'too-many-in-flight';
-    if (session.owner.share === strangers && !this.#trimResultsOfStrangers(session)) {
+    if (session.owner.quota === commonQuota && !this.#trimCommonResults(session)) {
       return 'too-many-clients';
     }
     while (this.#resultBytes >= limits.resultBytesMax) {
@@ -166,12 +166,12 @@ export class Sessions {
 
   keep(session: Session, seq: number, outcome: RequestOutcome): void {
     session.results.set(seq, outcome);
-    this.#count(session.owner, bytesOf(outcome));
+    this.#addBytes(session.owner, bytesOf(outcome));
   }
 
   /** Sorted, so that equal tables serialise to equal texts. */
   snapshot(): SessionTable {
-    const sessions = [...this.#sessions.values()].sort(byName);
+    const sessions = [...this.#sessions.values()].sort(byClientId);
     const closed = [...this.#owners.values()].flatMap((owner) => owner.closed ?? []);
     return {
       sessions: sessions.map(({ client, forgottenBelow, results }) => [
@@ -188,7 +188,7 @@ export class Sessions {
     this.#sessions.clear();
     this.#owners.clear();
     this.#resultBytes = 0;
-    this.#resultBytesOfStrangers = 0;
+    this.#commonResultBytes = 0;
     for (const client of closed) this.#ownerOf(client).closed = client;
     for (const [client, forgottenBelow, results] of sessions) {
       const session = this.#add(client, forgottenBelow);
@@ -205,17 +205,17 @@ export class Sessions {
     return session;
   }
 
-  #ownerOf(client: ClientId): Owner {
+  #ownerOf(client: ClientId): MemberRecord {
     const member = ownerOf(client);
     const known = this.#owners.get(member);
     if (known) return known;
-    const share = this.#rights.shareOf(member);
-    const owner: Owner = { member, share, sessions: [], closed: null, resultBytes: 0 };
+    const quota = this.#rights.quotaOf(member);
+    const owner: MemberRecord = { member, quota, sessions: [], closed: null, resultBytes: 0 };
     this.#owners.set(member, owner);
     return owner;
   }
 
-  #closeOldest(owner: Owner): void {
+  #closeOldest(owner: MemberRecord): void {
     const oldest = owner.sessions.shift();
     if (!oldest) return;
     this.forgetBelow(oldest, Infinity);
@@ -224,71 +224,71 @@ export class Sessions {
   }
 
   /** Closes old sessions of the common quota until it has room for one more. */
-  #trimSessionsOfStrangers(): void {
-    const held = ifStranger(olderSessionsOf);
-    for (let count = this.#sum(held); count >= limits.strangers.olderSessionsMax; count--) {
-      this.#closeOldest(this.#most(held) as Owner);
+  #trimCommonSessions(): void {
+    const usage = ifUngranted(olderSessionsOf);
+    for (let count = this.#sum(usage); count >= limits.commonQuota.olderSessionsMax; count--) {
+      this.#closeOldest(this.#heaviestUser(usage) as MemberRecord);
     }
   }
 
   /** Evicts results of the common quota, but none of `exempt`. Returns whether there is room for one more. */
-  #trimResultsOfStrangers(spared: Session | null): boolean {
-    while (this.#resultBytesOfStrangers >= limits.strangers.resultBytesMax) {
-      if (!this.#dropResult(ifStranger(resultBytesOf), spared)) return false;
+  #trimCommonResults(exempt: Session | null): boolean {
+    while (this.#commonResultBytes >= limits.commonQuota.resultBytesMax) {
+      if (!this.#dropResult(ifUngranted(resultBytesOf), exempt)) return false;
     }
     return true;
   }
 
-  /** Drops the oldest result of the member that holds the most, unless it is of `spared`. Returns whether it did. */
-  #dropResult(held: Measure, spared: Session | null): boolean {
-    const oldest = this.#most(held)?.sessions.find(({ results }) => results.size > 0);
-    if (!oldest || oldest === spared) return false;
+  /** Drops the oldest result of the member that holds the most, unless it is of `exempt`. Returns whether it did. */
+  #dropResult(usage: Usage, exempt: Session | null): boolean {
+    const oldest = this.#heaviestUser(usage)?.sessions.find(({ results }) => results.size > 0);
+    if (!oldest || oldest === exempt) return false;
     this.forgetBelow(oldest, Math.min(...oldest.results.keys()) + 1);
     return true;
   }
 
-  #sum(held: Measure): number {
-    return [...this.#owners.values()].reduce((sum, owner) => sum + held(owner), 0);
+  #sum(usage: Usage): number {
+    return [...this.#owners.values()].reduce((sum, owner) => sum + usage(owner), 0);
   }
 
   #hasPlaceFor(member: MemberId): boolean {
-    if (this.#owners.has(member) || this.#rights.shareOf(member) !== strangers) return true;
-    const others = [...this.#owners.values()].filter(({ share }) => share === strangers);
-    return others.length < limits.strangers.membersMax;
+    if (this.#owners.has(member) || this.#rights.quotaOf(member) !== commonQuota) return true;
+    const others = [...this.#owners.values()].filter(({ quota }) => quota === commonQuota);
+    return others.length < limits.commonQuota.membersMax;
   }
 
   /**
    * The member with the highest usage within the quota with the highest usage; `null` if nothing is used. Ties go to the
    * lowest id, because the order of members differs by replica.
    */
-  #most(held: Measure): Owner | null {
-    const owners = [...this.#owners.values()].filter((owner) => held(owner) > 0);
-    const ofStrangers = this.#sum(ifStranger(held));
-    const ofShare = (owner: Owner): number =>
-      owner.share === strangers ? ofStrangers : held(owner);
-    let most: Owner | null = null;
+  #heaviestUser(usage: Usage): MemberRecord | null {
+    const owners = [...this.#owners.values()].filter((owner) => usage(owner) > 0);
+    const commonUsage = this.#sum(ifUngranted(usage));
+    const quotaUsage = (owner: MemberRecord): number =>
+      owner.quota === commonQuota ? commonUsage : usage(owner);
+    let heaviest: MemberRecord | null = null;
     for (const owner of owners) {
-      const more: number = most ? ofShare(owner) - ofShare(most) || held(owner) - held(most) : 1;
-      if (more > 0 || (more === 0 && most !== null && owner.member < most.member)) most = owner;
+      const difference: number = heaviest ? quotaUsage(owner) - quotaUsage(heaviest) || usage(owner) - usage(heaviest) : 1;
+      if (difference > 0 || (difference === 0 && heaviest !== null && owner.member < heaviest.member)) heaviest = owner;
     }
-    return most;
+    return heaviest;
   }
 
   #forget({ owner, results }: Session, seq: number): void {
     const outcome = results.get(seq);
     if (!outcome) return;
-    this.#count(owner, -bytesOf(outcome));
+    this.#addBytes(owner, -bytesOf(outcome));
     results.delete(seq);
   }
 
-  #count(owner: Owner, bytes: number): void {
+  #addBytes(owner: MemberRecord, bytes: number): void {
     owner.resultBytes += bytes;
     this.#resultBytes += bytes;
-    if (owner.share === strangers) this.#resultBytesOfStrangers += bytes;
+    if (owner.quota === commonQuota) this.#commonResultBytes += bytes;
   }
 }
 
-function byName(a: Pick<Session, 'client'>, b: Pick<Session, 'client'>): number {
+function byClientId(a: Pick<Session, 'client'>, b: Pick<Session, 'client'>): number {
   return a.client < b.client ? -1 : 1;
 }
 

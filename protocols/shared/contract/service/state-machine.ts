@@ -7,8 +7,8 @@ import { integerSchema, replicaIdSchema, type Result } from './client.ts';
 import { executionOf, type StoreCommand, type StoreWrite } from './commands.ts';
 import { DigestedMap } from '#protocols/shared/kit/encoding/digest.ts';
 import { limits } from '../limits.ts';
-import { type Share, strangers } from './rights.ts';
-import { entryBytesOf } from './share-bytes.ts';
+import { type QuotaId, commonQuota } from './rights.ts';
+import { entryBytesOf } from './quota-bytes.ts';
 
 /** An entry counts at least two bytes. */
 const entriesMax = limits.stateBytesMax / 2;
@@ -27,7 +27,7 @@ export const storeSnapshotSchema = v.strictObject({
   ),
   /** The ids of the quotas that are in use, each once. */
   shares: v.pipe(
-    v.array(v.union([v.literal(strangers), replicaIdSchema])),
+    v.array(v.union([v.literal(commonQuota), replicaIdSchema])),
     v.maxLength(entriesMax),
   ),
   /** For each pair of `store`, the index of its quota in `shares`. */
@@ -38,27 +38,27 @@ export type StoreSnapshot = v.InferOutput<typeof storeSnapshotSchema>;
 
 /** The bytes that members compete for. The rest is reserved for the common quota and for each grant's minimum. */
 const contestedBytes =
-  limits.stateBytesMax - limits.strangers.storeBytesMax - limits.grantsMax * limits.storeBytesKept;
+  limits.stateBytesMax - limits.commonQuota.storeBytesMax - limits.grantsMax * limits.storeBytesReserved;
 
-/** The bytes that a member may hold, while all other members hold `ofOthers`. */
-export const memberBytesMax = (ofOthers: number): number =>
-  Math.max(limits.storeBytesKept, (contestedBytes - ofOthers) * limits.storeShareMax);
+/** The bytes that a member may hold, while all other members hold `usedByOthers`. */
+export const memberBytesMax = (usedByOthers: number): number =>
+  Math.max(limits.storeBytesReserved, (contestedBytes - usedByOthers) * limits.storeFractionMax);
 
-interface Holding {
-  readonly share: Share;
+interface QuotaUsage {
+  readonly quota: QuotaId;
   bytes: number;
 }
 
 /** The size of one entry, and the quota that it is charged to. */
 interface Charge {
-  holding: Holding;
+  usage: QuotaUsage;
   bytes: number;
 }
 
 export class KeyValueStore {
   #map = new DigestedMap();
   #bytes = 0;
-  readonly #holdings = new Map<Share, Holding>();
+  readonly #usages = new Map<QuotaId, QuotaUsage>();
   /** The charge of each key in the store. */
   readonly #charges = new Map<string, Charge>();
 
@@ -66,28 +66,28 @@ export class KeyValueStore {
   readonly read = (key: string): string | null => this.#map.get(key) ?? null;
 
   /**
-   * Executes one command of a client with this `share`. A refused command changes nothing. A command that does not make
+   * Executes one command of a client with this `quota`. A refused command changes nothing. A command that does not make
    * the store larger always finds room.
    *
-   * @param changed gets each write that makes a difference
+   * @param onChange gets each write that makes a difference
    */
-  apply(command: StoreCommand, share: Share, changed?: (write: StoreWrite) => void): Result {
+  apply(command: StoreCommand, quota: QuotaId, onChange?: (write: StoreWrite) => void): Result {
     const { result, writes } = executionOf(command, this.read);
-    if (writes[0] && !this.#hasRoomFor(writes, share)) {
+    if (writes[0] && !this.#hasRoomFor(writes, quota)) {
       return { ok: false, error: 'state-full', value: this.read(writes[0].key) };
     }
     // With `for … of`, a put takes half as long again.
     for (let i = 0; i < writes.length; i++) {
       const write = writes[i] as StoreWrite;
-      if (changed && write.value !== this.read(write.key)) changed(write);
-      this.#write(write, share);
+      if (onChange && write.value !== this.read(write.key)) onChange(write);
+      this.#write(write, quota);
     }
     return result;
   }
 
   /** Performs a write that another replica has accepted. The limits of the store do not apply to it (NC8). */
   overwrite(write: StoreWrite): void {
-    this.#write(write, strangers);
+    this.#write(write, commonQuota);
   }
 
   /** The content, sorted by key. */
@@ -97,22 +97,22 @@ export class KeyValueStore {
 
   snapshot(): StoreSnapshot {
     const store = this.entries();
-    const places = new Map<Share, number>();
+    const quotaIndices = new Map<QuotaId, number>();
     const holders = store.map(([key]) => {
-      const { share } = (this.#charges.get(key) as Charge).holding;
-      if (!places.has(share)) places.set(share, places.size);
-      return places.get(share) as number;
+      const { quota } = (this.#charges.get(key) as Charge).usage;
+      if (!quotaIndices.has(quota)) quotaIndices.set(quota, quotaIndices.size);
+      return quotaIndices.get(quota) as number;
     });
-    return { store, shares: [...places.keys()], holders };
+    return { store, shares: [...quotaIndices.keys()], holders };
   }
 
   restore({ store, shares, holders }: StoreSnapshot): void {
     this.#map = new DigestedMap();
     this.#bytes = 0;
-    this.#holdings.clear();
+    this.#usages.clear();
     this.#charges.clear();
     for (const [i, [key, value]] of store.entries()) {
-      this.#write({ key, value }, shares[holders[i] ?? -1] ?? strangers);
+      this.#write({ key, value }, shares[holders[i] ?? -1] ?? commonQuota);
     }
   }
 
@@ -121,7 +121,7 @@ export class KeyValueStore {
     return this.#map.digest();
   }
 
-  #hasRoomFor(writes: readonly StoreWrite[], share: Share): boolean {
+  #hasRoomFor(writes: readonly StoreWrite[], quota: QuotaId): boolean {
     let growth = 0;
     for (let i = 0; i < writes.length; i++) {
       const { key, value } = writes[i] as StoreWrite;
@@ -129,49 +129,49 @@ export class KeyValueStore {
     }
     if (growth <= 0) return true;
     if (this.#bytes + growth > limits.stateBytesMax) return false;
-    const before = this.#heldBy(share);
-    let held = before;
+    const usedBefore = this.#usedBy(quota);
+    let usedAfter = usedBefore;
     for (const { key, value } of writes) {
       const charge = this.#charges.get(key);
-      held += entryBytesOf(key, value) - (charge?.holding.share === share ? charge.bytes : 0);
+      usedAfter += entryBytesOf(key, value) - (charge?.usage.quota === quota ? charge.bytes : 0);
     }
-    if (share === strangers) return held <= limits.strangers.storeBytesMax;
-    return held <= memberBytesMax(this.#bytes - before - this.#heldBy(strangers));
+    if (quota === commonQuota) return usedAfter <= limits.commonQuota.storeBytesMax;
+    return usedAfter <= memberBytesMax(this.#bytes - usedBefore - this.#usedBy(commonQuota));
   }
 
-  #heldBy(share: Share): number {
-    return this.#holdings.get(share)?.bytes ?? 0;
+  #usedBy(quota: QuotaId): number {
+    return this.#usages.get(quota)?.bytes ?? 0;
   }
 
-  #write({ key, value }: StoreWrite, share: Share): void {
-    const charge = this.#charges.get(key) ?? this.#addCharge(key, share);
+  #write({ key, value }: StoreWrite, quota: QuotaId): void {
+    const charge = this.#charges.get(key) ?? this.#addCharge(key, quota);
     const bytes = entryBytesOf(key, value);
-    this.#count(charge.holding, -charge.bytes);
+    this.#addBytes(charge.usage, -charge.bytes);
     // Only a write that grows is checked against a quota. If others moved the charge too, two members could evade theirs.
-    if (bytes > charge.bytes) charge.holding = this.#holdingOf(share);
+    if (bytes > charge.bytes) charge.usage = this.#usageOf(quota);
     charge.bytes = bytes;
-    this.#count(charge.holding, bytes);
+    this.#addBytes(charge.usage, bytes);
     if (value !== null) return this.#map.set(key, value);
     this.#map.delete(key);
     this.#charges.delete(key);
   }
 
-  #addCharge(key: string, share: Share): Charge {
-    const charge = { holding: this.#holdingOf(share), bytes: 0 };
+  #addCharge(key: string, quota: QuotaId): Charge {
+    const charge = { usage: this.#usageOf(quota), bytes: 0 };
     this.#charges.set(key, charge);
     return charge;
   }
 
-  #holdingOf(share: Share): Holding {
-    const known = this.#holdings.get(share);
+  #usageOf(quota: QuotaId): QuotaUsage {
+    const known = this.#usages.get(quota);
     if (known) return known;
-    const holding = { share, bytes: 0 };
-    this.#holdings.set(share, holding);
-    return holding;
+    const usage = { quota, bytes: 0 };
+    this.#usages.set(quota, usage);
+    return usage;
   }
 
-  #count(holding: Holding, bytes: number): void {
-    holding.bytes += bytes;
+  #addBytes(usage: QuotaUsage, bytes: number): void {
+    usage.bytes += bytes;
     this.#bytes += bytes;
   }
 }

@@ -31,7 +31,7 @@ export interface Party {
    * Whether rounds have the CONF phase (CC6). Without it, a Byzantine replica who controls the network can prevent a
    * decision.
    */
-  readonly confirms: boolean;
+  readonly hasConfPhase: boolean;
   /** Whether only every third round has a real coin (CC11). */
   readonly fixesCoins: boolean;
   emit(effect: Effect<AgreementMessage, AgreementNote>): void;
@@ -63,9 +63,9 @@ export interface Agreement {
   /** The state of each round, up to `limits.roundsAheadMax` rounds beyond `round`. */
   readonly rounds: Map<number, AgreementRound>;
   /** All own statements, durable before they leave (K2). Once it has halted, only its decision. */
-  said: readonly AgreementStatement[];
+  sent: readonly AgreementStatement[];
   /** The first DECIDED of each signer. */
-  readonly told: Map<ReplicaId, Decided>;
+  readonly decisions: Map<ReplicaId, Decided>;
   /** The output. It never changes. */
   decided: Decided | null;
   /** The others need nothing from it any more, except its DECIDED if that was lost. */
@@ -77,15 +77,15 @@ export function newAgreement(instance: number): Agreement {
     instance,
     round: 1,
     rounds: new Map(),
-    said: [],
-    told: new Map(),
+    sent: [],
+    decisions: new Map(),
     decided: null,
     isHalted: false,
   };
 }
 
 /** Whether it has an estimate: its own input, or a value that it passed on before it had one. */
-const hasInput = ({ said }: Agreement): boolean => said.length > 0;
+const hasInput = ({ sent }: Agreement): boolean => sent.length > 0;
 
 /** Begins round 1 with `value` as the estimate (MMR, Figure 2; CC1). Only the first input counts. */
 export function giveInput(party: Party, agreement: Agreement, value: Bit): void {
@@ -158,7 +158,7 @@ export function repeatStatements(
   agreement: Agreement,
   to: readonly ReplicaId[],
 ): void {
-  for (const body of agreement.said) {
+  for (const body of agreement.sent) {
     party.emit({ type: 'send', to, message: messageOf(party.self, body) });
   }
 }
@@ -183,7 +183,7 @@ function advanceRound(party: Party, agreement: Agreement, number: number): void 
     if (!values) return;
     const fixedCoin = party.fixesCoins ? rules.fixedCoin(number) : null;
     if (fixedCoin !== null) return endRound(party, agreement, values, fixedCoin);
-    round.union = party.confirms ? confirmValues(party, agreement, round, values) : values;
+    round.union = party.hasConfPhase ? confirmValues(party, agreement, round, values) : values;
     if (!round.union) return;
     releaseShare(party, agreement, round.union);
   }
@@ -198,8 +198,8 @@ function countBvals(party: Party, agreement: Agreement, number: number): void {
     const count = bvals[value].size;
     if (rules.accepts(count, voters.length) && !bin.includes(value)) bin.push(value);
     if (number > agreement.round) continue;
-    if (!rules.passesOn(count, voters.length)) continue;
-    if (hasSaid(agreement, number, 'BVAL', value)) continue;
+    if (!rules.relaysBval(count, voters.length)) continue;
+    if (hasSent(agreement, number, 'BVAL', value)) continue;
     persistAndSend(party, agreement, {
       kind: 'BVAL',
       instance: agreement.instance,
@@ -213,8 +213,8 @@ function countBvals(party: Party, agreement: Agreement, number: number): void {
 function sendAux(party: Party, agreement: Agreement, round: AgreementRound): void {
   const { instance, round: number } = agreement;
   for (const value of round.bin) {
-    if (hasSaid(agreement, number, 'AUX', value)) continue;
-    const sentInRound = hasSaid(agreement, number, 'AUX') ? 1 : 0;
+    if (hasSent(agreement, number, 'AUX', value)) continue;
+    const sentInRound = hasSent(agreement, number, 'AUX') ? 1 : 0;
     if (!party.rules.sendsAux(sentInRound)) continue;
     persistAndSend(party, agreement, { kind: 'AUX', instance, round: number, value });
   }
@@ -231,7 +231,7 @@ function confirmValues(
   values: readonly Bit[],
 ): readonly Bit[] | null {
   const { instance, round: number } = agreement;
-  if (!hasSaid(agreement, number, 'CONF')) {
+  if (!hasSent(agreement, number, 'CONF')) {
     persistAndSend(party, agreement, { kind: 'CONF', instance, round: number, values });
   }
   return party.rules.unionOf(round.confs.values(), round.bin, party.voters.length);
@@ -241,7 +241,7 @@ function confirmValues(
 function releaseShare(party: Party, agreement: Agreement, union: readonly Bit[]): void {
   const { instance, round } = agreement;
   note(party, { note: 'valuesFixed', instance, round, values: union });
-  if (!hasSaid(agreement, round, 'COIN'))
+  if (!hasSent(agreement, round, 'COIN'))
     persistAndSend(party, agreement, { kind: 'COIN', instance, round });
 }
 
@@ -258,13 +258,13 @@ function askForCoin(party: Party, agreement: Agreement, round: AgreementRound): 
 }
 
 /** Whether this replica has made a statement of this kind in `round`; if `value` is given, one for that value. */
-function hasSaid(
+function hasSent(
   agreement: Agreement,
   round: number,
   kind: AgreementStatement['kind'],
   value?: Bit,
 ): boolean {
-  return agreement.said.some((body) => {
+  return agreement.sent.some((body) => {
     if (body.round !== round || body.kind !== kind) return false;
     return value === undefined || ('value' in body && body.value === value);
   });
@@ -292,20 +292,20 @@ function endRound(party: Party, agreement: Agreement, union: readonly Bit[], coi
  */
 function onDecided(party: Party, agreement: Agreement, signer: ReplicaId, body: Decided): void {
   const { rules, voters } = party;
-  if (agreement.told.has(signer)) return;
-  agreement.told.set(signer, body);
-  const alike = [...agreement.told.values()].filter(({ value }) => value === body.value);
-  if (rules.believes(alike.length, voters.length)) {
-    const round = Math.max(agreement.round, ...alike.map((one) => one.round));
+  if (agreement.decisions.has(signer)) return;
+  agreement.decisions.set(signer, body);
+  const matching = [...agreement.decisions.values()].filter(({ value }) => value === body.value);
+  if (rules.provesDecision(matching.length, voters.length)) {
+    const round = Math.max(agreement.round, ...matching.map((decision) => decision.round));
     decide(party, agreement, { ...body, round });
   }
-  if (agreement.decided && rules.halts(alike.length, voters.length)) {
+  if (agreement.decided && rules.halts(matching.length, voters.length)) {
     agreement.isHalted = true;
-    agreement.said = [agreement.decided];
+    agreement.sent = [agreement.decided];
     return persist(party, agreement);
   }
   for (const [number, round] of agreement.rounds) {
-    if (rules.standsIn(body, number)) countAsVotes(round, signer, body);
+    if (rules.countsInRound(body, number)) countAsVotes(round, signer, body);
   }
   for (const number of agreement.rounds.keys()) advanceRound(party, agreement, number);
 }
@@ -344,8 +344,8 @@ function roundOf(party: Party, agreement: Agreement, number: number): AgreementR
     union: null,
     coin: null,
   };
-  for (const [signer, body] of agreement.told) {
-    if (party.rules.standsIn(body, number)) countAsVotes(round, signer, body);
+  for (const [signer, body] of agreement.decisions) {
+    if (party.rules.countsInRound(body, number)) countAsVotes(round, signer, body);
   }
   agreement.rounds.set(number, round);
   return round;
@@ -358,13 +358,13 @@ function countAsVotes(round: AgreementRound, signer: ReplicaId, decided: Decided
   keepFirst(round.confs, signer, [decided.value]);
 }
 
-function keepFirst<T>(heard: Map<ReplicaId, T>, signer: ReplicaId, value: T): void {
-  if (!heard.has(signer)) heard.set(signer, value);
+function keepFirst<T>(votes: Map<ReplicaId, T>, signer: ReplicaId, value: T): void {
+  if (!votes.has(signer)) votes.set(signer, value);
 }
 
 /** Writes a statement to the disk, and sends it to all. It counts here too, once it comes back (K2, K4). */
 function persistAndSend(party: Party, agreement: Agreement, body: AgreementStatement): void {
-  agreement.said = [...agreement.said, body];
+  agreement.sent = [...agreement.sent, body];
   persist(party, agreement);
   party.emit({ type: 'send', to: party.voters, message: messageOf(party.self, body) });
 }
@@ -376,8 +376,8 @@ const keyPrefix = 'agreement/';
 export const agreementKey = (instance: number): string =>
   keyPrefix + String(instance).padStart(16, '0');
 
-function persist({ emit }: Party, { instance, said, isHalted }: Agreement): void {
-  const value = { said, isHalted } as unknown as Json;
+function persist({ emit }: Party, { instance, sent, isHalted }: Agreement): void {
+  const value = { said: sent, isHalted } as unknown as Json;
   emit({ type: 'persist', writes: [{ type: 'put', key: agreementKey(instance), value }] });
 }
 
@@ -392,13 +392,13 @@ export function recoverAgreements(durable: DurableState): Agreement[] | null {
   for (const [key, record] of durable) {
     if (!key.startsWith(keyPrefix)) continue;
     if (!v.is(recordSchema, record)) return null;
-    const { said, isHalted } = record as v.InferOutput<typeof recordSchema>;
+    const { said: sent, isHalted } = record as v.InferOutput<typeof recordSchema>;
     const instance = Number(key.slice(keyPrefix.length));
-    const decided = said.find((body) => body.kind === 'DECIDED') ?? null;
-    if (said.some((body) => body.instance !== instance)) return null;
+    const decided = sent.find((body) => body.kind === 'DECIDED') ?? null;
+    if (sent.some((body) => body.instance !== instance)) return null;
     if (isHalted && !decided) return null;
-    const round = Math.max(1, ...said.map((body) => (body.kind === 'BVAL' ? body.round : 0)));
-    agreements.push({ ...newAgreement(instance), round, said, decided, isHalted });
+    const round = Math.max(1, ...sent.map((body) => (body.kind === 'BVAL' ? body.round : 0)));
+    agreements.push({ ...newAgreement(instance), round, sent, decided, isHalted });
   }
   return agreements;
 }

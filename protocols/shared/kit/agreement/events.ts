@@ -11,10 +11,10 @@ import { bitSchema, type Bit, type Instances } from '#protocols/shared/contract/
 
 /** @param words what people call the values 0 and 1 */
 export function agreementEvents(words: Instances['values']) {
-  const coin: Field<Bit> = { schema: bitSchema, say: (value) => words[value] };
+  const coin: Field<Bit> = { schema: bitSchema, format: (value) => words[value] };
   const values: Field<readonly Bit[]> = {
     schema: v.pipe(v.array(bitSchema), v.maxLength(2)),
-    say: (left) => (left.length === 1 ? `only ${words[left[0] as Bit]}` : words.join(' and ')),
+    format: (left) => (left.length === 1 ? `only ${words[left[0] as Bit]}` : words.join(' and ')),
   };
   const inRound = { instance: number, round: number };
   return {

@@ -1,6 +1,6 @@
 /** Evidence of Byzantine faults in a binary agreement. Two BVALs are none: an honest replica may relay both values (CC2). */
 import type { EvidenceKind } from '../evidence/evidence.ts';
-import { sayTheSame, type Statement } from '../signatures/signed.ts';
+import { isSameStatement, type Statement } from '../signatures/signed.ts';
 import type { AgreementStatement } from './messages.ts';
 
 const isOfAgreement = (body: Statement): body is AgreementStatement =>
@@ -22,7 +22,7 @@ export const doubleVote: EvidenceKind<Statement> = {
     const [a, b] = parts.map(({ body }) => body);
     if (!a || !b) return null;
     if (!isOfAgreement(a) || !isOfAgreement(b)) return null;
-    if (topicOf(a) !== topicOf(b) || sayTheSame(a, b)) return null;
+    if (topicOf(a) !== topicOf(b) || isSameStatement(a, b)) return null;
     const where = a.kind === 'DECIDED' ? '' : `round ${a.round} of `;
     return `signed two different ${a.kind} messages in ${where}agreement ${a.instance}`;
   },

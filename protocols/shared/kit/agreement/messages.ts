@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { bitSchema as bit, type Bit } from '#protocols/shared/contract/instances.ts';
-import { sayWithShare } from '../signatures/aggregate.ts';
+import { toBeSignedWithShare } from '../signatures/aggregate.ts';
 import { toBeSigned, signedSchema, type Signed } from '../signatures/signed.ts';
 import { coinShareSchema, roundSchema, type CoinName } from '../signatures/threshold.ts';
 
@@ -45,7 +45,7 @@ export type AgreementMessage =
 
 /** The host adds the signature, and to a COIN the share. */
 export function messageOf(self: ReplicaId, body: AgreementStatement): AgreementMessage {
-  const statement = body.kind === 'COIN' ? sayWithShare(self, body) : toBeSigned(self, body);
+  const statement = body.kind === 'COIN' ? toBeSignedWithShare(self, body) : toBeSigned(self, body);
   return { type: body.kind, statement } as AgreementMessage;
 }
 

@@ -13,7 +13,7 @@ export type Rules = typeof import('./rules.ts');
  * Whether to send a BVAL for a value that f + 1 have sent (Figure 1; CC2). One of them is honest, so the value is an
  * honest estimate. All pass it on, so that all accept it in the end.
  */
-export function passesOn(bvals: number, n: number): boolean {
+export function relaysBval(bvals: number, n: number): boolean {
   return bvals > faultsTolerated(n);
 }
 
@@ -34,11 +34,11 @@ export function sendsAux(sentInRound: number): boolean {
  * messages; `null` before (CC5, CC6). The other messages may count later, when `bin` has grown.
  */
 export function unionOf(
-  heard: Iterable<readonly Bit[]>,
+  votes: Iterable<readonly Bit[]>,
   bin: readonly Bit[],
   n: number,
 ): Bit[] | null {
-  const counted = [...heard].filter((values) => values.every((value) => bin.includes(value)));
+  const counted = [...votes].filter((values) => values.every((value) => bin.includes(value)));
   if (counted.length < n - faultsTolerated(n)) return null;
   return ([0, 1] as const).filter((value) => counted.some((values) => values.includes(value)));
 }
@@ -57,12 +57,12 @@ export function decides(union: readonly Bit[], coin: Bit): boolean {
 }
 
 /** A replica that has decided sends nothing in later rounds (CC9). The others count its DECIDED there instead. */
-export function standsIn(decided: Decided, round: number): boolean {
+export function countsInRound(decided: Decided, round: number): boolean {
   return round > decided.round;
 }
 
 /** Whether there are enough equal DECIDEDs to prove the decision: one of f + 1 is honest (CC9). */
-export function believes(decided: number, n: number): boolean {
+export function provesDecision(decided: number, n: number): boolean {
   return decided > faultsTolerated(n);
 }
 

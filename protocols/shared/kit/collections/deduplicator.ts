@@ -1,18 +1,18 @@
 /** Recognises repetitions in a series of growing numbers. */
 export class Deduplicator {
   readonly #seen = new Set<number>();
-  readonly #remembered: number;
+  readonly #windowSize: number;
 
-  /** @param remembered numbers this far below the newest no longer arrive, and are forgotten. */
-  constructor(remembered: number) {
-    this.#remembered = remembered;
+  /** @param windowSize numbers this far below the newest no longer arrive, and are forgotten. */
+  constructor(windowSize: number) {
+    this.#windowSize = windowSize;
   }
 
   /** Whether `n` is new. */
   admit(n: number): boolean {
     if (this.#seen.has(n)) return false;
     this.#seen.add(n);
-    this.#seen.delete(n - this.#remembered);
+    this.#seen.delete(n - this.#windowSize);
     return true;
   }
 }

@@ -7,24 +7,24 @@
 const capacityMin = 8;
 
 /** Marks an empty slot. */
-const none = -1;
+const emptySlot = -1;
 
 /** Each number has one slot, given by its lowest bits, so consecutive numbers never collide. */
 export class NumberTable<T> {
-  #numbers = emptyPlaces(capacityMin);
+  #numbers = emptySlots(capacityMin);
   #values: (T | undefined)[] = [];
-  #placed = 0;
+  #slotsUsed = 0;
   /** Entries whose slot was taken. */
-  readonly #displaced = new Map<number, T>();
+  readonly #overflow = new Map<number, T>();
 
   get size(): number {
-    return this.#placed + this.#displaced.size;
+    return this.#slotsUsed + this.#overflow.size;
   }
 
   get(number: number): T | undefined {
-    const place = this.#placeOf(number);
-    if (this.#numbers[place] === number) return this.#values[place];
-    return this.#displaced.size === 0 ? undefined : this.#displaced.get(number);
+    const slot = this.#slotOf(number);
+    if (this.#numbers[slot] === number) return this.#values[slot];
+    return this.#overflow.size === 0 ? undefined : this.#overflow.get(number);
   }
 
   has(number: number): boolean {
@@ -33,48 +33,48 @@ export class NumberTable<T> {
 
   /** `number` must be an integer of at least 0. */
   set(number: number, value: T): void {
-    const holder = this.#numbers[this.#placeOf(number)];
-    if (holder !== none && holder !== number) this.#growIfCrowded();
+    const occupant = this.#numbers[this.#slotOf(number)];
+    if (occupant !== emptySlot && occupant !== number) this.#growIfCrowded();
     this.#put(number, value);
   }
 
   delete(number: number): void {
-    const place = this.#placeOf(number);
-    if (this.#numbers[place] !== number) {
-      this.#displaced.delete(number);
+    const slot = this.#slotOf(number);
+    if (this.#numbers[slot] !== number) {
+      this.#overflow.delete(number);
       return;
     }
-    this.#numbers[place] = none;
-    this.#values[place] = undefined;
-    this.#placed--;
+    this.#numbers[slot] = emptySlot;
+    this.#values[slot] = undefined;
+    this.#slotsUsed--;
   }
 
   /** A new array, so the table may change meanwhile. The order depends only on earlier calls of `set` and `delete`. */
   keys(): number[] {
-    const keys = this.#numbers.filter((number) => number !== none);
-    return this.#displaced.size === 0 ? keys : [...keys, ...this.#displaced.keys()];
+    const keys = this.#numbers.filter((number) => number !== emptySlot);
+    return this.#overflow.size === 0 ? keys : [...keys, ...this.#overflow.keys()];
   }
 
   /** In the order of {@link keys}. */
   values(): T[] {
     const values: T[] = [];
-    for (const [place, number] of this.#numbers.entries()) {
-      if (number !== none) values.push(this.#values[place] as T);
+    for (const [slot, number] of this.#numbers.entries()) {
+      if (number !== emptySlot) values.push(this.#values[slot] as T);
     }
-    if (this.#displaced.size > 0) values.push(...this.#displaced.values());
+    if (this.#overflow.size > 0) values.push(...this.#overflow.values());
     return values;
   }
 
   /** By ascending number. */
   entries(): [number: number, value: T][] {
-    const entries = [...this.#displaced];
-    for (const [place, number] of this.#numbers.entries()) {
-      if (number !== none) entries.push([number, this.#values[place] as T]);
+    const entries = [...this.#overflow];
+    for (const [slot, number] of this.#numbers.entries()) {
+      if (number !== emptySlot) entries.push([number, this.#values[slot] as T]);
     }
     return entries.sort(([a], [b]) => a - b);
   }
 
-  #placeOf(number: number): number {
+  #slotOf(number: number): number {
     return number & (this.#numbers.length - 1);
   }
 
@@ -83,27 +83,27 @@ export class NumberTable<T> {
     const capacity = this.#numbers.length;
     if (2 * this.size < capacity) return;
     const entries = this.entries();
-    this.#numbers = emptyPlaces(2 * capacity);
+    this.#numbers = emptySlots(2 * capacity);
     this.#values = [];
-    this.#placed = 0;
-    this.#displaced.clear();
+    this.#slotsUsed = 0;
+    this.#overflow.clear();
     for (const [number, value] of entries) this.#put(number, value);
   }
 
   #put(number: number, value: T): void {
-    const place = this.#placeOf(number);
-    const holder = this.#numbers[place];
-    if ((holder !== none && holder !== number) || this.#displaced.has(number)) {
-      this.#displaced.set(number, value);
+    const slot = this.#slotOf(number);
+    const occupant = this.#numbers[slot];
+    if ((occupant !== emptySlot && occupant !== number) || this.#overflow.has(number)) {
+      this.#overflow.set(number, value);
       return;
     }
-    if (holder === none) this.#placed++;
-    this.#numbers[place] = number;
-    this.#values[place] = value;
+    if (occupant === emptySlot) this.#slotsUsed++;
+    this.#numbers[slot] = number;
+    this.#values[slot] = value;
   }
 }
 
 /** `capacity` must be a power of two. */
-function emptyPlaces(capacity: number): number[] {
-  return new Array<number>(capacity).fill(none);
+function emptySlots(capacity: number): number[] {
+  return new Array<number>(capacity).fill(emptySlot);
 }

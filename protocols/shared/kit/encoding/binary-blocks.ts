@@ -149,8 +149,8 @@ export function listBlock<T>(codec: Codec<T>): Codec<readonly T[]> {
 /** A known value, which takes no bytes. */
 export function constant<const T>(value: T): Codec<T> {
   return {
-    write(out, given) {
-      if (given !== value) out.hasFailed = true;
+    write(out, actual) {
+      if (actual !== value) out.hasFailed = true;
     },
     read: () => value,
   };
@@ -196,10 +196,10 @@ export function variant<T extends object, Tag extends keyof T>(
 ): Codec<T> {
   return {
     write(out, value) {
-      const place = cases.findIndex(([name]) => name === value[tag]);
-      out.byte(place);
-      if (place < 0) out.hasFailed = true;
-      else cases[place]?.[1].write(out, value);
+      const caseIndex = cases.findIndex(([name]) => name === value[tag]);
+      out.byte(caseIndex);
+      if (caseIndex < 0) out.hasFailed = true;
+      else cases[caseIndex]?.[1].write(out, value);
     },
     read(from) {
       const found = cases[from.byte()];

@@ -35,7 +35,7 @@ export class Writer {
   }
 
   /** Writes `value`. If it cannot be encoded or does not match its type, writes nothing and returns `false`. */
-  tries<T>(codec: Codec<T>, value: T): boolean {
+  tryWrite<T>(codec: Codec<T>, value: T): boolean {
     const { length, client } = this;
     try {
       codec.write(this, value);
@@ -48,7 +48,7 @@ export class Writer {
   }
 
   /** A copy of all bytes written. */
-  taken(): Uint8Array<ArrayBuffer> {
+  toBytes(): Uint8Array<ArrayBuffer> {
     return this.bytes.slice(0, this.length);
   }
 }

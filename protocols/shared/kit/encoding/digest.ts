@@ -29,7 +29,7 @@ class Compression extends _SHA256 {
    * The 8 state words after compressing the scratch buffer, which must hold whole blocks, starting at `from`. The next
    * call overwrites them.
    */
-  over(from: Int32Array): Int32Array {
+  compress(from: Int32Array): Int32Array {
     const { bytes, length } = scratch;
     if (this.#view.buffer !== bytes.buffer) this.#view = new DataView(bytes.buffer);
     this.S.set(from);
@@ -59,22 +59,22 @@ export function digester<Value extends readonly unknown[]>(
   tag: string,
   write: (out: Writer, ...value: Value) => void,
 ): (...value: Value) => string {
-  const half = sha256(encoder.encode(tag));
+  const tagHash = sha256(encoder.encode(tag));
   scratch.length = 0;
-  scratch.append(half);
-  scratch.append(half);
-  const tagged = compression.over(compression.initial).slice();
+  scratch.append(tagHash);
+  scratch.append(tagHash);
+  const midstate = compression.compress(compression.initial).slice();
   return (...value) => {
     scratch.length = 0;
     write(scratch, ...value);
-    return digestOfScratch(tagged, blockBytes);
+    return digestOfScratch(midstate, blockBytes);
   };
 }
 
 /** Continues from the state words after `bytesBefore` bytes. */
 function digestOfScratch(from: Int32Array, bytesBefore: number): string {
   pad(bytesBefore);
-  return hexOf(compression.over(from));
+  return hexOf(compression.compress(from));
 }
 
 /** Pads the scratch buffer to whole blocks (FIPS 180-4 §5.1.1). */

@@ -22,9 +22,9 @@ export interface WatchRules<S extends Statement> {
   /** Whether the statement may be as large as a whole message. */
   isLarge(body: S): boolean;
   /** Which of the signer's statements on other topics may contradict this one: the small ones, the large ones, or none. */
-  rivalsAmong(body: S): 'small' | 'large' | 'none';
+  conflictsAmong(body: S): 'small' | 'large' | 'none';
   /** Whether a kept and a new statement may convict together: a cheap check of their bodies alone. */
-  areRivals(kept: S, seen: S): boolean;
+  mayConflict(kept: S, seen: S): boolean;
 }
 
 interface SignerRecord<S extends Statement> {
@@ -34,7 +34,7 @@ interface SignerRecord<S extends Statement> {
   /** By topic: unverified statements, on topics without a verified one. */
   readonly unverified: BoundedMap<string, Signed<S>>;
   /** Kinds and topics already reported. */
-  readonly told: Set<string>;
+  readonly reported: Set<string>;
 }
 
 export class StatementWatch<S extends Statement> implements EvidenceWatch<S> {
@@ -51,7 +51,7 @@ export class StatementWatch<S extends Statement> implements EvidenceWatch<S> {
         small: new BoundedMap(limits.statementsWatchedMax),
         large: new BoundedMap(limits.largeStatementsWatchedMax),
         unverified: new BoundedMap(limits.statementsWatchedMax),
-        told: new Set(),
+        reported: new Set(),
       });
     }
   }
@@ -81,8 +81,8 @@ export class StatementWatch<S extends Statement> implements EvidenceWatch<S> {
       }
       return;
     }
-    for (const rival of record.large.values()) {
-      if (!this.#isRival(record, rival, statement)) continue;
+    for (const candidate of record.large.values()) {
+      if (!this.#conflicts(record, candidate, statement)) continue;
       this.#suspects.push(statement);
       return;
     }
@@ -96,7 +96,7 @@ export class StatementWatch<S extends Statement> implements EvidenceWatch<S> {
   }
 
   #seeOne(statement: Signed<S>, found: Evidence<S>[]): void {
-    const { topicOf, isLarge, areRivals, rivalsAmong } = this.#rules;
+    const { topicOf, isLarge, mayConflict, conflictsAmong } = this.#rules;
     const record = this.#records.get(statement.signer);
     if (!record) return;
     const { body } = statement;
@@ -112,10 +112,10 @@ export class StatementWatch<S extends Statement> implements EvidenceWatch<S> {
     }
     kept.set(topic, statement);
     this.#tryToConvict(record, [statement], topic, found);
-    const among = rivalsAmong(body);
-    if (among === 'none') return;
-    for (const other of record[among].values()) {
-      if (areRivals(other.body, body)) this.#tryToConvict(record, [other, statement], topic, found);
+    const sizeClass = conflictsAmong(body);
+    if (sizeClass === 'none') return;
+    for (const other of record[sizeClass].values()) {
+      if (mayConflict(other.body, body)) this.#tryToConvict(record, [other, statement], topic, found);
     }
   }
 
@@ -130,38 +130,38 @@ export class StatementWatch<S extends Statement> implements EvidenceWatch<S> {
     }
     if (!this.#rules.isLarge(statement.body)) return;
     for (const [other, held] of unverified) {
-      if (!this.#isRival(record, statement, held)) continue;
+      if (!this.#conflicts(record, statement, held)) continue;
       unverified.delete(other);
       this.#suspects.push(held);
     }
   }
 
-  #isRival(record: SignerRecord<S>, large: Signed<S>, small: Signed<S>): boolean {
-    const { areRivals, topicOf } = this.#rules;
-    if (!areRivals(large.body, small.body)) return false;
+  #conflicts(record: SignerRecord<S>, large: Signed<S>, small: Signed<S>): boolean {
+    const { mayConflict, topicOf } = this.#rules;
+    if (!mayConflict(large.body, small.body)) return false;
     return this.#couldConvict(record, [large, small], topicOf(small.body));
   }
 
   /** Whether `parts` would convict of something not yet reported if all their signatures were valid. */
-  #couldConvict({ told }: SignerRecord<S>, parts: readonly Signed<S>[], topic: string): boolean {
+  #couldConvict({ reported }: SignerRecord<S>, parts: readonly Signed<S>[], topic: string): boolean {
     return this.#rules.kinds.some((kind) => {
-      if (told.size >= limits.evidencePerMemberMax || told.has(`${kind.id} ${topic}`)) return false;
+      if (reported.size >= limits.evidencePerMemberMax || reported.has(`${kind.id} ${topic}`)) return false;
       return kind.convicts(parts, this.#verification) !== null;
     });
   }
 
   #tryToConvict(
-    { told }: SignerRecord<S>,
+    { reported }: SignerRecord<S>,
     parts: readonly Signed<S>[],
     topic: string,
     found: Evidence<S>[],
   ): void {
     for (const kind of this.#rules.kinds) {
       const key = `${kind.id} ${topic}`;
-      if (told.size >= limits.evidencePerMemberMax || told.has(key)) continue;
+      if (reported.size >= limits.evidencePerMemberMax || reported.has(key)) continue;
       const evidence = prove(kind, parts, this.#verification);
       if (!evidence) continue;
-      told.add(key);
+      reported.add(key);
       found.push(evidence);
     }
   }
@@ -182,8 +182,8 @@ export function withoutCertificates<S extends Statement>(
     statementsIn,
     topicOf: protocol.topicOf,
     isLarge: () => false,
-    rivalsAmong: () => 'none',
-    areRivals: () => false,
+    conflictsAmong: () => 'none',
+    mayConflict: () => false,
   };
   const because = 'this protocol has no certificates';
   return {

@@ -136,7 +136,7 @@ export interface Accountability<S extends Statement = Statement> {
    */
   whoLied(
     certificates: readonly [DecisionCertificate<S>, DecisionCertificate<S>],
-    atHand: Iterable<Signed<S>>,
+    statements: Iterable<Signed<S>>,
     verification: VerificationContext,
   ): ForkVerdict<S>;
 }

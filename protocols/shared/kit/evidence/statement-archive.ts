@@ -19,7 +19,7 @@ export class StatementArchive {
   /**
    * Keeps a verified statement. Above {@link limits.statementsArchivedMax} the signer with the most loses its oldest.
    */
-  hear(statement: Signed): void {
+  addVerified(statement: Signed): void {
     const held = this.#bySigner.get(statement.signer)?.get(statement.signature);
     // An unchecked signature may be a copy of a valid one: it must not block the valid statement.
     if (held && this.#unverified.has(held)) this.#drop(held);
@@ -36,7 +36,7 @@ export class StatementArchive {
     return this.#bySigner.get(signer)?.has(signature) ?? false;
   }
 
-  /** Removes and returns all unverified statements: the caller verifies them and passes the valid ones to `hear`. */
+  /** Removes and returns all unverified statements: the caller verifies them and passes the valid ones to `addVerified`. */
   takeUnverified(): Signed[] {
     const held = [...this.#unverified];
     for (const statement of held) this.#drop(statement);
@@ -45,8 +45,8 @@ export class StatementArchive {
 
   /** All verified statements, grouped by signer, in the order received. */
   *statements(): Generator<Signed, void> {
-    for (const own of this.#bySigner.values()) {
-      for (const statement of own.values()) {
+    for (const bySignature of this.#bySigner.values()) {
+      for (const statement of bySignature.values()) {
         if (!this.#unverified.has(statement)) yield statement;
       }
     }
@@ -54,27 +54,27 @@ export class StatementArchive {
 
   #keep(statement: Signed): boolean {
     const { signer, signature } = statement;
-    const own = this.#bySigner.get(signer) ?? new Map<string, Signed>();
-    this.#bySigner.set(signer, own);
-    if (own.has(signature)) return false;
-    own.set(signature, statement);
+    const bySignature = this.#bySigner.get(signer) ?? new Map<string, Signed>();
+    this.#bySigner.set(signer, bySignature);
+    if (bySignature.has(signature)) return false;
+    bySignature.set(signature, statement);
     this.#size++;
     if (this.#size > limits.statementsArchivedMax) this.#dropOne();
     return true;
   }
 
   #drop(statement: Signed): void {
-    const own = this.#bySigner.get(statement.signer);
-    if (own?.delete(statement.signature)) this.#size--;
+    const bySignature = this.#bySigner.get(statement.signer);
+    if (bySignature?.delete(statement.signature)) this.#size--;
     this.#unverified.delete(statement);
   }
 
   #dropOne(): void {
-    let most: Map<string, Signed> | null = null;
-    for (const own of this.#bySigner.values()) {
-      if (own.size > (most?.size ?? 0)) most = own;
+    let largest: Map<string, Signed> | null = null;
+    for (const bySignature of this.#bySigner.values()) {
+      if (bySignature.size > (largest?.size ?? 0)) largest = bySignature;
     }
-    const oldest = most?.values().next().value;
+    const oldest = largest?.values().next().value;
     if (oldest) this.#drop(oldest);
   }
 }

@@ -39,7 +39,7 @@ export function sumOverTexts(message: ClientMessage, sizeOf: (text: string) => n
 
 /** An upper bound for the bytes of `text` in the JSON text of a message. */
 export function bytesOfText(text: readonly string[]): number {
-  return text.reduce((sum, piece) => sum + bytesPerCharacterMax * piece.length, 0);
+  return text.reduce((sum, chunk) => sum + bytesPerCharacterMax * chunk.length, 0);
 }
 
 /** An upper bound for the bytes of `reply` as JSON text, including the client's id. */

@@ -5,24 +5,24 @@
 import type { ClientRequest, SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import type { ClientId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { type Share, strangers } from '#protocols/shared/contract/service/rights.ts';
+import { type QuotaId, commonQuota } from '#protocols/shared/contract/service/rights.ts';
 import type { Service } from '#protocols/shared/contract/service/service.ts';
 import { NumberTable } from '../collections/number-table.ts';
 
 /** Identifies a request among those of all clients. */
-type Name = Pick<ClientRequest, 'client' | 'seq'>;
+type RequestId = Pick<ClientRequest, 'client' | 'seq'>;
 
-type Outcomes = Pick<Service, 'outcomeOf'>;
-export type Shares = Pick<Service, 'shareOf'>;
+type OutcomeLookup = Pick<Service, 'outcomeOf'>;
+export type QuotaLookup = Pick<Service, 'quotaOf'>;
 
 /**
  * Whether a pool of `total` requests admits another one for `quota`, which has `pending` of them. A member may use a
  * fixed fraction of the space that the others leave free, and may always have one request.
  */
-export function hasRoomInPool(share: Share, held: number, total: number): boolean {
-  if (share === strangers) return held < limits.strangers.requestsWaitingMax;
-  const leftByOthers = limits.requestsWaitingMax - (total - held);
-  return held === 0 || held < leftByOthers * limits.requestsShareMax;
+export function hasRoomInPool(quota: QuotaId, pending: number, total: number): boolean {
+  if (quota === commonQuota) return pending < limits.commonQuota.requestsWaitingMax;
+  const leftByOthers = limits.requestsWaitingMax - (total - pending);
+  return pending === 0 || pending < leftByOthers * limits.poolFractionMax;
 }
 
 /** A request in the list of its quota. A deleted one keeps `next`, so that an iteration can go on from it. */
@@ -35,7 +35,7 @@ interface Entry<R> {
 
 /** The requests of one quota, oldest first. A linked list, because a `Set` takes several times as long. */
 interface Queue<R> {
-  readonly share: Share;
+  readonly quota: QuotaId;
   first: Entry<R> | null;
   last: Entry<R> | null;
   size: number;
@@ -44,63 +44,63 @@ interface Queue<R> {
 interface ClientRequests<R> {
   /** Chosen while the client has no pending request, so a change of its grant never moves requests between queues. */
   queue: Queue<R>;
-  readonly held: NumberTable<Entry<R>>;
+  readonly pending: NumberTable<Entry<R>>;
 }
 
-export class RequestPool<R extends Name = SignedRequest> {
+export class RequestPool<R extends RequestId = SignedRequest> {
   /** The queues that are not empty. The one whose turn is next comes first. */
-  readonly #queues = new Map<Share, Queue<R>>();
+  readonly #queues = new Map<QuotaId, Queue<R>>();
   /** By client and number: a combined string would be built and hashed several times for each request. */
   readonly #clients = new Map<ClientId, ClientRequests<R>>();
   /** The client whose last request left most recently. It keeps its table, which its next batch would grow again. */
-  #idle: ClientId | null = null;
+  #idleClient: ClientId | null = null;
   #size = 0;
 
   get size(): number {
     return this.#size;
   }
 
-  get({ client, seq }: Name): R | undefined {
-    return this.#clients.get(client)?.held.get(seq)?.request;
+  get({ client, seq }: RequestId): R | undefined {
+    return this.#clients.get(client)?.pending.get(seq)?.request;
   }
 
-  has(name: Name): boolean {
-    return this.get(name) !== undefined;
+  has(id: RequestId): boolean {
+    return this.get(id) !== undefined;
   }
 
-  hasRoomFor({ client }: Name, shares: Shares): boolean {
+  hasRoomFor({ client }: RequestId, quotas: QuotaLookup): boolean {
     const known = this.#clients.get(client);
-    const { share, size } = known?.held.size ? known.queue : this.#queueOf(client, shares);
-    return hasRoomInPool(share, size, this.#size);
+    const { quota, size } = known?.pending.size ? known.queue : this.#queueOf(client, quotas);
+    return hasRoomInPool(quota, size, this.#size);
   }
 
   /** Does nothing if the request waits already. The caller asks {@link hasRoomFor} first. */
-  add(request: R, shares: Shares): void {
-    const { queue, held } = this.#open(request.client, shares);
-    if (held.has(request.seq)) return;
+  add(request: R, quotas: QuotaLookup): void {
+    const { queue, pending } = this.#open(request.client, quotas);
+    if (pending.has(request.seq)) return;
     const entry: Entry<R> = { request, previous: queue.last, next: null, isDeleted: false };
-    held.set(request.seq, entry);
+    pending.set(request.seq, entry);
     if (queue.last) queue.last.next = entry;
     else queue.first = entry;
     queue.last = entry;
-    if (queue.size++ === 0) this.#queues.set(queue.share, queue);
+    if (queue.size++ === 0) this.#queues.set(queue.quota, queue);
     this.#size++;
   }
 
   /** Removes the request, and returns it if it was pending. Its quota moves to the end of the round-robin order. */
-  delete({ client, seq }: Name): R | undefined {
+  delete({ client, seq }: RequestId): R | undefined {
     const session = this.#clients.get(client);
-    const entry = session?.held.get(seq);
+    const entry = session?.pending.get(seq);
     if (!session || !entry) return undefined;
-    const { queue, held } = session;
-    held.delete(seq);
-    if (held.size === 0) this.#becomeIdle(client);
+    const { queue, pending } = session;
+    pending.delete(seq);
+    if (pending.size === 0) this.#becomeIdle(client);
     unlink(queue, entry);
     this.#size--;
     // A single queue need not be moved to the end.
     if (queue.size === 0 || this.#queues.size > 1) {
-      this.#queues.delete(queue.share);
-      if (queue.size > 0) this.#queues.set(queue.share, queue);
+      this.#queues.delete(queue.quota);
+      if (queue.size > 0) this.#queues.set(queue.quota, queue);
     }
     return entry.request;
   }
@@ -108,69 +108,69 @@ export class RequestPool<R extends Name = SignedRequest> {
   /**
    * The oldest request of each quota, then the second of each, and so on. The caller may delete requests meanwhile.
    *
-   * @param without batches whose requests are left out
+   * @param excluded batches whose requests are left out
    */
-  *inTurn(without: readonly (readonly Name[])[] = []): Generator<R> {
-    const leftOut = without.length > 0 && new Set(without.flat().map((name) => this.get(name)));
+  *inTurn(excluded: readonly (readonly RequestId[])[] = []): Generator<R> {
+    const leftOut = excluded.length > 0 && new Set(excluded.flat().map((id) => this.get(id)));
     const isSkipped = ({ request, isDeleted }: Entry<R>): boolean =>
       isDeleted || (leftOut && leftOut.has(request));
     // The next entry of each quota. One that has had its turn goes to the end.
-    const turns = [...this.#queues.values()].map(({ first }) => first);
-    for (let i = 0; i < turns.length; i++) {
-      let entry = turns[i] ?? null;
+    const cursors = [...this.#queues.values()].map(({ first }) => first);
+    for (let i = 0; i < cursors.length; i++) {
+      let entry = cursors[i] ?? null;
       while (entry && isSkipped(entry)) entry = entry.next;
       if (!entry) continue;
       yield entry.request;
-      turns.push(entry.next);
+      cursors.push(entry.next);
     }
   }
 
   /** {@link inTurn}, but deletes the requests that have an outcome: they executed, or their client gave them up. */
-  *unanswered(service: Outcomes, without: readonly (readonly Name[])[] = []): Generator<R> {
-    for (const request of this.inTurn(without)) {
+  *unanswered(service: OutcomeLookup, excluded: readonly (readonly RequestId[])[] = []): Generator<R> {
+    for (const request of this.inTurn(excluded)) {
       if (service.outcomeOf(request) === null) yield request;
       else this.delete(request);
     }
   }
 
   /** Deletes all requests that have an outcome. */
-  deleteAnswered(service: Outcomes): void {
+  deleteAnswered(service: OutcomeLookup): void {
     for (const request of this.inTurn()) {
       if (service.outcomeOf(request) !== null) this.delete(request);
     }
   }
 
-  holdsAnyOf(share: Share): boolean {
-    return this.#queues.has(share);
+  holdsAnyOf(quota: QuotaId): boolean {
+    return this.#queues.has(quota);
   }
 
-  deleteAllOf(share: Share): void {
-    for (let entry = this.#queues.get(share)?.first; entry; entry = entry.next) {
+  deleteAllOf(quota: QuotaId): void {
+    for (let entry = this.#queues.get(quota)?.first; entry; entry = entry.next) {
       this.delete(entry.request);
     }
   }
 
-  #queueOf(client: ClientId, shares: Shares): Queue<R> {
-    const share = shares.shareOf(client);
-    return this.#queues.get(share) ?? { share, first: null, last: null, size: 0 };
+  #queueOf(client: ClientId, quotas: QuotaLookup): Queue<R> {
+    const quota = quotas.quotaOf(client);
+    return this.#queues.get(quota) ?? { quota, first: null, last: null, size: 0 };
   }
 
-  #open(client: ClientId, shares: Shares): ClientRequests<R> {
+  #open(client: ClientId, quotas: QuotaLookup): ClientRequests<R> {
     const known = this.#clients.get(client);
     if (known) {
-      if (known.held.size === 0) known.queue = this.#queueOf(client, shares);
+      if (known.pending.size === 0) known.queue = this.#queueOf(client, quotas);
       return known;
     }
-    const requests = { queue: this.#queueOf(client, shares), held: new NumberTable<Entry<R>>() };
+    const requests = { queue: this.#queueOf(client, quotas), pending: new NumberTable<Entry<R>>() };
     this.#clients.set(client, requests);
     return requests;
   }
 
   #becomeIdle(client: ClientId): void {
-    const before = this.#idle;
-    this.#idle = client;
+    const before = this.#idleClient;
+    this.#idleClient = client;
     if (before === null || before === client) return;
-    if (this.#clients.get(before)?.held.size === 0) this.#clients.delete(before);
+    if (this.#clients.get(before)?.pending.size === 0) this.#clients.delete(before);
   }
 }
 

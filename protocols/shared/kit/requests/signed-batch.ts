@@ -11,7 +11,7 @@ import {
 } from '#protocols/shared/contract/service/client.ts';
 import { memberIdLength } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { encodedBytesOf } from '#protocols/shared/contract/service/share-bytes.ts';
+import { encodedBytesOf } from '#protocols/shared/contract/service/quota-bytes.ts';
 
 /** Requests that are ordered as one unit. */
 export type Batch = readonly SignedRequest[];
@@ -52,8 +52,8 @@ export function firstBatch(requests: Iterable<SignedRequest>, copies = 0): Batch
   for (const request of requests) {
     bytes += requestBytes(request) + proofBytesMax;
     broadcastBytes += copies * (usualRequestBytes + sumOverTexts(request, encodedBytesOf));
-    const fits = bytes <= batchBytesMax && broadcastBytes <= broadcastBytesMax;
-    if (batch.length > 0 && !fits) break;
+    const isWithinLimits = bytes <= batchBytesMax && broadcastBytes <= broadcastBytesMax;
+    if (batch.length > 0 && !isWithinLimits) break;
     batch.push(request);
     if (batch.length >= limits.requestsPerMessageMax) break;
   }

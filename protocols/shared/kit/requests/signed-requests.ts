@@ -38,7 +38,7 @@ export function forwardTo(replica: Forwarder, to: readonly ReplicaId[], requests
  * Sends the first of the waiting requests again: a replica that missed them does not know that there is work. All
  * replicas may do this at the same time, so each sends only a little (K25).
  */
-export function remindOthers(
+export function resendWaiting(
   replica: Forwarder,
   others: readonly ReplicaId[],
   waiting: Iterable<SignedRequest>,

@@ -36,7 +36,7 @@ export type AggregateAnswer =
     };
 
 /** A statement of `signer` with a share: the host creates both the signature and the share. */
-export function sayWithShare<B extends Statement>(signer: MemberId, body: B): Signed<B> {
+export function toBeSignedWithShare<B extends Statement>(signer: MemberId, body: B): Signed<B> {
   return { body, signer, signature: notYetSigned, share: notYetSigned };
 }
 
@@ -61,7 +61,7 @@ export function aggregateSchema<B extends Statement>(
 }
 
 /** The schema of a statement with this body, with or without a share. */
-export function sharedSchema<B extends Statement>(
+export function optionalShareSchema<B extends Statement>(
   body: v.GenericSchema<unknown, B>,
 ): v.GenericSchema<unknown, Signed<B>> {
   return v.strictObject({
@@ -81,7 +81,7 @@ export function isAggregate(value: object): value is Aggregate {
 }
 
 /** The voters that a bitmap names, in the order of the roster. */
-export function namedBy(signers: number, voters: readonly MemberId[]): MemberId[] {
+export function signersInBitmap(signers: number, voters: readonly MemberId[]): MemberId[] {
   return voters.filter((_, place) => ((signers >>> place) & 1) === 1);
 }
 
@@ -106,11 +106,11 @@ export function statementsOf<B extends Statement>(
   voters: readonly MemberId[],
 ): Signed<B>[] {
   const signature = signers.toString(16).padStart(bitmapDigits, '0') + aggregate;
-  return namedBy(signers, voters).map((signer) => ({ body, signer, signature }));
+  return signersInBitmap(signers, voters).map((signer) => ({ body, signer, signature }));
 }
 
 /** The schema of a statement that an aggregate proves, with this body. */
-export function shownSchema<B extends Statement>(
+export function aggregatedSchema<B extends Statement>(
   body: v.GenericSchema<unknown, B>,
 ): v.GenericSchema<unknown, Signed<B>> {
   const signature = v.pipe(v.string(), v.regex(/^[0-7][0-9a-f]{103}$/));

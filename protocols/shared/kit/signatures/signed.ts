@@ -87,8 +87,8 @@ export function isSigned(value: object): value is Signed {
   if (signer === undefined || body === undefined) return false;
   // Values from a schema inherit no fields, so `for in` is safe and avoids creating a list.
   for (const field in value) {
-    const isItsOwn = field === 'body' || field === 'signer' || field === 'signature';
-    if (!isItsOwn && field !== 'share') return false;
+    const isKnownField = field === 'body' || field === 'signer' || field === 'signature';
+    if (!isKnownField && field !== 'share') return false;
   }
   return true;
 }
@@ -109,6 +109,6 @@ export function signedSchema<B extends Statement>(
 }
 
 /** Whether two statements have equal content, whoever signed them. */
-export function sayTheSame(a: Statement, b: Statement): boolean {
+export function isSameStatement(a: Statement, b: Statement): boolean {
   return a === b || canonical(a as unknown as Json) === canonical(b as unknown as Json);
 }

@@ -1,6 +1,6 @@
 /**
  * Threshold signatures: any f + 1 shares of one body give the same signature, and f shares tell nothing about it. A
- * share travels like the share of an aggregate (`sayWithShare`), and a core asks its host to combine shares.
+ * share travels like the share of an aggregate (`toBeSignedWithShare`), and a core asks its host to combine shares.
  *
  * The hash of such a signature is a common coin (CC10). Under a second key (HBR9), the signature of a label is the key
  * that opens what was encrypted for this label (Boneh and Franklin, 2001). So a copy of a ciphertext under another label
@@ -51,8 +51,8 @@ export type ThresholdAnswer =
 export const sharesNeeded = (n: number): number => faultsTolerated(n) + 1;
 
 /** Which of the two dealt keys signs a body. */
-export type Secret = (CoinName | CiphertextLabel)['kind'];
-export const secretOf = ({ kind }: Statement): Secret => (kind === 'DECRYPT' ? kind : 'COIN');
+export type ThresholdKeyKind = (CoinName | CiphertextLabel)['kind'];
+export const secretOf = ({ kind }: Statement): ThresholdKeyKind => (kind === 'DECRYPT' ? kind : 'COIN');
 
 /** The schema of a statement with this body and a share. */
 function withShare<B extends Statement>(

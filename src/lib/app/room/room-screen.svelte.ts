@@ -71,7 +71,7 @@ import type { HistoryVerdict } from '#protocols/shared/checking/linearizability/
 import { commandSchema } from '#protocols/shared/contract/service/client.ts';
 import { UntrustedTextTagger } from '#ui/cluster/model/untrusted/text-tagger.ts';
 import { missingHiddenFingerprints } from '#ui/cluster/model/untrusted/hideable-texts.ts';
-import { isolated } from '#protocols/shared/contract/display/words.ts';
+import { bidiIsolate } from '#protocols/shared/contract/display/words.ts';
 import type { MemberPlatform } from '#runtime/platform/platform.ts';
 
 /** An idle screen takes a picture this often, in ms, to spare batteries. */
@@ -163,7 +163,7 @@ export class RoomScreen {
     );
     this.activities = openActivityControllers(handle);
     this.applications = new RoomApplications(this.session, this.activities.printer);
-    this.lessons = new RoomLessons(handle, this, (id) => isolated(moderation.nameOf(id)));
+    this.lessons = new RoomLessons(handle, this, (id) => bidiIsolate(moderation.nameOf(id)));
     if (this.session.run) this.#begin(this.session.run);
     this.session.reporter.forget();
     this.#stop.push(

@@ -4,7 +4,7 @@ import { isSame } from '#protocols/shared/kit/same.ts';
 import {
   defaultRoomSwitches,
   protocolNamed,
-  seatsEnough,
+  seatsForOneFault,
   type RoomProtocolName,
 } from '#protocols/registry.ts';
 import { initialOpenDoor, type Door } from '#signaling/rules/signed-policy.ts';
@@ -18,7 +18,7 @@ import { groupLimits, type GroupOrder } from './messages.ts';
 
 /** Bots fill a group up to this many seats: the fewest with which one replica may fail. */
 export const groupSeatsMin = (protocol: RoomProtocolName): number =>
-  seatsEnough(protocol, defaultRoomSwitches(protocol));
+  seatsForOneFault(protocol, defaultRoomSwitches(protocol));
 
 /** The people of a full group: four tolerate a liar, and five tolerate two crashes. */
 export const groupSizeOf = (protocol: RoomProtocolName): number =>

@@ -1,11 +1,11 @@
 /**
  * The hall's part of the replicated store. The hall writes through the host's client, so its keys count against the
- * host's own share (protocols/shared/contract/service/rights.ts). The host lets it use a third of that, and keeps the rest.
+ * host's own quota (protocols/shared/contract/service/rights.ts). The host lets it use a third of that, and keeps the rest.
  */
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { entryBytesOf } from '#protocols/shared/contract/service/share-bytes.ts';
+import { entryBytesOf } from '#protocols/shared/contract/service/quota-bytes.ts';
 import type { HallStore } from './connection.ts';
 import { hallLimits, type HallPut } from './messages.ts';
 
@@ -86,7 +86,7 @@ export class HallStoreSpace {
 
   /**
    * Gives the hall back what removed guests took, so that the others can write on. Their values stay in the store, and
-   * from now on count against the rest of the host's share.
+   * from now on count against the rest of the host's quota.
    */
   release(isRemoved: (id: MemberId) => boolean): void {
     for (const used of [this.#common, this.#owners]) {

@@ -1,6 +1,6 @@
 /**
  * One budget for all that the host does for single guests, so that any number of keys cost the wall a fixed part of its
- * thread. Guests with work wait for a turn. Half of the budget goes to guests who are within their own share, the
+ * thread. Guests with work wait for a turn. Half of the budget goes to guests who are within their own quota, the
  * earliest first: later keys take nothing from them. The rest goes round: nobody waits for ever behind earlier keys.
  */
 import { signalingLimits } from '#signaling/rules/messages.ts';
@@ -28,7 +28,7 @@ export const hallFrameCost = (bytes: number): number =>
 /** Units for the whole hall. With the burst, a full hall votes at once. */
 export const hallWorkRate = { burst: 3_000, perSecond: 800 } as const;
 
-/** One guest's share: an equal part of half the rate. With the burst, it enters and votes a few times. */
+/** One guest's quota: an equal part of half the rate. With the burst, it enters and votes a few times. */
 const shareRate = {
   burst: 24,
   perSecond: hallWorkRate.perSecond / 2 / signalingLimits.hallGuestsMax,
@@ -107,7 +107,7 @@ export class HallWorkBudget<Guest extends BudgetedGuest> {
     return cost;
   }
 
-  /** Takes `cost` from the guest's share. Returns whether the guest is still within it. */
+  /** Takes `cost` from the guest's quota. Returns whether the guest is still within it. */
   #charge(guest: Guest, now: number, cost: number): boolean {
     const share = this.#shares.get(guest) ?? createTokenBucket(shareRate, now);
     this.#shares.set(guest, share);

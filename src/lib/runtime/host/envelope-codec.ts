@@ -99,13 +99,13 @@ function write<M>(codec: Codec<M>, envelope: Envelope<M>): Uint8Array<ArrayBuffe
   for (const count of counts) integerBlock.write(out, count);
   for (const message of messages) {
     out.byte(1);
-    if (out.tries(codec, message)) continue;
+    if (out.tryWrite(codec, message)) continue;
     out.bytes[out.length - 1] = 0;
     const bytes = bytesOfJson(message);
     integerBlock.write(out, bytes.byteLength);
     out.append(bytes);
   }
-  return out.taken();
+  return out.toBytes();
 }
 
 /** Decodes the bytes without a check by the schema. */

@@ -2,7 +2,7 @@
 import {
   countedIds,
   type Counts,
-  type CountSorter,
+  type MessageClassifier,
 } from '#protocols/shared/contract/display/counts.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { TraceEvent } from './trace.ts';
@@ -11,7 +11,7 @@ import type { TraceEvent } from './trace.ts';
 export type MessageTotals = Readonly<Record<string, number>>;
 
 export class MessageTally<M> {
-  readonly #sorter: CountSorter<M> | null;
+  readonly #sorter: MessageClassifier<M> | null;
   /** A liar's malformed message may be sorted into another kind, and screens refuse a trace that has one. */
   readonly #kinds: ReadonlySet<string>;
   readonly #totals: Record<string, number> = {};
@@ -42,7 +42,7 @@ export class MessageTally<M> {
 }
 
 /** `null` for a malformed message of a liar (G6). */
-function kindOf<M>(message: M, to: ReplicaId, sorter: CountSorter<M>): string | null {
+function kindOf<M>(message: M, to: ReplicaId, sorter: MessageClassifier<M>): string | null {
   try {
     return sorter.sort(to, message);
   } catch {

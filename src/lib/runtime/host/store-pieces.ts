@@ -1,12 +1,12 @@
 /** The store with which one epoch ends and the next begins, in pieces that a tab can check one by one. */
 import type { StoreSnapshot } from '#protocols/shared/contract/service/state-machine.ts';
-import { cutIntoPieces, withDigests, type Pieces } from '#protocols/shared/kit/certified-state.ts';
+import { cutIntoChunks, withDigests, type ChunkedState } from '#protocols/shared/kit/certified-state.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 
 /** Equal stores have equal pieces. */
-export const storePiecesOf = ({ store, shares, holders }: StoreSnapshot): Pieces =>
-  withDigests(cutIntoPieces({ store, shares, holders }));
+export const storePiecesOf = ({ store, shares, holders }: StoreSnapshot): ChunkedState =>
+  withDigests(cutIntoChunks({ store, shares, holders }));
 
 /** 64 lowercase hex digits that name the store in a genesis. */
-export const storeDigestOf = ({ pieceDigests }: Pick<Pieces, 'pieceDigests'>): string =>
-  sha256Hex(`synod/store/2 ${pieceDigests.join(' ')}`);
+export const storeDigestOf = ({ chunkDigests }: Pick<ChunkedState, 'chunkDigests'>): string =>
+  sha256Hex(`synod/store/2 ${chunkDigests.join(' ')}`);

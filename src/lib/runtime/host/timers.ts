@@ -1,5 +1,5 @@
 /** The named timers of one replica. Its host can stop their clock, and change its rate. All results are in true time. */
-import { bentTicks, trueTicks, type ClockRate } from '#protocols/shared/contract/device-clock.ts';
+import { rescaleTicks, trueTicks, type ClockRate } from '#protocols/shared/contract/device-clock.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 
 interface Timer {
@@ -31,8 +31,8 @@ export class Timers {
   setRate(rate: ClockRate, now: Ticks): void {
     for (const timer of this.#timers) {
       if (timer.dueAt === null || timer.dueAt <= now) continue;
-      timer.ticks = bentTicks(timer.ticks, this.#rate, rate);
-      timer.dueAt = now + bentTicks(timer.dueAt - now, this.#rate, rate);
+      timer.ticks = rescaleTicks(timer.ticks, this.#rate, rate);
+      timer.dueAt = now + rescaleTicks(timer.dueAt - now, this.#rate, rate);
     }
     this.#rate = rate;
   }

@@ -243,8 +243,8 @@ export class ReplayedIncarnation implements IncarnationSteps {
     if (!create || !honest) return;
     const { member: self, genesis } = this.head;
     const { voters, timing, protocol } = epochSettingOf(genesis);
-    const another = (): AnyReplica => create().core;
-    const tools = { self, voters, timing, another, durable: () => this.#disk };
+    const createTwin = (): AnyReplica => create().core;
+    const tools = { self, voters, timing, createTwin, durable: () => this.#disk };
     const tell = () => undefined;
     const sandbox = () => this.#loadSandbox();
     const declared = declaredLies(behaviours, { hasLied: true });

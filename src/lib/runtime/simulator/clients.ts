@@ -10,7 +10,7 @@ import {
   type Served,
 } from '#protocols/shared/contract/service/client.ts';
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
-import { bentTicks, trueTicks, type ClockRate } from '#protocols/shared/contract/device-clock.ts';
+import { rescaleTicks, trueTicks, type ClockRate } from '#protocols/shared/contract/device-clock.ts';
 import {
   clientId,
   type ClientId,
@@ -195,7 +195,7 @@ export class SimulatedClients {
     const seat = this.#seats[i];
     if (!seat || rate === before) return;
     const leftTicks = seat.dueAt - this.#context.queue.now;
-    if (leftTicks > 0) this.#setTimer(i, seat, Math.max(1, bentTicks(leftTicks, before, rate)));
+    if (leftTicks > 0) this.#setTimer(i, seat, Math.max(1, rescaleTicks(leftTicks, before, rate)));
   }
 
   #rateOf(i: number): ClockRate {

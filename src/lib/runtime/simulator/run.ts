@@ -118,11 +118,11 @@ export function playbackOfSeed(
   const names = messageNamesWith(harness, switches);
   const { convergence } = harness;
   // A replica that recovers needs a majority of the others, so none of them may stay away.
-  const forgets = harness.forgets(switches);
+  const crashLosesState = harness.crashLosesState(switches);
   const isSynchronous = harness.timing === 'synchronous';
   const healing = {
     outsiders,
-    faultsMax: forgets || isSynchronous ? 0 : faultsMax,
+    faultsMax: crashLosesState || isSynchronous ? 0 : faultsMax,
     convergence,
     liars,
     isBusy: mode === 'busy',
@@ -151,12 +151,12 @@ export function playbackOfSeed(
       mayCrash(machine: number) {
         if (simulation.machines[machine]?.unstored && !mayForget(machine)) return false;
         if (isSynchronous) return mayFail(machine);
-        return !forgets || withoutMemory(simulation, machine) <= faultsMax;
+        return !crashLosesState || withoutMemory(simulation, machine) <= faultsMax;
       },
     };
     const faults = new RandomFaultSource(swarm, view, {
       names,
-      faultsMax: forgets ? 0 : mayLose,
+      faultsMax: crashLosesState ? 0 : mayLose,
       turns,
     });
     startTactics(simulation, faults.planner, tactics);

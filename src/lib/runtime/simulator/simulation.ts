@@ -291,9 +291,9 @@ export class Simulation {
       create: (service) => {
         const setting = { self, voters, timing, switches };
         const honest = create({ ...setting, service }, snapshots);
-        const another = () => create({ ...setting, service: createService() }, snapshots);
+        const createTwin = () => create({ ...setting, service: createService() }, snapshots);
         const durable = () => recordsInKeyOrder(disk.records);
-        const tools = { self, voters, timing, another, durable };
+        const tools = { self, voters, timing, createTwin, durable };
         const replica = this.monitor.over(self, this.liars.over(honest, tools));
         if (!recorded) return replica;
         return withRecordedPast(replica, recorded, {

@@ -53,7 +53,7 @@ export async function signerForEpoch(
   );
 }
 
-/** For lies: signs under the made-up key with this number. It is no secret: all liars derive the same. */
+/** For lies: signs under the Sybil identity with this number. It is no secret: all liars derive the same. */
 export async function madeUpSignerForEpoch(
   key: number,
   epoch: EpochConfig,

@@ -230,7 +230,7 @@ export type FromReplicaWorker =
       /** For each of `entries` the parts of its value, in order; none if its last writer wrote all of it. */
       readonly parts: readonly (readonly ValuePart[])[];
       readonly total: number;
-      /** Whether it has refused a request since its start, because strangers had used up their share (T10). */
+      /** Whether it has refused a request since its start, because strangers had used up their quota (T10). */
       readonly isCrowded: boolean;
       /** Clients whose commands it has executed in this epoch. */
       readonly clients: readonly ClientId[];

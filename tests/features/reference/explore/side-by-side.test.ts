@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { lessonNamed } from '#features/workshop/lessons/content/index.ts';
 import { variantNamed } from '#protocols/shared/checking/harness.ts';
-import { compared, protocolNamed, type ProtocolName } from '#protocols/registry.ts';
+import { defaultComparison, protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
 import { parseScriptLink } from '#runtime/simulator/scripts/script-link.ts';
 import {
@@ -66,7 +66,7 @@ const costs = [
 test.each(bySuiteSize({ quick: costs.slice(0, 1), full: [...costs] }))(
   '%s sends %i messages for a command in a stream, and %i for a single one',
   async (name, streamed, alone) => {
-    expect(compared).toContain(name);
+    expect(defaultComparison).toContain(name);
     const run = await measured(name, 'leader-crashes/5');
     expect(cellOf(run, 'Messages for a command in a stream')?.text).toBe(`${streamed}`);
     expect(cellOf(run, 'Messages for a single command')?.text).toBe(`${alone}`);
@@ -169,7 +169,7 @@ test('an address gives its comparison, and a broken one gives the defaults', () 
   expect(parseComparisonPath('x/99/y')).toEqual({
     fault: comparisonFaults[0],
     nodes: 5,
-    protocols: compared,
+    protocols: defaultComparison,
   });
   expect(parseComparisonPath('no-fault/3/raft,pbft').nodes).toBe(4);
 });

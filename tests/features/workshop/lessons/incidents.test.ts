@@ -1,7 +1,7 @@
 /** The incidents, and one race of two buyers. lessons.test.ts plays each once; their faults depend on timeouts, so here they get more runs. */
 import { describe, expect, test, vi } from 'vitest';
 import { listFolder } from '#cli/setup/files.mjs';
-import { ticksOfSilence } from '#protocols/shared/client/core.ts';
+import { suspicionTicks } from '#protocols/shared/client/core.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import { seconds } from '#protocols/shared/contract/display/words.ts';
 import { musicalChairsLesson } from '#features/workshop/lessons/content/incidents/musical-chairs.ts';
@@ -65,7 +65,7 @@ test('a stall is no deviation, and ends when its step is skipped', async () => {
 
 test('Impatient clients says when a client really retries', () => {
   const { clientRetryTicks: retryTicks, flightTicks } = profiles.wifi;
-  const after = seconds(ticksOfSilence({ retryTicks, flightTicks }));
+  const after = seconds(suspicionTicks({ retryTicks, flightTicks }));
   expect(theStormLesson.steps[1]?.caption).toContain(`After ${after} without an answer`);
 });
 

@@ -201,9 +201,9 @@ describe('silence', () => {
 
   test('only the oldest requests are spread', () => {
     const it = watcher();
-    it.submit(new Array(limits.requestsSpreadMax + 1).fill(put('x', '1')));
+    it.submit(new Array(limits.hedgedRequestsMax + 1).fill(put('x', '1')));
     const spread = requestsOf(timers(it, 2));
-    expect([spread.length, spread[0]?.seq]).toEqual([limits.requestsSpreadMax, 1]);
+    expect([spread.length, spread[0]?.seq]).toEqual([limits.hedgedRequestsMax, 1]);
   });
 
   test('a request that was just repeated is not spread in the same period', () => {

@@ -1,30 +1,30 @@
 /** `append`: in the store, in the check of linearizability, and under every protocol with a log. */
 import { describe, expect, test } from 'vitest';
 import { checkLinearizability } from '#protocols/shared/checking/linearizability/index.ts';
-import { tellWitness } from '#protocols/shared/checking/linearizability/text.ts';
+import { formatWitness } from '#protocols/shared/checking/linearizability/text.ts';
 import { quietWorld } from '#protocols/shared/checking/schedule.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { KeyValueStore } from '#protocols/shared/contract/service/state-machine.ts';
 import { Simulation } from '#runtime/simulator/simulation.ts';
 import { harnessOf, logProtocols } from '../../fixtures/harnesses.ts';
 import { answeredOp, get, registerKey, ok, pendingOp } from '../../fixtures/histories.ts';
-import { strangers } from '#protocols/shared/contract/service/rights.ts';
+import { commonQuota } from '#protocols/shared/contract/service/rights.ts';
 
 const append = (value: string) => ({ op: 'append', key: registerKey, value }) as const;
 
 test('it adds to the end, and an absent key counts as empty', () => {
   const store = new KeyValueStore();
   expect(
-    [append('a'), append(' b'), get].map((command) => store.apply(command, strangers)),
+    [append('a'), append(' b'), get].map((command) => store.apply(command, commonQuota)),
   ).toEqual([ok('a'), ok('a b'), ok('a b')]);
 });
 
 test('a value may reach its limit, and beyond it nothing changes', () => {
   const store = new KeyValueStore();
   const value = 'x'.repeat(limits.valueCharactersMax);
-  store.apply(append(value.slice(1)), strangers);
-  expect(store.apply(append('x'), strangers)).toEqual(ok(value));
-  expect(store.apply(append('x'), strangers)).toEqual({
+  store.apply(append(value.slice(1)), commonQuota);
+  expect(store.apply(append('x'), commonQuota)).toEqual(ok(value));
+  expect(store.apply(append('x'), commonQuota)).toEqual({
     ok: false,
     error: 'value-too-long',
     value,
@@ -41,7 +41,7 @@ describe('the check of linearizability', () => {
       answeredOp('Ben', [5, 6], get, ok('aa')),
     ];
     const verdict = checkLinearizability([first, ...reads]);
-    expect(verdict.verdict === 'violation' && tellWitness(verdict).split('\n')).toEqual([
+    expect(verdict.verdict === 'violation' && formatWitness(verdict).split('\n')).toEqual([
       'No order of these operations explains every answer for the key "x":',
       '  Ana  1–2  append "a"  → "a"',
       '  Ben  5–6  get         → "aa"  ← cannot be explained',
@@ -55,7 +55,7 @@ describe('the check of linearizability', () => {
       value: 'z',
     });
     const verdict = checkLinearizability([first, refused]);
-    expect(verdict.verdict === 'violation' && tellWitness(verdict)).toContain(
+    expect(verdict.verdict === 'violation' && formatWitness(verdict)).toContain(
       '→ refused: this writer’s share of the store is full',
     );
   });

@@ -10,7 +10,7 @@ import { commandSchema } from '#protocols/shared/contract/service/client.ts';
 import { batchSummarySchema, summarizeBatch } from '#protocols/shared/contract/display/summary.ts';
 import {
   describeCommand,
-  partsOfWording,
+  parseTemplate,
   shortCommand,
 } from '#protocols/shared/contract/service/command-text.ts';
 import {
@@ -37,7 +37,7 @@ import { parseCommand } from '#ui/panels/controls/commands/parse-command.ts';
 import { answeredOp, isLinearizableByBruteForce, pendingOp } from '../../fixtures/histories.ts';
 import { c } from '../../fixtures/ids.ts';
 import { nonEmpty } from '../../../setup/present.ts';
-import { strangers } from '#protocols/shared/contract/service/rights.ts';
+import { commonQuota } from '#protocols/shared/contract/service/rights.ts';
 
 /** The command whose field number `i` was typed as `textFor(i)`. Digits suit keys, values and numbers alike. */
 function commandOf<Op extends Command['op']>(op: Op, textFor = (i: number) => `1${i}`) {
@@ -105,7 +105,7 @@ describe.each(commandOps)('%s', (op) => {
   test('its texts name every key and value, and the short one begins with its name', () => {
     const { short, long } = wordingOf(op);
     for (const text of [short, long]) {
-      expect(partsOfWording(text).fields.map(({ name }) => name)).toEqual(textNames);
+      expect(parseTemplate(text).fields.map(({ name }) => name)).toEqual(textNames);
     }
     expect(short.split(' ')[0]).toBe(op);
   });
@@ -153,7 +153,7 @@ describe.each(storeOps)('%s in the store', (op) => {
       const store = new KeyValueStore();
       const history = steps.map(({ command: one, lasts, fate }, i): HistoryOperation => {
         if (fate === 'lost') return pendingOp('a', 10 * i, one);
-        const result = store.apply(one, strangers);
+        const result = store.apply(one, commonQuota);
         if (fate === 'answer lost') return pendingOp('a', 10 * i, one);
         const told = fate === 'misread' ? { ...result, value: '2' } : result;
         return answeredOp('a', [10 * i, 10 * i + lasts], one, told);

@@ -4,7 +4,7 @@ import {
   crashesTolerated,
   isMajority,
   majority,
-  majorityReached,
+  majorityIndex,
 } from '#protocols/shared/contract/quorum.ts';
 
 test.each([
@@ -33,10 +33,10 @@ test('[K10] only voters count, and each once', () => {
   expect(isMajority(new Set(['a', 'x', 'y', 'z']), voters)).toBe(false);
 });
 
-test('majorityReached returns the greatest value that a majority has reached', () => {
+test('majorityIndex returns the greatest value that a majority has reached', () => {
   fc.assert(
     fc.property(fc.array(fc.nat(9), { minLength: 1, maxLength: 9 }), (values) => {
-      const reached = majorityReached(values);
+      const reached = majorityIndex(values);
       const holders = (value: number) => values.filter((v) => v >= value).length;
       expect(holders(reached)).toBeGreaterThanOrEqual(majority(values.length));
       expect(holders(reached + 1)).toBeLessThan(majority(values.length));

@@ -1,10 +1,10 @@
-/** T10: orders need the founder or enough seats, and made-up keys take nothing from members with a grant. */
+/** T10: orders need the founder or enough seats, and Sybil identities take nothing from members with a grant. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import { clientId, ownerOf, type MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { type InitialRights, strangers } from '#protocols/shared/contract/service/rights.ts';
+import { type InitialRights, commonQuota } from '#protocols/shared/contract/service/rights.ts';
 import { Service, serviceCheckpointSchema } from '#protocols/shared/contract/service/service.ts';
 import { nonEmpty } from '../../../setup/present.ts';
 import { c, put, r, roster } from '../../fixtures/ids.ts';
@@ -12,7 +12,7 @@ import { c, put, r, roster } from '../../fixtures/ids.ts';
 const founder = ownerOf(c(0));
 const watcher = ownerOf(c(1));
 const latecomer = ownerOf(c(2));
-const madeUp = (i: number): MemberId => ownerOf(c(1_000 + i));
+const sybil = (i: number): MemberId => ownerOf(c(1_000 + i));
 const stop: Command = { op: 'stop', successor: 'next' };
 const grant = (member: MemberId): Command => ({ op: 'grant', member });
 const withdraw = (member: MemberId): Command => ({ op: 'withdraw', member });
@@ -52,7 +52,7 @@ class Log {
   }
 
   hasGrant(member: MemberId): boolean {
-    return this.service.shareOf(clientId(member, '00000001')) !== strangers;
+    return this.service.quotaOf(clientId(member, '00000001')) !== commonQuota;
   }
 
   /** Continues as another replica that fetched the state. */
@@ -73,8 +73,8 @@ describe('[T10] an order', () => {
 
   test('of watchers and strangers has no effect, however many send it', () => {
     const log = new Log();
-    for (const sender of [watcher, ...Array.from({ length: 20 }, (_, i) => madeUp(i))]) {
-      for (const order of [stop, grant(madeUp(0)), withdraw(founder)]) {
+    for (const sender of [watcher, ...Array.from({ length: 20 }, (_, i) => sybil(i))]) {
+      for (const order of [stop, grant(sybil(0)), withdraw(founder)]) {
         expect(log.send(sender, order)).toBe('not-authorized');
       }
     }
@@ -115,9 +115,9 @@ describe('[T10] an order', () => {
   test('of an honest seat is not displaced by those of a liar', () => {
     const log = new Log();
     log.send(r(0), grant(latecomer));
-    for (let key = 0; key < 1_000; key++) log.send(r(3), grant(madeUp(key)));
+    for (let key = 0; key < 1_000; key++) log.send(r(3), grant(sybil(key)));
     log.restart();
-    expect([log.send(r(1), grant(latecomer)), log.hasGrant(madeUp(999))]).toEqual(['ok', false]);
+    expect([log.send(r(1), grant(latecomer)), log.hasGrant(sybil(999))]).toEqual(['ok', false]);
   });
 
   test('counts the seats that the log names now', () => {
@@ -135,9 +135,9 @@ describe('[T10] an order', () => {
   test('for one grant too many is refused, until another is withdrawn', () => {
     const log = new Log();
     let granted = 0;
-    while (log.send(founder, grant(madeUp(granted))) === 'ok') granted++;
+    while (log.send(founder, grant(sybil(granted))) === 'ok') granted++;
     expect(granted).toBe(limits.grantsMax - 6);
-    log.send(founder, withdraw(madeUp(0)));
+    log.send(founder, withdraw(sybil(0)));
     expect(log.send(founder, grant(latecomer))).toBe('ok');
   });
 });
@@ -145,13 +145,13 @@ describe('[T10] an order', () => {
 describe('[T10] the client table', () => {
   function flooded(): Log {
     const log = new Log();
-    for (let key = 0; key < 5_000; key++) log.send(madeUp(key), get);
+    for (let key = 0; key < 5_000; key++) log.send(sybil(key), get);
     return log;
   }
 
   test('takes few strangers, and every member with a grant', () => {
     const log = flooded();
-    expect(log.service.clients).toHaveLength(limits.strangers.membersMax);
+    expect(log.service.clients).toHaveLength(limits.commonQuota.membersMax);
     expect([watcher, r(0), latecomer].map((member) => log.send(member, get))).toEqual([
       'ok',
       'ok',
@@ -161,7 +161,7 @@ describe('[T10] the client table', () => {
     expect(log.send(latecomer, get)).toBe('ok');
   });
 
-  test('gives sessions and results to all strangers within one share', () => {
+  test('gives sessions and results to all strangers within one quota', () => {
     const log = new Log();
     log.send(founder, put('x', essay));
     for (let session = 1; session <= 100; session++) log.send(watcher, put('y', ''), { session });
@@ -169,9 +169,9 @@ describe('[T10] the client table', () => {
     const own = () => log.service.checkpoint().sessions.filter(([id]) => ownerOf(id) === watcher);
     const before = own();
     for (let session = 1; session <= 70; session++) {
-      for (let key = 0; key < 64; key++) log.send(madeUp(key), get, { session });
+      for (let key = 0; key < 64; key++) log.send(sybil(key), get, { session });
     }
-    expect(log.service.clients).toHaveLength(1 + 100 + 64 + limits.strangers.olderSessionsMax);
+    expect(log.service.clients).toHaveLength(1 + 100 + 64 + limits.commonQuota.olderSessionsMax);
     expect(own()).toEqual(before);
   });
 
@@ -198,24 +198,24 @@ describe('[T10] the client table', () => {
 });
 
 describe('[T10] the store', () => {
-  test('gives all strangers one share, which is no part of a member’s', () => {
+  test('gives all strangers one quota, which is no part of a member’s', () => {
     const log = new Log();
     let bytes = 0;
-    for (let key = 0; key < 64; key++) bytes += log.fill(madeUp(key));
-    expect(bytes).toBe(limits.strangers.storeBytesMax);
+    for (let key = 0; key < 64; key++) bytes += log.fill(sybil(key));
+    expect(bytes).toBe(limits.commonQuota.storeBytesMax);
     expect(log.fill(watcher)).toBe(new Log().fill(watcher));
   });
 
   test('takes the same request after a grant, if strangers had left no room for it', () => {
     const log = new Log();
-    log.fill(madeUp(0));
+    log.fill(sybil(0));
     const request = { client: c(2), seq: 1, ackedBelow: 1, command: put('late', 'comer') };
     expect(log.service.execute(request, 1e6).result).toMatchObject({ error: 'too-many-clients' });
     log.send(founder, grant(latecomer));
     expect(log.service.execute(request, 1e6 + 1).result.ok).toBe(true);
   });
 
-  test('leaves a member room for the longest value after three seats have filled their shares', () => {
+  test('leaves a member room for the longest value after three seats have filled their quotas', () => {
     const log = new Log();
     for (const seat of roster(3)) log.fill(seat);
     expect(log.send(watcher, put('essay', essay))).toBe('ok');
@@ -223,16 +223,16 @@ describe('[T10] the store', () => {
 
   test('keeps a part for each grant, whatever all others write', () => {
     const log = new Log();
-    log.fill(madeUp(999));
-    for (let key = 0; log.send(founder, grant(madeUp(key))) === 'ok'; key++) log.fill(madeUp(key));
+    log.fill(sybil(999));
+    for (let key = 0; log.send(founder, grant(sybil(key))) === 'ok'; key++) log.fill(sybil(key));
     for (const member of [founder, ...roster(4)]) log.fill(member);
-    expect(log.fill(watcher)).toBe(limits.storeBytesKept);
+    expect(log.fill(watcher)).toBe(limits.storeBytesReserved);
   });
 
   test.each([
-    ['a made-up key overwrites those of a seat', r(0), madeUp(0)],
-    ['a seat overwrites those of a made-up key', madeUp(0), r(0)],
-  ])('takes a write that needs no more space, and frees no share if %s', (_how, first, second) => {
+    ['a Sybil identity overwrites those of a seat', r(0), sybil(0)],
+    ['a seat overwrites those of a Sybil identity', sybil(0), r(0)],
+  ])('takes a write that needs no more space, and frees no quota if %s', (_how, first, second) => {
     const log = new Log();
     log.fill(second);
     const before = log.service.store.entries().length;
@@ -245,19 +245,19 @@ describe('[T10] the store', () => {
 
   test('counts a key against the last writer that made it larger', () => {
     const log = new Log();
-    log.send(madeUp(0), put('lock', essay.slice(1)));
-    log.fill(madeUp(0));
+    log.send(sybil(0), put('lock', essay.slice(1)));
+    log.fill(sybil(0));
     expect(log.send(watcher, put('lock', essay))).toBe('ok');
-    expect(log.fill(madeUp(0))).toBeGreaterThanOrEqual(2 * essay.length);
+    expect(log.fill(sybil(0))).toBeGreaterThanOrEqual(2 * essay.length);
   });
 
   test('remembers who holds what, in a checkpoint and in the next epoch', () => {
     const log = new Log();
     log.fill(r(0));
-    log.fill(madeUp(0));
+    log.fill(sybil(0));
     log.restart();
     for (const later of [log, new Log({}, log)]) {
-      expect([later.fill(r(0)), later.fill(madeUp(1))]).toEqual([0, 0]);
+      expect([later.fill(r(0)), later.fill(sybil(1))]).toEqual([0, 0]);
     }
   });
 });
@@ -266,7 +266,7 @@ describe('[T10] a checkpoint', () => {
   const bytesOf = (value: unknown): number => Buffer.byteLength(JSON.stringify(value));
   const tableBytes = ({ service }: Log): number => bytesOf(service.checkpoint().sessions);
   const longestResultBytes = 6 * essay.length;
-  const ofStrangersMax = limits.strangers.resultBytesMax + longestResultBytes;
+  const ofStrangersMax = limits.commonQuota.resultBytesMax + longestResultBytes;
 
   /** `get` reads the value with the longest encoding. */
   function withLongValue(): Log {
@@ -281,20 +281,20 @@ describe('[T10] a checkpoint', () => {
     ['Chinese', '語'.repeat(500)],
     ['quotes', '"'.repeat(500)],
     ['nothing', ''],
-  ])('has no more than the share of strangers, if their values are %s', (_, value) => {
+  ])('has no more than the quota of strangers, if their values are %s', (_, value) => {
     const log = new Log();
     let keys = 0;
-    while (log.send(madeUp(0), put(keys.toString(36), value)) === 'ok') keys++;
+    while (log.send(sybil(0), put(keys.toString(36), value)) === 'ok') keys++;
     const bytes = bytesOf(log.service.store.snapshot());
-    expect(bytes).toBeLessThan(limits.strangers.storeBytesMax);
-    expect(bytes).toBeGreaterThan(limits.strangers.storeBytesMax / 2);
+    expect(bytes).toBeLessThan(limits.commonQuota.storeBytesMax);
+    expect(bytes).toBeGreaterThan(limits.commonQuota.storeBytesMax / 2);
   });
 
   test.each([1, 1_000])('keeps few results of %d keys that never acknowledge', (keys) => {
     const log = withLongValue();
     const request = { client: c(2), seq: 1, ackedBelow: 1, command: put('late', 'comer') };
     const outcome = log.service.execute(request, 1);
-    for (let i = 0; i < 1_000; i++) log.send(madeUp(i % keys), get, { isAcked: false });
+    for (let i = 0; i < 1_000; i++) log.send(sybil(i % keys), get, { isAcked: false });
     expect(tableBytes(log)).toBeLessThan(ofStrangersMax);
     expect(log.service.outcomeOf(request)).toEqual(outcome);
   });
@@ -302,8 +302,8 @@ describe('[T10] a checkpoint', () => {
   test('keeps few sessions of strangers', () => {
     const log = new Log();
     for (let session = 1; session <= 1_000; session++)
-      log.send(madeUp(session % 10), get, { session });
-    expect(log.service.clients).toHaveLength(10 + limits.strangers.olderSessionsMax);
+      log.send(sybil(session % 10), get, { session });
+    expect(log.service.clients).toHaveLength(10 + limits.commonQuota.olderSessionsMax);
   });
 
   test('has room for more results of a latecomer after its grant', () => {
@@ -319,7 +319,7 @@ describe('[T10] a checkpoint', () => {
     for (let i = 0; i < 63; i++) log.send(watcher, get, { isAcked: false });
     expect(tableBytes(log)).toBeLessThan(limits.resultBytesMax + longestResultBytes);
     log.send(founder, withdraw(watcher));
-    expect(tableBytes(log)).toBeLessThan(limits.strangers.resultBytesMax);
+    expect(tableBytes(log)).toBeLessThan(limits.commonQuota.resultBytesMax);
   });
 
   test('is the same on a replica that fetched the state, also if a withdrawal closes its own session', () => {
@@ -328,7 +328,7 @@ describe('[T10] a checkpoint', () => {
       for (let session = 1; session <= 200; session++) log.send(founder, get, { session });
       log.send(founder, withdraw(founder));
       if (restarts) log.restart();
-      for (let i = 0; i < 2_100; i++) log.send(madeUp(i % 3), get, { isAcked: false });
+      for (let i = 0; i < 2_100; i++) log.send(sybil(i % 3), get, { isAcked: false });
       return log.service.digest();
     });
     expect(restarted).toBe(running);

@@ -9,7 +9,7 @@ import { serviceCheckpointSchema } from '#protocols/shared/contract/service/serv
 import { c, put, request } from '../../fixtures/ids.ts';
 import { arbitraryCommand } from '../../raft/arbitrary.ts';
 import { testService } from '../../fixtures/service.ts';
-import { strangers } from '#protocols/shared/contract/service/rights.ts';
+import { commonQuota } from '#protocols/shared/contract/service/rights.ts';
 
 function requestOf(seq: number, ackedBelow: number, command: Command): ClientRequest {
   return { client: c(0), seq, ackedBelow, command };
@@ -134,11 +134,11 @@ describe('snapshot and digest', () => {
   test('equal content has an equal digest, however it was reached', () => {
     const one = testService();
     const other = testService();
-    for (const key of ['a', 'b', 'c']) one.store.apply({ op: 'put', key, value: key }, strangers);
+    for (const key of ['a', 'b', 'c']) one.store.apply({ op: 'put', key, value: key }, commonQuota);
     for (const key of ['c', 'x', 'b', 'a'])
-      other.store.apply({ op: 'put', key, value: key }, strangers);
+      other.store.apply({ op: 'put', key, value: key }, commonQuota);
     expect(other.store.digest()).not.toBe(one.store.digest());
-    other.store.apply({ op: 'delete', key: 'x' }, strangers);
+    other.store.apply({ op: 'delete', key: 'x' }, commonQuota);
     expect(other.store.digest()).toBe(one.store.digest());
   });
 });

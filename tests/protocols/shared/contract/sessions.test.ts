@@ -1,4 +1,4 @@
-/** The client table: every member keeps its share, whatever the others do. */
+/** The client table: every member keeps its quota, whatever the others do. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
@@ -43,7 +43,7 @@ describe('unacknowledged results', () => {
     expect(log.execute(c(0), essaysKept, essay)).toBe('done');
   });
 
-  test('a member that holds less than an equal share loses nothing', () => {
+  test('a member that holds less than an equal quota loses nothing', () => {
     const log = new Log();
     const few = Math.floor(essaysKept / 4);
     for (let seq = 1; seq <= few; seq++) log.execute(c(1), seq, essay);

@@ -11,9 +11,9 @@ import {
   createSeries,
   decide,
   decisionsFrom,
-  hearDecision,
+  recordAnnouncement,
   persistWhileOpen,
-  moveTo,
+  openInstance,
   recoverSeries,
   summarizeSeries,
   takeInput,
@@ -68,7 +68,7 @@ describe('an input', () => {
     const { series, effects, input, notes } = bench();
     const taken = [input(0, 1), input(2, 1), input(1, 0), input(1, 1)];
     expect(series.open.input).toBe(0);
-    moveTo(series, 2, effects);
+    openInstance(series, 2, effects);
     decide(series, 0, 1, effects);
     expect([...taken, input(2, 1)]).toEqual([false, false, true, false, false]);
     const reasons = notes().flatMap((note) => ('reason' in note ? note.reason : []));
@@ -89,7 +89,7 @@ describe('the disk', () => {
     input(1, 0);
     persistWhileOpen('vote', [1], effects);
     expect([...restarted().kept]).toEqual([['vote', [1]]]);
-    moveTo(series, 4, effects);
+    openInstance(series, 4, effects);
     const { kept, series: again, disk } = restarted();
     expect([kept.size, disk.has('opened')]).toEqual([0, true]);
     expect(again.open).toEqual({ ...blank, instance: 4 });
@@ -99,11 +99,11 @@ describe('the disk', () => {
 
 test('[K11] the past holds the newest instances that had an input or a decision', () => {
   const { series, effects } = bench();
-  moveTo(series, 2, effects);
+  openInstance(series, 2, effects);
   expect(series.past).toEqual([]);
   for (let instance = 2; instance <= 20; instance++) {
     decide(series, 0, 1, effects);
-    moveTo(series, instance + 1, effects);
+    openInstance(series, instance + 1, effects);
   }
   expect(series.past).toHaveLength(limits.instancesKept);
   expect(series.past.at(-1)?.instance).toBe(20);
@@ -114,7 +114,7 @@ test('a replica that is behind gets the decisions from its instance on, the open
   for (const instance of [1, 2, 3, 4]) {
     if (instance === 3) input(3, 0);
     else decide(series, instance === 2 ? 0 : 1, 1, effects);
-    if (instance < 4) moveTo(series, instance + 1, effects);
+    if (instance < 4) openInstance(series, instance + 1, effects);
   }
   expect(decisionsFrom(series, 2)).toEqual([
     { instance: 2, value: 0 },
@@ -132,7 +132,7 @@ describe('announcements', () => {
       [2, 2, 1],
       [9, 1, 1],
     ] as const) {
-      hearDecision(series, r(from), { instance, value });
+      recordAnnouncement(series, r(from), { instance, value });
     }
     expect(announcersOf(series, { instance: 1, value: 1 })).toEqual([r(1)]);
     expect(announcersOf(series, { instance: 1, value: 0 })).toEqual([r(2)]);
@@ -141,7 +141,7 @@ describe('announcements', () => {
   test('[K11] of each voter, as many are kept as one answer brings: the highest', () => {
     const { series } = bench();
     for (let instance = 20; instance >= 1; instance--) {
-      hearDecision(series, r(1), { instance, value: 1 });
+      recordAnnouncement(series, r(1), { instance, value: 1 });
     }
     const isKept = (instance: number) => announcersOf(series, { instance, value: 1 }).length > 0;
     const lowest = 20 - limits.instancesKept;
@@ -173,7 +173,7 @@ describe('screens', () => {
   test('see the newest decided instance, and the phase in which it was decided', () => {
     const { series, effects, input } = bench();
     decide(series, 0, 1, effects);
-    moveTo(series, 2, effects);
+    openInstance(series, 2, effects);
     input(2, 1);
     expect(summarizeSeries(series, progress).commitIndex).toBe(1);
     decide(series, 1, 3, effects);
@@ -203,7 +203,7 @@ describe('screens', () => {
       'decides soup in instance 2',
     ],
   ])('tell %j', (note, tone, ending) => {
-    const told = events.tell(v.parse(events.schema, note), {
+    const told = events.describe(v.parse(events.schema, note), {
       who: r(0),
       nameOf: () => 'Ana',
       waited: '',

@@ -51,7 +51,7 @@ class Bench {
   readonly party: Party;
   #said: AgreementStatement[] = [];
 
-  constructor({ n = 4, confirms = true, fixesCoins = false } = {}) {
+  constructor({ n = 4, hasConfPhase = true, fixesCoins = false } = {}) {
     const emit: Party['emit'] = (effect) => {
       if (effect.type === 'persist') applyWrites(this.disk, effect.writes);
       if (effect.type === 'note') this.notes.push(effect.note);
@@ -60,10 +60,10 @@ class Bench {
       }
       if (effect.type !== 'send') return;
       const { body } = effect.message.statement;
-      expect(this.recovered().said, '[K2] it is on the disk').toContainEqual(body);
+      expect(this.recovered().sent, '[K2] it is on the disk').toContainEqual(body);
       this.#said.push(body);
     };
-    this.party = { self: r(0), voters: roster(n), rules, confirms, fixesCoins, emit };
+    this.party = { self: r(0), voters: roster(n), rules, hasConfPhase, fixesCoins, emit };
   }
 
   /** What it has sent since the last call. */
@@ -114,8 +114,8 @@ test.each([
   const least = (holds: (count: number, n: number) => unknown) =>
     [0, 1, 2, 3, 4, 5, 6, 7].find((count) => holds(count, n));
   const hasUnion = (count: number) => rules.unionOf(Array<Bit[]>(count).fill([1]), [1], n);
-  const { passesOn, believes, accepts, halts } = rules;
-  expect([passesOn, believes, accepts, halts, hasUnion].map(least)).toEqual([
+  const { relaysBval, provesDecision, accepts, halts } = rules;
+  expect([relaysBval, provesDecision, accepts, halts, hasUnion].map(least)).toEqual([
     weak,
     weak,
     strong,
@@ -187,7 +187,7 @@ describe('a round', () => {
   });
 
   test('without CONF, its share follows the AUX messages', () => {
-    const bench = new Bench({ confirms: false });
+    const bench = new Bench({ hasConfPhase: false });
     bench.receive(others, bval(1, 1));
     expect(bench.receive(others, aux(1, 1))).toEqual([share(1)]);
   });
@@ -297,7 +297,7 @@ describe('[CC9] DECIDED', () => {
     const bench = new Bench();
     bench.input(1);
     bench.receive(others, decided(1, 1));
-    const halted = { said: [decided(1, 1)], decided: decided(1, 1), isHalted: true };
+    const halted = { sent: [decided(1, 1)], decided: decided(1, 1), isHalted: true };
     expect([bench.agreement, bench.recovered()]).toMatchObject([halted, halted]);
     expect(bench.receive(others, bval(1, 0))).toEqual([]);
   });
@@ -346,7 +346,7 @@ describe('[CC9] DECIDED', () => {
     bench.reachCoin(1, [1]);
     expect(bench.coin(1, 1)).toEqual([bval(2, 1)]);
     bench.reachCoin(2, [1]);
-    expect([bench.agreement.said.at(-1), bench.jobs.length]).toEqual([share(2), 1]);
+    expect([bench.agreement.sent.at(-1), bench.jobs.length]).toEqual([share(2), 1]);
   });
 
   test('[K11] if a liar names a round that never comes, it stops when CC8 decides for the second time', () => {
@@ -476,7 +476,7 @@ test('its events name the values, and each coin is told once', () => {
   const table = eventTable(agreementEvents(['tea', 'soup']));
   const tell = (note: AgreementNote) => {
     expect(v.is(table.schema, note)).toBe(true);
-    return table.tell(note, { who: r(0), nameOf: () => 'Ana', waited: '' });
+    return table.describe(note, { who: r(0), nameOf: () => 'Ana', waited: '' });
   };
   const at = { instance, round: 2 };
   expect(tell({ note: 'valuesFixed', ...at, values: [1] })?.text).toContain('only soup in');

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Effect } from '#protocols/shared/contract/replica.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
-import { givePieces } from '#protocols/shared/kit/certified-state.ts';
+import { serveChunks } from '#protocols/shared/kit/certified-state.ts';
 import { r, roster } from '../../fixtures/ids.ts';
 
 test('[K11] different questions bring each asker a limited number of bytes in a period', () => {
@@ -11,9 +11,9 @@ test('[K11] different questions bring each asker a limited number of bytes in a 
   const state = { self: r(0), setting: { voters: roster(4) }, answered: new Map() };
   const giver = { state, context: { timing: profiles.fast }, effects };
   const quarter = 'x'.repeat(limits.answerBytesMax / 4);
-  const held = { pieces: new Array<string>(6).fill(quarter), pieceDigests: [] };
+  const held = { chunks: new Array<string>(6).fill(quarter), chunkDigests: [] };
   function given(by: number): number {
-    givePieces(
+    serveChunks(
       giver,
       { by: r(by), checkpoint: 1, wanted: [0, 1, 2, 3, 4, 5] },
       held,

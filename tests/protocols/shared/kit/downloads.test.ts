@@ -1,46 +1,46 @@
 /** K23: which replica is asked for which piece. Replica 0 of four fetches states whose pieces are their own indices. */
 import { describe, expect, test } from 'vitest';
-import { isPiece, type Pieces, withDigests } from '#protocols/shared/kit/certified-state.ts';
+import { isValidChunk, type ChunkedState, withDigests } from '#protocols/shared/kit/certified-state.ts';
 import {
   admitOffer,
-  askAfterTimeout,
+  retryChunks,
   downloadProgress,
   dropDownloadsUpTo,
   fastestSource,
   isFetching,
   noDownloads,
-  type PieceQuestion,
-  takeOffer,
-  takePiece,
+  type ChunkRequest,
+  acceptOffer,
+  acceptChunk,
 } from '#protocols/shared/kit/downloads.ts';
 import { r, roster } from '../../fixtures/ids.ts';
 
 const voters = roster(4);
-const stateOf = (count: number, prefix = ''): Pieces =>
+const stateOf = (count: number, prefix = ''): ChunkedState =>
   withDigests(Array.from({ length: count }, (_, i) => `${prefix}${i}`));
 
 /** `2: 4 5` */
-const lines = (questions: readonly PieceQuestion[]): string[] =>
-  questions.map(({ to, pieces }) => `${voters.indexOf(to)}: ${pieces.join(' ')}`);
+const lines = (requests: readonly ChunkRequest[]): string[] =>
+  requests.map(({ to, chunks }) => `${voters.indexOf(to)}: ${chunks.join(' ')}`);
 
 class Asker {
   readonly downloads = noDownloads<null>();
-  whole: Pieces | null = null;
+  whole: ChunkedState | null = null;
 
-  offer(from: number, checkpoint: number, { pieceDigests }: Pieces, own: Pieces | null = null) {
-    const offer = { checkpoint, proof: null, pieceDigests };
-    return lines(takeOffer(this.downloads, { from: r(from), offer, others: voters.slice(1), own }));
+  offer(from: number, checkpoint: number, { chunkDigests }: ChunkedState, own: ChunkedState | null = null) {
+    const offer = { checkpoint, proof: null, chunkDigests };
+    return lines(acceptOffer(this.downloads, { from: r(from), offer, others: voters.slice(1), own }));
   }
 
-  give(from: number, piece: number, { checkpoint = 8, data = `${piece}` } = {}): string[] {
-    const arrived = { from: r(from), checkpoint, piece, data };
-    const outcome = takePiece(this.downloads, arrived, { isPiece });
+  give(from: number, chunk: number, { checkpoint = 8, data = `${chunk}` } = {}): string[] {
+    const arrived = { from: r(from), checkpoint, chunk, data };
+    const outcome = acceptChunk(this.downloads, arrived, { isValidChunk });
     if (outcome.type === 'whole') this.whole = outcome.state;
-    return outcome.type === 'incomplete' ? lines(outcome.questions) : [outcome.type];
+    return outcome.type === 'incomplete' ? lines(outcome.requests) : [outcome.type];
   }
 
   timeout(): string[] {
-    return lines(askAfterTimeout(this.downloads));
+    return lines(retryChunks(this.downloads));
   }
 }
 
@@ -58,7 +58,7 @@ describe('the pieces of a state', () => {
 
   test('earn their sender two more questions each, until it owes eight', () => {
     const asker = fetching(40);
-    const asked = [0, 1, 6, 7, 8, 9, 10, 11].flatMap((piece) => asker.give(1, piece));
+    const asked = [0, 1, 6, 7, 8, 9, 10, 11].flatMap((chunk) => asker.give(1, chunk));
     expect(asked.join(', ')).toBe(
       '1: 6 7, 1: 8 9, 1: 10 11, 1: 12 13, 1: 14 15, 1: 16 17, 1: 18, 1: 19',
     );
@@ -66,14 +66,14 @@ describe('the pieces of a state', () => {
 
   test('that slow replicas owe at the end are asked of one that has given all its own', () => {
     const asker = fetching(6);
-    const asked = [0, 1, 2, 3, 4, 5].map((piece) => asker.give(1, piece).join());
+    const asked = [0, 1, 2, 3, 4, 5].map((chunk) => asker.give(1, chunk).join());
     expect(asked).toEqual(['', '1: 2', '1: 3', '1: 4', '1: 5', 'whole']);
     expect(asker.whole).toEqual(stateOf(6));
   });
 
   test('are not asked of a third replica while another piece is asked of only one', () => {
     const asker = fetching(6);
-    for (const piece of [0, 1]) asker.give(1, piece);
+    for (const chunk of [0, 1]) asker.give(1, chunk);
     asker.give(3, 4);
     expect(asker.give(3, 5)).toEqual(['3: 3']);
   });
@@ -116,7 +116,7 @@ describe('several states', () => {
     const later = stateOf(3, 'later ');
     expect([asker.offer(2, 16, later), asker.offer(3, 16, later)]).toEqual([['2: 0 1'], ['3: 2']]);
     expect(asker.give(1, 0)).toEqual(['1: 6 7']);
-    for (const piece of [0, 1, 2]) asker.give(2, piece, { checkpoint: 16, data: `later ${piece}` });
+    for (const chunk of [0, 1, 2]) asker.give(2, chunk, { checkpoint: 16, data: `later ${chunk}` });
     expect(asker.whole).toEqual(later);
   });
 
@@ -140,7 +140,7 @@ test('the pieces of f replicas are no progress, and make none of them the fastes
   const asker = fetching(20);
   const { downloads } = asker;
   const judged = () => [downloadProgress(downloads, voters), fastestSource(downloads, voters)];
-  for (const piece of [2, 3]) asker.give(2, piece);
+  for (const chunk of [2, 3]) asker.give(2, chunk);
   expect(judged()).toEqual([0, null]);
   asker.give(1, 0);
   expect(judged()).toEqual([1, r(2)]);
@@ -148,9 +148,9 @@ test('the pieces of f replicas are no progress, and make none of them the fastes
 
 test('[K24] of many replicas only three are asked for duplicates, and three others after each timeout', () => {
   const downloads = noDownloads<null>();
-  const offer = { checkpoint: 8, proof: null, pieceDigests: stateOf(1).pieceDigests };
-  const first = takeOffer(downloads, { from: r(1), offer, others: roster(25).slice(1), own: null });
-  const asked = [first, askAfterTimeout(downloads), askAfterTimeout(downloads)];
+  const offer = { checkpoint: 8, proof: null, chunkDigests: stateOf(1).chunkDigests };
+  const first = acceptOffer(downloads, { from: r(1), offer, others: roster(25).slice(1), own: null });
+  const asked = [first, retryChunks(downloads), retryChunks(downloads)];
   expect(asked.map(({ length }) => length)).toEqual([4, 3, 3]);
   expect(new Set(asked.flat().map(({ to }) => to)).size).toBe(10);
 });

@@ -1,12 +1,12 @@
-/** K11: the pool of waiting requests has a share for each member, and the members take turns. */
+/** K11: the pool of waiting requests has a quota for each member, and the members take turns. */
 import { describe, expect, test } from 'vitest';
 import type { SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import { clientId, ownerOf } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { RequestPool, type Shares } from '#protocols/shared/kit/requests/request-pool.ts';
+import { RequestPool, type QuotaLookup } from '#protocols/shared/kit/requests/request-pool.ts';
 import { c, put } from '../../fixtures/ids.ts';
 import { signedRequest } from '../../pbft/statements.ts';
-import { strangers } from '#protocols/shared/contract/service/rights.ts';
+import { commonQuota } from '#protocols/shared/contract/service/rights.ts';
 
 /** `b2` is request 2 of member b, and `b2'` that of its second session. */
 function named(name: string): SignedRequest {
@@ -16,9 +16,9 @@ function named(name: string): SignedRequest {
 }
 
 /** Members from this number on are strangers. */
-const firstStranger = 1_000;
-const shares: Shares = {
-  shareOf: (client) => (client < c(firstStranger).slice(0, -9) ? ownerOf(client) : strangers),
+const firstUngranted = 1_000;
+const quotas: QuotaLookup = {
+  quotaOf: (client) => (client < c(firstUngranted).slice(0, -9) ? ownerOf(client) : commonQuota),
 };
 
 const all = (names: string): SignedRequest[] => names.split(' ').map(named);
@@ -28,7 +28,7 @@ const namesOf = (requests: Iterable<SignedRequest>): string =>
 
 function poolOf(names: string): RequestPool {
   const pool = new RequestPool();
-  for (const request of all(names)) pool.add(request, shares);
+  for (const request of all(names)) pool.add(request, quotas);
   return pool;
 }
 
@@ -44,14 +44,14 @@ describe('[K11] the order', () => {
   test('moves a member that was served behind the others, so that full batches reach everybody', () => {
     const pool = poolOf('a1 a2 b1 b2 c1');
     pool.delete(named('a1'));
-    pool.add(named('c2'), shares);
+    pool.add(named('c2'), quotas);
     expect(namesOf(pool.inTurn())).toBe('b1 c1 a2 b2 c2');
   });
 
   test('puts a member that returns behind the others', () => {
     const pool = poolOf('a1 b1');
     pool.delete(named('a1'));
-    for (const request of all('c1 a2')) pool.add(request, shares);
+    for (const request of all('c1 a2')) pool.add(request, quotas);
     expect(namesOf(pool.inTurn())).toBe('b1 c1 a2');
   });
 
@@ -89,8 +89,8 @@ describe('[K11] the room', () => {
     for (let count = 0; ; count++) {
       const client = clientId(ownerOf(c(member)), count.toString(16).padStart(8, '0'));
       const request = signedRequest(1, put('k', ''), client);
-      if (!pool.hasRoomFor(request, shares)) return count;
-      pool.add(request, shares);
+      if (!pool.hasRoomFor(request, quotas)) return count;
+      pool.add(request, quotas);
     }
   }
 
@@ -109,19 +109,19 @@ describe('[K11] the room', () => {
 
   test('[T10] of all strangers is that of one, and they get one turn', () => {
     const pool = new RequestPool();
-    for (let key = 0; key < 4_096; key++) fill(pool, firstStranger + key);
-    expect(pool.size).toBe(limits.strangers.requestsWaitingMax);
-    pool.add(named('a1'), shares);
+    for (let key = 0; key < 4_096; key++) fill(pool, firstUngranted + key);
+    expect(pool.size).toBe(limits.commonQuota.requestsWaitingMax);
+    pool.add(named('a1'), quotas);
     expect([...pool.inTurn()].findIndex(({ client }) => client === named('a1').client)).toBe(1);
   });
 
   test('[T10] of a latecomer is its own once it has a grant', () => {
     const pool = new RequestPool();
-    const late = signedRequest(1, put('k', ''), c(firstStranger));
-    pool.add(late, shares);
+    const late = signedRequest(1, put('k', ''), c(firstUngranted));
+    pool.add(late, quotas);
     pool.delete(late);
-    fill(pool, firstStranger + 1);
-    expect([shares, { shareOf: ownerOf }].map((now) => pool.hasRoomFor(late, now))).toEqual([
+    fill(pool, firstUngranted + 1);
+    expect([quotas, { quotaOf: ownerOf }].map((now) => pool.hasRoomFor(late, now))).toEqual([
       false,
       true,
     ]);

@@ -7,14 +7,14 @@ import {
   adoptCopy,
   beginCopy,
   compactIfDue,
-  type Copy,
+  type LogCopy,
   isComplete,
-  keepAhead,
+  bufferEntries,
   type CatchUpPart,
   partFor,
   partSchema,
-  wantedBy,
-  wantedSchema,
+  nextPartRequest,
+  partRequestSchema,
 } from '#protocols/shared/log/catching-up.ts';
 import { loadLog } from '#protocols/shared/log/durable.ts';
 import {
@@ -22,12 +22,12 @@ import {
   endQuotaPeriod,
   idlePeriodsMax,
   mayServeEntries,
-  servePiece,
+  serveChunk,
 } from '#protocols/shared/log/transfers.ts';
 import type { LogEntry } from '#protocols/shared/log/log.ts';
-import { collect, pieceOf } from '#protocols/shared/log/pieces.ts';
+import { appendChunk, chunkOf } from '#protocols/shared/log/chunks.ts';
 import type { Snapshot } from '#protocols/shared/log/state.ts';
-import { compacting } from '#protocols/shared/log/faults.ts';
+import { withSnapshotInterval } from '#protocols/shared/log/faults.ts';
 import { anySize } from '../../fixtures/answer-sizes.ts';
 import { c, put, r, request } from '../../fixtures/ids.ts';
 import {
@@ -41,7 +41,7 @@ import {
 import { expectStrictSchema } from '../../fixtures/wire-assertions.ts';
 import { TestFollower } from './test-follower.ts';
 
-const { pieceCharactersMax: size, repeatedBytesAnsweredMax: quota } = limits;
+const { fetchCharactersMax: size, resentBytesMax: quota } = limits;
 
 describe('pieces', () => {
   test.each([
@@ -52,12 +52,12 @@ describe('pieces', () => {
     ['a😀b', 0, 'a', false],
     ['😀', 1, '\ufffd', true],
   ])('of “%s” at %i', (text, offset, data, done) => {
-    expect(pieceOf(text, offset, 2)).toEqual({ offset, data, done });
+    expect(chunkOf(text, offset, 2)).toEqual({ offset, data, done });
   });
 
   test('[K10] only the next one is added, and none after the last', () => {
     const collected = { data: 'ab', done: false };
-    const add = (offset: number, data: string) => collect(collected, { offset, data, done: true });
+    const add = (offset: number, data: string) => appendChunk(collected, { offset, data, done: true });
     expect([add(0, 'ab'), add(3, 'd'), add(2, ''), add(2, 'c'), add(3, 'd')]).toEqual([
       false,
       false,
@@ -71,12 +71,12 @@ describe('pieces', () => {
   test('[K11] their text is bounded', () => {
     const offset = limits.snapshotCharactersMax - 1;
     const collected = { data: 'x'.repeat(offset), done: false };
-    expect(collect(collected, { offset, data: 'ab', done: true })).toBe(false);
-    expect(collect(collected, { offset, data: 'a', done: true })).toBe(true);
+    expect(appendChunk(collected, { offset, data: 'ab', done: true })).toBe(false);
+    expect(appendChunk(collected, { offset, data: 'a', done: true })).toBe(true);
   });
 
   test('[K7] questions and parts are checked in every field', () => {
-    expectStrictSchema(wantedSchema, catchUpWantedAfter(1));
+    expectStrictSchema(partRequestSchema, catchUpWantedAfter(1));
     expectStrictSchema(partSchema, { ...snapshotPart(1, 1, 'text'), entries: [logEntry(1, 1)] });
     const texts = ['x'.repeat(size), 'x'.repeat(size + 1), '\ud800'];
     expect(texts.map((text) => v.is(partSchema, snapshotPart(1, 1, text)))).toEqual([
@@ -97,7 +97,7 @@ describe('serving a state transfer', () => {
 
   /** Asks for piece `nth` of the snapshot `of`. Returns `position/number` of the piece that it gets. */
   function piece(source: TestFollower, [of, nth]: [number, number], newest: number, has = 0) {
-    const served = servePiece(
+    const served = serveChunk(
       source,
       r(1),
       { after: has, snapshot: of, offset: nth * size, size: anySize },
@@ -193,7 +193,7 @@ describe('serving a state transfer', () => {
 
   test('a snapshot leaves the entries in the log that an asker still needs', () => {
     const source = new TestFollower([1, 1, 1, 1, 1, 1, 1]);
-    source.rules = compacting(source.rules, { every: 2, kept: 0 });
+    source.rules = withSnapshotInterval(source.rules, { every: 2, kept: 0 });
     const baseAt = (index: number): number => {
       compactIfDue(source.commit(index));
       return source.state.log.baseIndex;
@@ -210,7 +210,7 @@ describe('a copy', () => {
   const half = (index: number, offset: number, done = false): CatchUpPart =>
     catchUpPart(index, [], { piece: { term: 2, offset, data: 'ab', done }, last: index + 1 });
 
-  function copyOf(from: number, ...parts: CatchUpPart[]): Copy {
+  function copyOf(from: number, ...parts: CatchUpPart[]): LogCopy {
     const copy = beginCopy(r(1), from);
     for (const one of parts) addPart(copy, one);
     return copy;
@@ -224,7 +224,7 @@ describe('a copy', () => {
       addPart(copy, one),
     );
     expect(added).toEqual([true, false, false, true]);
-    expect([wantedBy(copy), isComplete(copy), copy.commit]).toEqual([
+    expect([nextPartRequest(copy), isComplete(copy), copy.commit]).toEqual([
       catchUpWantedAfter(3, 80_000),
       false,
       2,
@@ -252,25 +252,25 @@ describe('a copy', () => {
       catchUpPart(5, [2]),
     ].map((one) => addPart(copy, one));
     expect(added).toEqual([false, false, true, false, false, false, false]);
-    expect(wantedBy(copy)).toEqual({ after: 0, snapshot: 5, offset: 2, size: 80_000 });
+    expect(nextPartRequest(copy)).toEqual({ after: 0, snapshot: 5, offset: 2, size: 80_000 });
     addPart(copy, half(5, 2, true));
-    expect(wantedBy(copy)).toEqual(catchUpWantedAfter(5, 160_000));
+    expect(nextPartRequest(copy)).toEqual(catchUpWantedAfter(5, 160_000));
     expect(copy).toMatchObject({ entries: [], snapshot: { term: 2, data: 'abab' } });
   });
 
   test('takes in the new entries that have arrived meanwhile, up to their first gap', () => {
     const copy = beginCopy(r(1), 0);
-    keepAhead(copy, 2, entriesAfter(2, [1, 1]));
-    keepAhead(copy, 5, entriesAfter(5, [1]));
+    bufferEntries(copy, 2, entriesAfter(2, [1, 1]));
+    bufferEntries(copy, 5, entriesAfter(5, [1]));
     addPart(copy, catchUpPart(0, [1], { last: 3 }));
-    expect(wantedBy(copy)).toEqual(catchUpWantedAfter(1, 40_000));
+    expect(nextPartRequest(copy)).toEqual(catchUpWantedAfter(1, 40_000));
     addPart(copy, catchUpPart(1, [1], { last: 3 }));
     expect([isComplete(copy), copy.entries]).toEqual([true, entriesAfter(0, [1, 1, 1, 1])]);
   });
 
   test('takes them in after its snapshot, and drops them for a newer snapshot', () => {
     const copy = beginCopy(r(1), 0);
-    keepAhead(copy, 4, entriesAfter(4, [2, 2, 2, 2]));
+    bufferEntries(copy, 4, entriesAfter(4, [2, 2, 2, 2]));
     addPart(copy, half(5, 0));
     addPart(copy, half(7, 0));
     addPart(copy, half(7, 2, true));
@@ -281,7 +281,7 @@ describe('a copy', () => {
     const copy = copyOf(0, { ...half(5, 0), last: 5 });
     expect(isComplete(copy)).toBe(false);
     addPart(copy, half(8, 0));
-    expect(wantedBy(copy)).toEqual({ after: 0, snapshot: 8, offset: 2, size: 80_000 });
+    expect(nextPartRequest(copy)).toEqual({ after: 0, snapshot: 8, offset: 2, size: 80_000 });
   });
 
   test('[K7] [K11] takes no snapshot after which a log cannot grow, and no endless log', () => {
@@ -295,8 +295,8 @@ describe('a copy', () => {
       addPart(copy, catchUpPart(index, [1], { last: 2 * length })),
     );
     expect(more).toEqual([true, false]);
-    keepAhead(copy, 0, copy.entries.slice(1));
-    for (const index of [length, length + 1]) keepAhead(copy, index, [logEntry(1, 1)]);
+    bufferEntries(copy, 0, copy.entries.slice(1));
+    for (const index of [length, length + 1]) bufferEntries(copy, index, [logEntry(1, 1)]);
     expect(copy.ahead.size).toBe(length + 1);
   });
 

@@ -10,7 +10,7 @@ import {
   logKey,
   replaceFrom,
   snapshotPositionOf,
-  stoppedIn,
+  stopReasonIn,
   stoppedWrite,
 } from '#protocols/shared/log/durable.ts';
 import {
@@ -24,15 +24,15 @@ import {
   lastPositionWithin,
   latestConfiguration,
   type LogEntry,
-  placedAt,
+  configurationAt,
   termAt,
   truncateFrom,
 } from '#protocols/shared/log/log.ts';
 import {
   entriesSchema,
   entryCodec,
-  type ForClients,
-  forClientsSchemas,
+  type ProxyMessage,
+  proxySchemas,
   logEntrySchema,
 } from '#protocols/shared/log/messages.ts';
 import { baseAfterSnapshot, isSnapshotDue, roomForRequests } from '#protocols/shared/log/rules.ts';
@@ -41,7 +41,7 @@ import { replaceAll } from '#protocols/shared/log/snapshots.ts';
 import type { Snapshot } from '#protocols/shared/log/state.ts';
 import {
   summarizeEntry,
-  summarizeForClients,
+  summarizeProxyMessage,
   summarizeLog,
 } from '#protocols/shared/log/summary.ts';
 import { c, put, r, request, roster } from '../../fixtures/ids.ts';
@@ -121,14 +121,14 @@ describe('the log', () => {
       config(of(6)),
     ]).state;
     const sizes = () => log.configurations.map(({ configuration }) => configuration.voters.length);
-    expect([0, 1, 2, 3].map((index) => placedAt(log.configurations, index).index)).toEqual([
+    expect([0, 1, 2, 3].map((index) => configurationAt(log.configurations, index).index)).toEqual([
       0, 1, 1, 3,
     ]);
     truncateFrom(log, 4);
     expect(latestConfiguration(log)).toEqual({ index: 3, configuration: of(5) });
     compactTo(log, 1);
     expect(sizes()).toEqual([4, 5]);
-    expect(placedAt(log.configurations, 0).index).toBe(1);
+    expect(configurationAt(log.configurations, 0).index).toBe(1);
     truncateFrom(log, 1);
     expect(sizes()).toEqual([4]);
   });
@@ -315,15 +315,15 @@ describe('the disk', () => {
 
   test('says why a replica has stopped', () => {
     const core = new TestFollower();
-    expect(stoppedIn(core.disk)).toBeNull();
+    expect(stopReasonIn(core.disk)).toBeNull();
     core.write([stoppedWrite('a lie')]);
-    expect(stoppedIn(core.disk)).toBe('a lie');
-    expect(stoppedIn(new Map([['stopped', 7]]))).toMatch(/: stopped$/);
+    expect(stopReasonIn(core.disk)).toBe('a lie');
+    expect(stopReasonIn(new Map([['stopped', 7]]))).toMatch(/: stopped$/);
   });
 });
 
 describe('messages', () => {
-  const schema = v.union(forClientsSchemas);
+  const schema = v.union(proxySchemas);
   const context = { incarnation: 1, number: 1 };
   const refused = {
     client: c(0),
@@ -334,7 +334,7 @@ describe('messages', () => {
     reply: { type: 'done', seq: 1, index: 1, result: { ok: true, value: 'x' }, leader: r(0) },
   } as const;
 
-  test.each<[ForClients, string]>([
+  test.each<[ProxyMessage, string]>([
     [{ type: 'ReadIndex', context, read: 'index' }, 'request'],
     [{ type: 'ReadIndexResponse', success: true, context, served: 'lease', index: 1 }, 'granted'],
     [{ type: 'ReadIndexResponse', success: false, context }, 'refused'],
@@ -343,7 +343,7 @@ describe('messages', () => {
     [{ type: 'ForwardReplies', replies: [done, refused] }, 'refused'],
   ])('[K7] $type is checked in every field, and has its shape', (message, shape) => {
     expectStrictSchema(schema, message);
-    expect(summarizeForClients(message)).toEqual({
+    expect(summarizeProxyMessage(message)).toEqual({
       name: message.type,
       term: null,
       shape,

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { leadingOf } from '#protocols/shared/log/state.ts';
+import { leaderRoleOf } from '#protocols/shared/log/state.ts';
 import {
   appendAck,
   append,
@@ -86,10 +86,10 @@ test('[K11] if too many queries wait, the member with the most loses its oldest'
 function owing(to: ReplicaId): RaftTestBench {
   const bench = leaderBench();
   const { context, read } = question(0);
-  const owed = Array.from({ length: limits.readIndicesOwedMax / 2 - 1 }, () => {
+  const pendingReads = Array.from({ length: limits.pendingReadsMax / 2 - 1 }, () => {
     return { to, context, read, index: null, after: 0 };
   });
-  leadingOf(bench.state)?.owed.push(...owed);
+  leaderRoleOf(bench.state)?.pendingReads.push(...pendingReads);
   return bench;
 }
 
@@ -100,7 +100,7 @@ test('[K11] one replica is owed at most half of the read indices', () => {
   expect([eva, eva, ben].map(isRefused)).toEqual([false, true, false]);
 });
 
-test('[K11] the leader’s own clients have a share like any replica', () => {
+test('[K11] the leader’s own clients have a quota like any replica', () => {
   const bench = owing(r(0));
   expect(readRefusalLines(sendQueries(bench, readQuery(1, 'index')))).toEqual([]);
   expect(readRefusalLines(sendQueries(bench, readQuery(2, 'index')))).toEqual(['2 overloaded']);

@@ -20,7 +20,7 @@ const eva = r(2);
 const long = (seq: number): ClientRequest => request(seq, put('x', 'x'.repeat(16_000)), c(1));
 const longs = (count: number) => Array.from({ length: count }, (_, i) => long(i + 1));
 /** So many long texts are passed on before the first answer. */
-const window = Math.floor(limits.requestBytesPassedMax / requestBytes(long(1)));
+const window = Math.floor(limits.requestBytesInFlightMax / requestBytes(long(1)));
 
 function following(): RaftTestBench {
   const bench = new RaftTestBench();
@@ -131,12 +131,12 @@ describe('a follower', () => {
     expect(forwarded(relay(bench, done(1), c(1)), ben)).toEqual([window + 2]);
   });
 
-  test('[K11] refuses a member that has filled its share, and no other', () => {
+  test('[K11] refuses a member that has filled its quota, and no other', () => {
     const bench = new RaftTestBench();
-    const share = limits.requestsWaitingMax * limits.requestsShareMax;
-    expect(noteEffectsOf(bench.request(share + 2))).toMatchObject([
+    const quota = limits.requestsWaitingMax * limits.poolFractionMax;
+    expect(noteEffectsOf(bench.request(quota + 2))).toMatchObject([
       { reason: 'overloaded', count: 2 },
-      { reason: 'no-leader', count: share },
+      { reason: 'no-leader', count: quota },
     ]);
     expect(answers(take(bench, long(1)))).toEqual(['1 no-leader']);
   });

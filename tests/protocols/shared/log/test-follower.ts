@@ -8,7 +8,7 @@ import { applyCommitted } from '#protocols/shared/log/execution.ts';
 import { replaceFrom } from '#protocols/shared/log/durable.ts';
 import type { TransferSource } from '#protocols/shared/log/transfers.ts';
 import { lastIndexOf, type LogEntry } from '#protocols/shared/log/log.ts';
-import type { ForClients } from '#protocols/shared/log/messages.ts';
+import type { ProxyMessage } from '#protocols/shared/log/messages.ts';
 import * as rules from '#protocols/shared/log/rules.ts';
 import { compact } from '#protocols/shared/log/snapshots.ts';
 import { initialLogState, type LeaderHooks } from '#protocols/shared/log/state.ts';
@@ -34,7 +34,7 @@ export class TestFollower implements TransferSource {
   readonly leaderHooks = {} as LeaderHooks;
   readonly disk = new Map<string, Json>();
   rules: rules.LogRules = rules;
-  effects: Effect<ForClients, LogNote>[] = [];
+  effects: Effect<ProxyMessage, LogNote>[] = [];
 
   /** @param terms the term of each entry of its log */
   constructor(terms: readonly number[] = []) {

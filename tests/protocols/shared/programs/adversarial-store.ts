@@ -14,7 +14,7 @@ import {
 } from '#runtime/host/program-runner.ts';
 import { EventQueue } from '#runtime/simulator/event-queue.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
-import { strangers } from '#protocols/shared/contract/service/rights.ts';
+import { commonQuota } from '#protocols/shared/contract/service/rights.ts';
 
 export class RandomScheduler {
   readonly queue = new EventQueue();
@@ -66,7 +66,7 @@ export class AdversarialStore {
       world.late(() => answer({ ok: false, error: 'too-many-in-flight', value: null }));
     const execute = (): void => {
       if (epoch !== this.epoch) return;
-      const result = this.data.apply(command, strangers);
+      const result = this.data.apply(command, commonQuota);
       this.onExecuted(command, result);
       if (!isRefused) world.late(() => answer(result));
     };

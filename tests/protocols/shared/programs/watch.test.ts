@@ -23,7 +23,7 @@ function watched() {
     );
   const feed = (committed = 0) =>
     new ChangeFeed(service, { prefixes: ['w'], committed }, (changes) => {
-      for (const event of watch.addNews(changes)) {
+      for (const event of watch.applyUpdate(changes)) {
         const what = event.type === 'gap' ? `gap ${event.values}` : `${event.key}=${event.value}`;
         told.push(`${event.index} ${what}`);
       }

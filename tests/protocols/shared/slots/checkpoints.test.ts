@@ -2,17 +2,17 @@
 import { describe, expect, test } from 'vitest';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import { listBytesMax } from '#protocols/shared/kit/requests/batches.ts';
-import { readBack } from '#protocols/shared/kit/damage.ts';
+import { tryRecover } from '#protocols/shared/kit/corruption.ts';
 import {
   awaitsCheckpoint,
   learnProof,
   relevanceOfCheckpoint,
 } from '#protocols/shared/slots/checkpoints.ts';
-import { batchWrite, noBatchWrite, readStored } from '#protocols/shared/slots/durable.ts';
+import { batchWrite, deleteBatchWrite, readStored } from '#protocols/shared/slots/durable.ts';
 import { historyOf, snapshotFrom } from '#protocols/shared/slots/execution.ts';
 import { loadStable, resumeSigning } from '#protocols/shared/slots/replica.ts';
 import * as rules from '#protocols/shared/slots/rules.ts';
-import { sendMissing } from '#protocols/shared/slots/helping.ts';
+import { sendMissing } from '#protocols/shared/slots/serving.ts';
 import { applyWrites } from '#runtime/host/storage.ts';
 import {
   diskKeysOf,
@@ -327,7 +327,7 @@ describe('[P22] after a crash', () => {
     (key) => {
       const disk = new Map(new SlotTestBench().goOn(2).disk).set(key, 7);
       const error = expect.stringContaining(key.startsWith('stable') ? 'stable' : key);
-      expect(readBack(() => readStored(disk))).toEqual({ ok: false, error });
+      expect(tryRecover(() => readStored(disk))).toEqual({ ok: false, error });
     },
   );
 });
@@ -337,7 +337,7 @@ test('a batch is deleted from the disk alone', () => {
   applyWrites(disk, [
     batchWrite(1, 'a', batch(1)),
     batchWrite(1, 'b', batch(2)),
-    noBatchWrite(1, 'a'),
+    deleteBatchWrite(1, 'a'),
   ]);
   expect([...disk]).toEqual([['batch/0000000000000001/b', batch(2)]]);
 });

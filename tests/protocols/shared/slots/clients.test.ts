@@ -52,12 +52,12 @@ describe('[P3] a request of a client', () => {
     expect([replyLines(effects), waiting, layer.state.requests.size]).toEqual([['done 1'], [], 0]);
   });
 
-  test('[K11] is refused beyond the share of its member, and that of another member is not', () => {
+  test('[K11] is refused beyond the quota of its member, and that of another member is not', () => {
     const layer = new SlotTestBench();
-    const share = limits.requestsWaitingMax * limits.requestsShareMax;
+    const quota = limits.requestsWaitingMax * limits.poolFractionMax;
     take(
       layer,
-      Array.from({ length: share }, (_, i) => signedRequest(i + 1)),
+      Array.from({ length: quota }, (_, i) => signedRequest(i + 1)),
     );
     const { effects, waiting } = take(layer, [
       signedRequest(9_000),
@@ -259,7 +259,7 @@ test.each([
   [{ note: 'requestsRefused', reason: 'overloaded', count: 2 }, 'plain'],
   [{ note: 'operationRefused', operation: 'toss' }, 'plain'],
 ] as const)('screens warn only of lies: %j is %s', (note, tone) => {
-  const told = toySlotEvents.tell(note, { who: r(1), nameOf: () => 'Ana', waited: '' });
+  const told = toySlotEvents.describe(note, { who: r(1), nameOf: () => 'Ana', waited: '' });
   expect(told).toMatchObject({ tone, text: expect.not.stringContaining('{') });
 });
 

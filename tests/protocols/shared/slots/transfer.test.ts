@@ -4,7 +4,7 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import { takeRequests } from '#protocols/shared/slots/clients.ts';
 import { executedAbove, historyOf } from '#protocols/shared/slots/execution.ts';
 import type { SlotMessage } from '#protocols/shared/slots/messages.ts';
-import { catchUp, helperIfLagging, onFetchTimeout } from '#protocols/shared/slots/transfer.ts';
+import { catchUp, peerIfLagging, onFetchTimeout } from '#protocols/shared/slots/transfer.ts';
 import { anySize } from '../../fixtures/answer-sizes.ts';
 import { diskKeysOf, noteLines, sendLines, timerLines } from '../../fixtures/format-effects.ts';
 import { put, r } from '../../fixtures/ids.ts';
@@ -30,7 +30,7 @@ function offerOf({
   return {
     type: 'STATE',
     checkpoints: stable.checkpoints,
-    pieces: stableSnapshot?.pieceDigests ?? [],
+    pieces: stableSnapshot?.chunkDigests ?? [],
   };
 }
 
@@ -152,7 +152,7 @@ describe('a replica that is behind', () => {
 
   test('[K23] names the next helper while it lacks what f + 1 others had at the last timeout', () => {
     const layer = new SlotTestBench().goOn(3);
-    const helperAt = (...positions: number[]) => helperIfLagging(layer.state, positions);
+    const helperAt = (...positions: number[]) => peerIfLagging(layer.state, positions);
     const oneIsAhead = [helperAt(90, 3, 3), helperAt(90, 3, 3)];
     const twoAreAhead = [helperAt(90, 4, 3), helperAt(90, 5, 3), helperAt(90, 5, 3)];
     expect([...oneIsAhead, ...twoAreAhead]).toEqual([null, null, null, r(3), r(0)]);
@@ -162,7 +162,7 @@ describe('a replica that is behind', () => {
 
   test('[K23] names no helper during a transfer, unless the others are far beyond its proof', () => {
     const { state } = behind();
-    const helpers = [24, 24, 25, 25].map((n) => helperIfLagging(state, [n, n, n]));
+    const helpers = [24, 24, 25, 25].map((n) => peerIfLagging(state, [n, n, n]));
     expect(helpers).toEqual([null, null, null, r(3)]);
   });
 });

@@ -98,7 +98,7 @@ export const controlFuzzActions = {
   read: screenFuzzAction(4, (context) => {
     const { header } = context.view;
     if (header.phase !== 'running' || protocolNamed(header.protocol).instances) return false;
-    const read = context.random.pick(header.ways);
+    const read = context.random.pick(header.readModes);
     if (read === 'lease') context.oracle.noteLeaseRead();
     // A stale replica lacks the newest write first.
     const key = context.oracle.writes.acknowledged.at(-1)?.key ?? 'k1';

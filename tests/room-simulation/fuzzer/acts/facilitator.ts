@@ -3,7 +3,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import {
   defaultRoomSwitches,
   protocolNamed,
-  seatsEnough,
+  seatsForOneFault,
   type RoomProtocolName,
 } from '#protocols/registry.ts';
 import { rosterProblem } from '#runtime/room/epoch/genesis.ts';
@@ -57,7 +57,7 @@ function changeCluster(context: ScreenFuzzContext) {
   if (view.header.phase === 'lobby' || view.bots.bots.length >= botsMax) return false;
   const { facilitatorActions } = screen;
   const protocol = drawNextProtocol(context);
-  const size = seatsEnough(protocol) + random.between(0, 1);
+  const size = seatsForOneFault(protocol) + random.between(0, 1);
   const switchToPbft = () => facilitatorActions.switchToPbft();
   const order = random.pick([
     () => facilitatorActions.changeCluster({ protocol }),

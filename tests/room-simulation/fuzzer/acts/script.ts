@@ -22,7 +22,7 @@ const byScript = (
   run: (context) => context.oracle.script !== null && attack(context.oracle.script, context),
 });
 
-/** The seat of its first tab brings made-up keys, and sends `stop`, if the protocol tolerates a liar. Returns whether it does. */
+/** The seat of its first tab brings Sybil identities, and sends `stop`, if the protocol tolerates a liar. Returns whether it does. */
 export function tellLies({ tabs }: Script, oracle: FuzzOracle): boolean {
   const session = tabs[0]?.screen?.session;
   if (!session?.run?.seated || !oracle.toleratesLie(session)) return false;

@@ -43,7 +43,7 @@ export function setClockRate(owners: readonly Person[], rate: ClockRate): void {
 
 /** Types a command, such as `get colour by index`, and does not wait for its answer. */
 export function sendCommand(person: Person, typed: string): void {
-  const parsed = parseCommand(typed, viewOf(person).header.ways);
+  const parsed = parseCommand(typed, viewOf(person).header.readModes);
   if (!parsed.ok) throw new Error(parsed.error);
   performAction(person, { type: 'send', command: parsed.command });
 }

@@ -220,11 +220,11 @@ describe('without a genesis nothing can be checked', () => {
 test('an archive keeps each statement once, and a flood displaces only the sender’s own', () => {
   const archive = new StatementArchive();
   const calm = signedBySeat(0, commit(0, 1, 'a'));
-  archive.hear(calm);
-  archive.hear({ ...calm });
+  archive.addVerified(calm);
+  archive.addVerified({ ...calm });
   expect(archive.size).toBe(1);
   for (let i = 0; i < limits.statementsArchivedMax + 5; i++) {
-    archive.hear({ ...calm, signer: memberIdOfSeat(1), signature: String(i) });
+    archive.addVerified({ ...calm, signer: memberIdOfSeat(1), signature: String(i) });
   }
   expect(archive.size).toBe(limits.statementsArchivedMax);
   expect([...archive.statements()][0]).toBe(calm);

@@ -128,7 +128,7 @@ describe('the check', () => {
   const markedKey = untrustedText('words', text) as v.GenericSchema<string>;
 
   test('finds a free string in the note of a new protocol', () => {
-    const motto = { schema: text, say: (words: string) => words };
+    const motto = { schema: text, format: (words: string) => words };
     const events = eventTable({ boasted: event('plain', { n: number, motto }, '{who}: {motto}') });
     expect(freeStringsIn(traceBatchSchema({ ...raft, events }))).toEqual([
       '.events[].effects[].note.motto',

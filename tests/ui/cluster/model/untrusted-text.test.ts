@@ -16,7 +16,7 @@ import { batchText } from '#ui/cluster/model/batch-text.ts';
 import { commandSchema, resultSchema } from '#protocols/shared/contract/service/client.ts';
 import { shortCommand } from '#protocols/shared/contract/service/command-text.ts';
 import { checkLinearizability } from '#protocols/shared/checking/linearizability/index.ts';
-import { tellWitness } from '#protocols/shared/checking/linearizability/text.ts';
+import { formatWitness } from '#protocols/shared/checking/linearizability/text.ts';
 import { storeEvents } from '#protocols/noconsensus/events.ts';
 import {
   describeMessage,
@@ -90,7 +90,7 @@ function noted(writer: MemberId, command: Command): string {
   const write = summarizeBatch([{ command }]);
   const note = { note: 'stored', write, writer, time: 1, seq: 1 } as const;
   const circumstances = { who: ana, nameOf: memberNameTag, waited: '' };
-  return present(storeEvents.tell(tagger.data(storeEvents.schema, note, ana), circumstances)).text;
+  return present(storeEvents.describe(tagger.data(storeEvents.schema, note, ana), circumstances)).text;
 }
 
 /** What a screen keeps of a value that its client read. */
@@ -315,7 +315,7 @@ test('[T6] a violation of linearizability loses the texts of a removed guest, an
     },
   ]);
   const verdict = tagger.verdict(found, ana);
-  const tagged = verdict.verdict === 'violation' ? tellWitness(verdict) : '';
+  const tagged = verdict.verdict === 'violation' ? formatWitness(verdict) : '';
   expect(filter()(tagged)).toMatch(/"RUDE KEY".*"RUDE 2" +← cannot be explained/s);
   room.remove(eve);
   expect(JSON.stringify(filter()([tagged, verdict]))).not.toContain('RUDE');

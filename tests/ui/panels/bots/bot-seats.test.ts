@@ -1,6 +1,6 @@
 /** Which bot gives up its seat, and how many bots a room needs. */
 import { describe, expect, test } from 'vitest';
-import { seatsEnough } from '#protocols/registry.ts';
+import { seatsForOneFault } from '#protocols/registry.ts';
 import {
   botToReplace,
   seatTransferRequest,
@@ -31,7 +31,7 @@ function member(n: number, over: Partial<LobbyMember> = {}): LobbyMember {
 }
 
 test('seats are filled up to the smallest room that tolerates a fault', () => {
-  expect(['raft', 'pbft', 'hotstuff'].map((name) => seatsEnough(name as 'raft'))).toEqual([
+  expect(['raft', 'pbft', 'hotstuff'].map((name) => seatsForOneFault(name as 'raft'))).toEqual([
     3, 4, 4,
   ]);
 });

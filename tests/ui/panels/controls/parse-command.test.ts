@@ -11,8 +11,8 @@ import { nonEmpty } from '../../../setup/present.ts';
 
 const every: readonly Served[] = ['log', ...readModes];
 
-const command = (line: string, ways = every) => {
-  const parsed = parseCommand(line, ways);
+const command = (line: string, readModes = every) => {
+  const parsed = parseCommand(line, readModes);
   return parsed.ok ? parsed.command : parsed.error;
 };
 

@@ -52,7 +52,7 @@ function line(situation: Situation): string {
     epoch: 1,
     protocol: 'raft',
     switches: [],
-    ways: ['log'],
+    readModes: ['log'],
     voters: 3,
     unseatedBecause: '',
     profile: 'wifi',

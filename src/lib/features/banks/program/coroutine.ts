@@ -5,7 +5,7 @@
 import { wasExecuted, type Result } from '#protocols/shared/contract/service/client.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type {
-  Moment,
+  StepContext,
   Program,
   ProgramCommand,
   ProgramEffect,
@@ -54,8 +54,8 @@ export function* emitOutput<Output>(output: Output): Coroutine<Output> {
   yield { type: 'emit', output };
 }
 
-export function* readCurrentMoment(): Coroutine<never, Moment> {
-  return (yield { type: 'readMoment' }) as Moment;
+export function* readCurrentMoment(): Coroutine<never, StepContext> {
+  return (yield { type: 'readMoment' }) as StepContext;
 }
 
 /** Runs at least one coroutine concurrently, and returns their results in order. */
@@ -90,7 +90,7 @@ class CoroutineRunner<Output> implements Program<never, Output> {
   readonly #home: BankIndex | null;
   readonly #waiting = new Map<number, SuspendedTask<Output>>();
   #nextId = 1;
-  #moment: Moment = { now: 0, timeOfDay: 0, random: 0 };
+  #moment: StepContext = { now: 0, timeOfDay: 0, random: 0 };
   #effects: ProgramEffect<Output>[] = [];
 
   constructor(main: Coroutine<Output>, home: BankIndex | null) {
@@ -98,7 +98,7 @@ class CoroutineRunner<Output> implements Program<never, Output> {
     this.#home = home;
   }
 
-  step(event: ProgramEvent<never>, moment: Moment): readonly ProgramEffect<Output>[] {
+  step(event: ProgramEvent<never>, moment: StepContext): readonly ProgramEffect<Output>[] {
     this.#moment = moment;
     this.#effects = [];
     if (event.type === 'start') this.#resume({ coroutine: this.#main, done: () => undefined });

@@ -4,7 +4,7 @@ import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import type { KeyObservation } from '#features/printer/program/lock.ts';
 import { lockStateOf, sessionKey } from '#features/printer/program/lock-encoding.ts';
-import { PollProgram, type Polled } from '#protocols/shared/programs/poll.ts';
+import { PollProgram, type PollResult } from '#protocols/shared/programs/poll.ts';
 import { KeyWatch, type WatchEvent, type WatchUpdate } from '#protocols/shared/programs/watch.ts';
 import type { ProgramRunner } from '#runtime/host/program-runner.ts';
 import type { PrintingDevice } from './device.ts';
@@ -13,7 +13,7 @@ export class LockView {
   watch = new KeyWatch();
   readonly #device: PrintingDevice;
   readonly #onChange: (observed: KeyObservation) => void;
-  readonly #poll: ProgramRunner<readonly string[], Polled>;
+  readonly #poll: ProgramRunner<readonly string[], PollResult>;
   readonly #polled = new Map<string, string | null>();
   #polledKeys: readonly string[] = [];
   #keys: readonly string[] = [];
@@ -58,7 +58,7 @@ export class LockView {
 
   /** Takes a watch update of the own replica, and returns the events that are new. */
   applyUpdate(update: WatchUpdate): readonly WatchEvent[] {
-    const events = this.watch.addNews(update);
+    const events = this.watch.applyUpdate(update);
     if (events.length > 0) this.#emitChanges();
     return events;
   }

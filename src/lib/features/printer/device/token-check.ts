@@ -4,7 +4,7 @@
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { lockStateOf, printerLockKey } from '#features/printer/program/lock-encoding.ts';
-import { PollProgram, type Polled } from '#protocols/shared/programs/poll.ts';
+import { PollProgram, type PollResult } from '#protocols/shared/programs/poll.ts';
 import type { ProgramRunner } from '#runtime/host/program-runner.ts';
 import type { PrintingDevice } from './device.ts';
 
@@ -18,7 +18,7 @@ export interface SuspectFencingToken {
 function readLock(
   device: PrintingDevice,
   onText: (text: string | null) => void,
-): ProgramRunner<readonly string[], Polled> {
+): ProgramRunner<readonly string[], PollResult> {
   const reader = device.run(new PollProgram(device.ttl().short / 10), ({ value }) => {
     reader.end();
     onText(value);

@@ -6,7 +6,7 @@ import type { Result } from '#protocols/shared/contract/service/client.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import type {
-  Moment,
+  StepContext,
   ProgramCommand,
   ProgramEffect,
   ProgramEvent,
@@ -136,7 +136,7 @@ export class LeaseLock {
   }
 
   /** Sends the command that is due, or sets the timer for it. */
-  step(moment: Moment): Effects {
+  step(moment: StepContext): Effects {
     if (!this.isWanted) {
       this.#draw = null;
       this.#lateClaims = 0;
@@ -157,7 +157,7 @@ export class LeaseLock {
   }
 
   /** The next command, and its time. */
-  #next(moment: Moment): { at: Ticks; command: ProgramCommand; claims?: HeldLock } | null {
+  #next(moment: StepContext): { at: Ticks; command: ProgramCommand; claims?: HeldLock } | null {
     const { key, holder, rules } = this.#config;
     const { short, full } = this.#config.ttl();
     const read = { op: 'get', key } as const;

@@ -4,7 +4,7 @@
  */
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type {
-  Moment,
+  StepContext,
   Program,
   ProgramEffect,
   ProgramEvent,
@@ -51,7 +51,7 @@ export class PrintPageProgram implements Program<PrintPageProgramInput, PrintPag
     this.#lineTicks = ticksPerLineOf(config.ttl().short);
   }
 
-  step(event: ProgramEvent<PrintPageProgramInput>, moment: Moment): Effects {
+  step(event: ProgramEvent<PrintPageProgramInput>, moment: StepContext): Effects {
     this.lock.onEvent(event, moment.now);
     const effects = [
       ...this.#handleEvent(event, moment.now),

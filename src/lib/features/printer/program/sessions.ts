@@ -4,7 +4,7 @@
  */
 import type { Result } from '#protocols/shared/contract/service/client.ts';
 import type {
-  Moment,
+  StepContext,
   Program,
   ProgramEffect,
   ProgramEvent,
@@ -29,7 +29,7 @@ export class SessionProgram implements Program<KeyObservation, never> {
     return this.#lock.lacksRoom;
   }
 
-  step(event: ProgramEvent<KeyObservation>, moment: Moment): readonly ProgramEffect<never>[] {
+  step(event: ProgramEvent<KeyObservation>, moment: StepContext): readonly ProgramEffect<never>[] {
     this.#lock.onEvent(event, moment.now);
     if (event.type === 'input') this.#lock.onWatched(event.input.text, moment.now);
     return this.#lock.step(moment);

@@ -1,5 +1,5 @@
 /** How long the lock and the sessions last without a renewal. It follows from the genesis, so all devices agree on it. */
-import { ticksOfSilence } from '#protocols/shared/client/core.ts';
+import { suspicionTicks } from '#protocols/shared/client/core.ts';
 import type { Outage } from '#protocols/shared/contract/display/outage.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { Timing } from '#protocols/shared/contract/timing.ts';
@@ -39,12 +39,12 @@ function longestWaitOf(protocol: AnyOutline, cluster: Cluster): Ticks {
     askedInVain * silenceOf(timing) +
     Math.max(...leaderWaits) +
     flightsPerCommand * timing.flightTicks +
-    (protocol.unluckyTicks?.(timing) ?? 0)
+    (protocol.tailLatencyTicks?.(timing) ?? 0)
   );
 }
 
 const silenceOf = ({ clientRetryTicks, flightTicks }: Timing): Ticks =>
-  ticksOfSilence({ retryTicks: clientRetryTicks, flightTicks });
+  suspicionTicks({ retryTicks: clientRetryTicks, flightTicks });
 
 /**
  * The leader is down, and so are the replicas after it, or every second or third of them. Gaps are worse for a protocol

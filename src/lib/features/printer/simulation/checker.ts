@@ -2,7 +2,7 @@
  * Checks LKI1, LKI2, LKI3, LKI5 and LK10 from outside, by the true clock. `fuzz-run.ts` checks LKI4 and LKI6, and
  * `lone-holder.ts` LKI7 and LKI8.
  */
-import { isOrder } from '#protocols/shared/contract/service/commands.ts';
+import { isAdminCommand } from '#protocols/shared/contract/service/commands.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { KeyValueStore } from '#protocols/shared/contract/service/state-machine.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
@@ -12,7 +12,7 @@ import type { PrintClient } from '#features/printer/device/print-client.ts';
 import { lockWatchKeyPrefixes } from '#features/printer/device/device.ts';
 import type { PrintServerState } from '#features/printer/device/print-server.ts';
 import type { Simulation } from '#runtime/simulator/simulation.ts';
-import { strangers } from '#protocols/shared/contract/service/rights.ts';
+import { commonQuota } from '#protocols/shared/contract/service/rights.ts';
 
 type Change = Extract<WatchEvent, { type: 'change' }>;
 
@@ -111,10 +111,10 @@ export class PrintingChecker {
     while (this.#replayed < applied.length) {
       const index = ++this.#replayed;
       const { command, result } = applied[index - 1] ?? {};
-      if (!command || isOrder(command) || !result?.ok) continue;
+      if (!command || isAdminCommand(command) || !result?.ok) continue;
       if (!lockWatchKeyPrefixes.some((prefix) => command.key.startsWith(prefix))) continue;
       const before = this.#store.read(printerLockKey);
-      this.#store.apply(command, strangers, (write) =>
+      this.#store.apply(command, commonQuota, (write) =>
         this.#changes.push({ type: 'change', index, ...write }),
       );
       if (command.key === printerLockKey) this.#checkTake(before, this.#store.read(printerLockKey));

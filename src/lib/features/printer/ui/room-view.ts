@@ -1,6 +1,6 @@
 /** What one member's screen shows of the printer. */
 import { hasLog } from '#protocols/shared/contract/protocol.ts';
-import { isolated } from '#protocols/shared/contract/display/words.ts';
+import { bidiIsolate } from '#protocols/shared/contract/display/words.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { emptyScene, type ClusterScene } from '#runtime/hall/cluster-scene.ts';
 import { emptyPrinterBoard } from '#features/printer/device/messages.ts';
@@ -20,7 +20,7 @@ export function printerRoomView(controller: PrinterController) {
   const people: PrinterUsers = {
     seats,
     all: [...seats, ...session.members.present().map(({ id }) => id)],
-    nameOf: (id) => isolated(session.moderation.nameOf(id)),
+    nameOf: (id) => bidiIsolate(session.moderation.nameOf(id)),
   };
   return {
     board: instance?.board ?? emptyPrinterBoard,

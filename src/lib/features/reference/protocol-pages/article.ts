@@ -81,7 +81,7 @@ async function lieLinks(name: ProtocolName): Promise<ArticleLink[]> {
     loadLieMenu(name),
     protocolNamed(name).harness(),
   ]);
-  const n = familyOf(name).alone;
+  const n = familyOf(name).demoSeats;
   const room = { n, f: harness.liarsTolerated(n, []), liars: 1, isLeader: true };
   return choicesIn(room).map((lie) => ({
     href: `#/alone/${name}/lie/${lie.id}`,

@@ -30,7 +30,7 @@ export function clusterSketchOf(family: Family): ClusterSketchData {
   const { terms } = protocolNamed(family.forms[0].name);
   const place = families.indexOf(family);
   return {
-    seats: family.alone,
+    seats: family.demoSeats,
     colours: [place % 6],
     leaders: terms.legend.leader === null ? [] : [0],
     liars: family.signed ? [1 + (place % 3)] : [],

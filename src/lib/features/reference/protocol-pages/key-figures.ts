@@ -1,7 +1,7 @@
 /** The figures of a protocol, computed from its quorums, its formulas and a simulated run. */
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import type { Guide } from '#protocols/shared/contract/display/guide.ts';
-import { seatsEnough, type AnyProtocol, type ProtocolName } from '#protocols/registry.ts';
+import { seatsForOneFault, type AnyProtocol, type ProtocolName } from '#protocols/registry.ts';
 import { recordMessageFlow } from './message-flow.ts';
 
 export interface ProtocolKeyFigure {
@@ -27,7 +27,7 @@ const inTermsOfF = (count: number): string => `${count === 2 ? '' : count - 1}f 
 /** With all switches off. */
 export function protocolKeyFiguresOf(harness: AnyHarness, guide: Guide): ProtocolKeyFigure[] {
   const { protocol } = harness;
-  const n = seatsEnough(protocol.name as ProtocolName);
+  const n = seatsForOneFault(protocol.name as ProtocolName);
   const quorum = protocol.quorum(n);
   const mayLie = harness.liarsTolerated(n, []) > 0;
   return [

@@ -7,10 +7,10 @@ import {
   type ScriptAction,
   type ScriptStep,
 } from '#protocols/shared/checking/schedule.ts';
-import type { CountSorter } from '#protocols/shared/contract/display/counts.ts';
+import type { MessageClassifier } from '#protocols/shared/contract/display/counts.ts';
 import type { Guide } from '#protocols/shared/contract/display/guide.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
-import { seatsEnough, type AnyProtocol, type ProtocolName } from '#protocols/registry.ts';
+import { seatsForOneFault, type AnyProtocol, type ProtocolName } from '#protocols/registry.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import type { PacketInTransit } from '#runtime/simulator/packets.ts';
 import { playbackOf, type ScriptPlayback } from '#runtime/simulator/scripts/playback.ts';
@@ -148,13 +148,13 @@ class FlowRecorder {
   readonly decided = new Map<number, Ticks>();
   readonly #protocol: AnyProtocol;
   readonly #playback: ScriptPlayback;
-  readonly #sorters = new Map<string, CountSorter<unknown> | undefined>();
+  readonly #sorters = new Map<string, MessageClassifier<unknown> | undefined>();
   /** The names of the messages that the cluster sends when it has nothing to do. */
   #heartbeats: readonly string[] = [];
 
   constructor(harness: AnyHarness) {
     const { name, title } = harness.protocol;
-    const nodes = seatsEnough(name as ProtocolName);
+    const nodes = seatsForOneFault(name as ProtocolName);
     this.#protocol = harness.protocol;
     this.names = simulatedMemberNames.slice(0, nodes);
     const world = {

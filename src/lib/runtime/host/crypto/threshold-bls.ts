@@ -27,7 +27,7 @@ import {
   secretOf,
   sharesNeeded,
   type CiphertextLabel,
-  type Secret,
+  type ThresholdKeyKind,
 } from '#protocols/shared/kit/signatures/threshold.ts';
 import { falseSharesAmong } from './aggregation.ts';
 import { BlsScheme, hashToSharePoint } from './bls.ts';
@@ -40,7 +40,7 @@ type Key = InstanceType<typeof G2.Point>;
 /** What a genesis says about the threshold keys. All of it is public. */
 export interface ThresholdKeyDeal {
   /** For each secret: the f + 1 coefficients of its polynomial as points of G2. The first is the cluster's key. */
-  readonly commitments: Readonly<Record<Secret, readonly string[]>>;
+  readonly commitments: Readonly<Record<ThresholdKeyKind, readonly string[]>>;
   /** An X25519 key that the dealer has made for this deal alone. */
   readonly dealerKey: string;
   /** For each seat: its parts of both secrets, encrypted to its own key. */
@@ -48,7 +48,7 @@ export interface ThresholdKeyDeal {
 }
 
 const secrets = ['COIN', 'DECRYPT'] as const;
-const bySecret = <T>(make: (secret: Secret, i: number) => T): Record<Secret, T> => ({
+const bySecret = <T>(make: (secret: ThresholdKeyKind, i: number) => T): Record<ThresholdKeyKind, T> => ({
   COIN: make('COIN', 0),
   DECRYPT: make('DECRYPT', 1),
 });
@@ -148,9 +148,9 @@ export class ThresholdBls implements ThresholdScheme {
   readonly #voters: readonly MemberId[];
   readonly #commitments: ThresholdKeyDeal['commitments'];
   /** Has the cluster's key as its only one. */
-  readonly #cluster: Record<Secret, BlsScheme>;
+  readonly #cluster: Record<ThresholdKeyKind, BlsScheme>;
   /** Has the seats' keys. Only a false share makes them necessary. */
-  readonly #seats: Partial<Record<Secret, BlsScheme>> = {};
+  readonly #seats: Partial<Record<ThresholdKeyKind, BlsScheme>> = {};
   readonly #random: RandomBytes;
   #encryptionKey: Key | undefined;
 
@@ -214,7 +214,7 @@ export class ThresholdBls implements ThresholdScheme {
     });
   }
 
-  #seatsOf(secret: Secret): BlsScheme {
+  #seatsOf(secret: ThresholdKeyKind): BlsScheme {
     const known = this.#seats[secret];
     if (known) return known;
     const points = this.#commitments[secret].map((hex) => G2.Point.fromHex(hex));

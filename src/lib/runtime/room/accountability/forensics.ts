@@ -3,6 +3,7 @@
  * and the lies that this tab's replica is set to tell. A declaration convicts nobody, and evidence needs no
  * declaration.
  */
+import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { declaredLies, ownLieId, type Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { FileFailure } from '#protocols/shared/contract/sandbox.ts';
@@ -46,7 +47,7 @@ const liesMax = 60;
 const doubtfulAfter = 4;
 
 /** Two replicas with one key. */
-const twin: Behaviour = { what: 'G9', to: null, with: [], when: null };
+const twin: Behaviour = { what: genericLie.twin, to: null, with: [], when: null };
 
 const sourceIn = (behaviours: readonly Behaviour[]): string | undefined =>
   behaviours.find(({ what }) => what === ownLieId)?.source;

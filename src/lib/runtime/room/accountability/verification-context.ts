@@ -1,7 +1,7 @@
 /** Verifies the statements of one epoch with nothing but its genesis. */
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
-import { aggregateOf, namedBy } from '#protocols/shared/kit/signatures/aggregate.ts';
+import { aggregateOf, signersInBitmap } from '#protocols/shared/kit/signatures/aggregate.ts';
 import type { VerificationContext } from '#protocols/shared/kit/evidence/evidence.ts';
 import {
   signedText,
@@ -34,7 +34,7 @@ export function verificationContextOf(genesis: Genesis): VerificationContext {
       if (!key) return false;
       const aggregate = aggregateOf(statement);
       if (aggregate) {
-        return namedBy(aggregate.signers, voters).includes(signer) && scheme.isGood(aggregate);
+        return signersInBitmap(aggregate.signers, voters).includes(signer) && scheme.isGood(aggregate);
       }
       const text = signedText(domain, body, share);
       const name = `${signer} ${signature} ${text}`;

@@ -38,7 +38,7 @@ export function thresholdKeysFor(
   roster: readonly RosterSeat[],
   randomBytes: Platform['randomBytes'],
 ): Pick<Genesis, 'deal'> {
-  if (!protocolNamed(protocol).isDealt) return {};
+  if (!protocolNamed(protocol).needsDealer) return {};
   return {
     deal: createThresholdKeyDeal(
       roster.map(({ publicKey }) => publicKey),

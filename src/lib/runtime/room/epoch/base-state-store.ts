@@ -9,7 +9,7 @@ import {
   storeSnapshotSchema,
   type StoreSnapshot,
 } from '#protocols/shared/contract/service/state-machine.ts';
-import type { Pieces } from '#protocols/shared/kit/certified-state.ts';
+import type { ChunkedState } from '#protocols/shared/kit/certified-state.ts';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { parseSlices } from '#protocols/shared/kit/encoding/slices.ts';
 import { storePiecesOf } from '#runtime/host/store-pieces.ts';
@@ -45,7 +45,7 @@ export class BaseStateStore {
   readonly #requests: PeerRequests<string, StoreSnapshot>;
   readonly #downloads = new Map<string, StateDownload>();
   /** The first question reads and cuts a state. Others cannot add one, so they cannot cause that work again. */
-  readonly #served = new BoundedMap<string, { pieces?: Promise<Pieces | null> }>(
+  readonly #served = new BoundedMap<string, { pieces?: Promise<ChunkedState | null> }>(
     servedStatesMax,
     'write',
   );
@@ -108,7 +108,7 @@ export class BaseStateStore {
     const held = await served.pieces;
     if (!held) return;
     if (question.type === 'stateWanted') {
-      const pieceDigests = question.hasList ? [] : held.pieceDigests;
+      const pieceDigests = question.hasList ? [] : held.chunkDigests;
       return send(to, { type: 'state', state, pieceDigests });
     }
     const data = held.pieces[question.piece];

@@ -32,7 +32,7 @@ export function usesAggregateSignatures(
   protocol: RoomProtocolName,
   switches: readonly string[],
 ): boolean {
-  return protocolNamed(protocol).sharing?.(switches) ?? false;
+  return protocolNamed(protocol).usesAggregates?.(switches) ?? false;
 }
 
 const hexSchema = (digits: number) => v.pipe(v.string(), v.length(digits), v.regex(/^[0-9a-f]*$/));
@@ -106,7 +106,7 @@ export const genesisSchema = v.pipe(
     'BLS keys where none are used, or none where they are',
   ),
   v.check(({ protocol, roster: { length: n }, deal }) => {
-    if (!protocolNamed(protocol).isDealt) return deal === undefined;
+    if (!protocolNamed(protocol).needsDealer) return deal === undefined;
     const isOfDegreeF = ({ length }: string[]) => length === sharesNeeded(n);
     return deal?.sealed.length === n && Object.values(deal.commitments).every(isOfDegreeF);
   }, 'threshold keys that do not fit the protocol or the roster'),

@@ -5,7 +5,7 @@
  */
 import * as v from 'valibot';
 import { replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
-import type { Order } from '#protocols/shared/contract/service/commands.ts';
+import type { AdminCommand } from '#protocols/shared/contract/service/commands.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { hasLog } from '#protocols/shared/contract/protocol.ts';
@@ -28,7 +28,7 @@ interface EpochOrders {
   /** Who has a grant by the genesis and by this member's orders; `null` until the seat has been read. */
   granted: Set<MemberId> | null;
   /** Grants and withdrawals without an answer, by their id in `run`. */
-  readonly unanswered: Map<number, Exclude<Order, { op: 'stop' }>>;
+  readonly unanswered: Map<number, Exclude<AdminCommand, { op: 'stop' }>>;
   /** Members whose grant found no place. They are tried again after a withdrawal. */
   readonly refused: Set<MemberId>;
   /** Whether this member's replica has had no room for a stranger. Then a latecomer cannot write without its grant. */

@@ -11,14 +11,14 @@ import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import { wellFormed } from '#protocols/shared/contract/service/commands.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { isPiece, type Pieces } from '#protocols/shared/kit/certified-state.ts';
+import { isValidChunk, type ChunkedState } from '#protocols/shared/kit/certified-state.ts';
 import {
-  askAfterTimeout,
+  retryChunks,
   noDownloads,
-  piecesGiven,
-  takeOffer,
-  takePiece,
-  type PieceQuestion,
+  chunksReceived,
+  acceptOffer,
+  acceptChunk,
+  type ChunkRequest,
 } from '#protocols/shared/kit/downloads.ts';
 import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
 import { storeDigestOf } from '#runtime/host/store-pieces.ts';
@@ -30,7 +30,7 @@ export const stateMessageSchemas = [
   v.strictObject({
     type: v.literal('state'),
     state: digestSchema,
-    pieceDigests: v.pipe(v.array(digestSchema), v.maxLength(limits.statePiecesMax), v.readonly()),
+    pieceDigests: v.pipe(v.array(digestSchema), v.maxLength(limits.stateChunksMax), v.readonly()),
   }),
   v.strictObject({ type: v.literal('pieceWanted'), state: digestSchema, piece: integerSchema }),
   v.strictObject({
@@ -56,7 +56,7 @@ const checkpoint = 0;
 
 export class StateDownload {
   /** `null` until all pieces have come. */
-  whole: Pieces | null = null;
+  whole: ChunkedState | null = null;
   /** The most pieces that it has had from its sources. A liar cannot raise this by starting again. */
   progress = 0;
   readonly #state: string;
@@ -66,7 +66,7 @@ export class StateDownload {
   #asked: readonly MemberId[] = [];
   /** Those of them that have answered. One that then sends a false piece stays here, and is not asked again. */
   #holders: readonly MemberId[] = [];
-  #pieceDigests: readonly string[] | null = null;
+  #chunkDigests: readonly string[] | null = null;
   #periods = 0;
   /** Whether nothing has come in this period. */
   #isQuiet = false;
@@ -86,7 +86,7 @@ export class StateDownload {
     const asked = this.#asked.filter((id) => linked.includes(id));
     this.#holders = this.#holders.filter((id) => asked.includes(id));
     const isRepeat = this.#periods++ % periodsPerRepeat === 0;
-    if (isRepeat || this.#isQuiet) this.#askForPieces(askAfterTimeout(this.#downloads));
+    if (isRepeat || this.#isQuiet) this.#askForPieces(retryChunks(this.#downloads));
     if (isRepeat) this.#ask(asked.filter((id) => !this.#holders.includes(id)));
     const count = this.#isQuiet ? linked.length : Math.max(firstSources, asked.length);
     const added = linked.filter((id) => !asked.includes(id)).slice(0, count);
@@ -98,36 +98,36 @@ export class StateDownload {
   /** Returns what is wrong with the answer, `null` if nothing is. */
   onAnswer(from: MemberId, answer: StateAnswer): string | null {
     if (answer.type === 'state') return this.#onList(from, answer.pieceDigests);
-    const outcome = takePiece(this.#downloads, { ...answer, from, checkpoint }, { isPiece });
+    const outcome = acceptChunk(this.#downloads, { chunk: answer.piece, data: answer.data, from, checkpoint }, { isValidChunk });
     if (outcome.type === 'false') return 'a piece whose digest is not the one asked for';
     this.#isQuiet = false;
-    this.progress = Math.max(this.progress, piecesGiven(this.#downloads));
+    this.progress = Math.max(this.progress, chunksReceived(this.#downloads));
     if (outcome.type === 'whole') this.whole = outcome.state;
-    else this.#askForPieces(outcome.questions);
+    else this.#askForPieces(outcome.requests);
     return null;
   }
 
-  #onList(from: MemberId, pieceDigests: readonly string[]): string | null {
+  #onList(from: MemberId, chunkDigests: readonly string[]): string | null {
     // An empty list may answer an earlier download, which nobody has waited for to its end.
-    if (this.#holders.includes(from) || (this.#pieceDigests ?? pieceDigests).length === 0)
+    if (this.#holders.includes(from) || (this.#chunkDigests ?? chunkDigests).length === 0)
       return null;
-    if (!this.#pieceDigests && storeDigestOf({ pieceDigests }) !== this.#state) {
+    if (!this.#chunkDigests && storeDigestOf({ chunkDigests }) !== this.#state) {
       return 'a state whose digest is not the one asked for';
     }
-    this.#pieceDigests ??= pieceDigests;
+    this.#chunkDigests ??= chunkDigests;
     this.#holders = [...this.#holders, from];
     this.#isQuiet = false;
-    const offer = { checkpoint, proof: null, pieceDigests: this.#pieceDigests };
-    this.#askForPieces(takeOffer(this.#downloads, { from, offer, others: [], own: null }));
+    const offer = { checkpoint, proof: null, chunkDigests: this.#chunkDigests };
+    this.#askForPieces(acceptOffer(this.#downloads, { from, offer, others: [], own: null }));
     return null;
   }
 
   #ask(members: readonly MemberId[]): void {
-    const hasList = this.#pieceDigests !== null;
+    const hasList = this.#chunkDigests !== null;
     for (const to of members) this.#send(to, { type: 'stateWanted', state: this.#state, hasList });
   }
 
-  #askForPieces(questions: readonly PieceQuestion[]): void {
+  #askForPieces(questions: readonly ChunkRequest[]): void {
     const state = this.#state;
     for (const { to, pieces } of questions) {
       this.#send(to, ...pieces.map((piece) => ({ type: 'pieceWanted', state, piece }) as const));

@@ -16,7 +16,7 @@ import type { KeyValueStorage } from '#runtime/platform/platform.ts';
  * out what the others said.
  */
 export const writerClaimsMax = 20_000;
-/** The share of one reporter is at least this: its store and its log. */
+/** The quota of one reporter is at least this: its store and its log. */
 const shareMin = 600;
 /** Keys and values that survive a reload: twice the entries that a screen shows of the store. */
 const storedMax = 400;

@@ -14,9 +14,9 @@ import type { MessageType } from '../guard/message-table.ts';
 interface Limits {
   /** What the next tab passes or queues. */
   readonly whole: RateLimiter;
-  /** The part of it for receivers who got more than their share. The rest is kept for the others. */
+  /** The part of it for receivers who got more than their quota. The rest is kept for the others. */
   readonly open: RateLimiter;
-  /** By receiver: its equal share in a full room. */
+  /** By receiver: its equal quota in a full room. */
   readonly shares: MemberMap<RateLimiter>;
 }
 

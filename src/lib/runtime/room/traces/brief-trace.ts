@@ -14,7 +14,7 @@ export function briefBatchOf(batch: TraceBatch<unknown>, protocol: Outline): Tra
     events.findLast(({ effects }) => effects.some(matches));
   const forArc = events.findLast(({ cause, effects }) =>
     [cause, ...effects].some(
-      (one) => 'timer' in one && protocol.terms.patience.includes(one.timer),
+      (one) => 'timer' in one && protocol.terms.leaderTimers.includes(one.timer),
     ),
   );
   const forDots =

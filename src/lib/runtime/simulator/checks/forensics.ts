@@ -103,7 +103,7 @@ export class SimulatedForensics {
   addVerified(self: ReplicaId, statement: Signed): void {
     if (this.isLiar(self)) return;
     const transcript = this.#transcriptOf(self);
-    transcript.archive.hear(statement);
+    transcript.archive.addVerified(statement);
     this.#see(statement);
     this.#verifySuspects();
     this.#count(self, transcript, statement);
@@ -192,7 +192,7 @@ export class SimulatedForensics {
     const verdictsWith = (shown: readonly Signed[]): ForkVerdict[] =>
       [...this.#transcripts.values()].map(({ archive }) => {
         for (const held of archive.takeUnverified()) {
-          if (this.#verification.isSigned(held)) archive.hear(held);
+          if (this.#verification.isSigned(held)) archive.addVerified(held);
         }
         const atHand = [...archive.statements(), ...shown];
         return this.#rules.whoLied([earlier.votes, later.votes], atHand, this.#verification);

@@ -1,7 +1,7 @@
 /** Checks the clients' answers against the executed log (I14, I16). */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import { wasExecuted } from '#protocols/shared/contract/service/client.ts';
-import { tellWitness } from '#protocols/shared/checking/linearizability/text.ts';
+import { formatWitness } from '#protocols/shared/checking/linearizability/text.ts';
 import { checkLinearizability } from '#protocols/shared/checking/linearizability/index.ts';
 import type { ClientCall } from '../clients.ts';
 import type { Simulation } from '../simulation.ts';
@@ -58,7 +58,7 @@ function checkOrder(history: readonly ClientCall[]): HistoryFinding {
   const verdict = checkLinearizability(history, { stepsMax: searchStepsMax });
   if (verdict.verdict === 'ok') return 'ok';
   if (verdict.verdict === 'unknown') return 'open';
-  return { id: 'I16', text: `no order explains these answers:\n${tellWitness(verdict)}` };
+  return { id: 'I16', text: `no order explains these answers:\n${formatWitness(verdict)}` };
 }
 
 /** Number of local reads that were stale: some client had already seen a newer state when they started. */

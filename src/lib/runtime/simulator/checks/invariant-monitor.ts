@@ -43,13 +43,13 @@ export class InvariantMonitor {
 
   constructor(
     checker: Checker<unknown, unknown, unknown> | null,
-    { milestoneOf, questions, repeats, deepStates }: AnyHarness,
+    { milestoneOf, fetchMessages, echoRules, deepStates }: AnyHarness,
     rights: InitialRights,
   ) {
     this.#checker = checker;
     this.#milestoneOf = milestoneOf;
-    this.#questions = new RequestLoopCheck(questions);
-    this.#repeats = new ReplyMatchesRequestCheck(repeats);
+    this.#questions = new RequestLoopCheck(fetchMessages);
+    this.#repeats = new ReplyMatchesRequestCheck(echoRules);
     this.#rights = new RightsCheck(rights);
     this.#unreached = deepStates;
   }

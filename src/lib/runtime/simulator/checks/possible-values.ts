@@ -1,6 +1,6 @@
 /** Derives the possible values of the store at each index from the executed commands. */
 import {
-  isOrder,
+  isAdminCommand,
   executionOf,
   type StoreCommand,
   textsIn,
@@ -33,7 +33,7 @@ export class PossibleValuesCheck {
 
   #execute(entry: AppliedEntry | undefined): void {
     const command = entry?.command;
-    if (!command || isOrder(command) || !entry.result.ok) return;
+    if (!command || isAdminCommand(command) || !entry.result.ok) return;
     const text = JSON.stringify(command);
     const mayBeRetry = this.#executed.has(text);
     this.#executed.add(text);

@@ -1,16 +1,16 @@
 /** Checks that an answer repeats the numbers of a question that its sender has really received. */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
-import type { Repeat } from '#protocols/shared/checking/repeats.ts';
+import type { EchoRule } from '#protocols/shared/checking/echo-rules.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Effect, Event } from '#protocols/shared/contract/replica.ts';
 
 export class ReplyMatchesRequestCheck {
-  readonly #repeats: readonly Repeat<unknown>[];
+  readonly #repeats: readonly EchoRule<unknown>[];
   /** By replica and by asker: the numbers of all questions that the replica has received. */
   readonly #asked = new Map<ReplicaId, Map<ReplicaId, Set<string>>>();
 
-  constructor(repeats: readonly Repeat<unknown>[]) {
-    this.#repeats = repeats;
+  constructor(echoRules: readonly EchoRule<unknown>[]) {
+    this.#repeats = echoRules;
   }
 
   check(
@@ -20,13 +20,13 @@ export class ReplyMatchesRequestCheck {
   ): Violation | null {
     for (const repeat of this.#repeats) {
       if (event.type === 'receive') {
-        for (const numbers of repeat.askedIn(event.message)) {
+        for (const numbers of repeat.inRequest(event.message)) {
           this.#askedBy(self, event.from).add(numbers);
         }
       }
       for (const effect of effects) {
         if (effect.type !== 'send') continue;
-        const numbers = repeat.answeredIn(effect.message);
+        const numbers = repeat.inReply(effect.message);
         if (numbers === null) continue;
         const asker = effect.to.find((to) => to !== self && !this.#askedBy(self, to).has(numbers));
         if (asker === undefined) continue;

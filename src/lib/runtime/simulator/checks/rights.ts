@@ -3,7 +3,7 @@
  * commands that executed and their results.
  *
  * 1. No order takes effect unless the founder or f + 1 seats have sent it.
- * 2. No member, and not all strangers together, add more to the store than one share.
+ * 2. No member, and not all strangers together, add more to the store than one quota.
  * 3. A member with a grant always gets into the client table, and finds room in the store unless members have taken it.
  *
  * That no request executes twice is checked in `protocols/shared/checking/service-invariants.ts`.
@@ -12,8 +12,8 @@ import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { Result } from '#protocols/shared/contract/service/client.ts';
 import {
   executionOf,
-  isOrder,
-  type Order,
+  isAdminCommand,
+  type AdminCommand,
   type StoreCommand,
   type StoreWrite,
 } from '#protocols/shared/contract/service/commands.ts';
@@ -22,29 +22,29 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import type { Effect } from '#protocols/shared/contract/replica.ts';
 import {
-  strangers,
+  commonQuota,
   type InitialRights,
-  type Share,
+  type QuotaId,
 } from '#protocols/shared/contract/service/rights.ts';
-import { entryBytesOf } from '#protocols/shared/contract/service/share-bytes.ts';
+import { entryBytesOf } from '#protocols/shared/contract/service/quota-bytes.ts';
 
 type Effects = readonly Effect<unknown, unknown>[];
 
 /** What a member may fill if it is alone. While all members together hold less, none of them may be refused. */
 const memberBytesMax =
   (limits.stateBytesMax -
-    limits.strangers.storeBytesMax -
-    limits.grantsMax * limits.storeBytesKept) *
-  limits.storeShareMax;
+    limits.commonQuota.storeBytesMax -
+    limits.grantsMax * limits.storeBytesReserved) *
+  limits.storeFractionMax;
 
 export class RightsCheck {
   readonly #rights: InitialRights;
   readonly #granted: Set<MemberId>;
   /** By order: the seats that have ever sent it. */
   readonly #senders = new Map<string, Set<MemberId>>();
-  /** By key: its value, and the share of the last writer that made it larger. */
-  readonly #store = new Map<string, { readonly value: string; readonly share: Share }>();
-  readonly #bytes = new Map<Share, number>();
+  /** By key: its value, and the quota of the last writer that made it larger. */
+  readonly #store = new Map<string, { readonly value: string; readonly quota: QuotaId }>();
+  readonly #bytes = new Map<QuotaId, number>();
   #checkedUpTo = 0;
 
   constructor(rights: InitialRights) {
@@ -62,7 +62,7 @@ export class RightsCheck {
       this.#checkedUpTo = index;
       repeats ??= repeatsIn(effects);
       if (!command || !writer || repeats.has(index)) continue;
-      const problem = isOrder(command)
+      const problem = isAdminCommand(command)
         ? this.#problemOfOrder(command, writer, result)
         : this.#problemOfWrite(command, writer, result);
       if (problem) return { id: 'T10', text: `at ${index}, ${problem}` };
@@ -70,7 +70,7 @@ export class RightsCheck {
     return null;
   }
 
-  #problemOfOrder(order: Order, writer: MemberId, result: Result): string | null {
+  #problemOfOrder(order: AdminCommand, writer: MemberId, result: Result): string | null {
     const { founder, seats } = this.#rights;
     const name = order.op === 'stop' ? 'stop' : `${order.op} ${order.member}`;
     const senders = this.#senders.get(name) ?? new Set();
@@ -87,40 +87,40 @@ export class RightsCheck {
   }
 
   #problemOfWrite(command: StoreCommand, writer: MemberId, result: Result): string | null {
-    const share = this.#granted.has(writer) ? writer : strangers;
+    const quota = this.#granted.has(writer) ? writer : commonQuota;
     const { writes } = executionOf(command, (key) => this.#store.get(key)?.value ?? null);
     if (!result.ok) {
       const isForOthers =
         result.error === 'too-many-clients' ||
         (result.error === 'state-full' && this.#membersHaveRoomFor(writes));
-      return isForOthers && share !== strangers
+      return isForOthers && quota !== commonQuota
         ? `${writer} has a grant, and was refused: ${result.error}`
         : null;
     }
-    for (const write of writes) this.#write(write, share);
-    const bytes = this.#bytes.get(share) ?? 0;
-    const bytesMax = share === strangers ? limits.strangers.storeBytesMax : memberBytesMax;
-    return bytes > bytesMax ? `the share of ${share} has grown to ${bytes} bytes` : null;
+    for (const write of writes) this.#write(write, quota);
+    const bytes = this.#bytes.get(quota) ?? 0;
+    const bytesMax = quota === commonQuota ? limits.commonQuota.storeBytesMax : memberBytesMax;
+    return bytes > bytesMax ? `the quota of ${quota} has grown to ${bytes} bytes` : null;
   }
 
   #membersHaveRoomFor(writes: readonly StoreWrite[]): boolean {
     let bytes = writes.reduce((sum, { key, value }) => sum + entryBytesOf(key, value), 0);
-    for (const [share, held] of this.#bytes) if (share !== strangers) bytes += held;
+    for (const [quota, held] of this.#bytes) if (quota !== commonQuota) bytes += held;
     return bytes <= memberBytesMax;
   }
 
-  #write({ key, value }: StoreWrite, writer: Share): void {
+  #write({ key, value }: StoreWrite, writer: QuotaId): void {
     const old = this.#store.get(key);
-    if (old) this.#count(old.share, -entryBytesOf(key, old.value));
+    if (old) this.#count(old.quota, -entryBytesOf(key, old.value));
     if (value === null) return void this.#store.delete(key);
-    const share =
-      old && entryBytesOf(key, value) <= entryBytesOf(key, old.value) ? old.share : writer;
-    this.#store.set(key, { value, share });
-    this.#count(share, entryBytesOf(key, value));
+    const quota =
+      old && entryBytesOf(key, value) <= entryBytesOf(key, old.value) ? old.quota : writer;
+    this.#store.set(key, { value, quota });
+    this.#count(quota, entryBytesOf(key, value));
   }
 
-  #count(share: Share, bytes: number): void {
-    this.#bytes.set(share, (this.#bytes.get(share) ?? 0) + bytes);
+  #count(quota: QuotaId, bytes: number): void {
+    this.#bytes.set(quota, (this.#bytes.get(quota) ?? 0) + bytes);
   }
 }
 

@@ -1,5 +1,5 @@
 /** The lying machines and their behaviours, which survive restarts. */
-import { byzantine, changesIn, type LieTold } from '#protocols/shared/byzantine/liar.ts';
+import { byzantine, countChanges, type Tampering } from '#protocols/shared/byzantine/liar.ts';
 import type { Behaviour, LiarContext } from '#protocols/shared/checking/behaviour.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Effect, Event, Replica } from '#protocols/shared/contract/replica.ts';
@@ -10,7 +10,7 @@ type AnyReplica = Replica<unknown, unknown, unknown>;
 type Tools = Omit<LiarContext<unknown, unknown, unknown>, 'state'>;
 
 /** Gets each lie of `self`, with the id of its kind. */
-export type LieListener = (self: ReplicaId, what: string, lie: LieTold<unknown, unknown>) => void;
+export type LieListener = (self: ReplicaId, what: string, lie: Tampering<unknown, unknown>) => void;
 
 interface Incarnation {
   readonly honest: AnyReplica;
@@ -82,9 +82,9 @@ export class SimulatedLiars {
       behaviour,
       context: incarnation.tools,
       viewOf: (state) => protocol.summarize(state).term,
-      tell: (lie) => {
+      onTamper: (lie) => {
         this.#lied?.(incarnation.tools.self, kind.id, lie);
-        const changes = changesIn(lie);
+        const changes = countChanges(lie);
         if (changes > 0) this.lies[kind.id] = (this.lies[kind.id] ?? 0) + changes;
       },
     });

@@ -1,5 +1,5 @@
 /** Expands a script's short values to long texts, with the length that its world defines. */
-import { isOrder, type Command, withTexts } from '#protocols/shared/contract/service/commands.ts';
+import { isAdminCommand, type Command, withTexts } from '#protocols/shared/contract/service/commands.ts';
 import type { ScriptWorld } from '#protocols/shared/checking/schedule.ts';
 import { SeededRandom } from '../random.ts';
 
@@ -20,7 +20,7 @@ export class LongValueGenerator {
 
   /** The command with its full text. */
   commandOf(command: Command): Command {
-    if (this.#charactersMax === 0 || isOrder(command)) return command;
+    if (this.#charactersMax === 0 || isAdminCommand(command)) return command;
     return withTexts(command, (text, holds) => (holds === 'value' ? this.#textOf(text) : text));
   }
 

@@ -1,7 +1,7 @@
 /** Simulated aggregate signatures: a share is a number from a keyed hash, and an aggregate is a sum of shares. */
 import {
   isBitmap,
-  namedBy,
+  signersInBitmap,
   type Aggregate,
   type AggregateJob,
 } from '#protocols/shared/kit/signatures/aggregate.ts';
@@ -27,7 +27,7 @@ export function isSignerOfAggregate(
   signer: MemberId,
   { voters, verify }: SymbolicAggregates,
 ): boolean {
-  return namedBy(aggregate.signers, voters).includes(signer) && verify(aggregate);
+  return signersInBitmap(aggregate.signers, voters).includes(signer) && verify(aggregate);
 }
 
 /** Adds and verifies these shares. */
@@ -52,7 +52,7 @@ export class SymbolicAggregates implements AggregateVerifier, AggregateScheme {
     if (this.#good.has(aggregate) || this.#real?.has(aggregate)) return true;
     const { body, signers } = aggregate;
     if (!isBitmap(signers, this.voters)) return false;
-    const shares = namedBy(signers, this.voters).map((signer) => this.#shareOf(signer, body));
+    const shares = signersInBitmap(signers, this.voters).map((signer) => this.#shareOf(signer, body));
     const isGood = this.add(shares) === aggregate.aggregate;
     if (isGood) this.#good.add(aggregate);
     return isGood;

@@ -6,8 +6,8 @@ import {
   type Result,
   type Served,
 } from '#protocols/shared/contract/service/client.ts';
-import { type Command, isOrder } from '#protocols/shared/contract/service/commands.ts';
-import { bentTicks, trueTicks, type ClockRate } from '#protocols/shared/contract/device-clock.ts';
+import { type Command, isAdminCommand } from '#protocols/shared/contract/service/commands.ts';
+import { rescaleTicks, trueTicks, type ClockRate } from '#protocols/shared/contract/device-clock.ts';
 import { ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { RequestSigner } from '#runtime/host/crypto/request-signer.ts';
 import { createEpochSigner, createSigningKey } from '#runtime/host/crypto/signatures.ts';
@@ -80,7 +80,7 @@ export class ClientProcess {
         return this.#connect(message.port);
       case 'submit':
         // Without a log there are no orders. Other replicas refuse one by their schema, which this tab's own does not ask.
-        if (this.#boot?.isStamping && isOrder(message.command)) return;
+        if (this.#boot?.isStamping && isAdminCommand(message.command)) return;
         return this.#submit(message.id, [message.command]);
       case 'query':
         return this.#query(message);
@@ -120,7 +120,7 @@ export class ClientProcess {
   /** CK2: the rest of a running timer passes at the new rate. */
   #setRate(rate: ClockRate): void {
     const timer = this.#timer;
-    if (timer) this.#startTimer(bentTicks(timer.dueAt - this.#clock.now(), this.#rate, rate));
+    if (timer) this.#startTimer(rescaleTicks(timer.dueAt - this.#clock.now(), this.#rate, rate));
     this.#rate = rate;
   }
 

@@ -55,7 +55,7 @@ export class EvidencePool {
   }
 
   /** Takes a statement that this replica signed. */
-  readonly signed = (statement: Signed): void => this.#archive.hear(statement);
+  readonly signed = (statement: Signed): void => this.#archive.addVerified(statement);
 
   /** Takes an accepted statement of another replica. */
   readonly accepted = (statement: Signed, status: SignatureStatus): void => {
@@ -104,7 +104,7 @@ export class EvidencePool {
   }
 
   #addVerified(statement: Signed): void {
-    this.#archive.hear(statement);
+    this.#archive.addVerified(statement);
     this.#report(this.#watch.see(statement));
   }
 

@@ -1,5 +1,5 @@
 /** Lies of this tab's own replica. Loaded only when its owner chooses a lie. */
-import { byzantine, isRealLie, type LieTold } from '#protocols/shared/byzantine/liar.ts';
+import { byzantine, isObservable, type Tampering } from '#protocols/shared/byzantine/liar.ts';
 import {
   ownLieId,
   type Behaviour,
@@ -42,7 +42,7 @@ export interface LiarOptions {
   readonly load?: Platform['load'];
 }
 
-type AnyLieTold = LieTold<unknown, unknown>;
+type AnyTampering = Tampering<unknown, unknown>;
 
 /** Makes `honest` lie in all the chosen ways. Lies that are not on the protocol's menu have no effect. */
 export async function makeLiar(
@@ -76,25 +76,25 @@ export async function makeLiar(
       behaviour,
       context: tools,
       viewOf: (state) => protocol.summarize(state).term,
-      tell: (lie) => {
-        if (isRealLie(lie)) tell(describeLie(protocol, kind.id, lie));
+      onTamper: (lie) => {
+        if (isObservable(lie)) tell(describeLie(protocol, kind.id, lie));
       },
     });
   }, honest);
 }
 
 /** A lie of the kind `what`, for the liar's own screen. */
-export function describeLie(protocol: AnyProtocol, what: string, lie: AnyLieTold): LieReport {
+export function describeLie(protocol: AnyProtocol, what: string, lie: AnyTampering): LieReport {
   return {
     what,
-    instead: lie.instead.slice(0, lieReportsMax).map((effect) => describeSent(protocol, effect)),
+    instead: lie.withheld.slice(0, lieReportsMax).map((effect) => describeSent(protocol, effect)),
     sent: lie.sent.slice(0, lieReportsMax).map((effect) => describeSent(protocol, effect)),
-    heard: lie.heard.map((received) => describeReceived(protocol, received)),
-    taken: lie.taken.slice(0, lieReportsMax).map((taken) => describeReceived(protocol, taken)),
+    heard: lie.received.map((received) => describeReceived(protocol, received)),
+    taken: lie.substituted.slice(0, lieReportsMax).map((taken) => describeReceived(protocol, taken)),
   };
 }
 
-function describeSent(protocol: AnyProtocol, effect: AnyLieTold['sent'][number]): LieReportMessage {
+function describeSent(protocol: AnyProtocol, effect: AnyTampering['sent'][number]): LieReportMessage {
   if (effect.type === 'reply') {
     const { to, reply } = effect;
     return { with: [ownerOf(to)], name: 'answer', description: describeReply(reply) };
@@ -104,7 +104,7 @@ function describeSent(protocol: AnyProtocol, effect: AnyLieTold['sent'][number])
 
 function describeReceived(
   protocol: AnyProtocol,
-  received: AnyLieTold['heard'][number],
+  received: AnyTampering['received'][number],
 ): LieReportMessage {
   if (received.type === 'receive')
     return describeLieMessage(protocol, received.message, [received.from]);

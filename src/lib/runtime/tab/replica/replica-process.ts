@@ -5,7 +5,7 @@ import type { ClientMessage } from '#protocols/shared/contract/service/client.ts
 import type { DurableState } from '#protocols/shared/contract/replica.ts';
 import type { ExecutedSlot } from '#protocols/shared/contract/protocol.ts';
 import {
-  failureInWords,
+  formatFailure,
   type FileFailure,
   type Sandbox,
 } from '#protocols/shared/contract/sandbox.ts';
@@ -82,7 +82,7 @@ interface Running {
   readonly service: Service;
   readonly recorder: ReplicaRecorder;
   /** Creates a new replica like `core` at its start. */
-  readonly another: () => AnyReplica;
+  readonly createTwin: () => AnyReplica;
 }
 
 /** The parts from which a replica is made. `signer` and `verifier` are `null` in a protocol without signatures. */
@@ -245,10 +245,10 @@ export class ReplicaProcess {
       onStatement: listeners?.accepted ?? null,
     });
     const requests = requestEnvelopeSchema(protocol.clientMessage);
-    const another = (): AnyReplica => create().core;
+    const createTwin = (): AnyReplica => create().core;
     const gate = new FreezeInputGate<unknown>((from, arrival) => inbound.receive(from, arrival));
     const parts = { host, gate, envelopes, requests, environment, storage, feed };
-    this.#begin({ ...parts, pool, core, service, recorder, another }, durable);
+    this.#begin({ ...parts, pool, core, service, recorder, createTwin }, durable);
   }
 
   #print(line: string): void {
@@ -260,7 +260,7 @@ export class ReplicaProcess {
   #stopFor(failure: FileFailure): void {
     this.#publishReports();
     const line = failure.line !== null && { line: failure.line };
-    this.#post({ type: 'halted', why: failureInWords(failure), damaged: false, ...line });
+    this.#post({ type: 'halted', why: formatFailure(failure), damaged: false, ...line });
   }
 
   #withFaults(real: Storage, log: FaultyStorageOptions['log']): FaultyStorage {
@@ -380,7 +380,7 @@ export class ReplicaProcess {
     if (requests.length > 0) gate.receive(from, { type: 'requests', requests });
   }
 
-  #behave({ core, recorder, another }: Running, behaviours: readonly Behaviour[]): Promise<void> {
+  #behave({ core, recorder, createTwin }: Running, behaviours: readonly Behaviour[]): Promise<void> {
     const { self, epoch } = this.#boot as Boot;
     const { voters, timing, protocol, cluster } = epoch;
     const platform = this.#platform;
@@ -390,7 +390,7 @@ export class ReplicaProcess {
         platform.load(() => import('./make-liar.ts')),
         readDurableState(platform, self, cluster),
       ]);
-      const tools = { self, voters, timing, another, durable: () => recorder.read(durable) };
+      const tools = { self, voters, timing, createTwin, durable: () => recorder.read(durable) };
       const tell = (lie: LieReport): void => {
         this.#liesTold++;
         this.#lies = [...this.#lies.slice(1 - lieReportsMax), lie];

@@ -42,7 +42,7 @@ export function describeStep(
   const waited = cause.type === 'timeout' ? seconds(cause.silentTicks) : '';
   const noteSentences = effects.flatMap((effect): StepSentence[] => {
     if (effect.type !== 'note') return [];
-    const line = events.tell(effect.note, { who, nameOf: context.nameOf, waited });
+    const line = events.describe(effect.note, { who, nameOf: context.nameOf, waited });
     return line ? [line] : [];
   });
   const last = effects.findLast((effect) => effect.type === 'apply' || effect.type === 'restore');

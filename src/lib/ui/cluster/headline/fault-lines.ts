@@ -1,6 +1,6 @@
 /** Headlines for faults without malice: crashes, cuts, elections, slow links, clocks and disks. `null`: not the case. */
 import type { Why } from '#protocols/shared/contract/display/events.ts';
-import { isolated } from '#protocols/shared/contract/display/words.ts';
+import { bidiIsolate } from '#protocols/shared/contract/display/words.ts';
 import { deviceFaults } from '#ui/cluster/model/seat-text.ts';
 import { isVotingSeat, type SeatView } from '#ui/cluster/model/seat-view.ts';
 import { leadershipOf } from './claims.ts';
@@ -150,7 +150,7 @@ function leadersSentence(situation: Situation, side: Side): string {
   const { stillLeads, roles } = protocol.terms;
   if (!stillLeads || leadershipOf(protocol) !== 'stable') return '';
   const deposed = up.find((seat) => !side.includes(seat) && seat.summary?.role === 'leader');
-  const name = deposed && (deposed === you ? 'Your replica' : isolated(deposed.name));
+  const name = deposed && (deposed === you ? 'Your replica' : bidiIsolate(deposed.name));
   const belief = name && `${stillLeads(name, deposed.summary?.term ?? 0)}.`;
   if (!leader) return sentences(`That side needs a new ${roles.leader} first.`, belief);
   if (belief || !formerLeader) return sentences(`${leads(situation, leader)} that side.`, belief);

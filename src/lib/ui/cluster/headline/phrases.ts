@@ -1,6 +1,6 @@
 /** The parts that headlines share. Each phrase that makes a claim is formed from {@link Situation.claims}. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { isolated } from '#protocols/shared/contract/display/words.ts';
+import { bidiIsolate } from '#protocols/shared/contract/display/words.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 import { instanceSentence } from '#ui/cluster/model/consensus-instances.ts';
 import { isVotingSeat, type SeatView } from '#ui/cluster/model/seat-view.ts';
@@ -19,7 +19,7 @@ export const seatsWithIds = ({ picture }: Situation, ids: readonly ReplicaId[]):
   picture.seats.filter(({ id }) => ids.includes(id));
 
 function listOf({ you }: Situation, seats: readonly SeatView[], pronoun: string): string {
-  const others = seats.flatMap((seat) => (seat === you ? [] : isolated(seat.name)));
+  const others = seats.flatMap((seat) => (seat === you ? [] : bidiIsolate(seat.name)));
   const names = others.length < seats.length ? [pronoun, ...others] : others;
   return formatShortList(names, names.length > 3 ? 2 : 3);
 }
@@ -36,7 +36,7 @@ export function clause(situation: Situation, seats: readonly SeatView[], [one, m
 
 /** `Ana’s`, or `pronoun` for this screen's replica. */
 export const possessive = ({ you }: Situation, seat: SeatView, pronoun = 'your'): string =>
-  seat === you ? pronoun : `${isolated(seat.name)}’s`;
+  seat === you ? pronoun : `${bidiIsolate(seat.name)}’s`;
 
 export const leads = (situation: Situation, leader: SeatView): string =>
   clause(situation, [leader], ['leads', 'lead']);
@@ -108,10 +108,10 @@ export function marginSentence(situation: Situation): string {
   const { protocol, picture, voters } = situation;
   const { quorum, switches } = picture.header;
   const sound = voters.filter((seat) => !whyAway(situation, seat) && !isUntrusted(seat)).length;
-  const spare = Math.max(0, protocol.terms.spare(sound, voters.length, switches));
+  const spare = Math.max(0, protocol.terms.faultsLeft(sound, voters.length, switches));
   const left = sound < voters.length ? `${spare || 'no'} more` : spare || 'none';
   const needed = `A ${goalOf(situation).noun} needs ${quorum} of ${voters.length} replicas`;
-  return `${needed}, so ${left} may ${protocol.terms.may}.`;
+  return `${needed}, so ${left} may ${protocol.terms.faultVerb}.`;
 }
 
 /** How the cluster stands, in a few words; empty if the screen cannot tell. */

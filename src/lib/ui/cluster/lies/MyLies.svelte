@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { RoomProtocolName } from '#protocols/registry.ts';
   import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
-  import { failureInWords } from '#protocols/shared/contract/sandbox.ts';
+  import { formatFailure } from '#protocols/shared/contract/sandbox.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import type { LiarView } from './forensics.ts';
   import { getLieEditorOpener } from './lie-editor-context.ts';
@@ -44,7 +44,7 @@
   {#if liar.own?.failure}
     <p class="tone-fail" role="alert">
       <Text value="Your own lie has ended." />
-      <span translate="no">{failureInWords(liar.own.failure)}</span>
+      <span translate="no">{formatFailure(liar.own.failure)}</span>
     </p>
   {/if}
   {#if liar.receivers.length > 0}

@@ -1,5 +1,5 @@
 /** The choices of the bug lab and of the menu of lies. Both are loaded only on demand. */
-import type { Behaviour, LiarsRoom } from '#protocols/shared/checking/behaviour.ts';
+import type { Behaviour, ClusterCounts } from '#protocols/shared/checking/behaviour.ts';
 import {
   isBuiltIn,
   protocolNamed,
@@ -24,17 +24,17 @@ export async function loadBugChoices(protocol: ProtocolName): Promise<readonly B
 }
 
 /** One line of the menu of lies. */
-export interface LieMenuItem extends Omit<LieDescription, 'isForHalf'> {
+export interface LieMenuItem extends Omit<LieDescription, 'targetsHalf'> {
   /** What it will do in this room, in a sentence. */
   readonly forecast: string;
   /** Whether evidence may convict the liar. */
   readonly isProvable: boolean;
   /** Whether it goes to half of the others, unless the liar chooses its victims. */
-  readonly isForHalf: boolean;
+  readonly targetsHalf: boolean;
 }
 
 /** All ways to lie, with what each would do in `room`. The first is one that this replica will soon tell. */
-export type LieMenu = (room: LiarsRoom & { readonly isLeader: boolean }) => readonly LieMenuItem[];
+export type LieMenu = (room: ClusterCounts & { readonly isLeader: boolean }) => readonly LieMenuItem[];
 
 export async function loadLieMenu(protocol: RoomProtocolName): Promise<LieMenu> {
   if (!isBuiltIn(protocol)) return () => [];
@@ -44,9 +44,9 @@ export async function loadLieMenu(protocol: RoomProtocolName): Promise<LieMenu> 
     const ids = [firstLies?.[room.isLeader ? 'leader' : 'other'], ...cards];
     const first = ids.flatMap((card) => offered.filter(({ id }) => id === card));
     return [...new Set([...first, ...offered])].map((kind) => {
-      const { id, title, waitsFor, convictedBy, isForHalf = false } = kind;
+      const { id, title, waitsFor, convictedBy, targetsHalf = false } = kind;
       const isProvable = rules.accountability !== null && convictedBy.length > 0;
-      return { id, title, waitsFor, forecast: kind.forecast(room), isProvable, isForHalf };
+      return { id, title, waitsFor, forecast: kind.forecast(room), isProvable, targetsHalf };
     });
   };
 }
@@ -66,14 +66,14 @@ export interface LieParties {
 /** The lies of `liar` once it has begun `lie` too. */
 export function lyingWith(
   { lying, others }: Pick<LiarView, 'lying' | 'others'>,
-  { id: what, isForHalf }: LieMenuItem,
+  { id: what, targetsHalf }: LieMenuItem,
   { victims, accomplices }: LieParties = { victims: [], accomplices: [] },
 ): readonly Behaviour[] {
   // Both halves need somebody who listens, and a leader would pass the lie on to the other half.
   const followers = others.filter(({ isAway, leads }) => !isAway && !leads);
   // Neighbours on the ring get different versions, so their comparisons cross nothing.
   const half = (followers.length > 0 ? followers : others).filter((_, i) => i % 2 === 0);
-  const usual = isForHalf ? half.map(({ place }) => place) : null;
+  const usual = targetsHalf ? half.map(({ place }) => place) : null;
   const to = victims.length > 0 ? [...victims] : usual;
   const kept = lying.filter((other) => other.what !== what);
   return [...kept, { what, to, with: [...accomplices], when: null }];

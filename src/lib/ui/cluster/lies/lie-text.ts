@@ -1,5 +1,5 @@
 /** Words for a lie that is in force: what the liar does, and what the lie still waits for. */
-import type { BehaviourKind, LieOccasion } from '#protocols/shared/checking/behaviour.ts';
+import type { BehaviourKind, LieTrigger } from '#protocols/shared/checking/behaviour.ts';
 import type { AnyOutline } from '#protocols/registry.ts';
 import { partitionSidesOf } from '#ui/cluster/model/partition.ts';
 import { isLeading, isVotingNow, type SeatView } from '#ui/cluster/model/seat-view.ts';
@@ -7,7 +7,7 @@ import { isLeading, isVotingNow, type SeatView } from '#ui/cluster/model/seat-vi
 /** What screens need to know of a lie on a protocol's menu. */
 export type LieDescription = Pick<
   BehaviourKind<unknown, unknown, unknown>,
-  'id' | 'title' | 'waitsFor' | 'needsOwnVote' | 'isForHalf' | 'isForFollowers'
+  'id' | 'title' | 'waitsFor' | 'needsOwnVote' | 'targetsHalf' | 'targetsFollowers'
 >;
 
 /** `You invent a command.` for `When you lead, invent a command`. */
@@ -59,12 +59,12 @@ function missingVictimText(
   lie: LieDescription,
   { victims, protocol }: LiarSituation,
 ): string | null {
-  if (lie.isForFollowers && victims.every(isLeading)) return 'a follower to lie to';
-  const isForReplicas = lie.isForHalf || lie.waitsFor === 'leading' || protocol.instances;
+  if (lie.targetsFollowers && victims.every(isLeading)) return 'a follower to lie to';
+  const isForReplicas = lie.targetsHalf || lie.waitsFor === 'leading' || protocol.instances;
   return isForReplicas && victims.length === 0 ? 'a replica to lie to' : null;
 }
 
-function occasionText(occasion: LieOccasion, { seat, protocol }: LiarSituation): string | null {
+function occasionText(occasion: LieTrigger, { seat, protocol }: LiarSituation): string | null {
   const isLeader = isLeading(seat);
   const work = protocol.instances ? 'the next input' : 'the next command';
   switch (occasion) {

@@ -1,7 +1,7 @@
 /** What a room measures about itself: its messages, and whether its clients' histories are linearizable. */
 import type { Served } from '#protocols/shared/contract/service/client.ts';
 import { isClientId, ownerOf, type MemberId } from '#protocols/shared/contract/ids.ts';
-import { tellOperations, tellViolation } from '#protocols/shared/checking/linearizability/text.ts';
+import { witnessRows, formatViolation } from '#protocols/shared/checking/linearizability/text.ts';
 import type { HistoryVerdict } from '#protocols/shared/checking/linearizability/index.ts';
 import type { Counts } from '#protocols/shared/contract/display/counts.ts';
 import { hasLog } from '#protocols/shared/contract/protocol.ts';
@@ -169,8 +169,8 @@ function resultViewOf(
   }
   const certain = doubts.length === 0;
   const title = certain
-    ? `${tellViolation(verdict)}.${describeTrustedHistories(result, name)}`
-    : `Undecided. ${tellViolation(verdict)}, but somebody’s answers are missing.`;
+    ? `${formatViolation(verdict)}.${describeTrustedHistories(result, name)}`
+    : `Undecided. ${formatViolation(verdict)}, but somebody’s answers are missing.`;
   return { state: 'done', verdict: certain ? 'violation' : 'unknown', title, notes, witness };
 }
 
@@ -179,7 +179,7 @@ function witnessOf(
   nameOf: (client: string) => string,
 ): readonly ViolationOperationView[] {
   if (verdict.verdict !== 'violation') return [];
-  const operations = tellOperations(verdict);
+  const operations = witnessRows(verdict);
   const first = Math.min(...operations.map(({ calledAt }) => calledAt));
   return operations.map(({ client, calledAt, answeredAt, ...operation }, id) => ({
     ...operation,

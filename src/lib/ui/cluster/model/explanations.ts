@@ -1,6 +1,6 @@
 /** Answers to "Why?" for what a screen shows of any protocol. The answers for events are in each protocol's folder. */
 import type { Why } from '#protocols/shared/contract/display/events.ts';
-import { isolated } from '#protocols/shared/contract/display/words.ts';
+import { bidiIsolate } from '#protocols/shared/contract/display/words.ts';
 import { isBuiltIn, type RoomProtocolName } from '#protocols/registry.ts';
 import {
   blockingFileOf,
@@ -24,7 +24,7 @@ export function explainPendingCommand(
   }
   const file = !isBuiltIn(protocol) && blockingFileOf(failingFilesOf(seats), seats, quorum);
   if (file) {
-    const whose = file.seat.mine ? 'Your' : `${isolated(file.seat.name)}’s`;
+    const whose = file.seat.mine ? 'Your' : `${bidiIsolate(file.seat.name)}’s`;
     const why = explainFailingFile(file);
     return { ...why, text: `${whose} replica ${file.predicate}. ${why.text}` };
   }

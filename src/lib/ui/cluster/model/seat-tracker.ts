@@ -1,5 +1,5 @@
 /** Tracks the state of a seat, from its replica's traces and its page's reports. */
-import { bentTicks, trueTicks, type ClockRate } from '#protocols/shared/contract/device-clock.ts';
+import { rescaleTicks, trueTicks, type ClockRate } from '#protocols/shared/contract/device-clock.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { Timing } from '#protocols/shared/contract/timing.ts';
@@ -147,8 +147,8 @@ export class SeatTracker {
     const { at, before } = this.#rateChange;
     const { rate } = this.settings.clock;
     return {
-      setAt: at - bentTicks(at - setAt, before, rate),
-      ticks: bentTicks(ticks, before, rate),
+      setAt: at - rescaleTicks(at - setAt, before, rate),
+      ticks: rescaleTicks(ticks, before, rate),
     };
   }
 

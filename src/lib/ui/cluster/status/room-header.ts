@@ -50,7 +50,7 @@ export interface RoomHeader {
   readonly protocol: RoomProtocolName;
   readonly protocolTitle: string;
   /** How its replicas can serve a read, by cost. */
-  readonly ways: readonly Served[];
+  readonly readModes: readonly Served[];
   /** The bug that all replicas of this epoch have on purpose; `null` if none. */
   readonly bug: string | null;
   /** Names of the switches that are on, or will be in the first epoch. */
@@ -121,7 +121,7 @@ export function roomHeaderOf(
     nextEpoch,
     protocol: name,
     protocolTitle: protocol.title,
-    ways: ['log', ...protocol.reads(switches)],
+    readModes: ['log', ...protocol.reads(switches)],
     bug: run?.genesis.bug ?? null,
     switches,
     profile: run?.genesis.profile ?? roomConfig?.profile ?? 'wifi',

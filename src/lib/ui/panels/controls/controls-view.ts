@@ -17,7 +17,7 @@ export interface ControlsView {
     | 'epoch'
     | 'protocol'
     | 'switches'
-    | 'ways'
+    | 'readModes'
     | 'voters'
     | 'unseatedBecause'
     | 'profile'

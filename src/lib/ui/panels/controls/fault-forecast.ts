@@ -1,5 +1,5 @@
 /** What a fault will do to the room: whether the others go on, and how long commands wait. */
-import { ticksOfSilence } from '#protocols/shared/client/core.ts';
+import { suspicionTicks } from '#protocols/shared/client/core.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { clusterTiming } from '#protocols/shared/contract/timing.ts';
@@ -119,7 +119,7 @@ export function outageWaitMs(
   if (ticks === 0 || !protocol.signed) return ticks;
   // These protocols run no timer before a replica has the request, and the client may have asked the absent one.
   return (
-    ticks + ticksOfSilence({ retryTicks: timing.clientRetryTicks, flightTicks: timing.flightTicks })
+    ticks + suspicionTicks({ retryTicks: timing.clientRetryTicks, flightTicks: timing.flightTicks })
   );
 }
 

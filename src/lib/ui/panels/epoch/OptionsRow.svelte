@@ -43,7 +43,7 @@
     <RadioCards legend="Which {title}" choices={forms} {chosen} {onChoose} {fixed} />
   {/if}
   <ProtocolSwitchPicker protocol={chosen} chosen={switches} {onToggle} {fixed} />
-  {#if protocolNamed(chosen).isDealt}
+  {#if protocolNamed(chosen).needsDealer}
     <p class="small soft">
       The tab that starts the cluster deals the keys, encrypted to each replica, and forgets them.
       If it kept them, it could know all coins and read whatever is encrypted with these keys.

@@ -1,7 +1,7 @@
 /** How many seats a cluster gets, and who takes them: people first, then guests of the hall, then bots. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { votersMinOf } from '#protocols/shared/contract/switches.ts';
-import { protocolNamed, seatsEnough, type RoomProtocolName } from '#protocols/registry.ts';
+import { protocolNamed, seatsForOneFault, type RoomProtocolName } from '#protocols/registry.ts';
 import { botsMax } from '#runtime/room/config/room-config.ts';
 
 /** Unless the facilitator says otherwise, a hall fills this many seats. */
@@ -42,7 +42,7 @@ export function planSeats(request: SeatRequest): SeatPlan {
   const sizeMin = Math.max(votersMinOf(protocolNamed(protocol), switches), people.length);
   const sizeMax = Math.min(votersMax, people.length + inHall.length + botsMax);
   const withHall = Math.min(seatsBesideHall, taken + inHall.length);
-  const usual = Math.max(seatsEnough(protocol, switches), withHall);
+  const usual = Math.max(seatsForOneFault(protocol, switches), withHall);
   const size = Math.min(sizeMax, Math.max(sizeMin, taken, wanted ?? usual));
   const fromHall = inHall.slice(0, size - taken);
   const missingBots = size - taken - fromHall.length;

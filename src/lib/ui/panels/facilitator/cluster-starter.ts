@@ -1,6 +1,6 @@
 /** Starts the first cluster of a room, or changes the running one. Both add the bots that are missing. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { defaultRoomSwitches, protocolNamed, seatsEnough } from '#protocols/registry.ts';
+import { defaultRoomSwitches, protocolNamed, seatsForOneFault } from '#protocols/registry.ts';
 import { isReachableMember } from '#runtime/room/entry/guest-list.ts';
 import { promoteGuests } from '#runtime/room/entry/promote-guests.ts';
 import type { RoomHandle } from '#runtime/room/entry/room-entry.ts';
@@ -88,7 +88,7 @@ export class ClusterStarter {
           ? rules
           : { switches: defaultRoomSwitches(protocol), bug: null };
       const { switches = kept.switches, bug = kept.bug } = change;
-      const usual = Math.max(plannedVoters(session).length, seatsEnough(protocol, switches));
+      const usual = Math.max(plannedVoters(session).length, seatsForOneFault(protocol, switches));
       const size = Math.min(change.size ?? usual, protocolNamed(protocol).votersMax);
       const seats = change.seats ?? this.#candidates().slice(0, size);
       await this.#orderWithBots(this.#epoch, size - seats.length, (added) => ({
@@ -117,7 +117,7 @@ export class ClusterStarter {
     const rules = plannedRules(session);
     if (!state || !rules) return;
     const seats = plannedVoters(session).filter((id) => !session.moderation.isRemoved(id));
-    const size = Math.max(seats.length, seatsEnough(rules.protocol, rules.switches));
+    const size = Math.max(seats.length, seatsForOneFault(rules.protocol, rules.switches));
     await this.change({ seats, size, state });
   }
 

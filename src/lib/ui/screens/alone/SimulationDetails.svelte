@@ -88,7 +88,7 @@
   {#if !harness.protocol.instances}
     <LinearizabilityPanel
       linearizability={check?.of === timeline ? check.view : { state: 'idle' }}
-      hasLocalReads={view.header.ways.includes('local')}
+      hasLocalReads={view.header.readModes.includes('local')}
       onCheck={checkAnswers}
       onShow={showMoment}
     />

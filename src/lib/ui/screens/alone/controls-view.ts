@@ -89,7 +89,7 @@ function headerOf(
     epoch,
     profile,
     voters,
-    ways: ['log', ...protocolNamed(protocol).reads(switches)],
+    readModes: ['log', ...protocolNamed(protocol).reads(switches)],
     unseatedBecause: '',
     lies: true,
     writing: writer?.isOn ? 'on' : 'off',

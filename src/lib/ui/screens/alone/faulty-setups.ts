@@ -80,7 +80,7 @@ export async function setupWithBug(
   if (!bug) return null;
 
   const { switches = [], title } = bug;
-  const nodes = Math.max(familyOf(protocol).alone, votersMinOf(harness.protocol, switches));
+  const nodes = Math.max(familyOf(protocol).demoSeats, votersMinOf(harness.protocol, switches));
   const script = scriptWithAutoWriter(protocol, { bug: name, switches, nodes });
   const intro = `Every replica has this mistake: “${title.replace(/\.$/, '')}”. Find the faults that make it show.`;
   return { scenario: { ...scenarioOf(script), intro }, at: 'start' };

@@ -1,5 +1,5 @@
 /** The simulated cluster that follows the one on the stage. */
-import { seatsEnough, type ProtocolName } from '#protocols/registry.ts';
+import { seatsForOneFault, type ProtocolName } from '#protocols/registry.ts';
 import { clusterSetup, withAutoWriter, type ClusterSetupOptions } from './scenarios.ts';
 import type { SimulatedCluster, SimulationSetup } from './simulated-cluster.svelte.ts';
 
@@ -14,7 +14,7 @@ export const nextClusterSetup = (
 /** An empty cluster of PBFT that survives a liar, in which the person controls the same replica. */
 export function sameRunUnderPbft(cluster: SimulatedCluster): SimulationSetup {
   const { profile, roster } = cluster.timeline.genesis;
-  const nodes = Math.max(seatsEnough('pbft', []), roster.length);
+  const nodes = Math.max(seatsForOneFault('pbft', []), roster.length);
   const machine = Math.min(cluster.machine, nodes - 1);
   return { ...nextClusterSetup(cluster, 'pbft', { profile, nodes }), machine };
 }

@@ -130,7 +130,7 @@ export function clusterSetup(
   plan: Partial<ClusterSetupOptions> = {},
 ): SimulationSetup {
   const {
-    nodes = familyOf(protocol).alone,
+    nodes = familyOf(protocol).demoSeats,
     profile: pace = 'wifi',
     bug = null,
     switches = [],

@@ -2,7 +2,7 @@
  * A simulated cluster in the page, with all its branches. Everything that a person does is a step of a script. A step
  * at the end of a branch extends it; a step in its past begins another.
  */
-import type { Scenario, Stop, Version } from '#protocols/shared/checking/scenario.ts';
+import type { Scenario, CaptionedStop, Version } from '#protocols/shared/checking/scenario.ts';
 import { stepsAt, type ScriptAction, type Script } from '#protocols/shared/checking/schedule.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { ReplicaAction } from '#runtime/controls/actions.ts';
@@ -183,7 +183,7 @@ export class SimulatedCluster {
     });
   }
 
-  goToStop(stop: Stop): Promise<void> {
+  goToStop(stop: CaptionedStop): Promise<void> {
     const ours = [this.branch, ...this.branches].filter(({ epoch }) => epoch === this.branch.epoch);
     return this.goTo((ours.find((one) => this.#passes(one, stop)) ?? this.branch).number, stop.at);
   }
@@ -277,7 +277,7 @@ export class SimulatedCluster {
     timeTravel.seek(timeline.now);
   }
 
-  #passes({ script }: SimulationBranch, stop: Stop): boolean {
+  #passes({ script }: SimulationBranch, stop: CaptionedStop): boolean {
     return divergenceTickOf(script.steps, stop.steps ?? this.scenario.script.steps) > stop.at;
   }
 

@@ -1,5 +1,5 @@
 /** The time bar's view of a simulated cluster: its future is computed when somebody asks for it. */
-import type { Stop } from '#protocols/shared/checking/scenario.ts';
+import type { CaptionedStop } from '#protocols/shared/checking/scenario.ts';
 import { inputBudgets } from '#runtime/budget/limits.ts';
 import { Stopwatch } from '#runtime/budget/time-budget.ts';
 import type { SimulatedTimeControl } from '#ui/cluster/time/time-travel.svelte.ts';
@@ -13,7 +13,7 @@ const timeoutsMax = 4;
 
 interface TimelineSource {
   readonly timeline: SimulationTimeline;
-  readonly stops: readonly Stop[];
+  readonly stops: readonly CaptionedStop[];
   readonly progress: number | null;
 }
 

@@ -3,7 +3,7 @@
  * back needs no simulation. During a freeze, one step of a person and all its effects are one frame;
  * “Deliver all” has one for each round of messages.
  */
-import { isRealLie } from '#protocols/shared/byzantine/liar.ts';
+import { isObservable } from '#protocols/shared/byzantine/liar.ts';
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import { stepsAt, type ScriptAction, type Script } from '#protocols/shared/checking/schedule.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -99,7 +99,7 @@ export class SimulationTimeline {
         this.onEvent?.(event);
       },
       lied: (self, what, lie) => {
-        if (isRealLie(lie)) this.#replicas.get(self)?.lied(describeLie(protocol, what, lie));
+        if (isObservable(lie)) this.#replicas.get(self)?.lied(describeLie(protocol, what, lie));
       },
       arrived: (one) => {
         const { isUp, paused } = simulation.machines[one.to] ?? {};

@@ -72,7 +72,7 @@
     {#if !protocolNamed(header.protocol).instances}
       <LinearizabilityPanel
         linearizability={view.linearizability}
-        hasLocalReads={header.ways.includes('local')}
+        hasLocalReads={header.readModes.includes('local')}
         onCheck={actions.startLinearizabilityCheck}
         onShow={showMoment}
       />

@@ -1,6 +1,6 @@
 /** What a screen offers beside a headline that blames students' files. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { isolated } from '#protocols/shared/contract/display/words.ts';
+import { bidiIsolate } from '#protocols/shared/contract/display/words.ts';
 import type { HeadlineRemedy } from '#ui/cluster/headline/line.ts';
 import type { RoomActions, RoomView } from './room-view.ts';
 
@@ -18,7 +18,7 @@ export function fileRemediesOf(
   const remedies: HeadlineRemedy[] = [];
   const [first] = named;
   if (header.facilitator && first && named.some((seat) => seat !== own)) {
-    const whom = named.length === 1 ? isolated(first.name) : 'them';
+    const whom = named.length === 1 ? bidiIsolate(first.name) : 'them';
     const onPress = () => giveSample(named.map(({ id }) => id));
     remedies.push({ label: `Give ${whom} the sample`, onPress });
   } else if (own) {

@@ -7,7 +7,7 @@ import {
   checkLinearizability,
   type HistoryOperation,
 } from '#protocols/shared/checking/linearizability/index.ts';
-import { tellWitness } from '#protocols/shared/checking/linearizability/text.ts';
+import { formatWitness } from '#protocols/shared/checking/linearizability/text.ts';
 import {
   cas,
   del,
@@ -313,7 +313,7 @@ test('a violation on one of several keys is found and described', () => {
     answeredOp('ben', [42, 50], get, ok('1')),
     answeredOp('eva', [51, 60], get, ok('2')),
   ];
-  expect(tellWitness(violationOf(history), (client) => client.toUpperCase())).toBe(
+  expect(formatWitness(violationOf(history), (client) => client.toUpperCase())).toBe(
     [
       'No order of these operations explains every answer for the key "x":',
       '  ANA  3–20   put "1"  → done',

@@ -5,7 +5,7 @@ import {
   checkLinearizability,
   type HistoryOperation,
 } from '#protocols/shared/checking/linearizability/index.ts';
-import { tellWitness } from '#protocols/shared/checking/linearizability/text.ts';
+import { formatWitness } from '#protocols/shared/checking/linearizability/text.ts';
 import {
   cas,
   del,
@@ -76,7 +76,7 @@ describe('one answer that cannot be explained', () => {
   });
 
   test('the text says how often the value was written, and that it was overwritten since', () => {
-    expect(tellWitness(violationOf(workshop(3_000, blue)))).toBe(
+    expect(formatWitness(violationOf(workshop(3_000, blue)))).toBe(
       [
         'No order of these operations explains every answer for the key "x":',
         '  client 1  29980–29985  put "blue"  → done    (the last of 1000 that wrote "blue")',

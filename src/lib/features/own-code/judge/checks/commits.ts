@@ -2,7 +2,7 @@
  * The rules of commits (§5.3, §5.4.2). A replica may commit only what the messages that it has received prove. So a wrong
  * commit is found when it happens, and not only in the rare run that later loses the entry.
  */
-import { majority, majorityReached } from '#protocols/shared/contract/quorum.ts';
+import { majority, majorityIndex } from '#protocols/shared/contract/quorum.ts';
 import {
   receivedMessageOf,
   sentMessagesOf,
@@ -82,7 +82,7 @@ export class CommitChecks {
       known.confirmed[answer.from] = Math.max(known.confirmed[answer.from] ?? 0, answer.matchIndex);
     }
     const indices = this.#confirmedIndices(call);
-    const onMajority = majorityReached(indices);
+    const onMajority = majorityIndex(indices);
     if (termAt(after.log, onMajority) === after.term)
       known.proven = Math.max(known.proven, onMajority);
     // §5.4.2 also allows an older entry that every replica has.

@@ -5,7 +5,7 @@
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import {
-  failureInWords,
+  formatFailure,
   type FileFailure,
   type FileProbe,
 } from '#protocols/shared/contract/sandbox.ts';
@@ -116,7 +116,7 @@ export class JudgedReplica {
 export const fileFailureError = (failure: FileFailure, replica: number | null): BrokenRuleError =>
   new BrokenRuleError({
     rule: 'error',
-    sentence: failureInWords(failure),
+    sentence: formatFailure(failure),
     replica,
     line: failure.line,
   });

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte';
   import { lieCharactersMax } from '#protocols/shared/checking/behaviour.ts';
-  import { failureInWords, type FileFailure } from '#protocols/shared/contract/sandbox.ts';
+  import { formatFailure, type FileFailure } from '#protocols/shared/contract/sandbox.ts';
   import { isSame } from '#protocols/shared/kit/same.ts';
   import { formatThousands } from '#runtime/budget/limits.ts';
   import type { CodeDraft } from '#features/own-code/ui/editor/draft.svelte.ts';
@@ -108,7 +108,7 @@
     <section class="task surface" aria-label="Task">{@render children(trialResult)}</section>
     <LieSourcePane {draft} {cluster} {subject} {marks} {onRun}>
       {#if failure}
-        <p class="small tone-fail" role="alert" translate="no">{failureInWords(failure)}</p>
+        <p class="small tone-fail" role="alert" translate="no">{formatFailure(failure)}</p>
       {/if}
       <p class="small" class:unseen={!feedback} role="status"><Text value={feedback ?? ''} /></p>
       <div class="row wrap">

@@ -79,7 +79,7 @@ function paramsOf(
   if (challenge) return { subject, cluster: challenge.cluster, challenge };
   const protocol = protocolNames.find((name) => name === subject);
   if (!protocol) return null;
-  const all = Array.from({ length: familyOf(protocol).alone }, (_, i) => i + 1);
+  const all = Array.from({ length: familyOf(protocol).demoSeats }, (_, i) => i + 1);
   const liars = all.filter((id) => wanted.includes(id));
   const doFit = liars.length > 0 && liars.length < all.length;
   return {

@@ -12,6 +12,6 @@ export function defaultLieTrialCluster(
   protocol: ProtocolName,
   liars: readonly number[],
 ): LieTrialCluster {
-  const names = Array.from({ length: familyOf(protocol).alone }, (_, i) => `S${i + 1}`);
+  const names = Array.from({ length: familyOf(protocol).demoSeats }, (_, i) => `S${i + 1}`);
   return { protocol, switches: [], names, liars, ticks: lieTrialTicks(names.length) };
 }

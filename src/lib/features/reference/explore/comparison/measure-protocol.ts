@@ -11,7 +11,7 @@ import {
   type ScriptStep,
 } from '#protocols/shared/checking/schedule.ts';
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
-import type { CountSorter } from '#protocols/shared/contract/display/counts.ts';
+import type { MessageClassifier } from '#protocols/shared/contract/display/counts.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { sumMessageTotals, type MessageTotals } from '#runtime/host/message-tally.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
@@ -203,7 +203,7 @@ class ComparisonRun {
   readonly #script: Script & { readonly steps: ScriptStep[] };
   readonly #playback: ScriptPlayback;
   readonly #protocol: AnyHarness['protocol'];
-  readonly #sorters = new Map<string, CountSorter<unknown> | undefined>();
+  readonly #sorters = new Map<string, MessageClassifier<unknown> | undefined>();
   #written = 0;
   #reached = 0;
   /** Without a log: the keys that some replica has taken. */

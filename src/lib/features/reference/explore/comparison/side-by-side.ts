@@ -2,9 +2,9 @@
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { seconds } from '#protocols/shared/contract/display/words.ts';
 import {
-  compared,
-  comparedWithLiars,
-  comparedWithoutConsensus,
+  defaultComparison,
+  bftComparison,
+  capComparison,
   protocolNamed,
   protocolNames,
   type ProtocolName,
@@ -33,12 +33,12 @@ export interface ComparisonConfig {
 
 /** The usual choices, each by the faults that its protocols tolerate. */
 export const comparisonPresets = [
-  { title: 'Against crashes', nodes: 5, protocols: compared },
-  { title: 'Against liars', nodes: 4, protocols: comparedWithLiars },
+  { title: 'Against crashes', nodes: 5, protocols: defaultComparison },
+  { title: 'Against liars', nodes: 4, protocols: bftComparison },
   {
     title: 'With and without consensus',
     nodes: 5,
-    protocols: comparedWithoutConsensus,
+    protocols: capComparison,
     fault: lastCarFault,
   },
 ] as const;
@@ -54,7 +54,7 @@ export const comparisonAddress = ({ fault, nodes, protocols }: ComparisonConfig)
 export function parseComparisonPath(path: string): ComparisonConfig {
   const [name, size, names = ''] = path.split('/');
   const known = comparableProtocols.filter((one) => names.split(',').includes(one));
-  const protocols = known.length > 0 ? known : compared;
+  const protocols = known.length > 0 ? known : defaultComparison;
   const nodes = comparableClusterSizes(protocols).find((n) => n >= Number(size)) ?? 5;
   return {
     fault: comparisonFaults.find((one) => one.name === name) ?? comparisonFaults[0],

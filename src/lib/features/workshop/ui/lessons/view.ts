@@ -186,9 +186,9 @@ export function ownRoleView(
   const { id, act, actedBy, firstEntry } = participant;
   const secret = currentSecretStep(lesson, run);
   // The cards are dealt after the question of their step, when its cluster has started.
-  const isDealt =
+  const needsDealer =
     secret && run.epoch > 0 && !(secret === lessonStepOf(lesson, run) && isQuestionPhase(run));
-  const secrets = isDealt
+  const secrets = needsDealer
     ? [playerActOf(lesson, run, id, secret)?.card, firstEntry && secret.clue?.(firstEntry)]
     : [];
   const mayAct = run.phase === 'act' && !actedBy && !isSimulatedStep(lesson, run);

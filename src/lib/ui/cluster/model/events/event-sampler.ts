@@ -1,6 +1,6 @@
 /** Chooses the events for the list: each topic once for all replicas, and under load only a few decisions. */
 import type {
-  EventCircumstances,
+  EventContext,
   EventSentence,
 } from '#protocols/shared/contract/display/events.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -17,8 +17,8 @@ const knownMax = 512;
 /** What the sentences about a step need besides its notes. */
 export function eventCircumstancesOf(
   { from, event: { cause } }: TracedStep,
-  nameOf: EventCircumstances['nameOf'],
-): EventCircumstances {
+  nameOf: EventContext['nameOf'],
+): EventContext {
   return { who: from, nameOf, waited: cause.type === 'timeout' ? seconds(cause.silentTicks) : '' };
 }
 

@@ -2,6 +2,7 @@
  * Describes convictions and forks by their commands, not digests. Names only commands and receivers that replicas
  * reported.
  */
+import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { list } from '#protocols/shared/contract/display/words.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import {
@@ -172,7 +173,7 @@ export function describeFaultDeclaration({
   const words = lostDisk ? ['lost its disk'] : [];
   if (lostWrites) words.push('lost writes to a lying disk');
   const kinds = behaviours.map(({ what }) => what);
-  if (kinds.includes('G9')) words.push('runs twice with one key');
+  if (kinds.includes(genericLie.twin)) words.push('runs twice with one key');
   if (kinds.length > 0) words.push(`lies (${[...new Set(kinds)].join(', ')})`);
   return words.length === 0 ? '' : list(words);
 }

@@ -35,7 +35,7 @@ export class LeaderRequestStatus {
         const turn = turnOf(effect.note, from, this.#open);
         if (turn === null) continue;
         this.text =
-          events.tell(effect.note, eventCircumstancesOf(step, this.#name))?.text ?? this.text;
+          events.describe(effect.note, eventCircumstancesOf(step, this.#name))?.text ?? this.text;
         if (turn === 'over') this.#open = null;
       }
     }

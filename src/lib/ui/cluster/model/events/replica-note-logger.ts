@@ -43,7 +43,7 @@ export class ReplicaNoteLogger {
       const circumstances = eventCircumstancesOf(step, this.#sources.name);
       for (const effect of step.event.effects) {
         if (effect.type !== 'note') continue;
-        const sentence = events.tell(effect.note, circumstances);
+        const sentence = events.describe(effect.note, circumstances);
         if (sentence) this.#tell(sentence, step);
       }
     }

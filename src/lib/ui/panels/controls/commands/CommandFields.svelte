@@ -8,12 +8,12 @@
   /** The same commands as a form, easier on a phone: an operation and its fields. */
   interface Props {
     /** The read modes that the room's protocol supports. */
-    readonly ways: readonly Served[];
+    readonly readModes: readonly Served[];
     readonly onSend: (command: ClientCommand) => void;
     readonly onProblem: (problem: string) => void;
     readonly disabled: boolean;
   }
-  const { ways, onSend, onProblem, disabled }: Props = $props();
+  const { readModes, onSend, onProblem, disabled }: Props = $props();
   const id = $props.id();
 
   let op = $state<ClientCommand['op']>('put');
@@ -32,7 +32,7 @@
     event.preventDefault();
     // The next epoch may run a protocol that supports fewer read modes.
     const result = validateCommand(
-      commandFromFields(op, texts, ways.includes(read) ? read : 'log'),
+      commandFromFields(op, texts, readModes.includes(read) ? read : 'log'),
     );
     onProblem(result.ok ? '' : result.error);
     if (result.ok) onSend(result.command);
@@ -64,7 +64,7 @@
     <div>
       <label for="{id}-read">Served by</label>
       <select id="{id}-read" bind:value={read} {disabled}>
-        {#each ways as mode (mode)}
+        {#each readModes as mode (mode)}
           {#key readModeLabels[mode]}<option value={mode}>{readModeLabels[mode]}</option>{/key}
         {/each}
       </select>

@@ -90,7 +90,7 @@
   function onsubmit(event: SubmitEvent) {
     event.preventDefault();
     if (past) return;
-    const parsed = parseCommand(typed, header.ways);
+    const parsed = parseCommand(typed, header.readModes);
     problem = parsed.ok ? '' : parsed.error;
     if (!parsed.ok) return void (isOpen = true);
     typed = '';
@@ -106,7 +106,7 @@
       class="mono"
       data-command
       translate="no"
-      placeholder={sampleCommandsFor(header.ways)[0]}
+      placeholder={sampleCommandsFor(header.readModes)[0]}
       autocomplete="off"
       autocapitalize="none"
       spellcheck="false"
@@ -134,14 +134,14 @@
   </div>
   {#if usesFields}
     <CommandFields
-      ways={header.ways}
+      readModes={header.readModes}
       onSend={send}
       onProblem={(message) => (problem = message)}
       disabled={past !== null}
     />
   {/if}
   <fieldset class="samples wrap tight" disabled={past !== null} aria-label="Examples">
-    {#each usesFields ? [] : sampleCommandsFor(header.ways) as sample (sample)}
+    {#each usesFields ? [] : sampleCommandsFor(header.readModes) as sample (sample)}
       <button type="button" class="mono" translate="no" onclick={() => fill(sample)}>
         {sample}
       </button>

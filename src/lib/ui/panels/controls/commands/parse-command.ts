@@ -1,7 +1,7 @@
 /** Parses and validates the one-line language of the command bar. */
 import * as v from 'valibot';
 import type { Served } from '#protocols/shared/contract/service/client.ts';
-import { partsOfWording } from '#protocols/shared/contract/service/command-text.ts';
+import { parseTemplate } from '#protocols/shared/contract/service/command-text.ts';
 import {
   definitionOf,
   fieldIn,
@@ -21,8 +21,8 @@ const alternatives = new Intl.ListFormat('en-GB', { type: 'disjunction' });
 const fail = (error: string): ParsedCommand => ({ ok: false, error });
 
 /** Sample commands for the quick buttons, in a room with these read modes. */
-export function sampleCommandsFor(ways: readonly Served[]): readonly string[] {
-  const [mode] = ways.filter((one) => one === 'index' || one === 'quorum');
+export function sampleCommandsFor(readModes: readonly Served[]): readonly string[] {
+  const [mode] = readModes.filter((one) => one === 'index' || one === 'quorum');
   const outside = mode ? [`get colour by ${mode}`] : [];
   return ['put colour = teal', 'get colour', ...outside, 'cas colour = teal -> plum'];
 }
@@ -31,7 +31,7 @@ export function sampleCommandsFor(ways: readonly Served[]): readonly string[] {
 export function commandUsageOf(op: StoreCommand['op']): string {
   const wordFor = (name: string): string =>
     fieldsOf(op).find((field) => field.name === name)?.placeholder ?? name;
-  const { head, fields } = partsOfWording(definitionOf(op).typed);
+  const { head, fields } = parseTemplate(definitionOf(op).typed);
   return head + fields.map(({ name, after }) => wordFor(name) + after).join('');
 }
 
@@ -45,13 +45,13 @@ export function commandHelpFor(line: string): string | undefined {
  * Reads a command as its row in the table of commands says, such as `cas colour = teal -> plum`. A `get` may end with
  * its read mode: `get colour by index`.
  *
- * @param ways the read modes that the room's protocol supports
+ * @param readModes the read modes that the room's protocol supports
  */
-export function parseCommand(line: string, ways: readonly Served[]): ParsedCommand {
+export function parseCommand(line: string, readModes: readonly Served[]): ParsedCommand {
   const [, name = '', rest = ''] = /^\s*(\S+)(?:\s+(.*\S))?\s*$/s.exec(line) ?? [];
   const op = storeOps.find((known) => known.toLowerCase() === name.toLowerCase());
   if (!op) return fail(`Start with ${alternatives.format(storeOps)}.`);
-  if (op === 'get') return parseGet(rest, ways);
+  if (op === 'get') return parseGet(rest, readModes);
   const texts = fieldTexts(op, rest);
   return texts
     ? validateCommand(commandFromFields(op, texts))
@@ -59,10 +59,10 @@ export function parseCommand(line: string, ways: readonly Served[]): ParsedComma
 }
 
 /** Reads `colour` or `colour by lease`. Without a mode, the read goes through the log. */
-function parseGet(rest: string, ways: readonly Served[]): ParsedCommand {
+function parseGet(rest: string, readModes: readonly Served[]): ParsedCommand {
   const [, key = rest, mode = 'log'] = /^(.+)\s+by\s+(\S+)$/s.exec(rest) ?? [];
-  const read = ways.find((known) => known === mode.toLowerCase());
-  if (!read) return fail(`This room can read by ${alternatives.format(ways)}.`);
+  const read = readModes.find((known) => known === mode.toLowerCase());
+  if (!read) return fail(`This room can read by ${alternatives.format(readModes)}.`);
   return validateCommand({ op: 'get', key, read });
 }
 
@@ -70,7 +70,7 @@ function parseGet(rest: string, ways: readonly Served[]): ParsedCommand {
 function fieldTexts(op: StoreCommand['op'], operands: string): CommandFieldValues | null {
   const texts: Record<string, string> = {};
   let rest = operands;
-  for (const { name, after } of partsOfWording(definitionOf(op).typed).fields) {
+  for (const { name, after } of parseTemplate(definitionOf(op).typed).fields) {
     // A sign such as `=` needs no spaces around it, but a word does.
     const separator = /^ [^\w ]+ $/.test(after) ? after.trim() : after;
     const end = separator === '' ? rest.length : rest.indexOf(separator);

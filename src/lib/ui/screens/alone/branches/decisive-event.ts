@@ -191,7 +191,7 @@ function scriptOf(timeline: SimulationTimeline, from: Ticks, { first, isHarsh }:
     frame.replicas.map((_, i) => action(i));
   const crashes = each((machine) => ({ type: 'crash', machine, write: 'lost' }));
   // A replica whose clock stands still would keep to its old leader for ever.
-  const [patience = ''] = harness.protocol.terms.patience;
+  const [patience = ''] = harness.protocol.terms.leaderTimers;
   const prepared = timerExpiryActions(harness.protocol, script.world.nodes, {
     machine: 0,
     timer: patience,

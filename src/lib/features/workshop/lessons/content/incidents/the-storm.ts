@@ -26,7 +26,7 @@ import {
 } from '../../scenes/step-picture.ts';
 
 const slowMs = 1_000;
-/** `ticksOfSilence` in this timing profile: then the client at a silent leader sends its write to a second replica. */
+/** `suspicionTicks` in this timing profile: then the client at a silent leader sends its write to a second replica. */
 const silenceMs = 750;
 const timeoutMs = 500;
 const attemptsMax = 10;

@@ -1,3 +1,4 @@
+import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { seconds } from '#protocols/shared/contract/display/words.ts';
 import {
   roleAct,
@@ -127,7 +128,7 @@ export const threeCustomersLesson: Lesson = {
       },
       caption: 'We try PBFT with four replicas.',
       acts: [
-        roleAct('B', 'Lie', { lie: 'G13' }),
+        roleAct('B', 'Lie', { lie: genericLie.falseReplies }),
         asSimultaneousAct(
           roleAct('A', 'Write and read', putAction('balance', '10'), getAction('balance')),
         ),

@@ -245,7 +245,7 @@ export class SimulatedLesson {
     const clients = script.world.clients + (openApplication ? 1 : 0);
     const world = { ...script.world, clients, names, newcomers, seed: this.#seed + this.#epoch };
     // Here, unlike in a room, L can simply be the first to stand for election.
-    const [timer = ''] = harness.protocol.terms.patience;
+    const [timer = ''] = harness.protocol.terms.leaderTimers;
     const stands = electsFirstLeader(cluster)
       ? timerExpiryActions(protocolNamed(protocol), nodes, { machine: 0, timer })
       : [];

@@ -1,5 +1,5 @@
 /** A scenario as one row of stops, through which a lecturer goes with *Next*. */
-import type { Scenario, Stop, Version } from '#protocols/shared/checking/scenario.ts';
+import type { Scenario, CaptionedStop, Version } from '#protocols/shared/checking/scenario.ts';
 import type { Script } from '#protocols/shared/checking/schedule.ts';
 import { createEventLoopYielder } from '#runtime/budget/time-budget.ts';
 import { agendaLimits, type SlideItem } from '#features/workshop/lessons/agenda/agenda.ts';
@@ -8,12 +8,12 @@ import { loadScenario, UnknownScenarioError } from '#ui/screens/alone/scenarios.
 import { SimulationTimeline } from '#ui/screens/alone/simulation-timeline.ts';
 import { protocolOfScript } from '#ui/screens/alone/script-text.ts';
 
-export interface ScenarioStop extends Stop {
+export interface ScenarioStop extends CaptionedStop {
   readonly version: Version;
 }
 
 /** A script without captions, such as that of a classic mistake, stops at the first violation, or at its end. */
-async function endOf(script: Script): Promise<Stop> {
+async function endOf(script: Script): Promise<CaptionedStop> {
   const timeline = new SimulationTimeline(script, await protocolOfScript(script).harness());
   const { observer } = timeline;
   const pause = createEventLoopYielder(new AbortController().signal);

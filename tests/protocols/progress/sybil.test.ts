@@ -1,10 +1,10 @@
-/** T10 in a whole cluster: made-up keys cost only the seat that brings them, and one seat gives no order. */
+/** T10 in a whole cluster: Sybil identities cost only the seat that brings them, and one seat gives no order. */
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { keysPerBurst } from '#protocols/shared/byzantine/sybil.ts';
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
-import { isOrder } from '#protocols/shared/contract/service/commands.ts';
+import { isAdminCommand } from '#protocols/shared/contract/service/commands.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { Rights, strangers } from '#protocols/shared/contract/service/rights.ts';
+import { Rights, commonQuota } from '#protocols/shared/contract/service/rights.ts';
 import { Sessions } from '#protocols/shared/contract/service/sessions.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 import type { AppliedEntry } from '#runtime/simulator/checks/invariant-monitor.ts';
@@ -54,7 +54,7 @@ function answersIn({ simulation }: ProgressCluster): string[] {
 }
 
 const ordersIn = ({ simulation }: ProgressCluster) =>
-  simulation.monitor.applied.filter(({ command }) => command && isOrder(command));
+  simulation.monitor.applied.filter(({ command }) => command && isAdminCommand(command));
 
 function expectKeysToCostNothing(attack: Attack, keys: number): void {
   const { cluster, liar } = clusterWithLiar('G22', attack);
@@ -63,7 +63,7 @@ function expectKeysToCostNothing(attack: Attack, keys: number): void {
   cluster.run(4 * cluster.timeout);
   const { applied } = cluster.simulation.monitor;
   expect(applied.length).toBeGreaterThan(keys);
-  // Only a long attack fills the seat's own share too.
+  // Only a long attack fills the seat's own quota too.
   const outcomes = outcomesOf(applied).filter((outcome) => outcome !== 'state-full');
   expect(outcomes).toEqual(['ok', 'too-many-clients']);
 
@@ -163,13 +163,13 @@ describe.each(bySuiteSize({ quick: protocolsForLiars.slice(0, 1), full: protocol
       cluster.write(3);
     };
 
-    test('that gives each key a share', () => {
-      vi.spyOn(Rights.prototype, 'shareOf').mockImplementation((member) => member);
-      expect(attackWith('G22')).toThrow(/^T10: .*the share of strangers has grown/);
+    test('that gives each key a quota', () => {
+      vi.spyOn(Rights.prototype, 'quotaOf').mockImplementation((member) => member);
+      expect(attackWith('G22')).toThrow(/^T10: .*the quota of strangers has grown/);
     });
 
     test('that treats members like strangers', () => {
-      vi.spyOn(Rights.prototype, 'shareOf').mockReturnValue(strangers);
+      vi.spyOn(Rights.prototype, 'quotaOf').mockReturnValue(commonQuota);
       expect(attackWith('G22')).toThrow(/^T10: .*has a grant, and was refused/);
     });
 
@@ -178,7 +178,7 @@ describe.each(bySuiteSize({ quick: protocolsForLiars.slice(0, 1), full: protocol
       expect(attackWith('G23')).toThrow(/^T10: .*took effect/);
     });
 
-    test('that forgets what made-up keys have executed', () => {
+    test('that forgets what Sybil identities have executed', () => {
       const { outcomeOf } = Sessions.prototype;
       vi.spyOn(Sessions.prototype, 'outcomeOf').mockImplementation(function (
         this: Sessions,

@@ -32,12 +32,12 @@ async function provokeBursts(room: SimulatedRoom, writer: Person, bursts: number
 
 /** Lets a liar bring more keys than the client table takes of strangers. */
 async function fillStrangersPlaces(room: SimulatedRoom, writer: Person): Promise<void> {
-  const { membersMax } = limits.strangers;
+  const { membersMax } = limits.commonQuota;
   const entries = await provokeBursts(room, writer, membersMax / keysPerBurst);
   expect(entries).toBeGreaterThan(membersMax);
 }
 
-test('[T10, G22] after made-up keys, people write, the liar is removed, and a new epoch has the data', () =>
+test('[T10, G22] after Sybil identities, people write, the liar is removed, and a new epoch has the data', () =>
   inOrderedRoom({ protocol: 'pbft' }, async (room, [ana, ben, cleo, dan]) => {
     await startLying(room, ben, { what: 'G22' });
     await fillStrangersPlaces(room, dan);
@@ -72,7 +72,7 @@ test.each(bySuiteSize<readonly ProtocolName[]>({ quick: ['pbft'], full: protocol
 );
 
 if (isFullSize) {
-  test('[T10, G22] after made-up keys, a latecomer writes at once, although the founder has just left', () =>
+  test('[T10, G22] after Sybil identities, a latecomer writes at once, although the founder has just left', () =>
     inOrderedRoom({ protocol: 'pbft' }, async (room, [ana, ben, , dan]) => {
       await startLying(room, ben, { what: 'G22' });
       await fillStrangersPlaces(room, dan);

@@ -6,16 +6,16 @@ import { profiles } from '#protocols/shared/contract/timing.ts';
 import {
   backOff,
   countAnswer,
-  endTurns,
+  endRotation,
   extendTurn,
-  initialTurns,
+  initialRotation,
   startTurn,
-} from '#protocols/shared/kit/helper-turns.ts';
+} from '#protocols/shared/kit/peer-rotation.ts';
 import {
   awaitAnswer,
   onProbeTimeout,
   type Probe,
-  takeProbe,
+  handleProbe,
 } from '#protocols/shared/kit/probes.ts';
 import { sendLines } from '../../fixtures/format-effects.ts';
 import { r, roster } from '../../fixtures/ids.ts';
@@ -27,7 +27,7 @@ const newReplica = () => ({
 });
 
 test('[K24] a question asks for what the turn has brought so far, up to a message', () => {
-  const turns = initialTurns();
+  const turns = initialRotation();
   const sizes = Array.from({ length: 7 }, () => {
     countAnswer(turns, turns.size);
     return turns.size;
@@ -45,7 +45,7 @@ test('[K24] a question asks for what the turn has brought so far, up to a messag
 
 test('[K24] the next turn asks for half as much again and has two timeouts; after both, the size halves', () => {
   const asker = newReplica();
-  const turns = initialTurns();
+  const turns = initialRotation();
   countAnswer(turns, 40_000);
   extendTurn(asker, turns);
   countAnswer(turns, 40_000);
@@ -59,36 +59,36 @@ test('[K24] the next turn asks for half as much again and has two timeouts; afte
 });
 
 test('[K23] small answers earn no second timeout', () => {
-  const turns = initialTurns();
+  const turns = initialRotation();
   for (const size of [9_000, 9_000, 9_000]) countAnswer(turns, size);
   expect(extendTurn(newReplica(), turns)).toBe(false);
 });
 
 test('[K24] the next transfer begins with short timeouts, and a size that fits them', () => {
   const asker = newReplica();
-  const turns = initialTurns();
+  const turns = initialRotation();
   backOff(asker, turns);
   backOff(asker, turns);
   countAnswer(turns, 100_000);
-  endTurns(asker, turns);
-  expect(turns).toMatchObject({ patience: 1, size: 50_000 });
+  endRotation(asker, turns);
+  expect(turns).toMatchObject({ timeoutPeriods: 1, size: 50_000 });
 });
 
 test('[K24] only the helper can say that an answer is lost, and only for the open question', () => {
   const asker = newReplica();
-  const turns = initialTurns();
+  const turns = initialRotation();
   for (const helper of [1, 2]) awaitAnswer(asker, turns, r(helper));
   onProbeTimeout(asker, turns);
   expect(sendLines(asker.effects)).toEqual(['PROBE to 2']);
   const isLost = (from: number, tag: number) =>
-    takeProbe(asker, turns, r(from), { type: 'PROBE', tag, isReply: true });
+    handleProbe(asker, turns, r(from), { type: 'PROBE', tag, isReply: true });
   expect([isLost(1, 2), isLost(2, 1), isLost(2, 2)]).toEqual([false, false, true]);
 });
 
 test('[K11] a replica returns only a few probes of a voter in a period, and none of a stranger', () => {
   const helper = newReplica();
   for (let tag = 0; tag < 100; tag++) {
-    takeProbe(helper, initialTurns(), r(tag % 2 === 0 ? 1 : 9), {
+    handleProbe(helper, initialRotation(), r(tag % 2 === 0 ? 1 : 9), {
       type: 'PROBE',
       tag,
       isReply: false,

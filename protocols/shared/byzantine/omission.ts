@@ -2,18 +2,19 @@
 import type { BehaviourKind } from '#protocols/shared/checking/behaviour.ts';
 import { editSends, victimsOf } from './edits.ts';
 import { isSend } from './liar.ts';
+import { genericLie } from './lie-ids.ts';
 
-export const silence: readonly BehaviourKind<unknown, unknown, unknown>[] = [
+export const omissionLies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
   {
-    id: 'G1',
+    id: genericLie.silentToAll,
     title: 'Say nothing at all',
     waitsFor: 'message',
     forecast: ({ n, f, liars }) => {
-      const left = n - liars;
-      if (f === 0) return `It counts as crashed: ${left} of ${n} still answer.`;
+      const responsive = n - liars;
+      if (f === 0) return `It counts as crashed: ${responsive} of ${n} still answer.`;
       if (liars <= f)
-        return `${left} of ${n} answer, enough to go on; each time it should lead costs a timeout.`;
-      return `Only ${left} of ${n} answer: nothing is decided any more, and nothing false either.`;
+        return `${responsive} of ${n} answer, enough to go on; each time it should lead costs a timeout.`;
+      return `Only ${responsive} of ${n} answer: nothing is decided any more, and nothing false either.`;
     },
     convictedBy: [],
     begin: (_behaviour, { self }) => {
@@ -26,7 +27,7 @@ export const silence: readonly BehaviourKind<unknown, unknown, unknown>[] = [
     },
   },
   {
-    id: 'G2',
+    id: genericLie.silentToSome,
     title: 'Say nothing to some',
     waitsFor: 'message',
     forecast: ({ f, liars }) =>
@@ -37,7 +38,7 @@ export const silence: readonly BehaviourKind<unknown, unknown, unknown>[] = [
     begin: (behaviour, liar) => editSends(victimsOf(behaviour, liar), () => []),
   },
   {
-    id: 'G18',
+    id: genericLie.crashMidMulticast,
     title: 'Crash in the middle of a multicast',
     waitsFor: 'message',
     forecast: () =>

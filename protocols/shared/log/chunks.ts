@@ -5,7 +5,7 @@ import { wellFormed } from '#protocols/shared/contract/service/commands.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { sliceOf } from '#protocols/shared/kit/encoding/slices.ts';
 
-export interface Piece {
+export interface Chunk {
   /** How many characters of the text come before `data`. */
   readonly offset: number;
   readonly data: string;
@@ -13,32 +13,32 @@ export interface Piece {
   readonly done: boolean;
 }
 
-/** The fields of a `Piece`, for the schema of a message that also names its snapshot. */
-export const pieceFields = {
+/** The fields of a `Chunk`, for the schema of a message that also names its snapshot. */
+export const chunkFields = {
   offset: integerSchema,
-  data: v.pipe(v.string(), v.maxLength(limits.pieceCharactersMax), wellFormed),
+  data: v.pipe(v.string(), v.maxLength(limits.fetchCharactersMax), wellFormed),
   done: v.boolean(),
 };
 
 /** The chunk of `text` that begins at `offset`. Any offset gives a chunk that passes the schema. */
-export function pieceOf(text: string, offset: number, charactersMax: number): Piece {
+export function chunkOf(text: string, offset: number, charactersMax: number): Chunk {
   const data = sliceOf(text, offset, charactersMax).toWellFormed();
   return { offset, data, done: offset + data.length >= text.length };
 }
 
 /** The text of one snapshot, as far as it has arrived. */
-export interface Collected {
+export interface ChunkBuffer {
   data: string;
   done: boolean;
 }
 
-/** Adds `piece` if it is the next one, and returns whether it was. The text is bounded (K11). */
-export function collect(collected: Collected, { offset, data, done }: Piece): boolean {
-  if (collected.done) return false;
-  const isNext = offset === collected.data.length && data !== '';
+/** Adds `chunk` if it is the next one, and returns whether it was. The text is bounded (K11). */
+export function appendChunk(buffer: ChunkBuffer, { offset, data, done }: Chunk): boolean {
+  if (buffer.done) return false;
+  const isNext = offset === buffer.data.length && data !== '';
   if (!isNext) return false;
   if (offset + data.length > limits.snapshotCharactersMax) return false;
-  collected.data += data;
-  collected.done = done;
+  buffer.data += data;
+  buffer.done = done;
   return true;
 }

@@ -9,13 +9,13 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import { firstAnswerSize } from './answer-sizes.ts';
-import { type Answering, periodOf } from './answers.ts';
-import { type Probing, stopProbing } from './probes.ts';
+import { type Responder, retryPeriodOf } from './answers.ts';
+import { type ProbeState, stopProbing } from './probes.ts';
 
 /** The timer that ends a turn. It runs as long as a replica fetches something. */
 export const fetchTimer = 'fetch';
 
-export interface Turns extends Probing {
+export interface PeerRotation extends ProbeState {
   /** The size that the pending request asks for (`answer-sizes.ts`). */
   size: number;
   /** The size of this peer's full answers before the first timeout of its turn. */
@@ -23,90 +23,90 @@ export interface Turns extends Probing {
   /** The turn was extended for the pending request. The next request goes to the next peer. */
   isEnding: boolean;
   /** The turns that have timed out since the timeout was last doubled; at most f. */
-  inVain: number;
+  failedAttempts: number;
   /** The length of the timeout, in retry periods. */
-  patience: number;
+  timeoutPeriods: number;
 }
 
 /** A replica keeps this state from one transfer to the next, since its bandwidth stays the same. */
-export function initialTurns(): Turns {
+export function initialRotation(): PeerRotation {
   return {
     size: firstAnswerSize,
     delivered: 0,
     isEnding: false,
-    inVain: 0,
-    patience: 1,
-    question: 0,
-    awaited: null,
+    failedAttempts: 0,
+    timeoutPeriods: 1,
+    requestId: 0,
+    awaitedPeer: null,
   };
 }
 
-export function startTurn(asker: Answering, turns: Turns): void {
-  turns.delivered = 0;
-  turns.isEnding = false;
-  armFetch(asker, turns);
+export function startTurn(replica: Responder, rotation: PeerRotation): void {
+  rotation.delivered = 0;
+  rotation.isEnding = false;
+  armFetch(replica, rotation);
 }
 
 /** A new turn requests this multiple of what the last turn delivered in one period. The reply may take two periods. */
-const growth = 1.5;
+const growthFactor = 1.5;
 
 /** Records a reply with new history of this size, and grows the next request. Small replies say nothing about bandwidth. */
-export function countAnswer(turns: Turns, size: number): void {
+export function countAnswer(rotation: PeerRotation, size: number): void {
   if (2 * size < firstAnswerSize) return;
-  if (!turns.isEnding) turns.delivered += size;
-  const proven = Math.floor(turns.delivered * (turns.isEnding ? growth : 1));
-  turns.size = Math.min(Math.max(turns.size, proven), limits.messageBytesMax);
+  if (!rotation.isEnding) rotation.delivered += size;
+  const provenSize = Math.floor(rotation.delivered * (rotation.isEnding ? growthFactor : 1));
+  rotation.size = Math.min(Math.max(rotation.size, provenSize), limits.messageBytesMax);
 }
 
 /**
  * Called at a timeout. Extends the turn once if the pending request is large or not the turn's first, so that two peers
  * do not send the same data. Returns whether it did. If not, the next peer is asked for less.
  */
-export function extendTurn(asker: Answering, turns: Turns): boolean {
-  if (turns.isEnding || (turns.delivered === 0 && turns.size === firstAnswerSize)) {
-    turns.size = Math.max(Math.floor(turns.size / 2), firstAnswerSize);
+export function extendTurn(replica: Responder, rotation: PeerRotation): boolean {
+  if (rotation.isEnding || (rotation.delivered === 0 && rotation.size === firstAnswerSize)) {
+    rotation.size = Math.max(Math.floor(rotation.size / 2), firstAnswerSize);
     return false;
   }
-  turns.isEnding = true;
-  armFetch(asker, turns);
+  rotation.isEnding = true;
+  armFetch(replica, rotation);
   return true;
 }
 
 /** At the Wi-Fi pace, a full batch of plain text takes this many periods at 30 kB/s. */
-const patienceMax = 8;
+const timeoutPeriodsMax = 8;
 
 /**
  * Counts a turn that timed out without progress. Up to f peers may be faulty. If f + 1 did not answer in time, the
  * replica's own link is slow, so it doubles the timeout.
  */
-export function backOff({ state }: Answering, turns: Turns): void {
-  turns.inVain++;
-  if (turns.inVain <= faultsTolerated(state.setting.voters.length)) return;
-  turns.inVain = 0;
-  turns.patience = Math.min(2 * turns.patience, patienceMax);
+export function backOff({ state }: Responder, rotation: PeerRotation): void {
+  rotation.failedAttempts++;
+  if (rotation.failedAttempts <= faultsTolerated(state.setting.voters.length)) return;
+  rotation.failedAttempts = 0;
+  rotation.timeoutPeriods = Math.min(2 * rotation.timeoutPeriods, timeoutPeriodsMax);
 }
 
-function armFetch({ context, effects }: Answering, { patience }: Turns): void {
-  const ticks = periodOf(context.timing) * patience;
+function armFetch({ context, effects }: Responder, { timeoutPeriods }: PeerRotation): void {
+  const ticks = retryPeriodOf(context.timing) * timeoutPeriods;
   effects.push({ type: 'setTimer', timer: fetchTimer, ticksMin: ticks, ticksMax: ticks });
 }
 
 /** Nothing is missing any more. The next transfer begins with short timeouts, and with a size that fits them. */
-export function endTurns(asker: Answering, turns: Turns): void {
-  turns.size = Math.max(Math.floor(turns.size / turns.patience), firstAnswerSize);
-  turns.inVain = 0;
-  turns.patience = 1;
-  stopProbing(asker, turns);
-  asker.effects.push({ type: 'cancelTimer', timer: fetchTimer });
+export function endRotation(replica: Responder, rotation: PeerRotation): void {
+  rotation.size = Math.max(Math.floor(rotation.size / rotation.timeoutPeriods), firstAnswerSize);
+  rotation.failedAttempts = 0;
+  rotation.timeoutPeriods = 1;
+  stopProbing(replica, rotation);
+  replica.effects.push({ type: 'cancelTimer', timer: fetchTimer });
 }
 
 /** The first of `candidates` after `last` in the order of `voters`, and then from their start; `last` if there is none. */
-export function helperAfter(
+export function peerAfter(
   last: ReplicaId,
   voters: readonly ReplicaId[],
   candidates: readonly ReplicaId[],
 ): ReplicaId {
   const first = voters.indexOf(last) + 1;
-  const inTurn = [...voters.slice(first), ...voters.slice(0, first)];
-  return inTurn.find((id) => candidates.includes(id)) ?? last;
+  const rotated = [...voters.slice(first), ...voters.slice(0, first)];
+  return rotated.find((id) => candidates.includes(id)) ?? last;
 }

@@ -4,33 +4,33 @@
  * A replica matches a reply to its request by these fields, so they must all come from one request (K3). Both functions
  * describe the fields with the same text, for example `Ping with epoch 3, round 7`.
  */
-export interface Repeat<M> {
+export interface EchoRule<M> {
   /** The fields of a request as text; empty if `message` is of another type. */
-  askedIn(message: M): readonly string[];
+  inRequest(message: M): readonly string[];
   /** The echoed fields as text; `null` if `message` is of another type, or was sent without a request. */
-  answeredIn(message: M): string | null;
+  inReply(message: M): string | null;
 }
 
-type Named<M, Type> = Extract<M, { readonly type: Type }>;
+type MessageOfType<M, Type> = Extract<M, { readonly type: Type }>;
 
 /** For the messages `M`, returns a function that declares the usual case: both messages have fields of the same names. */
-export function repeatsIn<M extends { readonly type: string }>() {
-  /** @param repeatsNothing for answers that are also sent without a request */
-  return <Question extends M['type'], Answer extends M['type']>(
-    question: Question,
+export function echoRulesFor<M extends { readonly type: string }>() {
+  /** @param isUnsolicited for answers that are also sent without a request */
+  return <Request extends M['type'], Answer extends M['type']>(
+    request: Request,
     answer: Answer,
-    fields: readonly (keyof Named<M, Question> & keyof Named<M, Answer> & string)[],
-    repeatsNothing?: (answer: Named<M, Answer>) => boolean,
-  ): Repeat<M> => {
+    fields: readonly (keyof MessageOfType<M, Request> & keyof MessageOfType<M, Answer> & string)[],
+    isUnsolicited?: (answer: MessageOfType<M, Answer>) => boolean,
+  ): EchoRule<M> => {
     const numbersOf = (message: object): string => {
       const values = message as Readonly<Record<string, unknown>>;
       const named = fields.map((field) => `${field} ${JSON.stringify(values[field])}`);
-      return `${question} with ${named.join(', ')}`;
+      return `${request} with ${named.join(', ')}`;
     };
     return {
-      askedIn: (message) => (message.type === question ? [numbersOf(message)] : []),
-      answeredIn: (message) =>
-        message.type !== answer || repeatsNothing?.(message as Named<M, Answer>)
+      inRequest: (message) => (message.type === request ? [numbersOf(message)] : []),
+      inReply: (message) =>
+        message.type !== answer || isUnsolicited?.(message as MessageOfType<M, Answer>)
           ? null
           : numbersOf(message),
     };

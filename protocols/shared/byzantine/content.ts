@@ -1,28 +1,29 @@
 /** Lies that change the content of messages: forged senders, malformed fields, corrupt state and small mutations. */
 import type { BehaviourKind } from '#protocols/shared/checking/behaviour.ts';
-import { asGarbage, editSends, send, victimsOf } from './edits.ts';
+import { markMalformed, editSends, send, victimsOf } from './edits.ts';
+import { genericLie } from './lie-ids.ts';
 import type { Mutator } from './mutator.ts';
 
-type Kind = BehaviourKind<unknown, unknown, unknown>;
+type LieKind = BehaviourKind<unknown, unknown, unknown>;
 
 /** How many received messages are kept for mutations to borrow from. */
-const heardMax = 64;
+const receivedMax = 64;
 /** Nesting depth, deeper than in any honest message. */
-const depth = 500;
+const nestingDepth = 500;
 
-export function words(mutator: Mutator<unknown>): readonly Kind[] {
+export function contentLies(mutator: Mutator<unknown>): readonly LieKind[] {
   return [
     impersonate(mutator),
     malformed(),
     corruptState(mutator),
-    giantNumber(mutator),
+    hugeNumber(mutator),
     mutate(mutator),
   ];
 }
 
-function impersonate(mutator: Mutator<unknown>): Kind {
+function impersonate(mutator: Mutator<unknown>): LieKind {
   return {
-    id: 'G5',
+    id: genericLie.impersonate,
     title: 'Sign with the name of somebody else',
     waitsFor: 'message',
     forecast: () => 'The signature is false: every receiver refuses the message, and says so.',
@@ -32,32 +33,32 @@ function impersonate(mutator: Mutator<unknown>): Kind {
       const victims = victimsOf(behaviour, liar);
       return editSends(victims, (message, to) => {
         const other = liar.voters.find((id) => id !== liar.self && !to.includes(id));
-        const named = other ?? liar.voters.find((id) => id !== liar.self);
-        const forged = named === undefined ? null : mutator.forge(message, named);
+        const impersonated = other ?? liar.voters.find((id) => id !== liar.self);
+        const forged = impersonated === undefined ? null : mutator.forge(message, impersonated);
         return [...send(to, message), ...(forged === null ? [] : send(to, forged))];
       });
     },
   };
 }
 
-function malformed(): Kind {
+function malformed(): LieKind {
   return {
-    id: 'G6',
+    id: genericLie.malformed,
     title: 'Send malformed messages',
     waitsFor: 'message',
     forecast: () =>
       'They hold NaN or 2^53, or are nested too deeply. Every receiver drops and counts them.',
     convictedBy: [],
     begin: (behaviour, liar) => {
-      let turn = 0;
+      let sentCount = 0;
       return editSends(victimsOf(behaviour, liar), (message, to) => {
         const fields = Object.entries(message as Record<string, unknown>);
-        const bad = [NaN, 2 ** 53, -1, 'x'.repeat(100_000), nested(depth)][turn++ % 5];
+        const badValue = [NaN, 2 ** 53, -1, 'x'.repeat(100_000), nested(nestingDepth)][sentCount++ % 5];
         const broken = fields.map(([name, value]) => [
           name,
-          typeof value === 'number' || typeof value === 'object' ? bad : value,
+          typeof value === 'number' || typeof value === 'object' ? badValue : value,
         ]);
-        return send(to, asGarbage(Object.fromEntries(broken)));
+        return send(to, markMalformed(Object.fromEntries(broken)));
       });
     },
   };
@@ -69,9 +70,9 @@ function nested(levels: number): unknown {
   return value;
 }
 
-function corruptState(mutator: Mutator<unknown>): Kind {
+function corruptState(mutator: Mutator<unknown>): LieKind {
   return {
-    id: 'G14',
+    id: genericLie.corruptState,
     title: 'Send corrupt state to replicas that are behind',
     waitsFor: 'catching up',
     forecast: ({ f }) =>
@@ -86,9 +87,9 @@ function corruptState(mutator: Mutator<unknown>): Kind {
   };
 }
 
-function giantNumber(mutator: Mutator<unknown>): Kind {
+function hugeNumber(mutator: Mutator<unknown>): LieKind {
   return {
-    id: 'G16',
+    id: genericLie.hugeNumber,
     title: 'Send a huge number for the term, view, round or slot',
     waitsFor: 'message',
     forecast: ({ f }) =>
@@ -104,9 +105,9 @@ function giantNumber(mutator: Mutator<unknown>): Kind {
   };
 }
 
-function mutate(mutator: Mutator<unknown>): Kind {
+function mutate(mutator: Mutator<unknown>): LieKind {
   return {
-    id: 'MU1',
+    id: genericLie.mutate,
     title: 'Make small changes: a number off by one, another’s value, old messages, few receivers',
     waitsFor: 'message',
     forecast: ({ f, liars }) =>
@@ -131,21 +132,21 @@ function mutate(mutator: Mutator<unknown>): Kind {
     ],
     begin: (behaviour, liar) => {
       const victims = victimsOf(behaviour, liar);
-      const heard: unknown[] = [];
-      let turn = 0;
+      const received: unknown[] = [];
+      let sentCount = 0;
       const edit = editSends<unknown, unknown>(victims, (message, to) => {
-        turn++;
-        const changed = mutator.mutations(message, heard, liar.self);
+        sentCount++;
+        const changed = mutator.mutations(message, received, liar.self);
         // Every third message stays unchanged; the others get the possible changes in turn.
-        const mutation = changed[Math.floor(turn / 3) % Math.max(1, changed.length)];
-        if (mutation === undefined || turn % 3 === 0) return send(to, message);
-        const some = to.filter((_, i) => (i + turn) % 2 === 0);
-        const others = to.filter((_, i) => (i + turn) % 2 === 1);
-        return [...send(some, mutation), ...send(others, message)];
+        const mutation = changed[Math.floor(sentCount / 3) % Math.max(1, changed.length)];
+        if (mutation === undefined || sentCount % 3 === 0) return send(to, message);
+        const mutatedTo = to.filter((_, i) => (i + sentCount) % 2 === 0);
+        const honestTo = to.filter((_, i) => (i + sentCount) % 2 === 1);
+        return [...send(mutatedTo, mutation), ...send(honestTo, message)];
       });
       return (event, step) => {
         if (event.type === 'receive' && event.from !== liar.self) {
-          heard[turn % heardMax] = event.message;
+          received[sentCount % receivedMax] = event.message;
         }
         return edit(event, step);
       };

@@ -2,24 +2,24 @@
 import * as v from 'valibot';
 import type { DurableState, Json } from '#protocols/shared/contract/replica.ts';
 
-class Damage extends Error {}
+class CorruptRecord extends Error {}
 
 /** The error message for a disk on which the record `what` is corrupt. */
-export function damage(what: string): string {
+export function corruptionError(what: string): string {
   return `the disk does not hold what this replica wrote: ${what}`;
 }
 
 /** The result of `readAll`, or an error if a record on the disk is invalid. */
-export function readBack<T>(readAll: () => T): T | { readonly ok: false; readonly error: string } {
+export function tryRecover<T>(readAll: () => T): T | { readonly ok: false; readonly error: string } {
   try {
     return readAll();
   } catch (error) {
-    if (!(error instanceof Damage)) throw error;
-    return { ok: false, error: damage(error.message) };
+    if (!(error instanceof CorruptRecord)) throw error;
+    return { ok: false, error: corruptionError(error.message) };
   }
 }
 
-/** The record `key`; `null` if there is none. Call it within {@link readBack}. */
+/** The record `key`; `null` if there is none. Call it within {@link tryRecover}. */
 export function readAt<T>(
   durable: DurableState,
   schema: v.GenericSchema<unknown, T>,
@@ -29,13 +29,13 @@ export function readAt<T>(
   return value === undefined ? null : readAs(schema, key, value);
 }
 
-/** Checks `value`, the record `key` or a part of it. Call it within {@link readBack}. */
+/** Checks `value`, the record `key` or a part of it. Call it within {@link tryRecover}. */
 export function readAs<T>(
   schema: v.GenericSchema<unknown, T>,
   key: string,
   value: Json | undefined,
 ): T {
   const parsed = v.safeParse(schema, value);
-  if (!parsed.success) throw new Damage(key);
+  if (!parsed.success) throw new CorruptRecord(key);
   return parsed.output;
 }

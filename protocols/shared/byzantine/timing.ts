@@ -3,17 +3,18 @@ import type { BehaviourKind } from '#protocols/shared/checking/behaviour.ts';
 import type { Effect } from '#protocols/shared/contract/replica.ts';
 import { editSends, send, victimsOf } from './edits.ts';
 import { isSend } from './liar.ts';
+import { genericLie } from './lie-ids.ts';
 
 const slowTimer = 'byzantine slow';
 /** How many old messages a replay keeps, and how many steps pass between two replays. */
-const rememberedMax = 64;
+const replayBufferSize = 64;
 const stepsPerReplay = 4;
 /** How often a flood sends each message. */
-const copies = 8;
+const floodCopies = 8;
 
-export const pace: readonly BehaviourKind<unknown, unknown, unknown>[] = [
+export const timingLies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
   {
-    id: 'G3',
+    id: genericLie.delay,
     title: 'Send everything almost too late',
     waitsFor: 'message',
     forecast: () =>
@@ -22,60 +23,60 @@ export const pace: readonly BehaviourKind<unknown, unknown, unknown>[] = [
     begin: (behaviour, liar) => {
       const victims = victimsOf(behaviour, liar);
       const ticks = Math.max(1, Math.floor((liar.timing.electionTicksMin * 2) / 3));
-      let held: Effect<unknown, unknown>[] = [];
+      let delayed: Effect<unknown, unknown>[] = [];
       return (event, step) => {
         if (event.type === 'timeout' && event.timer === slowTimer) {
-          const due = held;
-          held = [];
+          const due = delayed;
+          delayed = [];
           return due;
         }
-        const before = held.length;
+        const delayedBefore = delayed.length;
         // After a sleep the timer is lost, so held messages leave at once.
-        const due = event.type === 'wake' ? held.splice(0) : [];
+        const due = event.type === 'wake' ? delayed.splice(0) : [];
         const effects = editSends<unknown, unknown>(victims, (message, to) => {
-          held.push(...send<unknown, unknown>(to, message));
+          delayed.push(...send<unknown, unknown>(to, message));
           return [];
         })(event, step);
-        const arm: Effect<unknown, unknown>[] =
-          before === 0 && held.length > 0
+        const timerEffects: Effect<unknown, unknown>[] =
+          delayedBefore === 0 && delayed.length > 0
             ? [{ type: 'setTimer', timer: slowTimer, ticksMin: ticks, ticksMax: ticks }]
             : [];
-        return [...due, ...effects, ...arm];
+        return [...due, ...effects, ...timerEffects];
       };
     },
   },
   {
-    id: 'G4',
+    id: genericLie.replay,
     title: 'Replay old messages',
     waitsFor: 'message',
     forecast: () => 'Nothing: a repeated message has no further effect.',
     convictedBy: [],
     begin: (behaviour, liar) => {
       const victims = victimsOf(behaviour, liar);
-      const remembered: Effect<unknown, unknown>[] = [];
+      const replayBuffer: Effect<unknown, unknown>[] = [];
       let steps = 0;
       return (event, step) => {
         const effects = step(event);
         steps++;
-        const replayed = remembered[(steps * 7) % rememberedMax];
+        const replayed = replayBuffer[(steps * 7) % replayBufferSize];
         for (const effect of effects) {
           if (!isSend(effect)) continue;
           const to = effect.to.filter((id) => victims.includes(id));
-          remembered[steps % rememberedMax] = { ...effect, to };
+          replayBuffer[steps % replayBufferSize] = { ...effect, to };
         }
         return steps % stepsPerReplay === 0 && replayed ? [...effects, replayed] : effects;
       };
     },
   },
   {
-    id: 'G15',
+    id: genericLie.flood,
     title: 'Flood the others',
     waitsFor: 'message',
-    forecast: () => `It sends everything ${copies} times, but each of its votes counts once.`,
+    forecast: () => `It sends everything ${floodCopies} times, but each of its votes counts once.`,
     convictedBy: [],
     begin: (behaviour, liar) =>
       editSends(victimsOf(behaviour, liar), (message, to) =>
-        Array.from({ length: copies }, () => send(to, message)).flat(),
+        Array.from({ length: floodCopies }, () => send(to, message)).flat(),
       ),
   },
 ];

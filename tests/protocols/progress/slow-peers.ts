@@ -1,6 +1,6 @@
 /** A replica comes back to an idle cluster, and the replicas that it asks first help it correctly, but slowly. */
 import type { Effect, Event, Replica } from '#protocols/shared/contract/replica.ts';
-import { periodOf } from '#protocols/shared/kit/answers.ts';
+import { retryPeriodOf } from '#protocols/shared/kit/answers.ts';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import type { HotStuffMessage } from '#protocols/hotstuff/messages.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
@@ -10,7 +10,7 @@ type Message = { readonly type: string };
 type Send = Extract<Effect<unknown, unknown>, { type: 'send' }>;
 type Step = (event: Event<unknown>) => readonly Effect<unknown, unknown>[];
 
-/** What a replica misses. Several clients write it, since each has only a share of the store. */
+/** What a replica misses. Several clients write it, since each has only a quota of the store. */
 export interface Absence {
   readonly writes: number;
   readonly characters: number;
@@ -136,7 +136,7 @@ export class Comeback {
   private slowLiar({ gives, frozenAfter }: Pace): LieFactory {
     const { simulation } = this.cluster;
     const victim = simulation.idOf(this.away);
-    const ticks = 0.9 * periodOf(simulation.timing);
+    const ticks = 0.9 * retryPeriodOf(simulation.timing);
     const timer = { type: 'setTimer', timer: 'slow', ticksMin: ticks, ticksMax: ticks } as const;
     const isForVictim = (effect: Effect<unknown, unknown>): effect is Send =>
       effect.type === 'send' && effect.to.length === 1 && effect.to[0] === victim;
@@ -150,10 +150,10 @@ export class Comeback {
       return answers.some((one) => decisions.includes(typeOf(one))) ? answers : [];
     };
 
-    return ({ another, durable }) => {
+    return ({ createTwin, durable }) => {
       let frozen: Replica<unknown, unknown, unknown> | null = null;
       if (frozenAfter !== undefined) {
-        frozen = another();
+        frozen = createTwin();
         frozen.step({ type: 'start', durable: new Map(durable()), incarnation: 1 });
       }
       const held: Send[] = [];

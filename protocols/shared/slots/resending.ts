@@ -11,42 +11,42 @@ import type { Probe } from '#protocols/shared/kit/probes.ts';
 import type { SlotsCore, SlotState } from './state.ts';
 
 /** The size that one replica may send in reply to a STATUS, so that all replies together fit `firstAnswerSize`. */
-export function shareOfAnswer({ setting }: SlotState): number {
+export function statusReplySize({ setting }: SlotState): number {
   return firstAnswerSize / (setting.voters.length - 1);
 }
 
-/** Calls `repeat`, which sends messages to `to`, unless a large retransmission may still be on its way there. */
-export function repeatUnlessArriving(
+/** Calls `resend`, which sends messages to `to`, unless a large retransmission may still be on its way there. */
+export function resendUnlessInFlight(
   core: SlotsCore & { readonly effects: readonly Effect<object, unknown>[] },
   to: ReplicaId,
-  repeat: () => void,
+  resend: () => void,
 ): void {
   const { state, effects } = core;
   const sendProbe = (tag: Probe['tag']): void => {
     effects.push({ type: 'send', to: [to], message: { type: 'PROBE', tag, isReply: false } });
   };
-  if (state.repeatingTo.has(to)) {
+  if (state.resendingTo.has(to)) {
     if (mayAnswer(core, to, 'later probe')) sendProbe('later');
     return;
   }
   const first = effects.length;
-  repeat();
+  resend();
   let size = 0;
   for (const effect of effects.slice(first)) {
     if (effect.type === 'send') size += sizeOf(effect.message);
   }
-  if (size <= shareOfAnswer(state)) return;
-  state.repeatingTo.add(to);
+  if (size <= statusReplySize(state)) return;
+  state.resendingTo.add(to);
   sendProbe('first');
 }
 
 /** A PROBE has returned. If it is not the first one, the retransmission was lost, so `from` is asked what it lacks now. */
-export function endRepetition(
+export function endResend(
   { state, ordering }: SlotsCore,
   from: ReplicaId,
   { tag, isReply }: Probe,
 ): void {
   if (!isReply || typeof tag === 'number') return;
-  const wasOpen = state.repeatingTo.delete(from);
+  const wasOpen = state.resendingTo.delete(from);
   if (wasOpen && tag === 'later') ordering.askForStatus(from);
 }

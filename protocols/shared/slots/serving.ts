@@ -3,9 +3,9 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { sizeOf } from '#protocols/shared/kit/answer-sizes.ts';
 import { mayAnswer, sendAnswer } from '#protocols/shared/kit/answers.ts';
-import { givePieces, isCheaperThan } from '#protocols/shared/kit/certified-state.ts';
+import { serveChunks, isCheaperThan } from '#protocols/shared/kit/certified-state.ts';
 import type { Fetch, FetchDecided, SlotMessage } from './messages.ts';
-import { shareOfAnswer } from './repeats.ts';
+import { statusReplySize } from './resending.ts';
 import type { ProvenState, SlotsCore, SlotState } from './state.ts';
 
 /** The stable checkpoint and the last executed slot of another replica, as it says. */
@@ -16,24 +16,24 @@ type Position = Pick<FetchDecided, 'stable' | 'executed'>;
  * only a little. If more is missing, it sends AHEAD, and the lagging replica fetches from one peer (K24). Returns whether
  * it has sent everything.
  */
-export function sendMissing(core: SlotsCore, to: ReplicaId, theirs: Position): boolean {
+export function sendMissing(core: SlotsCore, to: ReplicaId, position: Position): boolean {
   const { state, effects } = core;
   const { self, stable, executed, checkpoints } = state;
   const send = (message: SlotMessage) => effects.push({ type: 'send', to: [to], message });
-  const isBelowStable = theirs.executed < stable.n;
-  if (!isBelowStable && theirs.stable < stable.n) {
+  const isBelowStable = position.executed < stable.n;
+  if (!isBelowStable && position.stable < stable.n) {
     send({ type: 'STABLE', checkpoints: stable.checkpoints });
   }
   for (const statement of checkpoints.get(self)?.values() ?? []) {
-    if (statement.body.n > theirs.stable) send({ type: 'CHECKPOINT', statement });
+    if (statement.body.n > position.stable) send({ type: 'CHECKPOINT', statement });
   }
-  const missing = isBelowStable ? [] : [...decisionsBetween(core, theirs.executed, executed)];
+  const missing = isBelowStable ? [] : [...decisionsBetween(core, position.executed, executed)];
   const size = missing.reduce((sum, decided) => sum + sizeOfLists(decided), 0);
-  if (isBelowStable || size > shareOfAnswer(state)) {
+  if (isBelowStable || size > statusReplySize(state)) {
     send({ type: 'AHEAD', executed });
     return false;
   }
-  for (let n = theirs.executed + 1; n <= executed; n++) sendDecision(core, to, n);
+  for (let n = position.executed + 1; n <= executed; n++) sendDecision(core, to, n);
   return true;
 }
 
@@ -69,20 +69,20 @@ export function sendDecision(core: SlotsCore, to: ReplicaId, n: number): boolean
  * Sends the decisions after `executed`, or offers a state if they are deleted or larger than the state. The proof of each
  * checkpoint among them moves the window of `from`, so that one answer can fill several windows. Our addition (P12, K24).
  */
-export function onFetchDecided(core: SlotsCore, from: ReplicaId, question: FetchDecided): void {
+export function onFetchDecided(core: SlotsCore, from: ReplicaId, request: FetchDecided): void {
   const { state, ordering } = core;
-  const { stable, executed } = question;
-  if (needsState(core, from, question)) return offerState(core, from, executed);
+  const { stable, executed } = request;
+  if (needsState(core, from, request)) return offerState(core, from, executed);
   const [older, newer = older] = state.past;
   const end = Math.min(stable + limits.slotsPerAnswerMax, state.executed);
-  let room = question.size;
+  let sizeLeft = request.size;
   let hasSent = false;
   let n = stable + 1;
   for (; n <= end; n++) {
     const decided = n > executed && decisionOf(core, n);
     if (decided) {
-      room -= sizeOfLists(decided);
-      if (room < 0 && n > executed + 1) break;
+      sizeLeft -= sizeOfLists(decided);
+      if (sizeLeft < 0 && n > executed + 1) break;
       hasSent = sendDecision(core, from, n) || hasSent;
     }
     const proof = older.stable.get(n) ?? newer.stable.get(n);
@@ -97,20 +97,20 @@ export function onFetchDecided(core: SlotsCore, from: ReplicaId, question: Fetch
 
 function needsState(
   core: SlotsCore,
-  asker: ReplicaId,
+  requester: ReplicaId,
   { executed, takesState }: FetchDecided,
 ): boolean {
   if (executed < core.state.past[0].start.n) return true;
-  const offer = takesState ? stateFor(core.state, asker, executed) : null;
+  const offer = takesState ? stateFor(core.state, requester, executed) : null;
   if (!offer) return false;
   return isCheaperThan(offer.snapshot, decisionsBetween(core, executed, offer.proof.n));
 }
 
-/** The state that `asker` fetches already, if it is after slot `after`; otherwise the newest, if there is one. */
-function stateFor(state: SlotState, asker: ReplicaId, after: number): ProvenState | null {
+/** The state that `requester` fetches already, if it is after slot `after`; otherwise the newest, if there is one. */
+function stateFor(state: SlotState, requester: ReplicaId, after: number): ProvenState | null {
   const { offered, stable: proof, stableSnapshot: snapshot } = state;
-  const begun = offered.get(asker);
-  if (begun && begun.proof.n > after) return begun;
+  const inTransfer = offered.get(requester);
+  if (inTransfer && inTransfer.proof.n > after) return inTransfer;
   return snapshot && { proof, snapshot };
 }
 
@@ -119,7 +119,7 @@ function offerState(core: SlotsCore, to: ReplicaId, after: number): void {
   if (!offer || !mayAnswer(core, to, `state ${offer.proof.n}`)) return;
   core.state.offered.set(to, offer);
   const { checkpoints } = offer.proof;
-  const pieces = offer.snapshot.pieceDigests;
+  const pieces = offer.snapshot.chunkDigests;
   sendAnswer<SlotMessage>(core, to, { type: 'STATE', checkpoints, pieces });
 }
 
@@ -133,8 +133,8 @@ export function onFetch(core: SlotsCore, from: ReplicaId, { n, pieces }: Fetch):
   const offer = stateFor(state, from, n - 1);
   if (offer?.proof.n !== n) return offerState(core, from, n);
   state.offered.set(from, offer);
-  const asked = { by: from, checkpoint: n, wanted: pieces };
-  givePieces<SlotMessage>(core, asked, offer.snapshot, (piece, data) => ({
+  const request = { by: from, checkpoint: n, wanted: pieces };
+  serveChunks<SlotMessage>(core, request, offer.snapshot, (piece, data) => ({
     type: 'DATA',
     n,
     piece,

@@ -1,9 +1,9 @@
 /** K23: liars that help correctly, but just before each timeout, do not set the speed of a replica that catches up. */
 import { describe, expect, test } from 'vitest';
-import { periodOf } from '#protocols/shared/kit/answers.ts';
+import { retryPeriodOf } from '#protocols/shared/kit/answers.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
 import { harnessOf, logProtocols, sampleProtocols } from '../fixtures/harnesses.ts';
-import { absences, Comeback, type Pace } from './slow-helpers.ts';
+import { absences, Comeback, type Pace } from './slow-peers.ts';
 
 const protocolsForLiars = logProtocols.filter((name) => harnessOf(name).protocol.signed);
 
@@ -34,7 +34,7 @@ describe.each(sampleProtocols(protocolsForLiars))('%s', (name) => {
       '[K23] a replica gets $missed in time, although f neighbours $lie',
       ({ missed, pace }) => {
         const comeback = new Comeback(name, nodes, absences[missed], pace);
-        const periods = comeback.ticksUntilLevel() / periodOf(comeback.cluster.simulation.timing);
+        const periods = comeback.ticksUntilLevel() / retryPeriodOf(comeback.cluster.simulation.timing);
         // Two periods for each liar, two to notice the lag, and one for the work.
         expect(periods).toBeLessThanOrEqual(2 * comeback.liars.length + 3);
         expect(comeback.hasInstalled).toBe(missed === 'a state');

@@ -132,7 +132,15 @@ function familiesOf<Name extends RoomProtocolName>(names: readonly Name[]): Fami
     const first = protocolNamed(forms[0].name);
     const { promise, signed, instances } = first;
     const demoSeats = signed ? seatsForOneFault(forms[0].name) : 5;
-    return { title, promise, signed, hasClients: !instances, hasLog: hasLog(first), demoSeats, forms };
+    return {
+      title,
+      promise,
+      signed,
+      hasClients: !instances,
+      hasLog: hasLog(first),
+      demoSeats,
+      forms,
+    };
   });
 }
 

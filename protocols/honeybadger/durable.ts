@@ -12,7 +12,12 @@ import { agreementKey, recoverAgreements } from '#protocols/shared/kit/agreement
 import { corruptionError, readAs, tryRecover } from '#protocols/shared/kit/corruption.ts';
 import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
-import { digits, putWrite, readStored, type StoredSlotState } from '#protocols/shared/slots/durable.ts';
+import {
+  digits,
+  putWrite,
+  readStored,
+  type StoredSlotState,
+} from '#protocols/shared/slots/durable.ts';
 import { loadStable } from '#protocols/shared/slots/replica.ts';
 import { instanceOf, payloadSchema, type Position, positionOf } from './messages.ts';
 import { type Badger, type Held, slotAt } from './state.ts';

@@ -1,7 +1,11 @@
 /** How a replica that fell behind catches up: by the blocks that it lacks, or by a whole state. */
 import { mayAnswer, sendAnswer } from '#protocols/shared/kit/answers.ts';
 import { listBytesMax } from '#protocols/shared/kit/requests/batches.ts';
-import { serveChunks, isCheaperThan, type ChunkedState } from '#protocols/shared/kit/certified-state.ts';
+import {
+  serveChunks,
+  isCheaperThan,
+  type ChunkedState,
+} from '#protocols/shared/kit/certified-state.ts';
 import {
   admitOffer,
   retryChunks,
@@ -166,7 +170,7 @@ export function onStateData(
   const { fetching } = state;
   if (!fetching) return;
   const { downloads } = fetching;
-  const outcome = acceptChunk(downloads, { from, checkpoint: height, piece, data }, rules);
+  const outcome = acceptChunk(downloads, { from, checkpoint: height, chunk: piece, data }, rules);
   switch (outcome.type) {
     case 'false':
       return note(hotStuff, { note: 'stateRefused', height, from });

@@ -16,7 +16,11 @@ import type {
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
 import { writeBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
-import { toBeSigned, isSameStatement, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
+import {
+  toBeSigned,
+  isSameStatement,
+  type Signed,
+} from '#protocols/shared/kit/signatures/signed.ts';
 import type {
   Block,
   Certificate,
@@ -59,7 +63,9 @@ export function signersOf(
   { votes }: Pick<Certificate, 'votes'>,
   { voters }: Pick<Setting, 'voters'>,
 ): readonly ReplicaId[] {
-  return isAggregated(votes) ? signersInBitmap(votes.signers, voters) : votes.map(({ signer }) => signer);
+  return isAggregated(votes)
+    ? signersInBitmap(votes.signers, voters)
+    : votes.map(({ signer }) => signer);
 }
 
 /** Who voted, as a bitmap: 2^i for the i-th voter. */

@@ -1,6 +1,9 @@
 /** What the signed statements of HotStuff prove against their signers, and who lied after a fork. */
 import * as v from 'valibot';
-import { optionalShareSchema, aggregatedSchema } from '#protocols/shared/kit/signatures/aggregate.ts';
+import {
+  optionalShareSchema,
+  aggregatedSchema,
+} from '#protocols/shared/kit/signatures/aggregate.ts';
 import { StatementWatch, type WatchRules } from '#protocols/shared/kit/evidence/evidence-watch.ts';
 import {
   prove,
@@ -11,7 +14,11 @@ import {
   type ForkVerdict,
   type VerificationContext,
 } from '#protocols/shared/kit/evidence/evidence.ts';
-import { isSameStatement, type Signed, signedSchema } from '#protocols/shared/kit/signatures/signed.ts';
+import {
+  isSameStatement,
+  type Signed,
+  signedSchema,
+} from '#protocols/shared/kit/signatures/signed.ts';
 import {
   type HotStuffStatement,
   proposalSchema,

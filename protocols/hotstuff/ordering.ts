@@ -3,7 +3,11 @@ import type { Aggregate } from '#protocols/shared/kit/signatures/aggregate.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Relevance } from '#protocols/shared/contract/protocol.ts';
 import type { JobResult } from '#protocols/shared/contract/replica.ts';
-import { toBeSigned, isSameStatement, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
+import {
+  toBeSigned,
+  isSameStatement,
+  type Signed,
+} from '#protocols/shared/kit/signatures/signed.ts';
 import {
   countTogether,
   decidedBy,

@@ -7,7 +7,11 @@ import type { Switch } from '#protocols/shared/contract/switches.ts';
 import type { Rotation } from './chained.ts';
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
-import { cutIntoChunks, type ChunkedState, withDigests } from '#protocols/shared/kit/certified-state.ts';
+import {
+  cutIntoChunks,
+  type ChunkedState,
+  withDigests,
+} from '#protocols/shared/kit/certified-state.ts';
 import { digestSchema, sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import {
   serviceCheckpointSchema,

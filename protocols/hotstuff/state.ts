@@ -2,7 +2,11 @@
 import type { AnswerCounts } from '#protocols/shared/kit/answers.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Downloads } from '#protocols/shared/kit/downloads.ts';
-import { peerAfter, initialRotation, type PeerRotation } from '#protocols/shared/kit/peer-rotation.ts';
+import {
+  peerAfter,
+  initialRotation,
+  type PeerRotation,
+} from '#protocols/shared/kit/peer-rotation.ts';
 import { RequestPool } from '#protocols/shared/kit/requests/request-pool.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { Effect } from '#protocols/shared/contract/replica.ts';

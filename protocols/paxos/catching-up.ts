@@ -200,7 +200,8 @@ export function mayReport(paxos: Paxos, asker: ReplicaId, votes: readonly Vote[]
   const { state, context } = paxos;
   const bytes = votes.reduce((sum, { value }) => sum + valueBytes(value), 0);
   if (bytes <= smallVotesBytes) return true;
-  if (!state.running.has(timers.answers)) armTimer(paxos, timers.answers, retryPeriodOf(context.timing));
+  if (!state.running.has(timers.answers))
+    armTimer(paxos, timers.answers, retryPeriodOf(context.timing));
   return votes.every(({ slot }) =>
     takeAllowance(state.answered, asker, `vote ${slot}`, limits.votesReportedMax),
   );

@@ -27,7 +27,12 @@ import {
   type ViewChange,
 } from './messages.ts';
 import { batchSchema, type Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
-import { digits, putWrite, readStored, type StoredSlotState } from '#protocols/shared/slots/durable.ts';
+import {
+  digits,
+  putWrite,
+  readStored,
+  type StoredSlotState,
+} from '#protocols/shared/slots/durable.ts';
 
 /** Prefixes of the keys for single slots. The sequence number follows. */
 export const slotPrefixes = ['pre/', 'batch/', 'prepared/'] as const;

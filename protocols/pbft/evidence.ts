@@ -12,7 +12,11 @@ import {
   type VerificationContext,
 } from '#protocols/shared/kit/evidence/evidence.ts';
 import { byzantineQuorum, faultsTolerated } from '#protocols/shared/contract/quorum.ts';
-import { isSameStatement, type Signed, signedSchema } from '#protocols/shared/kit/signatures/signed.ts';
+import {
+  isSameStatement,
+  type Signed,
+  signedSchema,
+} from '#protocols/shared/kit/signatures/signed.ts';
 import {
   type Commit,
   commitSchema,

@@ -261,7 +261,8 @@ function onReceive(pbft: Pbft, { from, message }: Received): void {
  */
 function onUnverified(pbft: Pbft, { from, message }: Unverified): void {
   if (pbft.state.stopped !== null) return;
-  if (message.type === 'CHECKPOINT') recordPeerCheckpoint(pbft.state, from, message.statement.body.n);
+  if (message.type === 'CHECKPOINT')
+    recordPeerCheckpoint(pbft.state, from, message.statement.body.n);
   if (message.type !== 'PREPARE' && message.type !== 'COMMIT') return;
   const { statement } = message;
   const { kind, view, n } = statement.body;

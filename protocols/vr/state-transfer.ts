@@ -51,7 +51,11 @@ export function catchUp(vr: Vr, primary: ReplicaId, message: Message<'Prepare' |
 
 /** Asks for the next part of `copy`. The timer repeats the question. */
 export function askForMore(vr: Vr, copy: LogCopy): void {
-  send(vr, [copy.from], { type: 'GetState', view: vr.state.currentTerm, wanted: nextPartRequest(copy) });
+  send(vr, [copy.from], {
+    type: 'GetState',
+    view: vr.state.currentTerm,
+    wanted: nextPartRequest(copy),
+  });
   armRepeat(vr);
 }
 

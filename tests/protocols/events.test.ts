@@ -190,7 +190,9 @@ test.each(protocolNames)('all events of %s give complete sentences', (name) => {
   const notes = eventsOf(events);
   expect(notes.length).toBeGreaterThan(10);
   for (const waited of ['', '2.1 s']) {
-    const texts = notes.map((note) => events.describe(note, { ...scene, waited })?.text ?? 'Nothing');
+    const texts = notes.map(
+      (note) => events.describe(note, { ...scene, waited })?.text ?? 'Nothing',
+    );
     expect(
       texts.filter(
         (text) => !/^[A-Z0-9]/.test(text) || /[{}[\]#]|undefined|null| {2}|[: ]$/.test(text),

@@ -143,16 +143,27 @@ const mutator: Mutator<BenOrMessage> = {
 
 /** The general lies, with the forecasts that hold here. */
 const general: Readonly<Record<string, Kind['forecast'] | null>> = {
-  [genericLie.silentToAll]: ({ n, liars }) => `It counts as crashed: ${n - liars} of ${n} still answer.`,
+  [genericLie.silentToAll]: ({ n, liars }) =>
+    `It counts as crashed: ${n - liars} of ${n} still answer.`,
   [genericLie.silentToSome]: () => 'The replicas that it ignores count the votes of others.',
-  [genericLie.delay]: () => 'Nothing false is decided. The others wait for you only if they need your votes.',
+  [genericLie.delay]: () =>
+    'Nothing false is decided. The others wait for you only if they need your votes.',
   [genericLie.replay]: null,
   [genericLie.impersonate]: null,
   [genericLie.malformed]: null,
-  [genericLie.twin]: forecast('Each half hears other votes, which is safe.', 'Two halves can decide differently.'),
-  [genericLie.amnesia]: forecast('It may vote twice, which is safe.', 'It may vote twice, and undo a decision.'),
+  [genericLie.twin]: forecast(
+    'Each half hears other votes, which is safe.',
+    'Two halves can decide differently.',
+  ),
+  [genericLie.amnesia]: forecast(
+    'It may vote twice, which is safe.',
+    'It may vote twice, and undo a decision.',
+  ),
   [genericLie.flood]: null,
-  [genericLie.hugeNumber]: forecast('Nobody moves for one replica.', 'The others can skip to its instance.'),
+  [genericLie.hugeNumber]: forecast(
+    'Nobody moves for one replica.',
+    'The others can skip to its instance.',
+  ),
   [genericLie.crashMidMulticast]: null,
   [genericLie.mutate]: null,
 };

@@ -23,7 +23,17 @@ export const benOrHarness = harnessOf<BenOrMessage, BenOrState, BenOrNote>(benOr
   variants,
   scenarios,
   behaviours,
-  cards: ['OL1', 'OL2', 'OL3', 'OL4', 'OL5', genericLie.silentToAll, genericLie.delay, genericLie.twin, genericLie.amnesia],
+  cards: [
+    'OL1',
+    'OL2',
+    'OL3',
+    'OL4',
+    'OL5',
+    genericLie.silentToAll,
+    genericLie.delay,
+    genericLie.twin,
+    genericLie.amnesia,
+  ],
   plots: [
     ['OL1', 'OL2'],
     ['OL1', 'OL2', 'OL5'],

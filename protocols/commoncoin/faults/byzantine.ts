@@ -203,7 +203,12 @@ const mutator: Mutator<CoinMessage> = {
   withoutClient: (message) => message,
 };
 
-const generic = [...omissionLies, ...timingLies, ...contentLies(mutator as Mutator<unknown>), ...twinLies];
+const generic = [
+  ...omissionLies,
+  ...timingLies,
+  ...contentLies(mutator as Mutator<unknown>),
+  ...twinLies,
+];
 
 export const behaviours: readonly Kind[] = [
   bothValues,

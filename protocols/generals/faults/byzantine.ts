@@ -222,7 +222,9 @@ const own: readonly Kind[] = [
   },
 ];
 
-const general = [...omissionLies, ...timingLies].filter(({ id }) => [genericLie.replay, genericLie.flood, genericLie.crashMidMulticast].includes(id));
+const general = [...omissionLies, ...timingLies].filter(({ id }) =>
+  [genericLie.replay, genericLie.flood, genericLie.crashMidMulticast].includes(id),
+);
 
 export const cards = own.map(({ id }) => id);
 export const behaviours = [

@@ -262,7 +262,8 @@ const withoutLeader: Readonly<Record<string, Kind['forecast']>> = {
     liars <= f
       ? `${n - liars} of ${n} answer. They go on at once, without its batch.`
       : `Only ${n - liars} of ${n} answer: nothing is decided any more, and nothing false either.`,
-  [genericLie.censor]: () => 'The client asks all replicas, and the others put its command into their batches.',
+  [genericLie.censor]: () =>
+    'The client asks all replicas, and the others put its command into their batches.',
 };
 
 export const behaviours: readonly Kind[] = [

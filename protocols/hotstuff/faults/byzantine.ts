@@ -86,7 +86,8 @@ function bodyOf(message: HotStuffMessage): HotStuffStatement | null {
 function withBody(message: HotStuffMessage, body: HotStuffStatement): HotStuffMessage {
   if (!('statement' in message)) return message;
   const { signer, share } = message.statement;
-  const statement = share === undefined ? toBeSigned(signer, body) : toBeSignedWithShare(signer, body);
+  const statement =
+    share === undefined ? toBeSigned(signer, body) : toBeSignedWithShare(signer, body);
   return { ...message, statement } as HotStuffMessage;
 }
 
@@ -617,7 +618,11 @@ export function hotStuffBehaviours(firstVote: FirstVote): readonly Kind[] {
     falseShares,
     voteAsTwin,
     voteTwice,
-    equivocateOrVoteTwice('HB21', { equivocate, voteTwice, watchProposals: onceProposed(isProposal) }),
+    equivocateOrVoteTwice('HB21', {
+      equivocate,
+      voteTwice,
+      watchProposals: onceProposed(isProposal),
+    }),
     ...generic,
     ...tampering<HotStuffMessage, HotStuffState, HotStuffNote>(),
     ...sybilLies<HotStuffMessage, HotStuffState, HotStuffNote>(),

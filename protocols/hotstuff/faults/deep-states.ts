@@ -33,7 +33,6 @@ export const repeats: readonly EchoRule<HotStuffMessage>[] = [
       message.type === 'FETCH-STATE'
         ? message.pieces.map((piece) => pieceOf(message.height, piece))
         : [],
-    inReply: (message) =>
-      message.type === 'DATA' ? pieceOf(message.height, message.piece) : null,
+    inReply: (message) => (message.type === 'DATA' ? pieceOf(message.height, message.piece) : null),
   },
 ];

@@ -64,7 +64,17 @@ function harnessWith(
     variants: protocol === hotStuff ? [onlyTheLock] : [],
     scenarios: scenarios.filter(({ script }) => script.protocol === protocol.name),
     behaviours: hotStuffBehaviours(firstVote),
-    cards: ['HB20', genericLie.silentToAll, 'HB1', 'HB2', 'HB6', 'HB3', 'HB12', genericLie.impersonate, ...genericCards],
+    cards: [
+      'HB20',
+      genericLie.silentToAll,
+      'HB1',
+      'HB2',
+      'HB6',
+      'HB3',
+      'HB12',
+      genericLie.impersonate,
+      ...genericCards,
+    ],
     firstLies: { leader: 'HB21', other: 'HB20' },
     digestOf(value, { setting }) {
       const block = v.safeParse(blockSchema, value);

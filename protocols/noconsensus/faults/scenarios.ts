@@ -2,7 +2,9 @@
 import type { Scenario, CaptionedStop } from '#protocols/shared/checking/scenario.ts';
 import { chat, clockAhead, newThenOld, oneCar, smallerSideWaits, twoLunches } from './schedules.ts';
 
-const played = (...stops: CaptionedStop[]): Scenario['versions'] => [{ title: '', bug: null, stops }];
+const played = (...stops: CaptionedStop[]): Scenario['versions'] => [
+  { title: '', bug: null, stops },
+];
 
 export const scenarios: readonly Scenario[] = [
   {

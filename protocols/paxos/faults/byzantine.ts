@@ -72,7 +72,12 @@ const lies: readonly Kind[] = [
     }),
   ),
   lie(
-    { id: 'SB4', title: 'Propose two values in one ballot', waitsFor: 'leading', targetsHalf: true },
+    {
+      id: 'SB4',
+      title: 'Propose two values in one ballot',
+      waitsFor: 'leading',
+      targetsHalf: true,
+    },
     'Acceptors hold different values for one ballot, and replicas can execute both.',
     editing((message, state) => {
       if (message.type !== 'Accept') return message;

@@ -17,7 +17,12 @@ import {
 
 const stop = (at: number, title: string, text: string): CaptionedStop => ({ at, title, text });
 
-function scenarioOf(name: string, script: Script, intro: string, stops: readonly CaptionedStop[]): Scenario {
+function scenarioOf(
+  name: string,
+  script: Script,
+  intro: string,
+  stops: readonly CaptionedStop[],
+): Scenario {
   return {
     name,
     title: script.title,

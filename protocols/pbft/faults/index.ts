@@ -24,7 +24,17 @@ export const pbftHarness = harnessOf(pbft, {
   bugs,
   scenarios,
   behaviours: pbftBehaviours,
-  cards: ['PB23', genericLie.silentToAll, 'PB1', 'PB5', 'PB2', 'PB20', 'PB10', genericLie.impersonate, ...genericCards],
+  cards: [
+    'PB23',
+    genericLie.silentToAll,
+    'PB1',
+    'PB5',
+    'PB2',
+    'PB20',
+    'PB10',
+    genericLie.impersonate,
+    ...genericCards,
+  ],
   firstLies: { leader: 'PB24', other: 'PB23' },
   plots: pbftPlots,
   // Each liar can delay its own turn, and then let it time out.

@@ -53,7 +53,9 @@ function malformed(): LieKind {
       let sentCount = 0;
       return editSends(victimsOf(behaviour, liar), (message, to) => {
         const fields = Object.entries(message as Record<string, unknown>);
-        const badValue = [NaN, 2 ** 53, -1, 'x'.repeat(100_000), nested(nestingDepth)][sentCount++ % 5];
+        const badValue = [NaN, 2 ** 53, -1, 'x'.repeat(100_000), nested(nestingDepth)][
+          sentCount++ % 5
+        ];
         const broken = fields.map(([name, value]) => [
           name,
           typeof value === 'number' || typeof value === 'object' ? badValue : value,

@@ -75,7 +75,8 @@ const unchanged = { received: [], substituted: [] } as const;
 
 /** @param inputs the events that the honest replica was stepped with when `event` arrived */
 function inputChange<M>(event: Event<M>, inputs: readonly Event<M>[]): InputChange<M> {
-  if (!isIncoming(event) || (inputs.length === 1 && isSameEvent(event, inputs[0]))) return unchanged;
+  if (!isIncoming(event) || (inputs.length === 1 && isSameEvent(event, inputs[0])))
+    return unchanged;
   return { received: [event], substituted: inputs.filter(isIncoming) };
 }
 
@@ -92,7 +93,8 @@ function reportTampering<M, N>(
   const expected = new Set(honest);
   const withheld = honest.filter(isOutgoing).filter((effect) => !actual.has(effect));
   const sent = effects.filter(isOutgoing).filter((effect) => !expected.has(effect));
-  if (withheld.length + sent.length + received.length > 0) onTamper({ withheld, sent, received, substituted });
+  if (withheld.length + sent.length + received.length > 0)
+    onTamper({ withheld, sent, received, substituted });
 }
 
 /** One message or reply for one receiver. */
@@ -121,7 +123,9 @@ export function countChanges<M, N>(
   const unmatched = deliveriesOf(withheld);
   let added = 0;
   for (const { to, content } of deliveriesOf(sent)) {
-    const matchIndex = unmatched.findIndex((expected) => expected.to === to && areEqual(expected.content, content));
+    const matchIndex = unmatched.findIndex(
+      (expected) => expected.to === to && areEqual(expected.content, content),
+    );
     if (matchIndex === -1) added++;
     else unmatched.splice(matchIndex, 1);
   }
@@ -129,11 +133,13 @@ export function countChanges<M, N>(
 }
 
 /** Whether anybody can notice the difference. Many lies rebuild each heartbeat, and change nothing in it. */
-export const isObservable = <M, N>(tampering: Tampering<M, N>): boolean => countChanges(tampering, isSame) > 0;
+export const isObservable = <M, N>(tampering: Tampering<M, N>): boolean =>
+  countChanges(tampering, isSame) > 0;
 
 function isSameEvent<M>(event: Incoming<M>, inputs: Event<M> | undefined): boolean {
   if (event === inputs) return true;
-  if (event.type === 'receive') return inputs?.type === 'receive' && inputs.message === event.message;
+  if (event.type === 'receive')
+    return inputs?.type === 'receive' && inputs.message === event.message;
   if (inputs?.type !== 'request' || inputs.requests.length !== event.requests.length) return false;
   return event.requests.every((request, i) => request === inputs.requests[i]);
 }

@@ -9,7 +9,14 @@ import { twinLies } from './twin.ts';
 import { contentLies } from './content.ts';
 
 /** The lies of this menu that every protocol shows as cards. */
-export const genericCards = [genericLie.falseReplies, genericLie.censor, genericLie.silentToAll, genericLie.delay, genericLie.twin, genericLie.amnesia];
+export const genericCards = [
+  genericLie.falseReplies,
+  genericLie.censor,
+  genericLie.silentToAll,
+  genericLie.delay,
+  genericLie.twin,
+  genericLie.amnesia,
+];
 
 /** The lies for any protocol with a log. `mutator` knows how to change that protocol's messages. */
 export function genericBehaviours<M, S, N>(mutator: Mutator<M>): readonly BehaviourKind<M, S, N>[] {

@@ -79,7 +79,8 @@ export function twin(
     });
   return (event, step) => {
     const started = hasStarted || event.type === 'start' ? [] : route(begin(), 'second');
-    const selfSender = event.type === 'receive' && event.from === self ? selfSenders.shift() : undefined;
+    const selfSender =
+      event.type === 'receive' && event.from === self ? selfSenders.shift() : undefined;
     const receives = (side: Twin): boolean => {
       if (event.type !== 'receive') return true;
       if (event.from === self) return selfSender === side;
@@ -87,7 +88,8 @@ export function twin(
       const isForBoth = accomplices.includes(event.from);
       return talksTo(side, event.from) && (!isForBoth || understands(state, event.message));
     };
-    const firstEffects = receives('first') && !isTwinTimeout(event) ? route(step(event), 'first') : [];
+    const firstEffects =
+      receives('first') && !isTwinTimeout(event) ? route(step(event), 'first') : [];
     const secondEvent = receives('second') && hasStarted ? eventOfSecond(event, reorder) : null;
     const secondEffects = secondEvent ? route(second.step(secondEvent), 'second') : [];
     return [...started, ...firstEffects, ...secondEffects];
@@ -139,7 +141,8 @@ function amnesia(liar: Context): Lie<unknown, unknown> {
     // The honest replica must have started, because it goes on when the lie ends.
     if (event.type === 'start') step(event);
     const effects: Effect<unknown, unknown>[] = [];
-    if (!hasStarted) effects.push(...fresh.step({ type: 'start', durable: new Map(), incarnation: 1 }));
+    if (!hasStarted)
+      effects.push(...fresh.step({ type: 'start', durable: new Map(), incarnation: 1 }));
     hasStarted = true;
     if (event.type !== 'start') effects.push(...fresh.step(event));
     return effects.filter(({ type }) => type !== 'persist' && type !== 'apply');

@@ -45,7 +45,8 @@ export function awaitTwoCommands<M extends Message, N>(
 }
 
 function commandsIn(event: Event<Message>): readonly ClientRequest[] {
-  if (event.type === 'request') return event.requests.flatMap((request) => (isQuery(request) ? [] : request));
+  if (event.type === 'request')
+    return event.requests.flatMap((request) => (isQuery(request) ? [] : request));
   return event.type === 'receive' ? (event.message.requests ?? []) : [];
 }
 

@@ -26,7 +26,11 @@ export class ServiceInvariants {
   }
 
   /** Checks that every index has the same command and result everywhere, and every request one outcome. */
-  check(self: ReplicaId, effects: readonly Effect<unknown, unknown>[], violations: Violation[]): void {
+  check(
+    self: ReplicaId,
+    effects: readonly Effect<unknown, unknown>[],
+    violations: Violation[],
+  ): void {
     for (const effect of effects) {
       if (effect.type === 'apply') {
         const known = (this.#applied[effect.index - 1] ??= effect);
@@ -35,7 +39,10 @@ export class ServiceInvariants {
         if (!isSame(known.command, effect.command)) {
           violations.push({ id, text: `${self} applied something else at ${index}` });
         } else if (!isSame(known.result, effect.result)) {
-          violations.push({ id, text: `${self} got another result from the same command at ${index}` });
+          violations.push({
+            id,
+            text: `${self} got another result from the same command at ${index}`,
+          });
         }
       } else if (effect.type === 'reply' && effect.reply.type === 'done') {
         // A tentative result may be undone, so it is no outcome yet.
@@ -50,7 +57,10 @@ export class ServiceInvariants {
     const known = this.#snapshots.get(index) ?? snapshot;
     this.#snapshots.set(index, known);
     if (!isSame(known, snapshot)) {
-      violations.push({ id: this.#invariant, text: `${self} has a different snapshot of ${index}` });
+      violations.push({
+        id: this.#invariant,
+        text: `${self} has a different snapshot of ${index}`,
+      });
     }
   }
 

@@ -49,7 +49,9 @@ export class Answers {
     if (final >= needed.replies) return 'final';
     const views = new Set(matching.map(({ view }) => view));
     const inOneView = [...views].some((candidate) => {
-      return matching.filter(({ view }) => view === null || view === candidate).length >= needed.quorum;
+      return (
+        matching.filter(({ view }) => view === null || view === candidate).length >= needed.quorum
+      );
     });
     return inOneView ? 'tentative' : null;
   }

@@ -24,7 +24,10 @@ export interface PendingRequest<R extends ClientMessage = ClientMessage> {
   retriesLeft: number | null;
 }
 
-export function newPending<R extends ClientMessage>(request: R, sentTo: ReplicaId): PendingRequest<R> {
+export function newPending<R extends ClientMessage>(
+  request: R,
+  sentTo: ReplicaId,
+): PendingRequest<R> {
   return {
     request,
     sentTo,
@@ -43,7 +46,11 @@ export function isQuorumRead(request: ClientMessage): request is ClientQuery {
 }
 
 /** Adds `pending` to the list of requests for `to`. */
-export function addTo(lists: Map<ReplicaId, PendingRequest[]>, to: ReplicaId, pending: PendingRequest): void {
+export function addTo(
+  lists: Map<ReplicaId, PendingRequest[]>,
+  to: ReplicaId,
+  pending: PendingRequest,
+): void {
   const list = lists.get(to);
   if (list) list.push(pending);
   else lists.set(to, [pending]);

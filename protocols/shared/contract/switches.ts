@@ -45,7 +45,9 @@ export function withSwitch(
 export function switchesProblem(on: readonly string[], offered: readonly Switch[]): string | null {
   for (const { name, title, excludes = [] } of offered) {
     if (!on.includes(name)) continue;
-    const other = offered.find((option) => excludes.includes(option.name) && on.includes(option.name));
+    const other = offered.find(
+      (option) => excludes.includes(option.name) && on.includes(option.name),
+    );
     if (other) return `“${title}” and “${other.title}” exclude each other.`;
   }
   return null;

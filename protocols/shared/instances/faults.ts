@@ -27,7 +27,11 @@ export class InstanceInvariants {
   }
 
   /** Agreement: all decide the same. Validity: the decision was the input of an honest replica. */
-  check(self: ReplicaId, effects: readonly Effect<unknown, AnyNote>[], violations: Violation[]): void {
+  check(
+    self: ReplicaId,
+    effects: readonly Effect<unknown, AnyNote>[],
+    violations: Violation[],
+  ): void {
     for (const effect of effects) {
       if (effect.type !== 'note') continue;
       const note = effect.note as InstanceNote;
@@ -41,7 +45,10 @@ export class InstanceInvariants {
       this.#decisions.set(instance, first);
       const what = `${self} decided ${value} in instance ${instance}`;
       if (first.value !== value) {
-        violations.push({ id: this.#ids.agreement, text: `${what}, and ${first.by} ${first.value}` });
+        violations.push({
+          id: this.#ids.agreement,
+          text: `${what}, and ${first.by} ${first.value}`,
+        });
       } else if (!this.#inputs.get(instance)?.has(value)) {
         violations.push({ id: this.#ids.validity, text: `${what}, which was no honest input` });
       }

@@ -15,7 +15,12 @@ export type AnswerCounts = Map<MemberId, Map<string, number>>;
 /**
  * Whether `requester` may get `item` once more in this period, at most `timesMax` times. If so, this counts as one time.
  */
-export function takeAllowance(answered: AnswerCounts, requester: MemberId, item: string, timesMax = 1): boolean {
+export function takeAllowance(
+  answered: AnswerCounts,
+  requester: MemberId,
+  item: string,
+  timesMax = 1,
+): boolean {
   const counts = answered.get(requester) ?? new Map<string, number>();
   answered.set(requester, counts);
   const times = counts.get(item) ?? 0;
@@ -71,7 +76,11 @@ function isOverQuota({ state }: Pick<Responder, 'state'>, requester: ReplicaId):
  * Sends all messages of a large reply, or none if `requester` has used up its byte quota. That quota bounds the sum over
  * different items. {@link mayAnswer} must have allowed the reply.
  */
-export function sendAnswer<M>(responder: Responder<M>, requester: ReplicaId, ...messages: M[]): void {
+export function sendAnswer<M>(
+  responder: Responder<M>,
+  requester: ReplicaId,
+  ...messages: M[]
+): void {
   const counts = responder.state.answered.get(requester);
   if (!counts || isOverQuota(responder, requester)) return;
   for (const message of messages) {
@@ -97,5 +106,6 @@ export function answerFromHistory(
   if (isOverQuota(responder, requester) || count('fruitless') >= emptyLookupsMax) return;
   const bytesBefore = count(bytesKey);
   answer();
-  if (count(bytesKey) === bytesBefore) answered.get(requester)?.set('fruitless', count('fruitless') + 1);
+  if (count(bytesKey) === bytesBefore)
+    answered.get(requester)?.set('fruitless', count('fruitless') + 1);
 }

@@ -10,7 +10,9 @@ export function corruptionError(what: string): string {
 }
 
 /** The result of `readAll`, or an error if a record on the disk is invalid. */
-export function tryRecover<T>(readAll: () => T): T | { readonly ok: false; readonly error: string } {
+export function tryRecover<T>(
+  readAll: () => T,
+): T | { readonly ok: false; readonly error: string } {
   try {
     return readAll();
   } catch (error) {

@@ -131,7 +131,10 @@ export function acceptOffer<P>(
 }
 
 /** @param localStates other states, whole or in part; their chunks need not be fetched again */
-function beginDownload<P>(offer: Offer<P>, localStates: readonly (ChunkedState | Download<P>)[]): Download<P> {
+function beginDownload<P>(
+  offer: Offer<P>,
+  localStates: readonly (ChunkedState | Download<P>)[],
+): Download<P> {
   const known = new Map<string, string>();
   for (const other of localStates) {
     for (const [i, digest] of other.chunkDigests.entries()) {
@@ -186,7 +189,10 @@ export function acceptChunk<P>(
   source.isSilent = false;
   source.retries = 0;
   source.hasDuplicate = false;
-  return { type: 'incomplete', requests: requestChunks(from, source, nextChunks(downloads, source)) };
+  return {
+    type: 'incomplete',
+    requests: requestChunks(from, source, nextChunks(downloads, source)),
+  };
 }
 
 /**
@@ -196,7 +202,9 @@ export function acceptChunk<P>(
 export function retryChunks<P>(downloads: Downloads<P>): ChunkRequest[] {
   const { sources, offerers } = downloads;
   offerers.clear();
-  const due = [...sources].filter(([, { isSilent, inFlight }]) => isSilent || inFlight.length === 0);
+  const due = [...sources].filter(
+    ([, { isSilent, inFlight }]) => isSilent || inFlight.length === 0,
+  );
   for (const source of sources.values()) {
     source.isSilent = true;
     source.hasDuplicate = false;
@@ -210,7 +218,11 @@ export function retryChunks<P>(downloads: Downloads<P>): ChunkRequest[] {
   });
 }
 
-function requestChunks<P>(to: ReplicaId, source: Source<P>, chunks: readonly number[]): ChunkRequest[] {
+function requestChunks<P>(
+  to: ReplicaId,
+  source: Source<P>,
+  chunks: readonly number[],
+): ChunkRequest[] {
   source.inFlight = [...source.inFlight, ...chunks].slice(-limits.chunksInFlightMax);
   return chunks.length > 0 ? [{ to, checkpoint: source.download.checkpoint, chunks }] : [];
 }
@@ -249,7 +261,8 @@ function takeDuplicate<P>(downloads: Downloads<P>, source: Source<P>): number[] 
   if (duplicating.length >= duplicatesMax) return [];
   source.hasDuplicate = true;
   const inFlight = inFlightOf(downloads, download);
-  const requestCount = (chunk: number): number => inFlight.filter((other) => other === chunk).length;
+  const requestCount = (chunk: number): number =>
+    inFlight.filter((other) => other === chunk).length;
   return [...download.missing].toSorted((a, b) => requestCount(a) - requestCount(b)).slice(0, 1);
 }
 
@@ -277,7 +290,9 @@ export function chunksReceived<P>(downloads: Downloads<P>): number {
 
 /** The sources with the number of chunks that each has given, the highest first. */
 function rankSources<P>({ sources }: Downloads<P>): { id: ReplicaId; delivered: number }[] {
-  return [...sources].map(([id, { delivered }]) => ({ id, delivered })).sort((a, b) => b.delivered - a.delivered);
+  return [...sources]
+    .map(([id, { delivered }]) => ({ id, delivered }))
+    .sort((a, b) => b.delivered - a.delivered);
 }
 
 /** The chunks that came from all but the f best sources. Byzantine replicas alone cannot raise this number above 0. */

@@ -48,7 +48,10 @@ export function stopProbing({ effects }: Responder, probing: ProbeState): void {
 }
 
 /** Sends a PROBE, again and again until the answer comes or the turn ends. Our addition (K24). */
-export function onProbeTimeout(replica: Responder<Probe>, { requestId, awaitedPeer }: ProbeState): void {
+export function onProbeTimeout(
+  replica: Responder<Probe>,
+  { requestId, awaitedPeer }: ProbeState,
+): void {
   if (awaitedPeer === null) return;
   const message: Probe = { type: 'PROBE', tag: requestId, isReply: false };
   replica.effects.push({ type: 'send', to: [awaitedPeer], message });

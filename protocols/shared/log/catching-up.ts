@@ -168,7 +168,11 @@ const entriesMax = 2 * (limits.uncommittedEntriesMax + limits.entriesPerSnapshot
  * Keeps the entries after the index `after`, which the source of the copy has just ordered. Otherwise the replica would
  * have to ask for them too, one part in each round trip, and people may write faster than that.
  */
-export function bufferEntries({ ahead }: LogCopy, after: number, entries: readonly LogEntry[]): void {
+export function bufferEntries(
+  { ahead }: LogCopy,
+  after: number,
+  entries: readonly LogEntry[],
+): void {
   if (ahead.size > entriesMax) return;
   for (const [i, entry] of entries.entries()) ahead.set(after + 1 + i, entry);
 }

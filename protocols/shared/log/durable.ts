@@ -83,12 +83,12 @@ export function snapshotWrites(
   { base, from, to }: { readonly base: LogPosition; readonly from: number; readonly to: number },
 ): Write[] {
   const { lastIncludedIndex: index, lastIncludedTerm: term, configuration } = snapshot;
-  const pieces = slicesOf(snapshot.data, recordCharactersMax);
-  const header = { position: { index, term }, configuration, base, pieces: pieces.length };
+  const chunks = slicesOf(snapshot.data, recordCharactersMax);
+  const header = { position: { index, term }, configuration, base, pieces: chunks.length };
   return [
     { type: 'deleteRange', from: snapshotPrefix, to: `${snapshotPrefix}~` },
     { type: 'put', key: 'snapshot', value: header as unknown as Json },
-    ...pieces.map((value, i): Write => {
+    ...chunks.map((value, i): Write => {
       return { type: 'put', key: numberedKey(snapshotPrefixes, i), value };
     }),
     truncationWrite(from, to),
@@ -161,7 +161,8 @@ export function loadLog(core: LogCore, durable: DurableState, currentTerm: numbe
     const parsed = v.safeParse(logEntrySchema, record);
     if (!parsed.success) return corruptionError(`entry ${index}`);
     const entry = parsed.output;
-    if (entry.term < lastTerm || entry.term > currentTerm) return corruptionError(`term of entry ${index}`);
+    if (entry.term < lastTerm || entry.term > currentTerm)
+      return corruptionError(`term of entry ${index}`);
     lastTerm = entry.term;
     appendTo(log, [entry]);
   }

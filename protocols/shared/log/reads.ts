@@ -30,7 +30,8 @@ export function onQueries(core: LogCore, queries: readonly ClientQuery[]): void 
     waitingQueries.delete(key);
     waitingQueries.set(key, waiting);
   }
-  if (waitingQueries.size > limits.queriesWaitingMax) refuseQueries(core, evictQueries(waitingQueries), 'overloaded');
+  if (waitingQueries.size > limits.queriesWaitingMax)
+    refuseQueries(core, evictQueries(waitingQueries), 'overloaded');
   askLeader(core, arrived);
 }
 

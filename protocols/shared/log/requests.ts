@@ -105,7 +105,8 @@ export function queueAgain(core: LogCore): void {
   open.queued = new RequestPool();
   open.inFlight = new RequestPool();
   open.bytesInFlight = 0;
-  for (const pending of own) open.queued.add({ ...pending, contacts: [self] }, core.context.service);
+  for (const pending of own)
+    open.queued.add({ ...pending, contacts: [self] }, core.context.service);
 }
 
 /** Forwards or orders the requests whose turn it is. All of one step become one append (§5.3). */

@@ -7,7 +7,13 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { retryPeriodOf } from '#protocols/shared/kit/answers.ts';
 import { type Chunk, chunkOf } from './chunks.ts';
-import { type SendQuota, maySendEntries, maySendChunk, initialSendQuota, type LogSpan } from './quota.ts';
+import {
+  type SendQuota,
+  maySendEntries,
+  maySendChunk,
+  initialSendQuota,
+  type LogSpan,
+} from './quota.ts';
 import { armTimer, type LogCore, type LogState, type Snapshot } from './state.ts';
 
 /** The part that a replica needs next. */
@@ -57,7 +63,11 @@ export const transfersTimer = 'loans';
 export const idlePeriodsMax = 4;
 
 /** Whether `requester` may get these entries. If so, they count as given. */
-export function mayServeEntries(source: TransferSource, requester: ReplicaId, span: LogSpan): boolean {
+export function mayServeEntries(
+  source: TransferSource,
+  requester: ReplicaId,
+  span: LogSpan,
+): boolean {
   const transfer = { position: span.after, snapshot: null, idlePeriods: 0 };
   const { quota } = recordRequest(source, requester, transfer);
   return maySendEntries(quota, span);

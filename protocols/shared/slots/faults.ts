@@ -53,7 +53,8 @@ export class SlotInvariants {
     if (executed !== life.executed && differs(this.#indices, executed, index)) {
       fail(execution, `executed ${index} commands up to ${executed}`);
     }
-    const toCompare = stable.n === life.stable ? snapshots.values() : [...snapshots.values(), stable];
+    const toCompare =
+      stable.n === life.stable ? snapshots.values() : [...snapshots.values(), stable];
     for (const { n, digest } of toCompare) {
       if (differs(this.#checkpoints, n, digest))
         fail(checkpoints, `has another state after slot ${n}`);

@@ -8,7 +8,11 @@ import type { AnswerCounts } from '#protocols/shared/kit/answers.ts';
 import type { ChunkedState } from '#protocols/shared/kit/certified-state.ts';
 import { NumberTable } from '#protocols/shared/kit/collections/number-table.ts';
 import type { Downloads } from '#protocols/shared/kit/downloads.ts';
-import { peerAfter, initialRotation, type PeerRotation } from '#protocols/shared/kit/peer-rotation.ts';
+import {
+  peerAfter,
+  initialRotation,
+  type PeerRotation,
+} from '#protocols/shared/kit/peer-rotation.ts';
 import { RequestPool } from '#protocols/shared/kit/requests/request-pool.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { stoppedWrite } from './durable.ts';

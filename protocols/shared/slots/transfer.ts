@@ -230,7 +230,11 @@ function askForDecisions(core: SlotsCore, transfer: StateTransfer, count: number
 
 function requestChunks({ effects }: SlotsCore, requests: readonly ChunkRequest[]): void {
   for (const { to, checkpoint, chunks } of requests) {
-    effects.push({ type: 'send', to: [to], message: { type: 'FETCH', n: checkpoint, pieces: chunks } });
+    effects.push({
+      type: 'send',
+      to: [to],
+      message: { type: 'FETCH', n: checkpoint, pieces: chunks },
+    });
   }
 }
 
@@ -313,7 +317,12 @@ export function onStateData(core: SlotsCore, from: ReplicaId, { n, piece, data }
 }
 
 /** Installs the state, the client table and the stable checkpoint in one step (P12). */
-function install(core: SlotsCore, proof: CheckpointProof, chunked: ChunkedState, from: ReplicaId): void {
+function install(
+  core: SlotsCore,
+  proof: CheckpointProof,
+  chunked: ChunkedState,
+  from: ReplicaId,
+): void {
   const { state, effects } = core;
   const { n, digest } = proof;
   const snapshot = { n, digest, ...chunked };

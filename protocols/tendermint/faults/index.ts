@@ -24,7 +24,17 @@ export const tendermintHarness = harnessOf(tendermint, {
   bugs,
   scenarios,
   behaviours,
-  cards: ['TL10', genericLie.silentToAll, 'TL1', 'TL2', 'TL3', 'TL4', 'TL7', 'TL9', ...genericCards],
+  cards: [
+    'TL10',
+    genericLie.silentToAll,
+    'TL1',
+    'TL2',
+    'TL3',
+    'TL4',
+    'TL7',
+    'TL9',
+    ...genericCards,
+  ],
   firstLies: { leader: 'TL11', other: 'TL10' },
   plots,
   // Each liar can delay its own turn, and then let it time out.

@@ -15,7 +15,8 @@ export interface ConformanceRule {
   readonly appliesTo?: (subject: ProtocolUnderTest) => boolean;
 }
 
-const hasDisk = ({ harness, switches }: ProtocolUnderTest): boolean => !harness.crashLosesState(switches);
+const hasDisk = ({ harness, switches }: ProtocolUnderTest): boolean =>
+  !harness.crashLosesState(switches);
 const isSigned = ({ harness }: ProtocolUnderTest): boolean => harness.protocol.signed;
 /** A synchronous protocol decides when its time is over, also without a quorum. */
 const waitsForQuorum = (subject: ProtocolUnderTest): boolean =>

@@ -235,7 +235,7 @@ describe('[HBR14] a replica that is behind', () => {
     const ahead = new BadgerTestBench({ checkpointEvery: 2 });
     ahead.advance(2);
     const { checkpoints } = ahead.state.stable;
-    const { pieces = [], chunkDigests = [] } = ahead.state.stableSnapshot ?? {};
+    const { chunks: pieces = [], chunkDigests = [] } = ahead.state.stableSnapshot ?? {};
     const bench = new BadgerTestBench({ checkpointEvery: 2 });
     bench.receiveEach([1, 2], inSlot(9));
     bench.announceExecuted(2, batch(2));

@@ -95,7 +95,7 @@ describe('[C14] pruning', () => {
       expect(snapshots.size).toBeLessThanOrEqual(1);
       expect(checkpoints.size).toBe(8);
       expect([...giver.disk.keys()].filter((key) => key.startsWith('stable/'))).toHaveLength(
-        stable?.snapshot.pieces.length ?? 0,
+        stable?.snapshot.chunks.length ?? 0,
       );
     });
   }
@@ -196,8 +196,8 @@ describe('[C15] a state for a replica that is far behind', () => {
     const { bench, asks } = behind();
     const said = served(bench, giver, asks);
     expect(said.slice(0, 2)).toEqual(['STABLE', 'STATE']);
-    expect(said.filter((type) => type === 'DATA').length).toBe(stable.snapshot.pieces.length);
-    expect(stable.snapshot.pieces.length).toBeGreaterThan(8);
+    expect(said.filter((type) => type === 'DATA').length).toBe(stable.snapshot.chunks.length);
+    expect(stable.snapshot.chunks.length).toBeGreaterThan(8);
     expect(said.at(-1)).toBe('BLOCKS');
     expect(bench.state.committed.digest).toBe(giver.state.committed.digest);
     expect(bench.service.digest()).toBe(giver.service.digest());

@@ -243,7 +243,7 @@ describe('[C15] a state', () => {
   const { height, snapshot } = stable;
   const list = { type: 'STATE', height, pieces: snapshot.chunkDigests } as const;
   const piece = (i: number) =>
-    ({ type: 'DATA', height, piece: i, data: snapshot.pieces[i] ?? '' }) as const;
+    ({ type: 'DATA', height, piece: i, data: snapshot.chunks[i] ?? '' }) as const;
   const behind = (): HotStuffTestBench =>
     benchMissingBlock(blocks.at(-1) as Block, new HotStuffTestBench(frequentCheckpoints));
 
@@ -272,7 +272,7 @@ describe('[C15] a state', () => {
     bench.request(3, 50);
     bench.receive(answering(blocks.slice(0, 1), blocks[0]));
     for (const message of [offerOf(stable), list]) bench.receive(message, r(0));
-    const effects = snapshot.pieces.flatMap((_, i) => bench.receive(piece(i), r(i === 0 ? 1 : 2)));
+    const effects = snapshot.chunks.flatMap((_, i) => bench.receive(piece(i), r(i === 0 ? 1 : 2)));
     expect(noteLines(effects)).toEqual([
       'stateInstalled from=2 height=12',
       'blocksFetched from=2 height=12',
@@ -429,6 +429,6 @@ describe('[C14] a checkpoint', () => {
     const before = count();
     bench.disk.set('stable/0000000000000099', '');
     growChain(bench, 13);
-    expect([before > 1, count()]).toEqual([true, bench.state.stable?.snapshot.pieces.length]);
+    expect([before > 1, count()]).toEqual([true, bench.state.stable?.snapshot.chunks.length]);
   });
 });

@@ -75,7 +75,7 @@ describe('a checkpoint', () => {
     const stateAfter = (...requests: ReturnType<typeof signedRequest>[]) => {
       const bench = new PbftTestBench({ options: { checkpointEvery: 1 } });
       bench.decide(1, requests);
-      const text = bench.state.snapshots.get(1)?.pieces.join('') ?? '';
+      const text = bench.state.snapshots.get(1)?.chunks.join('') ?? '';
       return text.replace(historyOf(bench.state), '');
     };
     const get = signedRequest(1, { op: 'get', key: 'x' });

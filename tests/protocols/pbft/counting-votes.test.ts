@@ -264,8 +264,8 @@ test.each([
 ] as const)(
   'screens tell %j with its decision, and once if all replicas report it',
   (note, told) => {
-    expect(pbft.events.describe(note, { who: r(1), nameOf: () => 'Ana', waited: '' })).toMatchObject(
-      told,
-    );
+    expect(
+      pbft.events.describe(note, { who: r(1), nameOf: () => 'Ana', waited: '' }),
+    ).toMatchObject(told);
   },
 );

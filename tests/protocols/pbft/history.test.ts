@@ -40,7 +40,7 @@ describe('[PI8] the history', () => {
     other.decide(1, []);
     other.decide(2, requests);
     const service = ({ state }: PbftTestBench) =>
-      (JSON.parse(state.snapshots.get(2)?.pieces.join('') ?? '{}') as { service?: unknown })
+      (JSON.parse(state.snapshots.get(2)?.chunks.join('') ?? '{}') as { service?: unknown })
         .service;
     expect(service(one)).toEqual(service(other));
     expect(historyOf(one.state)).not.toBe(historyOf(other.state));

@@ -146,7 +146,9 @@ describe.each(sampleProtocols(protocolNames))('%s', (name) => {
 
 const withLiars = sampleProtocols(protocolNames).flatMap((name) => {
   const { liarsTolerated } = harnessOf(name);
-  const on = settingsOf(name).find((each) => liarsTolerated(seatsForOneFault(name, each), each) > 0);
+  const on = settingsOf(name).find(
+    (each) => liarsTolerated(seatsForOneFault(name, each), each) > 0,
+  );
   return on ? [[name, on] as const] : [];
 });
 

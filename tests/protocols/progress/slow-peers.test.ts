@@ -34,7 +34,8 @@ describe.each(sampleProtocols(protocolsForLiars))('%s', (name) => {
       '[K23] a replica gets $missed in time, although f neighbours $lie',
       ({ missed, pace }) => {
         const comeback = new Comeback(name, nodes, absences[missed], pace);
-        const periods = comeback.ticksUntilLevel() / retryPeriodOf(comeback.cluster.simulation.timing);
+        const periods =
+          comeback.ticksUntilLevel() / retryPeriodOf(comeback.cluster.simulation.timing);
         // Two periods for each liar, two to notice the lag, and one for the work.
         expect(periods).toBeLessThanOrEqual(2 * comeback.liars.length + 3);
         expect(comeback.hasInstalled).toBe(missed === 'a state');

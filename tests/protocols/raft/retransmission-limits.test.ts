@@ -28,7 +28,9 @@ function charactersTo(effects: readonly RaftEffect[]): number {
 
 /** Eva has acknowledged the no-op and 30 long texts, and Ben nothing. */
 function withTexts(snapshotEvery: number): RaftTestBench {
-  const bench = new RaftTestBench({ rules: withSnapshotInterval(rules, { every: snapshotEvery, kept: 0 }) });
+  const bench = new RaftTestBench({
+    rules: withSnapshotInterval(rules, { every: snapshotEvery, kept: 0 }),
+  });
   bench.lead();
   const requests = Array.from({ length: 30 }, (_, i) => request(i + 1, put(`k${i}`, text)));
   bench.loopback(bench.step({ type: 'request', requests }));

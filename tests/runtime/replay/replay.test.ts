@@ -220,7 +220,13 @@ async function lyingLife(
   for (const [i, event] of events.entries()) {
     if (i === events.length >> 1) {
       const disk = new Map([['a record', 'of the disk']]);
-      const tools = { self, voters, timing, createTwin: create, durable: () => recorder.read(disk) };
+      const tools = {
+        self,
+        voters,
+        timing,
+        createTwin: create,
+        durable: () => recorder.read(disk),
+      };
       const behaviours = [{ what, to: null, with: [], when: null }];
       const tell = () => undefined;
       await core.behave(behaviours, (honest) =>

@@ -156,5 +156,5 @@ test('[T5] questions make a tab read its disk only once', async () => {
     await store.onMessage(latecomer, { type: 'stateWanted', state: `${piece}`, hasList: false });
   }
   expect(get).toHaveBeenCalledTimes(1);
-  expect(send).toHaveBeenCalledTimes(storePiecesOf(snapshot).pieces.length);
+  expect(send).toHaveBeenCalledTimes(storePiecesOf(snapshot).chunks.length);
 });

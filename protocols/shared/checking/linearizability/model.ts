@@ -119,7 +119,9 @@ export function expandSteps(steps: readonly ModelStep[]): readonly ModelStep[] {
   return steps.flatMap((step) => {
     if (step.times === 1) return step;
     const last = step.answeredAt ?? Infinity;
-    const readers = steps.filter(({ reads, calledAt }) => reads === step.writes && calledAt <= last);
+    const readers = steps.filter(
+      ({ reads, calledAt }) => reads === step.writes && calledAt <= last,
+    );
     return Array.from({ length: Math.min(step.times, readers.length + 1) }, () => step);
   });
 }

@@ -204,7 +204,8 @@ class Search {
   #count(move: number, delta: 1 | -1): void {
     const { reads, writes } = this.#stepOf(move);
     if (reads >= 0) this.#readerCounts[reads] = (this.#readerCounts[reads] ?? 0) + delta;
-    if (writes >= 0 && writes !== reads) this.#writerCounts[writes] = (this.#writerCounts[writes] ?? 0) + delta;
+    if (writes >= 0 && writes !== reads)
+      this.#writerCounts[writes] = (this.#writerCounts[writes] ?? 0) + delta;
   }
 
   /** Takes all reads that find the value they need. */
@@ -234,7 +235,8 @@ class Search {
       if (calledAt > this.#horizon) break;
       if (other === move) continue;
       if (reads === anyValue) puts.push(other);
-      else if (reads === writes) readsByValue.set(reads, [...(readsByValue.get(reads) ?? []), other]);
+      else if (reads === writes)
+        readsByValue.set(reads, [...(readsByValue.get(reads) ?? []), other]);
     }
     for (const put of puts) {
       const { writes } = this.#stepOf(put);

@@ -55,10 +55,7 @@ export function formatViolation({ key }: ViolationWitness): string {
 }
 
 /** An operation of a witness as text. */
-export interface WitnessRow extends Pick<
-  HistoryOperation,
-  'client' | 'calledAt' | 'answeredAt'
-> {
+export interface WitnessRow extends Pick<HistoryOperation, 'client' | 'calledAt' | 'answeredAt'> {
   /** `put "1"` */
   readonly command: string;
   /** `done`, `no answer`, or what was found. */

@@ -116,7 +116,8 @@ function summarizeRuns(
   let remaining = steps;
   for (let end = remaining.length; end > 0 && !budget.isSpent; end -= size) {
     const reduced = summarizeRange(remaining, Math.max(0, end - size), end);
-    const isReduced = reduced.length < remaining.length || reduced.some((step, i) => !isSame(step, remaining[i]));
+    const isReduced =
+      reduced.length < remaining.length || reduced.some((step, i) => !isSame(step, remaining[i]));
     if (!isReduced || !violates(reduced, budget)) continue;
     remaining = reduced;
     end = Math.min(end, remaining.length + size);

@@ -174,7 +174,8 @@ export function optional<T>({ schema, format }: Field<T>, missing: Phrase = ''):
   };
 }
 
-const fillPhrase = (wording: Phrase, fill: (wording: string) => string): Phrase => wording && fill(wording);
+const fillPhrase = (wording: Phrase, fill: (wording: string) => string): Phrase =>
+  wording && fill(wording);
 
 /** A field that names the operation which a person requested from a replica. */
 export const operation = oneOfField({
@@ -278,7 +279,9 @@ export function eventTable<K extends EventKinds>(
     const fill = (wording: string): string =>
       wording.replace(placeholders, (_, part: string | undefined, name: string) => {
         if (part === undefined) return format(name) ?? '';
-        const isComplete = [...part.matchAll(placeholders)].every(([, , inPart]) => format(inPart ?? ''));
+        const isComplete = [...part.matchAll(placeholders)].every(([, , inPart]) =>
+          format(inPart ?? ''),
+        );
         return isComplete ? fill(part) : '';
       });
     return { fill, isShown: Object.keys(fields).every((name) => format(name) !== null) };
@@ -327,7 +330,9 @@ export function eventTable<K extends EventKinds>(
     describe,
     isRoutine: (note) => {
       const { decision, sentence } = kinds[note.note] as EventKind<Fields>;
-      return decision !== undefined || sentence === null || !formatterOf(note, emptyContext).isShown;
+      return (
+        decision !== undefined || sentence === null || !formatterOf(note, emptyContext).isShown
+      );
     },
   };
 }

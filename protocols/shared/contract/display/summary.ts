@@ -150,7 +150,9 @@ export interface ReplicaSummary extends Frozen<v.InferOutput<typeof commonSchema
 export function summarySchema(
   detail: v.GenericSchema | undefined,
 ): v.GenericSchema<unknown, ReplicaSummary> {
-  return detail ? v.strictObject({ ...commonFields, detail: v.exactOptional(detail) }) : commonSchema;
+  return detail
+    ? v.strictObject({ ...commonFields, detail: v.exactOptional(detail) })
+    : commonSchema;
 }
 
 export const messageSummarySchema = v.strictObject({

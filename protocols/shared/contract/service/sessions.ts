@@ -268,8 +268,14 @@ export class Sessions {
       owner.quota === commonQuota ? commonUsage : usage(owner);
     let heaviest: MemberRecord | null = null;
     for (const owner of owners) {
-      const difference: number = heaviest ? quotaUsage(owner) - quotaUsage(heaviest) || usage(owner) - usage(heaviest) : 1;
-      if (difference > 0 || (difference === 0 && heaviest !== null && owner.member < heaviest.member)) heaviest = owner;
+      const difference: number = heaviest
+        ? quotaUsage(owner) - quotaUsage(heaviest) || usage(owner) - usage(heaviest)
+        : 1;
+      if (
+        difference > 0 ||
+        (difference === 0 && heaviest !== null && owner.member < heaviest.member)
+      )
+        heaviest = owner;
     }
     return heaviest;
   }

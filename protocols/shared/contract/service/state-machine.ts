@@ -38,7 +38,9 @@ export type StoreSnapshot = v.InferOutput<typeof storeSnapshotSchema>;
 
 /** The bytes that members compete for. The rest is reserved for the common quota and for each grant's minimum. */
 const contestedBytes =
-  limits.stateBytesMax - limits.commonQuota.storeBytesMax - limits.grantsMax * limits.storeBytesReserved;
+  limits.stateBytesMax -
+  limits.commonQuota.storeBytesMax -
+  limits.grantsMax * limits.storeBytesReserved;
 
 /** The bytes that a member may hold, while all other members hold `usedByOthers`. */
 export const memberBytesMax = (usedByOthers: number): number =>

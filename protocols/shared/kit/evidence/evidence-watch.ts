@@ -115,7 +115,8 @@ export class StatementWatch<S extends Statement> implements EvidenceWatch<S> {
     const sizeClass = conflictsAmong(body);
     if (sizeClass === 'none') return;
     for (const other of record[sizeClass].values()) {
-      if (mayConflict(other.body, body)) this.#tryToConvict(record, [other, statement], topic, found);
+      if (mayConflict(other.body, body))
+        this.#tryToConvict(record, [other, statement], topic, found);
     }
   }
 
@@ -143,9 +144,14 @@ export class StatementWatch<S extends Statement> implements EvidenceWatch<S> {
   }
 
   /** Whether `parts` would convict of something not yet reported if all their signatures were valid. */
-  #couldConvict({ reported }: SignerRecord<S>, parts: readonly Signed<S>[], topic: string): boolean {
+  #couldConvict(
+    { reported }: SignerRecord<S>,
+    parts: readonly Signed<S>[],
+    topic: string,
+  ): boolean {
     return this.#rules.kinds.some((kind) => {
-      if (reported.size >= limits.evidencePerMemberMax || reported.has(`${kind.id} ${topic}`)) return false;
+      if (reported.size >= limits.evidencePerMemberMax || reported.has(`${kind.id} ${topic}`))
+        return false;
       return kind.convicts(parts, this.#verification) !== null;
     });
   }

@@ -126,7 +126,10 @@ export class RequestPool<R extends RequestId = SignedRequest> {
   }
 
   /** {@link inTurn}, but deletes the requests that have an outcome: they executed, or their client gave them up. */
-  *unanswered(service: OutcomeLookup, excluded: readonly (readonly RequestId[])[] = []): Generator<R> {
+  *unanswered(
+    service: OutcomeLookup,
+    excluded: readonly (readonly RequestId[])[] = [],
+  ): Generator<R> {
     for (const request of this.inTurn(excluded)) {
       if (service.outcomeOf(request) === null) yield request;
       else this.delete(request);

@@ -52,7 +52,8 @@ export const sharesNeeded = (n: number): number => faultsTolerated(n) + 1;
 
 /** Which of the two dealt keys signs a body. */
 export type ThresholdKeyKind = (CoinName | CiphertextLabel)['kind'];
-export const secretOf = ({ kind }: Statement): ThresholdKeyKind => (kind === 'DECRYPT' ? kind : 'COIN');
+export const secretOf = ({ kind }: Statement): ThresholdKeyKind =>
+  kind === 'DECRYPT' ? kind : 'COIN';
 
 /** The schema of a statement with this body and a share. */
 function withShare<B extends Statement>(

@@ -1,6 +1,10 @@
 /** The store with which one epoch ends and the next begins, in pieces that a tab can check one by one. */
 import type { StoreSnapshot } from '#protocols/shared/contract/service/state-machine.ts';
-import { cutIntoChunks, withDigests, type ChunkedState } from '#protocols/shared/kit/certified-state.ts';
+import {
+  cutIntoChunks,
+  withDigests,
+  type ChunkedState,
+} from '#protocols/shared/kit/certified-state.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 
 /** Equal stores have equal pieces. */

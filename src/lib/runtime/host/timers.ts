@@ -1,5 +1,9 @@
 /** The named timers of one replica. Its host can stop their clock, and change its rate. All results are in true time. */
-import { rescaleTicks, trueTicks, type ClockRate } from '#protocols/shared/contract/device-clock.ts';
+import {
+  rescaleTicks,
+  trueTicks,
+  type ClockRate,
+} from '#protocols/shared/contract/device-clock.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 
 interface Timer {

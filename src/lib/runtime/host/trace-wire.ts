@@ -51,11 +51,11 @@ const requestsPerStepMax = 2;
 /** Stands for a timer that its protocol's terms do not name. A lie or a student's file may give a timer any name. */
 const otherTimer = 'other';
 
-const timerSchema = ({ timers, patience }: Terms) =>
-  v.picklist([...Object.keys(timers), ...patience, otherTimer]);
+const timerSchema = ({ timers, leaderTimers }: Terms) =>
+  v.picklist([...Object.keys(timers), ...leaderTimers, otherTimer]);
 
-const isNamed = (timer: string, { timers, patience }: Terms): boolean =>
-  Object.hasOwn(timers, timer) || patience.includes(timer);
+const isNamed = (timer: string, { timers, leaderTimers }: Terms): boolean =>
+  Object.hasOwn(timers, timer) || leaderTimers.includes(timer);
 
 type Outline<N> = Pick<
   ProtocolOutline<unknown, unknown, N>,

@@ -10,7 +10,11 @@ import {
   type Served,
 } from '#protocols/shared/contract/service/client.ts';
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
-import { rescaleTicks, trueTicks, type ClockRate } from '#protocols/shared/contract/device-clock.ts';
+import {
+  rescaleTicks,
+  trueTicks,
+  type ClockRate,
+} from '#protocols/shared/contract/device-clock.ts';
 import {
   clientId,
   type ClientId,

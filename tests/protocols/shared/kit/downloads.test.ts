@@ -1,6 +1,10 @@
 /** K23: which replica is asked for which piece. Replica 0 of four fetches states whose pieces are their own indices. */
 import { describe, expect, test } from 'vitest';
-import { isValidChunk, type ChunkedState, withDigests } from '#protocols/shared/kit/certified-state.ts';
+import {
+  isValidChunk,
+  type ChunkedState,
+  withDigests,
+} from '#protocols/shared/kit/certified-state.ts';
 import {
   admitOffer,
   retryChunks,
@@ -27,9 +31,16 @@ class Asker {
   readonly downloads = noDownloads<null>();
   whole: ChunkedState | null = null;
 
-  offer(from: number, checkpoint: number, { chunkDigests }: ChunkedState, own: ChunkedState | null = null) {
+  offer(
+    from: number,
+    checkpoint: number,
+    { chunkDigests }: ChunkedState,
+    own: ChunkedState | null = null,
+  ) {
     const offer = { checkpoint, proof: null, chunkDigests };
-    return lines(acceptOffer(this.downloads, { from: r(from), offer, others: voters.slice(1), own }));
+    return lines(
+      acceptOffer(this.downloads, { from: r(from), offer, others: voters.slice(1), own }),
+    );
   }
 
   give(from: number, chunk: number, { checkpoint = 8, data = `${chunk}` } = {}): string[] {
@@ -149,7 +160,12 @@ test('the pieces of f replicas are no progress, and make none of them the fastes
 test('[K24] of many replicas only three are asked for duplicates, and three others after each timeout', () => {
   const downloads = noDownloads<null>();
   const offer = { checkpoint: 8, proof: null, chunkDigests: stateOf(1).chunkDigests };
-  const first = acceptOffer(downloads, { from: r(1), offer, others: roster(25).slice(1), own: null });
+  const first = acceptOffer(downloads, {
+    from: r(1),
+    offer,
+    others: roster(25).slice(1),
+    own: null,
+  });
   const asked = [first, retryChunks(downloads), retryChunks(downloads)];
   expect(asked.map(({ length }) => length)).toEqual([4, 3, 3]);
   expect(new Set(asked.flat().map(({ to }) => to)).size).toBe(10);

@@ -57,7 +57,8 @@ describe('pieces', () => {
 
   test('[K10] only the next one is added, and none after the last', () => {
     const collected = { data: 'ab', done: false };
-    const add = (offset: number, data: string) => appendChunk(collected, { offset, data, done: true });
+    const add = (offset: number, data: string) =>
+      appendChunk(collected, { offset, data, done: true });
     expect([add(0, 'ab'), add(3, 'd'), add(2, ''), add(2, 'c'), add(3, 'd')]).toEqual([
       false,
       false,

@@ -20,7 +20,7 @@ function giverAt(last: number): SlotTestBench {
 
 const giver = giverAt(10);
 const later = giverAt(12);
-const pieces = giver.state.stableSnapshot?.pieces ?? [];
+const pieces = giver.state.stableSnapshot?.chunks ?? [];
 const piece = (i: number, data = pieces[i] ?? '') =>
   ({ type: 'DATA', n: 10, piece: i, data }) as const;
 

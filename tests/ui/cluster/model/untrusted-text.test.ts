@@ -90,7 +90,8 @@ function noted(writer: MemberId, command: Command): string {
   const write = summarizeBatch([{ command }]);
   const note = { note: 'stored', write, writer, time: 1, seq: 1 } as const;
   const circumstances = { who: ana, nameOf: memberNameTag, waited: '' };
-  return present(storeEvents.describe(tagger.data(storeEvents.schema, note, ana), circumstances)).text;
+  return present(storeEvents.describe(tagger.data(storeEvents.schema, note, ana), circumstances))
+    .text;
 }
 
 /** What a screen keeps of a value that its client read. */

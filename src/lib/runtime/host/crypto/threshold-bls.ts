@@ -48,7 +48,9 @@ export interface ThresholdKeyDeal {
 }
 
 const secrets = ['COIN', 'DECRYPT'] as const;
-const bySecret = <T>(make: (secret: ThresholdKeyKind, i: number) => T): Record<ThresholdKeyKind, T> => ({
+const bySecret = <T>(
+  make: (secret: ThresholdKeyKind, i: number) => T,
+): Record<ThresholdKeyKind, T> => ({
   COIN: make('COIN', 0),
   DECRYPT: make('DECRYPT', 1),
 });

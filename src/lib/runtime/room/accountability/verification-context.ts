@@ -34,7 +34,9 @@ export function verificationContextOf(genesis: Genesis): VerificationContext {
       if (!key) return false;
       const aggregate = aggregateOf(statement);
       if (aggregate) {
-        return signersInBitmap(aggregate.signers, voters).includes(signer) && scheme.isGood(aggregate);
+        return (
+          signersInBitmap(aggregate.signers, voters).includes(signer) && scheme.isGood(aggregate)
+        );
       }
       const text = signedText(domain, body, share);
       const name = `${signer} ${signature} ${text}`;

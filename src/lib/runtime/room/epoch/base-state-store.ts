@@ -91,7 +91,7 @@ export class BaseStateStore {
     const before = download.progress;
     const problem = download.onAnswer(from, message);
     if (download.progress > before) this.#requests.prolong();
-    const snapshot = download.whole && parseSlices(storeSnapshotSchema, download.whole.pieces);
+    const snapshot = download.whole && parseSlices(storeSnapshotSchema, download.whole.chunks);
     if (snapshot) await this.save(message.state, snapshot);
     return problem;
   }
@@ -111,7 +111,7 @@ export class BaseStateStore {
       const pieceDigests = question.hasList ? [] : held.chunkDigests;
       return send(to, { type: 'state', state, pieceDigests });
     }
-    const data = held.pieces[question.piece];
+    const data = held.chunks[question.piece];
     if (data !== undefined) send(to, { type: 'piece', state, piece: question.piece, data });
   }
 

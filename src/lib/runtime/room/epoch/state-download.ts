@@ -98,7 +98,11 @@ export class StateDownload {
   /** Returns what is wrong with the answer, `null` if nothing is. */
   onAnswer(from: MemberId, answer: StateAnswer): string | null {
     if (answer.type === 'state') return this.#onList(from, answer.pieceDigests);
-    const outcome = acceptChunk(this.#downloads, { chunk: answer.piece, data: answer.data, from, checkpoint }, { isValidChunk });
+    const outcome = acceptChunk(
+      this.#downloads,
+      { chunk: answer.piece, data: answer.data, from, checkpoint },
+      { isValidChunk },
+    );
     if (outcome.type === 'false') return 'a piece whose digest is not the one asked for';
     this.#isQuiet = false;
     this.progress = Math.max(this.progress, chunksReceived(this.#downloads));
@@ -129,8 +133,8 @@ export class StateDownload {
 
   #askForPieces(questions: readonly ChunkRequest[]): void {
     const state = this.#state;
-    for (const { to, pieces } of questions) {
-      this.#send(to, ...pieces.map((piece) => ({ type: 'pieceWanted', state, piece }) as const));
+    for (const { to, chunks } of questions) {
+      this.#send(to, ...chunks.map((piece) => ({ type: 'pieceWanted', state, piece }) as const));
     }
   }
 }

@@ -1,5 +1,9 @@
 /** Expands a script's short values to long texts, with the length that its world defines. */
-import { isAdminCommand, type Command, withTexts } from '#protocols/shared/contract/service/commands.ts';
+import {
+  isAdminCommand,
+  type Command,
+  withTexts,
+} from '#protocols/shared/contract/service/commands.ts';
 import type { ScriptWorld } from '#protocols/shared/checking/schedule.ts';
 import { SeededRandom } from '../random.ts';
 

@@ -52,7 +52,9 @@ export class SymbolicAggregates implements AggregateVerifier, AggregateScheme {
     if (this.#good.has(aggregate) || this.#real?.has(aggregate)) return true;
     const { body, signers } = aggregate;
     if (!isBitmap(signers, this.voters)) return false;
-    const shares = signersInBitmap(signers, this.voters).map((signer) => this.#shareOf(signer, body));
+    const shares = signersInBitmap(signers, this.voters).map((signer) =>
+      this.#shareOf(signer, body),
+    );
     const isGood = this.add(shares) === aggregate.aggregate;
     if (isGood) this.#good.add(aggregate);
     return isGood;

@@ -7,7 +7,11 @@ import {
   type Served,
 } from '#protocols/shared/contract/service/client.ts';
 import { type Command, isAdminCommand } from '#protocols/shared/contract/service/commands.ts';
-import { rescaleTicks, trueTicks, type ClockRate } from '#protocols/shared/contract/device-clock.ts';
+import {
+  rescaleTicks,
+  trueTicks,
+  type ClockRate,
+} from '#protocols/shared/contract/device-clock.ts';
 import { ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { RequestSigner } from '#runtime/host/crypto/request-signer.ts';
 import { createEpochSigner, createSigningKey } from '#runtime/host/crypto/signatures.ts';

@@ -90,11 +90,16 @@ export function describeLie(protocol: AnyProtocol, what: string, lie: AnyTamperi
     instead: lie.withheld.slice(0, lieReportsMax).map((effect) => describeSent(protocol, effect)),
     sent: lie.sent.slice(0, lieReportsMax).map((effect) => describeSent(protocol, effect)),
     heard: lie.received.map((received) => describeReceived(protocol, received)),
-    taken: lie.substituted.slice(0, lieReportsMax).map((taken) => describeReceived(protocol, taken)),
+    taken: lie.substituted
+      .slice(0, lieReportsMax)
+      .map((taken) => describeReceived(protocol, taken)),
   };
 }
 
-function describeSent(protocol: AnyProtocol, effect: AnyTampering['sent'][number]): LieReportMessage {
+function describeSent(
+  protocol: AnyProtocol,
+  effect: AnyTampering['sent'][number],
+): LieReportMessage {
   if (effect.type === 'reply') {
     const { to, reply } = effect;
     return { with: [ownerOf(to)], name: 'answer', description: describeReply(reply) };

@@ -380,7 +380,10 @@ export class ReplicaProcess {
     if (requests.length > 0) gate.receive(from, { type: 'requests', requests });
   }
 
-  #behave({ core, recorder, createTwin }: Running, behaviours: readonly Behaviour[]): Promise<void> {
+  #behave(
+    { core, recorder, createTwin }: Running,
+    behaviours: readonly Behaviour[],
+  ): Promise<void> {
     const { self, epoch } = this.#boot as Boot;
     const { voters, timing, protocol, cluster } = epoch;
     const platform = this.#platform;

@@ -34,7 +34,9 @@ export interface LieMenuItem extends Omit<LieDescription, 'targetsHalf'> {
 }
 
 /** All ways to lie, with what each would do in `room`. The first is one that this replica will soon tell. */
-export type LieMenu = (room: ClusterCounts & { readonly isLeader: boolean }) => readonly LieMenuItem[];
+export type LieMenu = (
+  room: ClusterCounts & { readonly isLeader: boolean },
+) => readonly LieMenuItem[];
 
 export async function loadLieMenu(protocol: RoomProtocolName): Promise<LieMenu> {
   if (!isBuiltIn(protocol)) return () => [];

@@ -135,9 +135,9 @@ export class ClusterTracker {
     now: number,
   ): void {
     const { protocol, timing } = this.#setting;
-    const { patience } = protocolNamed(protocol).terms;
+    const { leaderTimers } = protocolNamed(protocol).terms;
     const tracker = this.seats.of(from);
-    if (!tracker.applySteps(batch, patience, heardAt)) return;
+    if (!tracker.applySteps(batch, leaderTimers, heardAt)) return;
     this.proposals.addSummary(from, batch.summary);
     this.forks.add(from, batch.digests ?? []);
     const lost = (to: MemberId): boolean =>

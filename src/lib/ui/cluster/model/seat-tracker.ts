@@ -1,5 +1,9 @@
 /** Tracks the state of a seat, from its replica's traces and its page's reports. */
-import { rescaleTicks, trueTicks, type ClockRate } from '#protocols/shared/contract/device-clock.ts';
+import {
+  rescaleTicks,
+  trueTicks,
+  type ClockRate,
+} from '#protocols/shared/contract/device-clock.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { Timing } from '#protocols/shared/contract/timing.ts';

@@ -129,7 +129,7 @@ export function describeFreeze(header: RoomHeader): RoomHoldup {
 /** What the numbers of `describeQuorumCounts` mean for the room. `lying`: how many reachable replicas declare that they lie. */
 export function describeFaultMargin(
   { alive, quorum, voters, unheard, switches }: QuorumCounts & Pick<RoomHeader, 'switches'>,
-  { spare, may, decision }: Terms,
+  { faultsLeft, faultVerb, decision }: Terms,
   lying: number,
 ): { tone: 'plain' | 'ok' | 'unknown' | 'fail'; text: string } {
   if (unheard > 0 && alive + unheard >= quorum) {
@@ -141,7 +141,7 @@ export function describeFaultMargin(
       text: `cannot ${decision ? 'decide' : 'commit'} here: ${quorum - alive} more needed`,
     };
   }
-  const left = Math.max(0, spare(alive - lying, voters, switches));
-  if (left === 0) return { tone: 'unknown', text: `no more may ${may}` };
-  return { tone: 'ok', text: `${left} more may ${may}` };
+  const left = Math.max(0, faultsLeft(alive - lying, voters, switches));
+  if (left === 0) return { tone: 'unknown', text: `no more may ${faultVerb}` };
+  return { tone: 'ok', text: `${left} more may ${faultVerb}` };
 }

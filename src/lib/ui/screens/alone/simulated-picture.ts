@@ -43,12 +43,12 @@ export function machineViewsOf(
   frame: TimelineFrame,
   { genesis, self, name }: SimulationViewContext,
 ): readonly SeatView[] {
-  const { patience } = protocolNamed(genesis.protocol).terms;
+  const { leaderTimers } = protocolNamed(genesis.protocol).terms;
   const membership = membershipOf(frame, genesis);
   return frame.replicas.map((replica, index) => {
     const { id, at, condition, summary, timers, lying, unstored, hasLostWrites } = replica;
     const isTicking = condition === 'running' && !frame.isFrozen;
-    const timer = isTicking && timers.find((one) => patience.includes(one.name));
+    const timer = isTicking && timers.find((one) => leaderTimers.includes(one.name));
     const known: SeatViewInput = {
       id,
       name: name(id),

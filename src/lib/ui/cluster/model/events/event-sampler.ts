@@ -1,8 +1,5 @@
 /** Chooses the events for the list: each topic once for all replicas, and under load only a few decisions. */
-import type {
-  EventContext,
-  EventSentence,
-} from '#protocols/shared/contract/display/events.ts';
+import type { EventContext, EventSentence } from '#protocols/shared/contract/display/events.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { seconds } from '#protocols/shared/contract/display/words.ts';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';

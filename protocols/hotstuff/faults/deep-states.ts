@@ -27,7 +27,7 @@ export const deepStates: readonly DeepState<HotStuffState, HotStuffNote>[] = [
 const pieceOf = (height: number, piece: number) =>
   `FETCH-STATE with height ${height}, piece ${piece}`;
 
-export const repeats: readonly EchoRule<HotStuffMessage>[] = [
+export const echoRules: readonly EchoRule<HotStuffMessage>[] = [
   {
     inRequest: (message) =>
       message.type === 'FETCH-STATE'

@@ -55,7 +55,7 @@ export function deepStatesOf(name: string): readonly DeepState<PaxosState, Paxos
 
 const repeat = echoRulesFor<PaxosMessage>();
 
-export const repeats = [
+export const echoRules = [
   repeat('Prepare', 'Promise', ['ballot', 'slot']),
   repeat('Accept', 'Accepted', ['ballot', 'round'], ({ round }) => round === 0),
   repeat('PreVote', 'PreVoteResponse', ['ballot']),

@@ -33,7 +33,7 @@ export const deepStates: readonly DeepState<RaftState, RaftNote>[] = [
 
 const repeat = echoRulesFor<RaftMessage>();
 
-export const repeats = [
+export const echoRules = [
   repeat('AppendEntries', 'AppendEntriesResponse', ['term', 'round'], ({ round }) => round === 0),
   repeat('InstallSnapshot', 'InstallSnapshotResponse', ['term', 'lastIncludedIndex']),
   repeat(

@@ -115,7 +115,7 @@ interface MutablePart {
 
 /** Makes copies of messages that differ in one part. It compares values by content, so that replays are deterministic. */
 class Forger {
-  /** The last values of each part, by its name. */
+  /** The values that each field had in recent messages, by the path of the field. */
   readonly #seen = new Map<string, unknown[]>();
   /** How many copies it has made of each type of message. */
   readonly #copyCounts = new Map<unknown, number>();
@@ -128,7 +128,7 @@ class Forger {
     }
   }
 
-  /** Changes the parts of each type of message in turn. */
+  /** A copy of `message` with one field changed. The next copy of this type changes the next field. */
   changed(message: unknown): unknown {
     const { type } = message as { readonly type: unknown };
     const copyCount = this.#copyCounts.get(type) ?? 0;

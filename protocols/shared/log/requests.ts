@@ -1,5 +1,5 @@
 /**
- * Clients' requests (§8). A request waits in a pool until a leader is known and its member has its turn (K11). Then a
+ * Clients' requests (§8). A request waits in a pool until a leader is known and fair queuing selects it (K11). Then a
  * follower forwards it, and the leader orders it. Both keep it until it is answered (R41).
  */
 import type { ClientRequest, Refusal } from '#protocols/shared/contract/service/client.ts';
@@ -109,7 +109,7 @@ export function queueAgain(core: LogCore): void {
     open.queued.add({ ...pending, contacts: [self] }, core.context.service);
 }
 
-/** Forwards or orders the requests whose turn it is. All of one step become one append (§5.3). */
+/** A follower forwards the next queued requests, and a leader appends them to its log as one batch (§5.3). */
 export function forwardOrOrder(core: LogCore): void {
   const { state, rules, leaderHooks } = core;
   if (state.open.queued.size === 0 || state.leaderId === null) return;

@@ -31,7 +31,7 @@ export const deepStates: readonly DeepState<VrState, VrNote>[] = [
 
 const repeat = echoRulesFor<VrMessage>();
 
-export const repeats = [
+export const echoRules = [
   repeat('Commit', 'PrepareOk', ['view', 'round'], ({ round }) => round === 0),
   repeat('GetState', 'NewState', ['view']),
   repeat('Recovery', 'RecoveryResponse', ['nonce']),

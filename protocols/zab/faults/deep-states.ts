@@ -28,7 +28,7 @@ export const deepStates: readonly DeepState<ZabState, ZabNote>[] = [
 
 const repeat = echoRulesFor<ZabMessage>();
 
-export const repeats = [
+export const echoRules = [
   repeat('Ping', 'Ack', ['epoch', 'round'], ({ round }) => round === 0),
   repeat('Vote', 'WouldFollow', ['round']),
   repeat('NewEpoch', 'AckEpoch', ['epoch']),

@@ -19,7 +19,7 @@ export const initialValue = 0;
 export interface ModelStep {
   /** The operation of this step; the last one if it stands for several. */
   readonly operation: HistoryOperation;
-  /** How many operations did the same, each at some time between `calledAt` and `answeredAt`. */
+  /** How many equal operations are merged into this step. Each ran between `calledAt` and `answeredAt`. */
   readonly times: number;
   /** The value that the register held before the step, or {@link anyValue}. */
   readonly reads: number;

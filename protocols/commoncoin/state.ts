@@ -50,8 +50,8 @@ export function heldShare(state: CoinState): CoinName | null {
   if (!state.switches.includes(sharesByHand.name)) return null;
   const agreement = state.agreements.get(state.open.instance);
   if (!agreement) return null;
-  const { instance, round, said } = agreement;
+  const { instance, round, sent } = agreement;
   if (state.given?.instance === instance && state.given.round === round) return null;
-  const isReady = said.some((body) => body.kind === 'COIN' && body.round === round);
+  const isReady = sent.some((body) => body.kind === 'COIN' && body.round === round);
   return isReady ? { kind: 'COIN', instance, round } : null;
 }

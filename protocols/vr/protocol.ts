@@ -75,9 +75,9 @@ const terms: Terms = {
       ForwardRequests: 'forwards a command',
       ForwardReplies: 'answers a command',
     })[name],
-  leaderTimers: [timers.leaderTimers],
+  leaderTimers: [timers.patience],
   timers: {
-    [timers.leaderTimers]: { does: 'Ask for the next view' },
+    [timers.patience]: { does: 'Ask for the next view' },
     [timers.repeat]: { does: 'Send again' },
     [timers.heartbeat]: { does: 'Send a heartbeat' },
     [timers.commitNews]: { does: 'Announce the commit' },

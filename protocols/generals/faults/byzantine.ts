@@ -223,7 +223,7 @@ const own: readonly Kind[] = [
 ];
 
 const general = [...omissionLies, ...timingLies].filter(({ id }) =>
-  [genericLie.replay, genericLie.flood, genericLie.crashMidMulticast].includes(id),
+  [genericLie.replay, genericLie.flood, genericLie.crashMidMulticast].some((lie) => lie === id),
 );
 
 export const cards = own.map(({ id }) => id);

@@ -175,8 +175,8 @@ test.each<[BenOrNote, string, string]>([
   [{ note: 'skipped', instance: 2 }, 'warning', 'skips to instance 2'],
   [{ note: 'instanceDecided', ...place, value: 0 }, 'commit', 'tea in instance 2, phase 3'],
 ])('screens tell %j', (note, tone, text) => {
-  const { schema, tell } = benOr.events;
-  const told = tell(v.parse(schema, note), { who: r(0), nameOf: () => 'Ana', waited: '' });
+  const { schema, describe: describeNote } = benOr.events;
+  const told = describeNote(v.parse(schema, note), { who: r(0), nameOf: () => 'Ana', waited: '' });
   expect(told).toMatchObject({ tone, text: expect.stringContaining(text) });
 });
 

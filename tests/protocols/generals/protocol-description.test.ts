@@ -178,9 +178,9 @@ test.each<[GeneralsNote, string, string]>([
     'retreat in instance 2, round 3',
   ],
 ])('screens tell %j', (note, tone, text) => {
-  const { schema, tell } = generals.events;
+  const { schema, describe: describeNote } = generals.events;
   const scene = { who: r(1), nameOf: (id: string) => `G${parseInt(id, 16)}`, waited: '' };
-  expect(tell(v.parse(schema, note), scene)).toMatchObject({
+  expect(describeNote(v.parse(schema, note), scene)).toMatchObject({
     tone,
     text: expect.stringContaining(text),
   });

@@ -211,7 +211,7 @@ describe('[C15] a state for a replica that is far behind', () => {
     const { bench, asks } = behind();
     served(bench, giver, asks, 'DATA');
     giver.timeout('answers');
-    expect(bench.state.fetching?.downloads.sources.get(r(0))?.given).toBe(1);
+    expect(bench.state.fetching?.downloads.sources.get(r(0))?.delivered).toBe(1);
     const again = newBench(r(3), bench.disk);
     expect(again.state).toMatchObject({ index: 0, stable: null });
     served(again, giver, [...again.startEffects, ...again.propose(last)]);

@@ -368,11 +368,11 @@ describe('[CC12] a restart', () => {
     bench.reachCoin(1, [1]);
     bench.coin(1, 0);
     bench.reachCoin(2, [1]);
-    const { said } = bench.agreement;
+    const { sent } = bench.agreement;
     bench.agreement = bench.recovered();
     expect(bench.agreement).toMatchObject({ instance, round: 2, decided: null, isHalted: false });
     repeatStatements(bench.party, bench.agreement, [r(1)]);
-    expect(bench.said()).toEqual(said);
+    expect(bench.said()).toEqual(sent);
     expect(bench.receive(others, bval(2, 0), aux(2, 0), conf(2, 0))).toEqual([bval(2, 0)]);
   });
 

@@ -108,10 +108,10 @@ export class DemoCluster {
 
   #machines(): SeatView[] {
     const { machines, queue } = this.#playback.simulation;
-    const { patience } = protocolNamed(demoProtocol).terms;
+    const { leaderTimers } = protocolNamed(demoProtocol).terms;
     const membership = new Membership(machines.map(({ self }) => self));
     return machines.map(({ self: id, isUp, timers }, index) => {
-      const running = timers.find(({ name }) => patience.includes(name));
+      const running = timers.find(({ name }) => leaderTimers.includes(name));
       const timer = running
         ? { setAt: queue.now + running.leftTicks - running.ticks, ticks: running.ticks }
         : null;

@@ -120,8 +120,10 @@ function scriptOf({ protocol, switches, names }: LieTrialInput, harness: AnyHarn
   // Where a timeout decides who leads first, the first replica gets it.
   const probe = timelineOf(script, harness);
   probe.advance(1);
-  const { patience } = harness.protocol.terms;
-  const timer = probe.simulation.machines[0]?.timers.find(({ name }) => patience.includes(name));
+  const { leaderTimers } = harness.protocol.terms;
+  const timer = probe.simulation.machines[0]?.timers.find(({ name }) =>
+    leaderTimers.includes(name),
+  );
   if (!timer || harness.protocol.signed || probe.simulation.leader() >= 0) return script;
   return { ...script, steps: [...steps, { type: 'ring', at: 2, machine: 0, timer: timer.name }] };
 }

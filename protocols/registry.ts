@@ -4,7 +4,7 @@ import { benOr } from './benor/protocol.ts';
 import { commonCoin } from './commoncoin/protocol.ts';
 import {
   hasLog,
-  type Form,
+  type ProtocolForm,
   type Protocol,
   type ProtocolOutline,
 } from './shared/contract/protocol.ts';
@@ -52,8 +52,8 @@ export const protocolNames = Object.keys(protocols) as ProtocolName[];
 const outlines = { ...protocols, own: ownInRoom } as const;
 
 /**
- * What an epoch of a room can run. In `own`, each seat brings a student's file. The registry has only its outline,
- * because such a file runs only in a sandbox, in a thread that can be ended.
+ * The protocols that a room can run. In `own`, each seat runs a student's file. The registry has only the outline of
+ * `own`, because such a file must run in a sandbox, in a thread that can be terminated.
  */
 export type RoomProtocolName = keyof typeof outlines;
 
@@ -63,15 +63,15 @@ export const roomProtocolNames = Object.keys(outlines) as RoomProtocolName[];
 export const isBuiltIn = (name: RoomProtocolName): name is ProtocolName => name in protocols;
 
 /** The protocols that are shown side by side until somebody chooses others. */
-export const compared: readonly ProtocolName[] = ['raft', 'multipaxos', 'vr', 'zab'];
+export const defaultComparison: readonly ProtocolName[] = ['raft', 'multipaxos', 'vr', 'zab'];
 
-/** The same for protocols that tolerate liars. */
-export const comparedWithLiars: readonly ProtocolName[] = ['pbft', 'tendermint', 'hotstuff'];
+/** The BFT protocols that are shown side by side by default. */
+export const bftComparison: readonly ProtocolName[] = ['pbft', 'tendermint', 'hotstuff'];
 
-/** The same for the two choices of the CAP theorem. */
-export const comparedWithoutConsensus: readonly ProtocolName[] = ['raft', 'noconsensus'];
+/** A consistent store and an available one, shown side by side for the CAP theorem. */
+export const capComparison: readonly ProtocolName[] = ['raft', 'noconsensus'];
 
-/** What runs until somebody chooses another protocol. */
+/** The protocol that runs until somebody chooses another one. */
 export const defaultProtocol: ProtocolName = 'raft';
 
 export function protocolNamed(name: ProtocolName): AnyProtocol;
@@ -81,7 +81,7 @@ export function protocolNamed(name: RoomProtocolName): AnyOutline {
 }
 
 /** The smallest number of seats with which one may fail, when the switches `on` are on. */
-export function seatsEnough(name: RoomProtocolName, on: readonly string[] = []): number {
+export function seatsForOneFault(name: RoomProtocolName, on: readonly string[] = []): number {
   const protocol = protocolNamed(name);
   let seats = votersMinOf(protocol, on);
   while (protocol.quorum(seats, on) >= seats) seats++;
@@ -90,24 +90,27 @@ export function seatsEnough(name: RoomProtocolName, on: readonly string[] = []):
 
 /** The switches that are on in a free room or a demo, until somebody turns them off. */
 export function defaultRoomSwitches(name: RoomProtocolName): string[] {
-  return protocolNamed(name).switches.flatMap((one) => (one.isOnInRooms ? one.name : []));
+  return protocolNamed(name).switches.flatMap((option) => (option.isOnInRooms ? option.name : []));
 }
 
-export interface ProtocolChoice<Name = ProtocolName> extends Omit<Form, 'of'> {
+export interface ProtocolChoice<Name = ProtocolName> extends Omit<ProtocolForm, 'of'> {
   readonly name: Name;
 }
 
-/** What people choose from: a protocol, then one of its forms if it has several. */
+/** A protocol with all its variants (`forms`). People choose the family first, and then the variant. */
 export interface Family<Name = ProtocolName> {
   readonly title: string;
-  /** Who it is for, in one sentence. */
+  /** One sentence that says when to choose this protocol. */
   readonly promise: string;
-  /** Whether its replicas sign what they say, so that some of them may lie. */
+  /** Whether its replicas sign their messages, as those of BFT protocols do. */
   readonly signed: boolean;
   readonly hasClients: boolean;
   readonly hasLog: boolean;
-  /** Replicas that *Try alone* starts: the fewest that tolerate one liar, or five if the protocol tolerates none. */
-  readonly alone: number;
+  /**
+   * Replicas that *Try alone* starts: the fewest that tolerate one Byzantine replica, or five if the protocol tolerates
+   * none.
+   */
+  readonly demoSeats: number;
   /** The first one is the default. */
   readonly forms: readonly [ProtocolChoice<Name>, ...ProtocolChoice<Name>[]];
 }
@@ -128,8 +131,16 @@ function familiesOf<Name extends RoomProtocolName>(names: readonly Name[]): Fami
     const forms = choices as [ProtocolChoice<Name>, ...ProtocolChoice<Name>[]];
     const first = protocolNamed(forms[0].name);
     const { promise, signed, instances } = first;
-    const alone = signed ? seatsEnough(forms[0].name) : 5;
-    return { title, promise, signed, hasClients: !instances, hasLog: hasLog(first), alone, forms };
+    const demoSeats = signed ? seatsForOneFault(forms[0].name) : 5;
+    return {
+      title,
+      promise,
+      signed,
+      hasClients: !instances,
+      hasLog: hasLog(first),
+      demoSeats,
+      forms,
+    };
   });
 }
 

@@ -40,7 +40,7 @@ export function initialState(context: ReplicaContext): CoinState {
 /** The round that an agreement is in; 0 if this replica has taken part in none. */
 export function roundIn(agreement: Agreement): number {
   if (agreement.round > 1) return agreement.round;
-  if (agreement.said.some(({ kind }) => kind === 'BVAL')) return agreement.round;
+  if (agreement.sent.some(({ kind }) => kind === 'BVAL')) return agreement.round;
   // The DECIDEDs of others can stand for a whole round.
   return agreement.rounds.get(1)?.union ? agreement.round : 0;
 }
@@ -50,8 +50,8 @@ export function heldShare(state: CoinState): CoinName | null {
   if (!state.switches.includes(sharesByHand.name)) return null;
   const agreement = state.agreements.get(state.open.instance);
   if (!agreement) return null;
-  const { instance, round, said } = agreement;
+  const { instance, round, sent } = agreement;
   if (state.given?.instance === instance && state.given.round === round) return null;
-  const isReady = said.some((body) => body.kind === 'COIN' && body.round === round);
+  const isReady = sent.some((body) => body.kind === 'COIN' && body.round === round);
   return isReady ? { kind: 'COIN', instance, round } : null;
 }

@@ -2,7 +2,7 @@
 import { ownerOf } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
-import { textBytesOf } from '#protocols/shared/contract/service/share-bytes.ts';
+import { textBytesOf } from '#protocols/shared/contract/service/quota-bytes.ts';
 import { memberBytesMax } from '#protocols/shared/contract/service/state-machine.ts';
 import type { Switch } from '#protocols/shared/contract/switches.ts';
 import { ancestorsMax, type Stamp, type Version } from './messages.ts';
@@ -49,8 +49,8 @@ interface UsedBytes {
 
 /**
  * Whether a replica accepts `version` from a client (NC8). All that a seat has accepted is in its own store, so its
- * share of the merged stores stays within the limit of one. Without a log there are no grants, so each writer has the
- * share of a member (T10). A delete always frees room.
+ * quota of the merged stores stays within the limit of one. Without a log there are no grants, so each writer has the
+ * quota of a member (T10). A delete always frees room.
  */
 export function hasRoomForClient(used: UsedBytes, version: Version, stored?: Version): boolean {
   if (version.value === null && stored) return true;

@@ -3,15 +3,15 @@ import type { ClientRequest } from '#protocols/shared/contract/service/client.ts
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { Effect, Ticks } from '#protocols/shared/contract/replica.ts';
-import { answersTimer, type Answered } from '#protocols/shared/kit/answers.ts';
+import { answersTimer, type AnswerCounts } from '#protocols/shared/kit/answers.ts';
 import { NumberTable } from '#protocols/shared/kit/collections/number-table.ts';
 import type { Receivers } from '#protocols/shared/log/transfers.ts';
-import type { Collected } from '#protocols/shared/log/pieces.ts';
+import type { ChunkBuffer } from '#protocols/shared/log/chunks.ts';
 import {
   armTimer as armHostTimer,
   initialLogState,
   type LogCore,
-  type Leading,
+  type LeaderRole,
   type LogState,
   type Snapshot as LogSnapshot,
 } from '#protocols/shared/log/state.ts';
@@ -62,7 +62,7 @@ export interface Proposer extends OwnBallot {
 }
 
 /** A ballot for `slot` and all later slots. In phase 2, its replica is the leader. */
-export interface MultiProposer extends OwnBallot, Leading {
+export interface MultiProposer extends OwnBallot, LeaderRole {
   /** The replicas that granted its pre-vote; once it leads, those that responded since the last quorum check. */
   readonly responders: Set<ReplicaId>;
   /** Its proposals in slots that it has not executed; at most `limits.slotsUndecidedMax`. */
@@ -150,7 +150,7 @@ export interface PaxosState extends LogState {
   /** `snapshot.slot <= decidedUpTo`. */
   snapshot: Snapshot | null;
   /** The partly received snapshot of slot `of`. */
-  incoming: (Collected & { readonly of: number }) | null;
+  incoming: (ChunkBuffer & { readonly of: number }) | null;
   /** Flow control for fetching decisions. It is reset once the replica has caught up with its source (K24). */
   fetchWindow: FetchWindow;
   readonly receivers: Receivers;
@@ -191,7 +191,7 @@ export interface PaxosState extends LogState {
   /** The timers that are set and have not expired. */
   readonly activeTimers: Set<string>;
   /** The large answers that each replica has got in this period (K11). */
-  readonly answered: Answered;
+  readonly answered: AnswerCounts;
   /** Recent actions for the ballot diagram, oldest first; at most twice `actionsMax`. */
   readonly actions: BallotAction[];
 }

@@ -7,7 +7,7 @@ import {
   lastIndexOf,
   latestConfiguration,
   type NextMembers,
-  placedAt,
+  configurationAt,
 } from '#protocols/shared/log/log.ts';
 import type { OperationRefusal, TransferFailure } from './events.ts';
 import { appendAsLeader, endLease, broadcastCommit, notifyRemoved } from './replication.ts';
@@ -206,7 +206,7 @@ function onConfigurationCommitted(
   notifyRemoved(raft, leader, exMembers);
   for (const id of exMembers) leader.progress.delete(id);
   if (isJoint(configuration)) return;
-  const previous = placedAt(configurations, index - 1).configuration;
+  const previous = configurationAt(configurations, index - 1).configuration;
   const votersBefore = isJoint(previous) ? previous.votersOld : previous.voters;
   const promoted = configuration.voters.filter((id) => !votersBefore.includes(id));
   const removed = votersBefore.filter((id) => !configuration.voters.includes(id));

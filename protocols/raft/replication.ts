@@ -1,7 +1,7 @@
 /** Log replication: a leader sends entries, followers store them, and all apply committed entries (§5.3, §5.4.2). */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { periodOf } from '#protocols/shared/kit/answers.ts';
+import { retryPeriodOf } from '#protocols/shared/kit/answers.ts';
 import { replaceFrom } from '#protocols/shared/log/durable.ts';
 import { applyCommitted } from '#protocols/shared/log/execution.ts';
 import {
@@ -11,11 +11,11 @@ import {
   lastIndexOf,
   type LogEntry,
   type LogPosition,
-  placedAt,
+  configurationAt,
   termAt,
 } from '#protocols/shared/log/log.ts';
-import { mayGiveEntries } from '#protocols/shared/log/quota.ts';
-import { initialLeading, type LeaderHooks } from '#protocols/shared/log/state.ts';
+import { maySendEntries } from '#protocols/shared/log/quota.ts';
+import { initialLeaderRole, type LeaderHooks } from '#protocols/shared/log/state.ts';
 import type { RaftNote } from './events.ts';
 import type { AppendEntries, AppendEntriesResponse, InstallSnapshotResponse } from './messages.ts';
 import {
@@ -57,7 +57,7 @@ export function becomeLeader(raft: Raft, votes: readonly ReplicaId[]): void {
   const term = state.currentTerm;
   const lastIndex = lastIndexOf(state.log);
   const progress = new Map<ReplicaId, Progress>();
-  const committedConfigIndex = placedAt(state.log.configurations, state.commitIndex).index;
+  const committedConfigIndex = configurationAt(state.log.configurations, state.commitIndex).index;
   // A removed replica needs the entry that removes it (R33). So this includes the members of the last configuration
   // known to be committed, and of all later ones.
   for (const { index, configuration } of state.log.configurations) {
@@ -73,7 +73,7 @@ export function becomeLeader(raft: Raft, votes: readonly ReplicaId[]): void {
     leaseRound: null,
     transfer: null,
     hasSentTimeoutNow: false,
-    ...initialLeading(),
+    ...initialLeaderRole(),
   };
   state.role = leader;
   state.leaderId = state.self;
@@ -110,7 +110,7 @@ export function onHeartbeatTimeout(raft: Raft): void {
   const leader = raft.state.role;
   if (leader.name !== 'leader') return;
   const { timing } = raft.context;
-  const refillBytes = (limits.repeatedBytesAnsweredMax * timing.heartbeatTicks) / periodOf(timing);
+  const refillBytes = (limits.resentBytesMax * timing.heartbeatTicks) / retryPeriodOf(timing);
   for (const { quota } of leader.progress.values()) {
     quota.repeatedBytes = Math.max(0, quota.repeatedBytes - Math.ceil(refillBytes));
   }
@@ -270,7 +270,7 @@ function sendEntries(raft: Raft, leader: Leader, targets: readonly ReplicaId[]):
         queuedAppendAt(outbox, nextIndex)?.message.entries ?? entriesFrom(state.log, nextIndex);
       const after = nextIndex - 1;
       const last = after + entries.length;
-      if (!mayGiveEntries(progress.quota, { after, last, bytes: () => bytesOfEntries(entries) }))
+      if (!maySendEntries(progress.quota, { after, last, bytes: () => bytesOfEntries(entries) }))
         break;
       queueAppend(raft, outbox, target, { nextIndex, entries, leaderCommit: state.commitIndex });
       nextIndex = last + 1;
@@ -490,7 +490,7 @@ export const leaderHooks: LeaderHooks<Raft, Leader> = {
   beginRound(raft, leader) {
     beginRound(raft, leader);
     if (leader.leaseRound !== null) return;
-    const wantsLease = leader.owed.some(({ read }) => read === 'lease');
+    const wantsLease = leader.pendingReads.some(({ read }) => read === 'lease');
     if (!wantsLease || !raft.rules.mayTakeLease(leader)) return;
     leader.leaseRound = leader.round;
     armLease(raft);

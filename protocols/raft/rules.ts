@@ -8,7 +8,7 @@ export * from '#protocols/shared/log/rules.ts';
 export { hardStateWrites } from './durable.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { majority, majorityReached } from '#protocols/shared/contract/quorum.ts';
+import { majority, majorityIndex } from '#protocols/shared/contract/quorum.ts';
 import {
   type Configuration,
   entryAt,
@@ -19,7 +19,7 @@ import {
   type Log,
   type LogEntry,
   type LogPosition,
-  placedAt,
+  configurationAt,
   termAt,
 } from '#protocols/shared/log/log.ts';
 import type { VoteRefusal } from './events.ts';
@@ -329,9 +329,9 @@ export function quorumIndex(
   configuration: Configuration,
 ): number {
   const { voters, votersOld } = configuration;
-  const index = majorityReached(voters.map(matchIndexOf));
+  const index = majorityIndex(voters.map(matchIndexOf));
   if (!isJoint(configuration)) return index;
-  return Math.min(index, majorityReached(votersOld.map(matchIndexOf)));
+  return Math.min(index, majorityIndex(votersOld.map(matchIndexOf)));
 }
 
 /**
@@ -340,7 +340,7 @@ export function quorumIndex(
  * entry.
  */
 export function mayCampaign({ self, log, commitIndex }: RaftState): boolean {
-  const committed = placedAt(log.configurations, commitIndex);
+  const committed = configurationAt(log.configurations, commitIndex);
   return log.configurations.some(
     ({ index, configuration }) => index >= committed.index && isVoter(self, configuration),
   );

@@ -3,8 +3,8 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { applyCommitted } from '#protocols/shared/log/execution.ts';
 import { type Configuration, type LogPosition, termAt } from '#protocols/shared/log/log.ts';
-import { collect, type Collected, pieceOf } from '#protocols/shared/log/pieces.ts';
-import { mayGivePiece } from '#protocols/shared/log/quota.ts';
+import { appendChunk, type ChunkBuffer, chunkOf } from '#protocols/shared/log/chunks.ts';
+import { maySendChunk } from '#protocols/shared/log/quota.ts';
 import { replaceAll } from '#protocols/shared/log/snapshots.ts';
 import type { Snapshot } from '#protocols/shared/log/state.ts';
 import type { RaftNote } from './events.ts';
@@ -25,7 +25,7 @@ import {
 } from './state.ts';
 
 /** A partly received snapshot, assembled from chunks in order. */
-export interface IncomingSnapshot extends Collected {
+export interface IncomingSnapshot extends ChunkBuffer {
   readonly from: ReplicaId;
   readonly term: number;
   readonly position: LogPosition;
@@ -76,8 +76,8 @@ export function sendChunks({ state, effects }: Raft, to: ReplicaId, progress: Pr
   const { lastIncludedIndex, lastIncludedTerm, configuration, data } = snapshot;
   const windowEnd = transfer.ackedOffset + limits.chunksInFlightMax * limits.chunkCharactersMax;
   while (transfer.sentOffset < data.length && transfer.sentOffset < windowEnd) {
-    const chunk = pieceOf(data, transfer.sentOffset, limits.chunkCharactersMax);
-    if (!mayGivePiece(quota, lastIncludedIndex, chunk)) return;
+    const chunk = chunkOf(data, transfer.sentOffset, limits.chunkCharactersMax);
+    if (!maySendChunk(quota, lastIncludedIndex, chunk)) return;
     transfer.sentOffset += chunk.data.length;
     if (state.role.name === 'leader') transfer.sentRound = state.role.round;
     const message: InstallSnapshot = {
@@ -199,7 +199,7 @@ function addChunk(
     state.incoming = { from, term, position, configuration, data: '', done: false };
   }
   const { incoming } = state;
-  if (incoming) collect(incoming, message);
+  if (incoming) appendChunk(incoming, message);
   return incoming;
 }
 

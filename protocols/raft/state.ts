@@ -9,13 +9,13 @@ import {
   latestConfiguration,
   type NextMembers,
 } from '#protocols/shared/log/log.ts';
-import { type Given, nothingGiven } from '#protocols/shared/log/quota.ts';
+import { type SendQuota, initialSendQuota } from '#protocols/shared/log/quota.ts';
 import {
   armTimer,
-  commitNewsTicks,
+  commitNoticeTicks,
   type LogCore,
   initialLogState,
-  type Leading,
+  type LeaderRole,
   type LogState,
   type Snapshot,
 } from '#protocols/shared/log/state.ts';
@@ -55,7 +55,7 @@ export interface MembershipChange extends NextMembers {
   readonly newcomers: ReadonlyMap<ReplicaId, CatchUp>;
 }
 
-export interface Leader extends Leading {
+export interface Leader extends LeaderRole {
   /** Each member's replication progress. Of the leader's own, only `matchIndex` matters: it counts what is on its disk (K4). */
   readonly progress: Map<ReplicaId, Progress>;
   /** The membership change that waits for newcomers to catch up (R32). */
@@ -161,7 +161,7 @@ export interface Progress {
   transfer: SnapshotTransfer | null;
   /** The latest round that the follower answered; never decreases within a term (R36). */
   round: number;
-  readonly quota: Given;
+  readonly quota: SendQuota;
 }
 
 /** A new leader assumes that every log equals its own (Fig. 2). */
@@ -176,7 +176,7 @@ export function initialProgress(lastIndex: number, round = 0): Progress {
     lastActiveRound: round,
     transfer: null,
     round: 0,
-    quota: nothingGiven(),
+    quota: initialSendQuota(),
   };
 }
 
@@ -259,7 +259,7 @@ export function armHeartbeat(raft: Raft): void {
 
 /** Each new commit restarts this timer. */
 export function armCommitNotice(raft: Raft): void {
-  armTimer(raft, timers.commitNews, commitNewsTicks);
+  armTimer(raft, timers.commitNews, commitNoticeTicks);
 }
 
 /** Stickiness needs no clock, only a timer that every message of the leader restarts (R24). */

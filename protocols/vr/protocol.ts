@@ -75,7 +75,7 @@ const terms: Terms = {
       ForwardRequests: 'forwards a command',
       ForwardReplies: 'answers a command',
     })[name],
-  patience: [timers.patience],
+  leaderTimers: [timers.patience],
   timers: {
     [timers.patience]: { does: 'Ask for the next view' },
     [timers.repeat]: { does: 'Send again' },

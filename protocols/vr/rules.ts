@@ -3,7 +3,7 @@
  * Revisited" (2012). VR numbers are those of this folder's README. A test can replace a rule and see what breaks.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { isMajority, majority, majorityReached } from '#protocols/shared/contract/quorum.ts';
+import { isMajority, majority, majorityIndex } from '#protocols/shared/contract/quorum.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { Timing } from '#protocols/shared/contract/timing.ts';
 import { lastIndexOf } from '#protocols/shared/log/log.ts';
@@ -30,7 +30,7 @@ export function mayCountAck({ view, op }: Message<'PrepareOk'>, state: VrState):
  * (VR4). The primary must be in that majority.
  */
 export function commitNumberOf(ackedOps: readonly number[], ownOp: number): number {
-  return Math.min(majorityReached(ackedOps), ownOp);
+  return Math.min(majorityIndex(ackedOps), ownOp);
 }
 
 /** A new primary enters the requests after this operation into its client table (VR6). */

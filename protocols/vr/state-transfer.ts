@@ -8,12 +8,12 @@ import {
   adoptCopy,
   beginCopy,
   type CatchUpPart,
-  type Copy,
+  type LogCopy,
   endOfCopy,
   isComplete,
-  keepAhead,
+  bufferEntries,
   partFor,
-  wantedBy,
+  nextPartRequest,
 } from '#protocols/shared/log/catching-up.ts';
 import { lastIndexOf } from '#protocols/shared/log/log.ts';
 import type { Message } from './messages.ts';
@@ -41,7 +41,7 @@ export function catchUp(vr: Vr, primary: ReplicaId, message: Message<'Prepare' |
   const isFetching = state.transfer !== null;
   state.transfer ??= beginCopy(primary, rules.commonPrefixEnd(view, state));
   if (message.type === 'Prepare') {
-    keepAhead(state.transfer, message.op - message.entries.length, message.entries);
+    bufferEntries(state.transfer, message.op - message.entries.length, message.entries);
   }
   if (isFetching) return;
   const reason = state.role.name === 'backup' ? 'gap' : 'missed-start';
@@ -50,11 +50,11 @@ export function catchUp(vr: Vr, primary: ReplicaId, message: Message<'Prepare' |
 }
 
 /** Asks for the next part of `transfer`. The timer repeats the request. */
-export function requestNextPart(vr: Vr, transfer: Copy): void {
+export function requestNextPart(vr: Vr, transfer: LogCopy): void {
   send(vr, [transfer.from], {
     type: 'GetState',
     view: vr.state.currentTerm,
-    wanted: wantedBy(transfer),
+    wanted: nextPartRequest(transfer),
   });
   armResend(vr);
 }
@@ -81,25 +81,25 @@ export function onNewState(vr: Vr, from: ReplicaId, message: Message<'NewState'>
 }
 
 /** Adds the unsolicited first part of a log. No request is in flight, so the transfer continues even if `part` is useless. */
-export function addFirstPart(vr: Vr, transfer: Copy, part: CatchUpPart): void {
+export function addFirstPart(vr: Vr, transfer: LogCopy, part: CatchUpPart): void {
   addPart(transfer, part);
   continueTransfer(vr, transfer);
 }
 
 /** A duplicate or out-of-order part triggers no new request, or requests would multiply. */
-export function addLaterPart(vr: Vr, transfer: Copy, part: CatchUpPart): void {
+export function addLaterPart(vr: Vr, transfer: LogCopy, part: CatchUpPart): void {
   const isUseful = addPart(transfer, part);
   if (isUseful) continueTransfer(vr, transfer);
 }
 
-function continueTransfer(vr: Vr, transfer: Copy): void {
+function continueTransfer(vr: Vr, transfer: LogCopy): void {
   if (isComplete(transfer)) return adoptLog(vr, transfer);
   if (vr.state.role.name === 'recovering') armViewTimeout(vr);
   requestNextPart(vr, transfer);
 }
 
 /** The copy is complete (VR10, VR14). The log and its last normal view change in one step and in one write. */
-function adoptLog(vr: Vr, transfer: Copy): void {
+function adoptLog(vr: Vr, transfer: LogCopy): void {
   const { state } = vr;
   const { role, currentTerm: view } = state;
   const wasNormal = role.name === 'backup';

@@ -5,8 +5,8 @@ import {
   adoptCopy,
   beginCopy,
   isComplete,
-  keepAhead,
-  wantedBy,
+  bufferEntries,
+  nextPartRequest,
 } from '#protocols/shared/log/catching-up.ts';
 import { appendTo, lastIndexOf, termAt } from '#protocols/shared/log/log.ts';
 import type { Message } from './messages.ts';
@@ -39,7 +39,7 @@ export function becomeFollower(zab: Zab, leader: ReplicaId): void {
 function requestFromLeader(zab: Zab, { leader, transfer }: Follower): void {
   const { currentTerm: epoch, phase } = zab.state;
   if (!transfer && phase === 'broadcast') return;
-  if (transfer) send(zab, [leader], { type: 'GetHistory', epoch, wanted: wantedBy(transfer) });
+  if (transfer) send(zab, [leader], { type: 'GetHistory', epoch, wanted: nextPartRequest(transfer) });
   else send(zab, [leader], { type: 'FollowerInfo', acceptedEpoch: epoch });
   armTimer(zab, 'retry');
 }
@@ -184,5 +184,5 @@ function fetchMissing(zab: Zab, follower: Follower): void {
 
 /** Buffers a proposal that is ahead of the log, to be appended when the state transfer completes. */
 function bufferProposal({ transfer }: Follower, message: Message<'Propose'>): void {
-  if (transfer) keepAhead(transfer, message.after, message.entries);
+  if (transfer) bufferEntries(transfer, message.after, message.entries);
 }

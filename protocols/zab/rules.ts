@@ -1,7 +1,7 @@
 /** The safety rules of Zab, to be read beside the paper (Junqueira, Reed and Serafini, DSN 2011, section IV). */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { majority, majorityReached } from '#protocols/shared/contract/quorum.ts';
+import { majority, majorityIndex } from '#protocols/shared/contract/quorum.ts';
 import type { Write } from '#protocols/shared/contract/replica.ts';
 import type { History } from './messages.ts';
 import type { ZabEffect, ZabState } from './state.ts';
@@ -53,4 +53,4 @@ export function mayCountAck(epoch: number, { currentTerm }: ZabState): boolean {
 }
 
 /** What a majority has acknowledged is committed, in whichever epoch it was proposed (ZB7). */
-export const quorumIndex = majorityReached;
+export const quorumIndex = majorityIndex;

@@ -40,7 +40,7 @@ export const signalingRates = {
   /** Bytes from all hall guests of one address. The burst lets a full hall vote at once. */
   bytesOfGuestsPerAddress: { burst: 16 * 1_048_576, perSecond: 2 * 1_048_576 },
   /**
-   * How much unused fair share a socket can save (budgets.ts), in ms. Even at the smallest share, one minute is enough
+   * How much unused fair quota a socket can save (budgets.ts), in ms. Even at the smallest share, one minute is enough
    * to send a signed policy.
    */
   savedShareMs: { burst: 60_000, perSecond: 1_000 },

@@ -3,7 +3,7 @@
  * the address and the server. Nothing is dropped: the server pauses reading, and TCP backpressure slows the sender.
  *
  * A whole audience may share one address, so one flooder must not starve the others. While a shared budget is empty,
- * each socket gets an equal share of its rate. An attacker with 2,000 sockets makes that share small. So a socket saves
+ * each socket gets an equal quota of its rate. An attacker with 2,000 sockets makes that share small. So a socket saves
  * up its unused share, and a facilitator gets extra for each guest that it serves.
  *
  * The hall guests of an address have a separate budget, so they cannot starve members and facilitators.
@@ -38,7 +38,7 @@ export const workCostsInBytes = {
  */
 const overloadCostFactor = 8;
 
-/** What one guest adds to its facilitator's share, in bytes a second: about one answer. */
+/** What one guest adds to its facilitator's quota, in bytes a second: about one answer. */
 const sharePerGuest = 1_024;
 
 /** Hall broadcasts are dropped beyond this debt. Only a sender that reconnects to evade throttling can reach it. */

@@ -1,4 +1,5 @@
 /** The fault-injection harness (invariants, planted bugs, scenarios and lies) of Ben-Or. */
+import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { harnessOf } from '#protocols/shared/checking/harness.ts';
 import { quietWorld } from '#protocols/shared/checking/schedule.ts';
 import { milestoneOf } from '#protocols/shared/instances/faults.ts';
@@ -17,7 +18,7 @@ import { benOrLie } from './lie-ids.ts';
 import { scenarios } from './scenarios.ts';
 
 export const benOrHarness = harnessOf<BenOrMessage, BenOrState, BenOrNote>(benOr, {
-  questions: ['STATUS'],
+  fetchMessages: ['STATUS'],
   deepStates,
   bugs,
   variants,
@@ -29,10 +30,10 @@ export const benOrHarness = harnessOf<BenOrMessage, BenOrState, BenOrNote>(benOr
     benOrLie.proposeWithoutQuorum,
     benOrLie.biasCoin,
     benOrLie.forgeDecision,
-    'G1',
-    'G3',
-    'G9',
-    'G10',
+    genericLie.silentToAll,
+    genericLie.delay,
+    genericLie.twin,
+    genericLie.amnesia,
   ],
   plots: [
     [benOrLie.equivocateReport, benOrLie.equivocateProposal],

@@ -66,7 +66,7 @@ export const behaviours: readonly LieKind[] = [
     id: storeLie.forgeValue,
     title: 'Pass a false value on to half of the others',
     waitsFor: 'command',
-    isForHalf: true,
+    targetsHalf: true,
     forecast: () => 'Repair spreads the false value to all, under the name of the true writer.',
     convictedBy: [],
     begin: tamperWith(halfOf, (version) => ({ ...version, value: 'false', seq: version.seq + 1 })),

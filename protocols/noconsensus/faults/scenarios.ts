@@ -1,5 +1,5 @@
 /** Captioned scenarios of the store. `tests/protocols/noconsensus/scenarios.test.ts` checks what they say. */
-import type { Scenario, Stop } from '#protocols/shared/checking/scenario.ts';
+import type { Scenario, CaptionedStop } from '#protocols/shared/checking/scenario.ts';
 import {
   chat,
   clockAhead,
@@ -9,7 +9,9 @@ import {
   conflictingWrites,
 } from './schedules.ts';
 
-const singleVersion = (...stops: Stop[]): Scenario['versions'] => [{ title: '', bug: null, stops }];
+const singleVersion = (...stops: CaptionedStop[]): Scenario['versions'] => [
+  { title: '', bug: null, stops },
+];
 
 export const scenarios: readonly Scenario[] = [
   {

@@ -12,7 +12,7 @@ import type { PaxosState } from '../state.ts';
 import { paxosLie } from './lie-ids.ts';
 
 type LieKind = BehaviourKind<PaxosMessage, PaxosState, PaxosNote>;
-type LieInfo = Pick<LieKind, 'id' | 'title' | 'waitsFor' | 'isForHalf'>;
+type LieInfo = Pick<LieKind, 'id' | 'title' | 'waitsFor' | 'targetsHalf'>;
 
 function lie(about: LieInfo, effect: string, begin: LieKind['begin']): LieKind {
   const forecast = () => `${effect} Paxos tolerates no liar: one is enough.`;
@@ -77,7 +77,7 @@ const lies: readonly LieKind[] = [
       id: paxosLie.equivocate,
       title: 'Propose two values in one ballot',
       waitsFor: 'leading',
-      isForHalf: true,
+      targetsHalf: true,
     },
     'Acceptors hold different values for one ballot, and replicas can execute both.',
     tamperWith((message, state) => {
@@ -93,7 +93,7 @@ const lies: readonly LieKind[] = [
       id: paxosLie.forgeDecision,
       title: 'Say that your own command is decided',
       waitsFor: 'command',
-      isForHalf: true,
+      targetsHalf: true,
     },
     'Whoever hears it executes it.',
     (behaviour, liar) => {

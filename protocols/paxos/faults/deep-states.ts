@@ -1,7 +1,7 @@
 /** Hard-to-reach states of Paxos that random runs must cover, and the request fields that each response must echo. */
 import type { DeepState } from '#protocols/shared/checking/harness.ts';
-import { repeatsIn } from '#protocols/shared/checking/repeats.ts';
-import { readIndexRepeat, snapshotInstalled } from '#protocols/shared/log/faults.ts';
+import { echoRulesFor } from '#protocols/shared/checking/echo-rules.ts';
+import { readIndexEcho, snapshotInstalled } from '#protocols/shared/log/faults.ts';
 import type { PaxosMessage } from '../messages.ts';
 import type { PaxosNote } from '../events.ts';
 import type { PaxosState } from '../state.ts';
@@ -53,11 +53,11 @@ export function deepStatesOf(name: string): readonly DeepState<PaxosState, Paxos
   return [...leaderStates, ...(name === 'fastpaxos' ? fastStates : [gapFilled]), ...commonStates];
 }
 
-const repeat = repeatsIn<PaxosMessage>();
+const repeat = echoRulesFor<PaxosMessage>();
 
-export const repeats = [
+export const echoRules = [
   repeat('Prepare', 'Promise', ['ballot', 'slot']),
   repeat('Accept', 'Accepted', ['ballot', 'round'], ({ round }) => round === 0),
   repeat('PreVote', 'PreVoteResponse', ['ballot']),
-  readIndexRepeat,
+  readIndexEcho,
 ];

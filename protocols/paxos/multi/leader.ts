@@ -3,7 +3,7 @@
  * Paxos calls the leader *coordinator*.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { majorityReached } from '#protocols/shared/contract/quorum.ts';
+import { majorityIndex } from '#protocols/shared/contract/quorum.ts';
 import type { LeaderHooks } from '#protocols/shared/log/state.ts';
 import { closeFastPath, repairSlot } from '../fast.ts';
 import type { Message } from '../messages.ts';
@@ -137,7 +137,7 @@ export const leaderHooks: LeaderHooks<Paxos, MultiProposer> = {
 
   beginRound(paxos, leader) {
     beginRound(paxos, leader);
-    const wantsLease = leader.owed.some(({ read }) => read === 'lease');
+    const wantsLease = leader.pendingReads.some(({ read }) => read === 'lease');
     if (!wantsLease || paxos.state.activeTimers.has(timers.lease)) return;
     leader.leaseRound = leader.round;
     armTimer(
@@ -148,7 +148,7 @@ export const leaderHooks: LeaderHooks<Paxos, MultiProposer> = {
   },
 
   roundConfirmed({ state }, leader) {
-    return majorityReached(state.voters.map((id) => leader.ackedRounds.get(id) ?? 0));
+    return majorityIndex(state.voters.map((id) => leader.ackedRounds.get(id) ?? 0));
   },
 
   holdsLease({ state }, leader, confirmed) {

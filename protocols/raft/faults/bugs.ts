@@ -2,9 +2,9 @@
 import * as honest from '../rules.ts';
 import type { Bug } from '#protocols/shared/checking/harness.ts';
 import { clientId, ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { majority, majorityReached } from '#protocols/shared/contract/quorum.ts';
-import { lastIndexOf, lastPositionOf, placedAt } from '#protocols/shared/log/log.ts';
-import { compacting } from '#protocols/shared/log/faults.ts';
+import { majority, majorityIndex } from '#protocols/shared/contract/quorum.ts';
+import { lastIndexOf, lastPositionOf, configurationAt } from '#protocols/shared/log/log.ts';
+import { withSnapshotInterval } from '#protocols/shared/log/faults.ts';
 import type { RaftNote } from '../events.ts';
 import type { RaftMessage, RequestVote } from '../messages.ts';
 import { createReplica } from '../replica.ts';
@@ -25,7 +25,7 @@ function bug(
   const rules = { ...honest, ...overrides };
   return {
     ...description,
-    create: (context, snapshots) => createReplica(context, compacting(rules, snapshots)),
+    create: (context, snapshots) => createReplica(context, withSnapshotInterval(rules, snapshots)),
     scripts,
   };
 }
@@ -405,7 +405,7 @@ export const bugs: readonly RaftBug[] = [
     },
     {
       quorumIndex: (matchIndexOf, configuration) =>
-        majorityReached(votersIn(configuration).map(matchIndexOf)),
+        majorityIndex(votersIn(configuration).map(matchIndexOf)),
       hasWon: (granted, configuration) => {
         const voters = votersIn(configuration);
         return voters.filter((id) => granted.has(id)).length >= majority(voters.length);
@@ -462,7 +462,7 @@ export const bugs: readonly RaftBug[] = [
     },
     {
       electionConfig: ({ log, commitIndex }) =>
-        placedAt(log.configurations, commitIndex).configuration,
+        configurationAt(log.configurations, commitIndex).configuration,
     },
   ),
   bug(

@@ -1,5 +1,5 @@
 /** Byzantine behaviours (lies) for Raft, which tolerates only crash faults. */
-import { falsified } from '#protocols/shared/byzantine/clients.ts';
+import { falsifyReply } from '#protocols/shared/byzantine/clients.ts';
 import { editSends, send, victimsOf } from '#protocols/shared/byzantine/edits.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
 import type { Mutator } from '#protocols/shared/byzantine/mutator.ts';
@@ -113,7 +113,7 @@ function appendOfNextTerm({ state }: Liar, append: AppendEntries): AppendEntries
 const poseAsLeader: LieKind = {
   id: raftLie.poseAsLeader,
   title: 'Pose as the leader, and send a false command',
-  isForFollowers: true,
+  targetsFollowers: true,
   waitsFor: 'following',
   forecast: () =>
     `The other followers believe you, and commit the false command. ${noToleranceText}`,
@@ -137,7 +137,7 @@ const equivocate: LieKind = {
   id: raftLie.equivocate,
   title: 'When you lead, send a false command',
   waitsFor: 'leading',
-  isForHalf: true,
+  targetsHalf: true,
   forecast: () => `Replicas execute logs that differ. ${noToleranceText}`,
   convictedBy: ['E16'],
   begin: (behaviour, liar) =>
@@ -268,7 +268,7 @@ const lieToClients: LieKind = {
   begin: () => (event, step) => {
     if (event.type === 'request') return event.requests.map(falseReplyTo);
     return step(event).map((effect) =>
-      effect.type === 'reply' ? { ...effect, reply: falsified(effect.reply) } : effect,
+      effect.type === 'reply' ? { ...effect, reply: falsifyReply(effect.reply) } : effect,
     );
   },
 };

@@ -16,7 +16,7 @@ import {
   type Log,
   type LogEntry,
   type LogPosition,
-  placedAt,
+  configurationAt,
   termAt,
 } from '#protocols/shared/log/log.ts';
 import type { RaftNote } from '../events.ts';
@@ -275,7 +275,7 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
   #checkConfigurations({ self, log }: RaftState): void {
     const latest = latestConfiguration(log);
     if (latest.index <= this.#committed.length) return;
-    const previous = placedAt(log.configurations, latest.index - 1);
+    const previous = configurationAt(log.configurations, latest.index - 1);
     if (previous.index > this.#committed.length) {
       this.#violations.fail('I15', `${self} has two uncommitted configurations`);
     }
@@ -487,8 +487,8 @@ function checkLeadership(
   state: Readonly<RaftState>,
   violations: Violation[],
 ): void {
-  const { owed, round, leaseRound, transfer, hasSentTimeoutNow } = leader;
-  for (const { index, after } of owed) {
+  const { pendingReads, round, leaseRound, transfer, hasSentTimeoutNow } = leader;
+  for (const { index, after } of pendingReads) {
     if (after > round) {
       violations.push({ id: 'R36', text: 'a read waits for a round that was never begun' });
     }

@@ -1,5 +1,5 @@
 /** Captioned scenarios of Raft. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
-import type { Scenario, Stop, Task } from '#protocols/shared/checking/scenario.ts';
+import type { Scenario, CaptionedStop, Task } from '#protocols/shared/checking/scenario.ts';
 import {
   quietWorld,
   stepsAt,
@@ -93,7 +93,7 @@ const stepsToE = [
   ...manualSteps(2_000, write(S1, 'rice'), deliverAll, crash(S1), ...restartAndWin(S5)),
 ];
 
-const figure8Stops = (c: string, d: string): readonly Stop[] => [
+const figure8Stops = (c: string, d: string): readonly CaptionedStop[] => [
   {
     at: 450,
     title: '(a)',
@@ -329,7 +329,7 @@ export const oldRound: Script = {
   bug: 'old-round-confirms-a-read',
 };
 
-const oldRoundStops = (refusal: string, outcome: string): readonly Stop[] => [
+const oldRoundStops = (refusal: string, outcome: string): readonly CaptionedStop[] => [
   {
     at: 550,
     title: 'A slow heartbeat',

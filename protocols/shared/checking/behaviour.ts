@@ -10,23 +10,23 @@ import type { Timing } from '#protocols/shared/contract/timing.ts';
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(limits.integerMax));
 
-const places = v.pipe(
+const rosterIndices = v.pipe(
   v.array(v.pipe(count, v.maxValue(limits.votersMax))),
   v.maxLength(limits.votersMax),
 );
 
 /** The id of a lie that a person has written. No protocol has it on its menu. */
 export const ownLieId = 'X1';
-/** The length of such a lie: saved runs carry it, and a phone must compile it between two messages. */
+/** The maximum length of a written lie: saved runs carry it, and a phone must compile it between two messages. */
 export const lieCharactersMax = 20_000;
 
 export const behaviourSchema = v.strictObject({
-  /** Its id on the menu: `G2`, `PB1`, `RB3`. */
+  /** The id of the lie, from a `lie-ids.ts`. */
   what: v.pipe(v.string(), v.regex(/^[A-Z]{1,2}\d{1,2}$/)),
-  /** The victims' places on the roster, from 0; `null`: everybody. */
-  to: v.nullable(places),
-  /** Places of the accomplices (G17): if the liar tells two versions, they hear both. */
-  with: places,
+  /** The victims' indices in the roster, from 0; `null`: everybody. */
+  to: v.nullable(rosterIndices),
+  /** The roster indices of the accomplices. If the liar equivocates, they get both versions. */
+  with: rosterIndices,
   /** The terms or views in which it lies, both ends included; `null`: always. */
   when: v.nullable(v.strictObject({ from: count, until: count })),
   /** Only with {@link ownLieId}: its TypeScript. It never leaves the liar's tab, except in a saved run. */
@@ -35,8 +35,8 @@ export const behaviourSchema = v.strictObject({
 export type Behaviour = v.InferOutput<typeof behaviourSchema>;
 
 /**
- * The lies that others are told of. A written lie counts only once it has changed a message, because it may be honest.
- * Its source is left out.
+ * The lies that a tab announces to the room, without their source code. A written lie is announced only once it has
+ * changed a message, because its code may be honest.
  */
 export function declaredLies(
   behaviours: readonly Behaviour[],
@@ -47,8 +47,8 @@ export function declaredLies(
     .map(({ source: _source, ...behaviour }) => behaviour);
 }
 
-/** The size of a liar's room, and its liars. */
-export interface LiarsRoom {
+/** The size of the cluster, its fault threshold, and its number of Byzantine replicas. */
+export interface ClusterCounts {
   readonly n: number;
   /** How many liars the protocol tolerates; 0 for one that tolerates only crashes. */
   readonly f: number;
@@ -64,25 +64,25 @@ export interface LiarContext<M, S, N> {
   readonly timing: Timing;
   readonly state: Readonly<S>;
   /** Creates a second honest replica with the same identity, not yet started. */
-  readonly another: () => Replica<M, S, N>;
+  readonly createTwin: () => Replica<M, S, N>;
   /** The content of its machine's disk. */
   readonly durable: () => DurableState;
 }
 
 /** Declared as methods, so that lies about specific messages can be assigned to lists of general lies. */
-interface Acting<M, N> {
+interface LieMethods<M, N> {
   step(event: Event<M>): readonly Effect<M, N>[];
-  lie(event: Event<M>, step: Acting<M, N>['step']): readonly Effect<M, N>[];
+  lie(event: Event<M>, step: LieMethods<M, N>['step']): readonly Effect<M, N>[];
 }
 
 /**
  * Runs between the host and an honest replica: sees each event, decides when and with what the replica may `step`, and
  * returns the effects for the host.
  */
-export type Lie<M, N> = Acting<M, N>['lie'];
+export type Lie<M, N> = LieMethods<M, N>['lie'];
 
 /** What must happen before a replica can tell a lie. Without a log, an input takes the place of a command. */
-export type LieOccasion =
+export type LieTrigger =
   /** The lie changes no message, so nothing shows when it is told. */
   | 'nothing'
   /** The liar sends or gets any message. */
@@ -102,7 +102,7 @@ export type LieOccasion =
   /** A replica that is behind asks the liar for what it lacks. */
   | 'catching up';
 
-/** One line of the menu. */
+/** One lie on the menu: its description, and the function that starts it. */
 export interface BehaviourKind<M, S, N> {
   readonly id: string;
   /**
@@ -110,22 +110,22 @@ export interface BehaviourKind<M, S, N> {
    * *In* or *With*: `When you lead, invent a command`.
    */
   readonly title: string;
-  readonly waitsFor: LieOccasion;
+  readonly waitsFor: LieTrigger;
   /** Set if it changes the liar's own votes. Then it also waits while the honest replica casts none. */
   readonly needsOwnVote?: true;
   /** The expected effect in this room, in one sentence. */
-  forecast(room: LiarsRoom): string;
+  forecast(room: ClusterCounts): string;
   /** The kinds of evidence that may convict the liar; empty if the lie is harmless or cannot be proved. */
   readonly convictedBy: readonly string[];
   /** Set if it alters what it receives, and then follows the protocol honestly. */
-  readonly mishears?: true;
+  readonly altersInput?: true;
   /** Set if it does nothing in a protocol without signatures. A script may still name it there; the menu does not. */
   readonly needsSignatures?: true;
-  /** Set if it needs somebody who hears the truth. The menu then aims it at half of the others, unless told otherwise. */
-  readonly isForHalf?: true;
-  /** Set if it is never told to the leader, so that it needs a third replica. */
-  readonly isForFollowers?: true;
-  /** Set if seeds never draw it. One more lie to draw from would change every run with liars that a test names by its seed. */
+  /** Set if some replica must still get the honest messages. By default the menu then targets half of the others. */
+  readonly targetsHalf?: true;
+  /** Set if the lie targets only followers, so that it needs a third replica. */
+  readonly targetsFollowers?: true;
+  /** Set if random runs never choose this lie. A longer list to choose from would change the runs of all recorded seeds. */
   readonly isSkippedByRandomRuns?: true;
   begin(behaviour: Behaviour, liar: LiarContext<M, S, N>): Lie<M, N>;
 }

@@ -3,11 +3,11 @@ import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { Script, ScriptStep } from './schedule.ts';
 
-export interface Stop {
+export interface CaptionedStop {
   readonly at: Ticks;
   /** A few words for its button. */
   readonly title: string;
-  /** All steps of another ending to which this stop belongs; absent: it belongs to the script itself. */
+  /** The steps of the alternative ending that contains this stop. Absent: the stop is in the main script. */
   readonly steps?: readonly ScriptStep[];
   /** What there is to see at this moment, in a sentence or two. */
   readonly text: string;
@@ -20,12 +20,12 @@ export interface Version {
   /** The planted bug of all replicas; `null`: they are honest. */
   readonly bug: string | null;
   /** In the order of time. */
-  readonly stops: readonly Stop[];
+  readonly stops: readonly CaptionedStop[];
 }
 
 export interface Task {
   readonly text: string;
-  /** Gets the replicas by machine. Absent in the last task, which says what was learned. */
+  /** Whether the task is done, given each machine's summary. Absent in the last task, which says what was learned. */
   readonly isDone?: (replicas: readonly (ReplicaSummary | null)[]) => boolean;
 }
 

@@ -6,7 +6,7 @@ import {
 } from '#protocols/shared/contract/display/terms.ts';
 
 /**
- * For a protocol without a leader that tolerates f liars among 3f + 1 replicas.
+ * For a protocol without a leader that tolerates f Byzantine replicas among 3f + 1 replicas.
  *
  * @param era its word for a phase
  */
@@ -34,5 +34,5 @@ export const instanceTerms = (era: string): Terms => ({
   pace: () => 'No timeout decides anything.',
   dots: [{ shape: 'request', heavy: true, means: `A message, in the colour of its ${era}` }],
   legend: { leader: null, candidate: null, follower: `A replica, with its ${era}` },
-  patience: [],
+  leaderTimers: [],
 });

@@ -1,72 +1,73 @@
 /**
- * How a replica that is behind fetches a certified state (`certified-state.ts`), so that the fastest helpers set the
- * speed (K23).
+ * How a lagging replica downloads a certified state (`certified-state.ts`), so that the fastest peers set the speed
+ * (K23).
  *
- * - It asks all other replicas, each for different pieces. Each piece that arrives earns its sender two more questions.
- * - At the end, a replica that has given all its pieces is asked for one that others still owe. Only a few such
- *   duplicates are asked for at a time, because the pieces may be arriving over a narrow link (K24).
- * - A replica that lacks the state offers its own, and is asked for that one. The first whole state wins. So an old state
- *   that only a liar has delays nothing.
+ * It asks every peer for different chunks. For each chunk that arrives, it asks the sender for two more. Near the end, it
+ * asks idle peers for chunks that are still in flight from others, as in BitTorrent's endgame. Only a few such duplicates
+ * are in flight at a time, because its own link may be the bottleneck (K24).
+ *
+ * A peer that lacks the state offers its own, and is asked for that one. The first complete state wins. So an old state
+ * that only a Byzantine replica has delays nothing.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
-import type { isPiece, Pieces } from './certified-state.ts';
+import type { isValidChunk, ChunkedState } from './certified-state.ts';
 
 /** @typeParam P the protocol's proof that a quorum has this state */
 export interface Offer<P> {
   /** The slot or the height of the state. */
   readonly checkpoint: number;
   readonly proof: P;
-  /** Checked against the proof. */
-  readonly pieceDigests: readonly string[];
+  /** The digest of each chunk, already verified against the proof. */
+  readonly chunkDigests: readonly string[];
 }
 
 /** A state that is being fetched. It goes on while later states are certified: otherwise it might never end. */
 interface Download<P> extends Offer<P> {
-  /** Each was checked against its digest. */
-  readonly pieces: (string | undefined)[];
-  /** The indices of the missing pieces, ascending. */
+  /** The chunks received so far, each verified against its digest. */
+  readonly chunks: (string | undefined)[];
+  /** The indices of the missing chunks, ascending. */
   readonly missing: Set<number>;
-  /** Every piece below this index was asked for, or was already here. */
-  asked: number;
+  /** Every chunk below this index was asked for, or was already here. */
+  nextChunk: number;
 }
 
-/** A replica that is asked for pieces. */
+/** A replica that is asked for chunks. */
 interface Source<P> {
   /** Shared by all sources of this state. */
   readonly download: Download<P>;
-  /** The pieces that it was asked for and has not sent, oldest first; at most `limits.chunksInFlightMax`. */
-  owed: number[];
-  /** The number of missing pieces that it has sent. */
-  given: number;
-  /** It has sent no piece since the last timeout. */
+  /** The chunks that it was asked for and has not sent, oldest first; at most `limits.chunksInFlightMax`. */
+  inFlight: number[];
+  /** The number of missing chunks that it has sent. */
+  delivered: number;
+  /** It has sent no chunk since the last timeout. */
   isSilent: boolean;
-  /** How often a timeout has asked it since its last piece. */
+  /** The retries that were sent to this peer since its last chunk. */
   retries: number;
-  /** Since its last piece and the last timeout, it was asked for a piece that was owed already. */
-  owesDuplicate: boolean;
+  /** It was asked for a chunk that was already in flight. Its next chunk or the next timeout resets this. */
+  hasDuplicate: boolean;
 }
 
 export interface Downloads<P> {
-  /** K11: one state for each other replica. A state without a source is dropped. */
+  /** Each peer is the source of at most one state, which bounds memory (K11). A state without a source is dropped. */
   readonly sources: Map<ReplicaId, Source<P>>;
   /** The replicas that have offered a state since the last timeout. */
   readonly offerers: Set<ReplicaId>;
 }
 
-/** The replica `to` is to be asked for these pieces of the state at `checkpoint`. */
-export interface PieceQuestion {
+/** A request to the peer `to` for these chunks of the state at `checkpoint`. */
+export interface ChunkRequest {
   readonly to: ReplicaId;
   readonly checkpoint: number;
-  /** Not empty. */
-  readonly pieces: readonly number[];
+  /** The indices of the chunks; at least one. */
+  readonly chunks: readonly number[];
 }
 
-/** The pieces that a source is asked for at first, and for each that it sends. So its share doubles in a round trip. */
-const piecesPerQuestion = 2;
+/** The chunks requested from a peer at first, and for each that it delivers. So its window doubles in a round trip. */
+const chunksPerRequest = 2;
 
-/** The sources of one state that may owe a duplicate. Silent ones lose their place at the next timeout. */
+/** The most duplicate requests in flight for one state. Unanswered ones stop counting at the next timeout. */
 const duplicatesMax = 3;
 
 export function noDownloads<P>(): Downloads<P> {
@@ -74,8 +75,8 @@ export function noDownloads<P>(): Downloads<P> {
 }
 
 /**
- * Whether this offer of `from` is news, and its first since the last timeout (K11). If so, it counts as that one. An
- * honest replica repeats a second offer when it is asked again.
+ * Admits an offer if it is for another state, and is the first of `from` since the last timeout (K11). An honest replica
+ * repeats a rejected offer when it is asked again.
  */
 export function admitOffer<P>(
   { sources, offerers }: Downloads<P>,
@@ -96,20 +97,20 @@ export function isIdle<P>({ sources, offerers }: Downloads<P>): boolean {
   return sources.size === 0 && offerers.size === 0;
 }
 
-interface Offered<P> {
+interface ReceivedOffer<P> {
   readonly from: ReplicaId;
   readonly offer: Offer<P>;
   /** All voters but this replica. */
   readonly others: readonly ReplicaId[];
-  /** This replica's own last state. Its pieces need not be fetched. */
-  readonly own: Pieces | null;
+  /** This replica's own last state. Its chunks need not be fetched. */
+  readonly own: ChunkedState | null;
 }
 
-/** Asks `from` for the state that it offers. If that state is new, it also asks all who are not asked for another. */
-export function takeOffer<P>(
+/** Requests the offered state from `from`. A new state is also requested from all peers that serve no other download. */
+export function acceptOffer<P>(
   downloads: Downloads<P>,
-  { from, offer, others, own }: Offered<P>,
-): PieceQuestion[] {
+  { from, offer, others, own }: ReceivedOffer<P>,
+): ChunkRequest[] {
   const { sources } = downloads;
   const running = new Set([...sources.values()].map(({ download }) => download));
   const known = [...running].find(({ checkpoint }) => checkpoint === offer.checkpoint);
@@ -118,143 +119,156 @@ export function takeOffer<P>(
   return [from, ...unasked].flatMap((id) => {
     const source: Source<P> = {
       download,
-      owed: [],
-      given: 0,
+      inFlight: [],
+      delivered: 0,
       isSilent: false,
       retries: 0,
-      owesDuplicate: false,
+      hasDuplicate: false,
     };
     sources.set(id, source);
-    return ask(id, source, nextPieces(downloads, source));
+    return requestChunks(id, source, nextChunks(downloads, source));
   });
 }
 
-/** @param held other states, whole or in part; their pieces need not be fetched again */
-function beginDownload<P>(offer: Offer<P>, held: readonly (Pieces | Download<P>)[]): Download<P> {
+/** @param localStates other states, whole or in part; their chunks need not be fetched again */
+function beginDownload<P>(
+  offer: Offer<P>,
+  localStates: readonly (ChunkedState | Download<P>)[],
+): Download<P> {
   const known = new Map<string, string>();
-  for (const other of held) {
-    for (const [i, digest] of other.pieceDigests.entries()) {
-      const piece = other.pieces[i];
-      if (piece !== undefined) known.set(digest, piece);
+  for (const other of localStates) {
+    for (const [i, digest] of other.chunkDigests.entries()) {
+      const chunk = other.chunks[i];
+      if (chunk !== undefined) known.set(digest, chunk);
     }
   }
-  const pieces = offer.pieceDigests.map((digest) => known.get(digest));
-  const missing = new Set([...pieces.keys()].filter((i) => pieces[i] === undefined));
-  return { ...offer, pieces, missing, asked: 0 };
+  const chunks = offer.chunkDigests.map((digest) => known.get(digest));
+  const missing = new Set([...chunks.keys()].filter((i) => chunks[i] === undefined));
+  return { ...offer, chunks, missing, nextChunk: 0 };
 }
 
-export type PieceOutcome<P> =
-  /** The piece has the wrong digest. Its sender is no source any more. */
+export type ChunkOutcome<P> =
+  /** The chunk has the wrong digest. Its sender is no source any more. */
   | { readonly type: 'false' }
-  | { readonly type: 'incomplete'; readonly questions: readonly PieceQuestion[] }
-  | { readonly type: 'whole'; readonly proof: P; readonly state: Pieces };
+  | { readonly type: 'incomplete'; readonly requests: readonly ChunkRequest[] }
+  | { readonly type: 'whole'; readonly proof: P; readonly state: ChunkedState };
 
-interface ArrivedPiece {
+interface ReceivedChunk {
   readonly from: ReplicaId;
   readonly checkpoint: number;
-  readonly piece: number;
+  readonly chunk: number;
   readonly data: string;
 }
 
-/** Keeps a piece if it comes from a source of its state, is missing, and has the right digest. */
-export function takePiece<P>(
+/** Keeps a chunk if it comes from a source of its state, is missing, and has the right digest. */
+export function acceptChunk<P>(
   downloads: Downloads<P>,
-  { from, checkpoint, piece, data }: ArrivedPiece,
-  rules: { readonly isPiece: typeof isPiece },
-): PieceOutcome<P> {
-  const ignored = { type: 'incomplete', questions: [] } as const;
+  { from, checkpoint, chunk, data }: ReceivedChunk,
+  rules: { readonly isValidChunk: typeof isValidChunk },
+): ChunkOutcome<P> {
+  const ignored = { type: 'incomplete', requests: [] } as const;
   const source = downloads.sources.get(from);
   if (source?.download.checkpoint !== checkpoint) return ignored;
-  const { proof, pieces, pieceDigests, missing } = source.download;
-  if (missing.has(piece)) {
-    if (!rules.isPiece(data, pieceDigests[piece] as string)) {
+  const { proof, chunks, chunkDigests, missing } = source.download;
+  if (missing.has(chunk)) {
+    if (!rules.isValidChunk(data, chunkDigests[chunk] as string)) {
       downloads.sources.delete(from);
       return { type: 'false' };
     }
-    pieces[piece] = data;
-    missing.delete(piece);
-    source.given++;
+    chunks[chunk] = data;
+    missing.delete(chunk);
+    source.delivered++;
     if (missing.size === 0) {
-      return { type: 'whole', proof, state: { pieces: pieces as string[], pieceDigests } };
+      return { type: 'whole', proof, state: { chunks: chunks as string[], chunkDigests } };
     }
-  } else if (!source.owed.includes(piece)) {
+  } else if (!source.inFlight.includes(chunk)) {
     return ignored;
   }
-  // A source answers in order, so the pieces that it owes from before are probably lost.
-  source.owed = source.owed.slice(source.owed.indexOf(piece) + 1);
+  // A peer answers in order, so the chunks that were requested before this one are probably lost.
+  source.inFlight = source.inFlight.slice(source.inFlight.indexOf(chunk) + 1);
   source.isSilent = false;
   source.retries = 0;
-  source.owesDuplicate = false;
-  return { type: 'incomplete', questions: ask(from, source, nextPieces(downloads, source)) };
+  source.hasDuplicate = false;
+  return {
+    type: 'incomplete',
+    requests: requestChunks(from, source, nextChunks(downloads, source)),
+  };
 }
 
 /**
- * Asks each idle or silent source for one more piece; for duplicates they take turns. If its link is only slow, little
- * comes twice. If messages were lost, the answer shows that.
+ * After a timeout, asks each idle or silent peer for one more chunk; those with the fewest retries come first. One chunk
+ * wastes little if the link is only slow, and its arrival reveals whether earlier ones were lost.
  */
-export function askAfterTimeout<P>(downloads: Downloads<P>): PieceQuestion[] {
+export function retryChunks<P>(downloads: Downloads<P>): ChunkRequest[] {
   const { sources, offerers } = downloads;
   offerers.clear();
-  const due = [...sources].filter(([, { isSilent, owed }]) => isSilent || owed.length === 0);
+  const due = [...sources].filter(
+    ([, { isSilent, inFlight }]) => isSilent || inFlight.length === 0,
+  );
   for (const source of sources.values()) {
     source.isSilent = true;
-    source.owesDuplicate = false;
+    source.hasDuplicate = false;
   }
-  due.sort(([, a], [, b]) => a.retries - b.retries || a.owed.length - b.owed.length);
+  due.sort(([, a], [, b]) => a.retries - b.retries || a.inFlight.length - b.inFlight.length);
   return due.flatMap(([id, source]) => {
-    const free = takeFreePieces(downloads, source.download, 1);
-    const pieces = free.length > 0 ? free : takeDuplicate(downloads, source);
-    source.retries += pieces.length;
-    return ask(id, source, pieces);
+    const free = takeFreeChunks(downloads, source.download, 1);
+    const chunks = free.length > 0 ? free : takeDuplicate(downloads, source);
+    source.retries += chunks.length;
+    return requestChunks(id, source, chunks);
   });
 }
 
-function ask<P>(to: ReplicaId, source: Source<P>, pieces: readonly number[]): PieceQuestion[] {
-  source.owed = [...source.owed, ...pieces].slice(-limits.chunksInFlightMax);
-  return pieces.length > 0 ? [{ to, checkpoint: source.download.checkpoint, pieces }] : [];
+function requestChunks<P>(
+  to: ReplicaId,
+  source: Source<P>,
+  chunks: readonly number[],
+): ChunkRequest[] {
+  source.inFlight = [...source.inFlight, ...chunks].slice(-limits.chunksInFlightMax);
+  return chunks.length > 0 ? [{ to, checkpoint: source.download.checkpoint, chunks }] : [];
 }
 
-/** Free pieces, as far as the source has room for them. If it would be idle otherwise, one that others owe. */
-function nextPieces<P>(downloads: Downloads<P>, source: Source<P>): number[] {
-  const { download, owed } = source;
-  const count = Math.min(piecesPerQuestion, limits.chunksInFlightMax - owed.length);
-  const free = takeFreePieces(downloads, download, count);
-  return free.length > 0 || owed.length > 0 ? free : takeDuplicate(downloads, source);
+/** The next chunks to request from `source`, as far as its window allows. If it would be idle, it gets a duplicate. */
+function nextChunks<P>(downloads: Downloads<P>, source: Source<P>): number[] {
+  const { download, inFlight } = source;
+  const count = Math.min(chunksPerRequest, limits.chunksInFlightMax - inFlight.length);
+  const free = takeFreeChunks(downloads, download, count);
+  return free.length > 0 || inFlight.length > 0 ? free : takeDuplicate(downloads, source);
 }
 
-/** Up to `count` missing pieces that nobody owes. Those that seem lost come last, since they may only be late. */
-function takeFreePieces<P>(
+/** Up to `count` missing chunks that are not in flight. Those that seem lost come last, since they may only be late. */
+function takeFreeChunks<P>(
   downloads: Downloads<P>,
   download: Download<P>,
   count: number,
 ): number[] {
-  const { pieces, missing } = download;
+  const { chunks, missing } = download;
   const unasked: number[] = [];
-  while (unasked.length < count && download.asked < pieces.length) {
-    const piece = download.asked++;
-    if (missing.has(piece)) unasked.push(piece);
+  while (unasked.length < count && download.nextChunk < chunks.length) {
+    const chunk = download.nextChunk++;
+    if (missing.has(chunk)) unasked.push(chunk);
   }
   if (unasked.length > 0) return unasked;
-  const owed = new Set(owedOf(downloads, download));
-  return [...missing].filter((piece) => !owed.has(piece)).slice(0, count);
+  const inFlight = new Set(inFlightOf(downloads, download));
+  return [...missing].filter((chunk) => !inFlight.has(chunk)).slice(0, count);
 }
 
-/** The missing piece that the fewest sources owe, as a list of one; or none, if enough duplicates are owed. */
+/** The missing chunk with the fewest requests in flight, as a list of one; empty if the limit of duplicates is reached. */
 function takeDuplicate<P>(downloads: Downloads<P>, source: Source<P>): number[] {
   const { download } = source;
-  const owing = [...downloads.sources.values()].filter(
-    (one) => one.download === download && one.owesDuplicate,
+  const duplicating = [...downloads.sources.values()].filter(
+    (peer) => peer.download === download && peer.hasDuplicate,
   );
-  if (owing.length >= duplicatesMax) return [];
-  source.owesDuplicate = true;
-  const owed = owedOf(downloads, download);
-  const times = (piece: number): number => owed.filter((other) => other === piece).length;
-  return [...download.missing].toSorted((a, b) => times(a) - times(b)).slice(0, 1);
+  if (duplicating.length >= duplicatesMax) return [];
+  source.hasDuplicate = true;
+  const inFlight = inFlightOf(downloads, download);
+  const requestCount = (chunk: number): number =>
+    inFlight.filter((other) => other === chunk).length;
+  return [...download.missing].toSorted((a, b) => requestCount(a) - requestCount(b)).slice(0, 1);
 }
 
-/** What all sources owe of this state, with repetitions. */
-function owedOf<P>({ sources }: Downloads<P>, download: Download<P>): number[] {
-  return [...sources.values()].flatMap((one) => (one.download === download ? one.owed : []));
+/** The chunks of this state that are in flight from any peer, with duplicates. */
+function inFlightOf<P>({ sources }: Downloads<P>, download: Download<P>): number[] {
+  return [...sources.values()].flatMap((peer) => (peer.download === download ? peer.inFlight : []));
 }
 
 /** Drops the states that are no later than `checkpoint`, which this replica has reached. */
@@ -264,31 +278,33 @@ export function dropDownloadsUpTo<P>({ sources }: Downloads<P>, checkpoint: numb
   }
 }
 
-/** Whether `id` has sent a piece of the state that it is asked for. Then it has no decisions to give instead. */
-export function hasGiven<P>({ sources }: Downloads<P>, id: ReplicaId): boolean {
-  return (sources.get(id)?.given ?? 0) > 0;
+/** Whether `id` has sent a chunk of the state that it is asked for. Then it has no decisions to give instead. */
+export function hasDelivered<P>({ sources }: Downloads<P>, id: ReplicaId): boolean {
+  return (sources.get(id)?.delivered ?? 0) > 0;
 }
 
-/** The pieces that came from all present sources. */
-export function piecesGiven<P>(downloads: Downloads<P>): number {
-  return ranking(downloads).reduce((sum, { given }) => sum + given, 0);
+/** The number of chunks that the current sources have delivered. */
+export function chunksReceived<P>(downloads: Downloads<P>): number {
+  return rankSources(downloads).reduce((sum, { delivered }) => sum + delivered, 0);
 }
 
-/** The sources with the number of pieces that each has given, the highest first. */
-function ranking<P>({ sources }: Downloads<P>): { id: ReplicaId; given: number }[] {
-  return [...sources].map(([id, { given }]) => ({ id, given })).sort((a, b) => b.given - a.given);
+/** The sources with the number of chunks that each has given, the highest first. */
+function rankSources<P>({ sources }: Downloads<P>): { id: ReplicaId; delivered: number }[] {
+  return [...sources]
+    .map(([id, { delivered }]) => ({ id, delivered }))
+    .sort((a, b) => b.delivered - a.delivered);
 }
 
-/** The pieces that came from all but the f best sources. Liars alone cannot raise this number above 0. */
+/** The chunks that came from all but the f best sources. Byzantine replicas alone cannot raise this number above 0. */
 export function downloadProgress<P>(downloads: Downloads<P>, voters: readonly ReplicaId[]): number {
-  const rest = ranking(downloads).slice(faultsTolerated(voters.length));
-  return rest.reduce((sum, { given }) => sum + given, 0);
+  const rest = rankSources(downloads).slice(faultsTolerated(voters.length));
+  return rest.reduce((sum, { delivered }) => sum + delivered, 0);
 }
 
-/** The source that has given most, if an honest one has given too; otherwise `null`. */
+/** The peer that has delivered the most chunks; `null` until f + 1 peers, and so an honest one, have delivered. */
 export function fastestSource<P>(
   downloads: Downloads<P>,
   voters: readonly ReplicaId[],
 ): ReplicaId | null {
-  return downloadProgress(downloads, voters) > 0 ? (ranking(downloads)[0]?.id ?? null) : null;
+  return downloadProgress(downloads, voters) > 0 ? (rankSources(downloads)[0]?.id ?? null) : null;
 }

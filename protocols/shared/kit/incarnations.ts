@@ -2,9 +2,9 @@
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 
-const nothing: readonly Violation[] = [];
+const noViolations: readonly Violation[] = [];
 
-/** Violations found, until somebody takes them. */
+/** Collects violations until the checker drains them. */
 export class Violations {
   /** Every partial check adds to it. */
   list: Violation[] = [];
@@ -14,7 +14,7 @@ export class Violations {
   }
 
   drain(): readonly Violation[] {
-    if (this.list.length === 0) return nothing;
+    if (this.list.length === 0) return noViolations;
     const found = this.list;
     this.list = [];
     return found;

@@ -1,16 +1,16 @@
 /**
- * K11: a replica gets each entry and each piece of a snapshot once, as fast as it can take them. All that it gets again
- * counts against a quota. The content of the answer counts, so a question in other words brings nothing more.
+ * A rate limit on retransmissions (K11). A peer gets each entry and each snapshot chunk once, at full speed. Everything
+ * that is sent again counts against a quota, however the peer words its request.
  *
  * A *position* is an index of the log, or a slot in Paxos.
  */
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { bytesOfText } from '#protocols/shared/kit/requests/batches.ts';
-import type { Piece } from './pieces.ts';
+import type { Chunk } from './chunks.ts';
 
-/** What one other replica was given. */
-export interface Given {
-  /** The position of the highest entry and of the newest snapshot, and how far into that. They never fall. */
+/** What was sent to one peer so far. */
+export interface SendQuota {
+  /** High-water marks: the last entry sent, the newest snapshot sent, and the offset reached in that snapshot. */
   entry: number;
   snapshot: number;
   offset: number;
@@ -26,29 +26,29 @@ export interface LogSpan {
   bytes(): number;
 }
 
-export function nothingGiven(): Given {
+export function initialSendQuota(): SendQuota {
   return { entry: 0, snapshot: 0, offset: 0, repeatedBytes: 0 };
 }
 
 /** Whether the replica may get these entries. If so, they count as given. */
-export function mayGiveEntries(given: Given, span: LogSpan): boolean {
-  if (span.after < given.entry && !mayRepeat(given, span.bytes())) return false;
-  given.entry = Math.max(given.entry, span.last);
+export function maySendEntries(quota: SendQuota, span: LogSpan): boolean {
+  if (span.after < quota.entry && !mayResend(quota, span.bytes())) return false;
+  quota.entry = Math.max(quota.entry, span.last);
   return true;
 }
 
-/** The same for a piece of the snapshot at `position`, which is no older than one that it was given before. */
-export function mayGivePiece(given: Given, position: number, { offset, data }: Piece): boolean {
-  if (position === given.snapshot && offset < given.offset) {
-    return mayRepeat(given, bytesOfText([data]));
+/** Whether the peer may get this chunk of the snapshot at `position`, which is no older than any sent before. */
+export function maySendChunk(quota: SendQuota, position: number, { offset, data }: Chunk): boolean {
+  if (position === quota.snapshot && offset < quota.offset) {
+    return mayResend(quota, bytesOfText([data]));
   }
-  given.snapshot = position;
-  given.offset = offset + data.length;
+  quota.snapshot = position;
+  quota.offset = offset + data.length;
   return true;
 }
 
-function mayRepeat(given: Given, bytes: number): boolean {
-  if (given.repeatedBytes + bytes > limits.repeatedBytesAnsweredMax) return false;
-  given.repeatedBytes += bytes;
+function mayResend(quota: SendQuota, bytes: number): boolean {
+  if (quota.repeatedBytes + bytes > limits.resentBytesMax) return false;
+  quota.repeatedBytes += bytes;
   return true;
 }

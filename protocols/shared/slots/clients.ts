@@ -18,29 +18,29 @@ export function takeRequests(core: SlotsCore, messages: readonly ClientMessage[]
  */
 export function onForwarded(core: SlotsCore, requests: readonly SignedRequest[]): void {
   for (const request of requests) {
-    if (committedOutcome(core, request) === null) waitFor(core, request);
+    if (committedOutcome(core, request) === null) addToPool(core, request);
   }
 }
 
-/** P2, P3: answers executed requests again and keeps the rest waiting. Returns those that wait. */
+/** Answers executed requests again and keeps the rest waiting (P2, P3). Returns those that wait. */
 function enqueue(core: SlotsCore, requests: readonly SignedRequest[]): SignedRequest[] {
   const { context } = core;
   const fresh: SignedRequest[] = [];
-  const tooMany: SignedRequest[] = [];
+  const overQuota: SignedRequest[] = [];
   for (const request of requests) {
     const outcome = context.service.outcomeOf(request);
     if (outcome !== null) answer(core, request, outcome);
     if (committedOutcome(core, request) !== null) continue;
-    const isKept = waitFor(core, request);
+    const isKept = addToPool(core, request);
     if (isKept) fresh.push(request);
-    else tooMany.push(request);
+    else overQuota.push(request);
   }
-  refuse(core, tooMany, 'overloaded');
+  refuse(core, overQuota, 'overloaded');
   return fresh;
 }
 
-/** Keeps a request until it executes. `false` if its member's share is full. */
-function waitFor(core: SlotsCore, request: SignedRequest): boolean {
+/** Keeps a request until it executes. `false` if its member's quota is full. */
+function addToPool(core: SlotsCore, request: SignedRequest): boolean {
   const { requests } = core.state;
   const { service } = core.context;
   if (requests.has(request)) return true;
@@ -50,7 +50,7 @@ function waitFor(core: SlotsCore, request: SignedRequest): boolean {
   return true;
 }
 
-/** §4.2: every replica answers the client directly. */
+/** Every replica answers the client directly (§4.2). */
 export function answer(core: SlotsCore, request: SignedRequest, outcome: RequestOutcome): void {
   const { ordering, effects } = core;
   const { client, seq } = request;

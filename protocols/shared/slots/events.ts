@@ -1,4 +1,4 @@
-/** What the layer tells the screens. */
+/** The events that the slot layer reports to screens. */
 import {
   countField,
   epochEnded,
@@ -13,8 +13,8 @@ import {
   quoted,
 } from '#protocols/shared/contract/display/events.ts';
 
-interface Words {
-  /** Of the protocol. */
+interface ProtocolTerms {
+  /** The displayed name of the protocol. */
   readonly title: string;
   /** Its word for a slot. */
   readonly slot: string;
@@ -23,7 +23,7 @@ interface Words {
   readonly transfer: string;
 }
 
-export const slotEvents = ({ title, slot, checkpoints, transfer }: Words) => ({
+export const slotEvents = ({ title, slot, checkpoints, transfer }: ProtocolTerms) => ({
   proofRefused: event(
     'warning',
     { from: replica },

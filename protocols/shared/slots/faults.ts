@@ -1,7 +1,7 @@
-/** The layer's share of a protocol's harness: its invariants, its milestones and its corrupted messages. */
+/** The layer's part of a protocol's harness: its invariants, its milestones and its corrupted messages. */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { DeepState, Milestone } from '#protocols/shared/checking/harness.ts';
-import type { Repeat } from '#protocols/shared/checking/repeats.ts';
+import type { EchoRule } from '#protocols/shared/checking/echo-rules.ts';
 import { ServiceInvariants } from '#protocols/shared/checking/service-invariants.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Effect } from '#protocols/shared/contract/replica.ts';
@@ -11,10 +11,10 @@ import type { SlotMessage } from './messages.ts';
 import type { SlotState } from './state.ts';
 
 /** The numbers that the protocol's README gives these invariants. */
-interface Ids {
+interface InvariantIds {
   /** All replicas execute the same commands in the same order, and never less than before. */
   readonly execution: string;
-  /** h never decreases, and memory is bounded whatever others send (K11). */
+  /** The stable checkpoint never moves back, and memory is bounded whatever others send (K11). */
   readonly bounds: string;
   /** All checkpoints of one slot have the same digest. */
   readonly checkpoints: string;
@@ -22,7 +22,7 @@ interface Ids {
 
 /** Follows one cluster. Feed it each honest replica after each step. */
 export class SlotInvariants {
-  readonly #ids: Ids;
+  readonly #ids: InvariantIds;
   readonly #service: ServiceInvariants;
   readonly #incarnations = new Incarnations((state: Readonly<SlotState>) => ({
     state,
@@ -35,31 +35,31 @@ export class SlotInvariants {
   /** Commands executed up to a slot. */
   readonly #indices = new Map<number, number>();
 
-  constructor(ids: Ids) {
+  constructor(ids: InvariantIds) {
     this.#ids = ids;
     this.#service = new ServiceInvariants(ids.execution);
   }
 
-  /** Adds violations to `found`. */
+  /** Adds violations to `violations`. */
   check(
     state: Readonly<SlotState>,
     effects: readonly Effect<unknown, unknown>[],
-    found: Violation[],
+    violations: Violation[],
   ): void {
     const { self, executed, index, stable, snapshots, stopped } = state;
     const { execution, bounds, checkpoints } = this.#ids;
-    const fail = (id: string, text: string) => found.push({ id, text: `${self} ${text}` });
+    const fail = (id: string, text: string) => violations.push({ id, text: `${self} ${text}` });
     const incarnation = this.#incarnations.of(state);
     if (executed !== incarnation.executed && differs(this.#indices, executed, index)) {
       fail(execution, `executed ${index} commands up to ${executed}`);
     }
-    const taken =
+    const toCompare =
       stable.n === incarnation.stable ? snapshots.values() : [...snapshots.values(), stable];
-    for (const { n, digest } of taken) {
+    for (const { n, digest } of toCompare) {
       if (differs(this.#checkpoints, n, digest))
         fail(checkpoints, `has another state after slot ${n}`);
     }
-    this.#service.check(self, effects, found);
+    this.#service.check(self, effects, violations);
     if (stable.n < incarnation.stable) fail(bounds, 'lowered h');
     if (executed < incarnation.executed || index < incarnation.index)
       fail(execution, 'executed less than before');
@@ -97,8 +97,8 @@ function excessOf({
 }
 
 /** The milestone that one of the layer's notes reports; `null` for all other notes. */
-export function slotMilestoneOf(told: { readonly note: string }): Milestone | null {
-  const note = told as SlotNote;
+export function slotMilestoneOf(anyNote: { readonly note: string }): Milestone | null {
+  const note = anyNote as SlotNote;
   if (note.note === 'checkpointStable') return { type: 'snapshotTaken' };
   return note.note === 'stateInstalled' && note.from !== null
     ? { type: 'snapshotInstalled' }
@@ -110,20 +110,20 @@ export const stateInstalled: DeepState<unknown, { readonly note: string }> = {
   isReachedBy: (note) => slotMilestoneOf(note)?.type === 'snapshotInstalled',
 };
 
-/** A piece of a state names the checkpoint and the place that were asked for. */
-export const pieceRepeat: Repeat<unknown> = {
-  askedIn(received) {
+/** A DATA message must echo the checkpoint and the chunk index of a FETCH. */
+export const chunkEcho: EchoRule<unknown> = {
+  inRequest(received) {
     const message = received as SlotMessage;
     if (message.type !== 'FETCH') return [];
     return message.pieces.map((piece) => `FETCH with n ${message.n}, piece ${piece}`);
   },
-  answeredIn(sent) {
+  inReply(sent) {
     const message = sent as SlotMessage;
     return message.type === 'DATA' ? `FETCH with n ${message.n}, piece ${message.piece}` : null;
   },
 };
 
-/** The layer's share of a `Mutator`: the message with a corrupted piece of state; `null` if it carries none. */
+/** The layer's part of a `Mutator`: the message with a corrupted chunk of state; `null` if it carries none. */
 export function corruptState<M extends { readonly type: string }>(sent: M): M | null {
   const message = sent as unknown as SlotMessage;
   if (message.type === 'DATA') return { ...sent, data: message.data.replaceAll('1', '2') };

@@ -1,14 +1,18 @@
-/** The layer's share of a replica's state, and what the layer needs from a protocol. */
+/** The layer's part of a replica's state, and what the layer needs from a protocol. */
 import type { ClientRequest, SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { Effect } from '#protocols/shared/contract/replica.ts';
 import type { RequestOutcome } from '#protocols/shared/contract/service/sessions.ts';
-import type { Answered } from '#protocols/shared/kit/answers.ts';
-import type { Pieces } from '#protocols/shared/kit/certified-state.ts';
+import type { AnswerCounts } from '#protocols/shared/kit/answers.ts';
+import type { ChunkedState } from '#protocols/shared/kit/certified-state.ts';
 import { NumberTable } from '#protocols/shared/kit/collections/number-table.ts';
 import type { Downloads } from '#protocols/shared/kit/downloads.ts';
-import { helperAfter, initialTurns, type Turns } from '#protocols/shared/kit/helper-turns.ts';
+import {
+  peerAfter,
+  initialRotation,
+  type PeerRotation,
+} from '#protocols/shared/kit/peer-rotation.ts';
 import { RequestPool } from '#protocols/shared/kit/requests/request-pool.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { stoppedWrite } from './durable.ts';
@@ -17,10 +21,10 @@ import type { Checkpoint, SlotMessage } from './messages.ts';
 import type { SlotRules } from './rules.ts';
 import type { SlotSetting } from './setting.ts';
 
-/** The whole state after a slot, as text in pieces. */
-export interface Snapshot extends Pieces {
+/** The whole state after a slot, as text in chunks. */
+export interface Snapshot extends ChunkedState {
   readonly n: number;
-  /** The digest of the checkpoint. It covers the digests of all pieces. */
+  /** The digest of the checkpoint. It covers the digests of all chunks. */
   readonly digest: string;
 }
 
@@ -34,9 +38,9 @@ export interface CheckpointProof {
 /** An executed slot. */
 export interface LedgerSlot {
   readonly n: number;
-  /** Of the executed batch; `null` if the state after the slot was fetched. */
+  /** The digest of the executed batch; `null` if the state after the slot was fetched. */
   readonly digest: string | null;
-  /** h(n) at every multiple of K, `null` elsewhere. */
+  /** The digest over all slots up to this one. It is stored only at checkpoints, and is `null` elsewhere. */
   history: string | null;
 }
 
@@ -47,7 +51,7 @@ export interface ProvenState {
 }
 
 /** The decisions after an old checkpoint. */
-export interface Stretch<D> {
+export interface HistorySegment<D> {
   readonly start: CheckpointProof;
   /** By sequence number. */
   readonly decided: Map<number, D>;
@@ -59,17 +63,17 @@ export interface Stretch<D> {
 
 /** A transfer from other replicas to this one. */
 export interface StateTransfer {
-  /** The replica whose turn it is. */
-  helper: ReplicaId;
-  /** The size of the decisions that were executed since the open question. */
+  /** The peer from which decisions are being fetched. */
+  peer: ReplicaId;
+  /** The size of the decisions that were executed since the pending request. */
   received: number;
   /** The `downloadProgress` when the turn began. */
-  piecesAtTurn: number;
+  chunksAtTurnStart: number;
   /** The last slot of each replica that says that it is ahead; each is above `executed`. */
   readonly ahead: Map<ReplicaId, number>;
-  /** Those that said so, and brought nothing in their turn. Their word counts again after the next useful answer. */
-  readonly doubted: Set<ReplicaId>;
-  /** It has installed no state yet. After one it needs decisions, or it might never get level while people write. */
+  /** Peers that claimed to be ahead, but delivered nothing. Their claims are ignored until the next useful reply. */
+  readonly suspected: Set<ReplicaId>;
+  /** True until a state is installed. Then the replica prefers decisions, or it might never catch up under load. */
   takesState: boolean;
   /** The states that are sent in place of decisions. */
   readonly downloads: Downloads<CheckpointProof>;
@@ -91,33 +95,33 @@ export interface SlotState<D = unknown> {
 
   /** Durable. The last stable checkpoint: h is its `n`, 0 before the first. */
   stable: CheckpointProof;
-  /** The state there; `null` before the first. */
+  /** The state at the stable checkpoint; `null` before the first. */
   stableSnapshot: Snapshot | null;
   /** Old decisions, for replicas that are behind. Oldest first. */
-  past: readonly [Stretch<D>] | readonly [Stretch<D>, Stretch<D>];
+  past: readonly [HistorySegment<D>] | readonly [HistorySegment<D>, HistorySegment<D>];
   /** For each replica the state that it fetches from this one. `past` has the decisions after it. */
   readonly offered: Map<ReplicaId, ProvenState>;
   /** For each other replica the last checkpoint that it claims to have. */
   readonly reached: Map<ReplicaId, number>;
   /** Own checkpoints above `stable`. */
   readonly snapshots: Map<number, Snapshot>;
-  /** By signer and sequence number: near ones, and the highest one beyond (K11). */
+  /** Received CHECKPOINTs by signer and slot: those near the window, and each signer's highest beyond it (K11). */
   readonly checkpoints: Map<ReplicaId, Map<number, Signed<Checkpoint>>>;
   /** A proven checkpoint above `executed`: this replica is behind (P12). */
   proven: CheckpointProof | null;
   transfer: StateTransfer | null;
   /** The replica that was asked for help last, and that a transfer asks first (K23). */
-  helper: ReplicaId;
-  readonly turns: Turns;
-  /** The slot that f + 1 others had reached at the last call of `helperIfLagging`. */
-  due: number;
+  peer: ReplicaId;
+  readonly rotation: PeerRotation;
+  /** The slot that f + 1 others had reached at the last call of `peerIfLagging`. */
+  targetSlot: number;
 
-  /** Known requests that have not executed, with a share for each member (P3, K11). */
+  /** Known requests that have not executed, with a quota for each member (P3, K11). */
   readonly requests: RequestPool;
   /** What this replica sent to others recently (K11). */
-  readonly answered: Answered;
-  /** The replicas to which a large repetition may still be on its way (K24). */
-  readonly repeatingTo: Set<ReplicaId>;
+  readonly answered: AnswerCounts;
+  /** The replicas to which a large retransmission may still be on its way (K24). */
+  readonly resendingTo: Set<ReplicaId>;
 }
 
 /** What the layer needs from the protocol that fills the slots. */
@@ -128,9 +132,9 @@ export interface Ordering<D> {
   leader(): ReplicaId | null;
   /** The message that tells the decision of slot `n` above h; `null` if there is none. */
   decided(n: number): D | null;
-  /** That message has no proof, and counts only if f + 1 replicas send it. */
+  /** Set if the message from `decided` carries no proof, and counts only if f + 1 replicas send it. */
   readonly lacksProofs?: true;
-  /** An upper bound for the size of that message. */
+  /** An upper bound for the size of a message from `decided`. */
   bytesOf(decided: D): number;
   /** Deletes what it holds in memory for the slots up to `n`, the new stable checkpoint. */
   forget(n: number): void;
@@ -142,14 +146,14 @@ export interface Ordering<D> {
   askForStatus(id: ReplicaId): void;
   /** A request has begun to wait. */
   onWaiting?(request: SignedRequest): void;
-  /** An answer to `asker` has reached the last executed slot. */
-  onAllSent?(asker: ReplicaId): void;
+  /** An answer to `requester` has reached the last executed slot. */
+  onAllSent?(requester: ReplicaId): void;
   onStopped?(): void;
   /** The view in which this outcome is only tentative; `null` if it is final. */
   tentativeIn?(outcome: RequestOutcome): number | null;
 }
 
-/** What the handlers of one replica share. */
+/** What the handlers of one replica quota. */
 export interface SlotsCore<D = unknown> {
   readonly state: SlotState<D>;
   readonly context: ReplicaContext;
@@ -172,24 +176,24 @@ export function initialSlotState<D>(self: ReplicaId, setting: SlotSetting): Slot
     ledger: new NumberTable(),
     stable: genesis,
     stableSnapshot: null,
-    past: [stretchFrom(genesis)],
+    past: [segmentFrom(genesis)],
     offered: new Map(),
     reached: new Map(),
     snapshots: new Map(),
     checkpoints: new Map(),
     proven: null,
     transfer: null,
-    helper: helperAfter(self, setting.voters, setting.voters),
-    turns: initialTurns(),
-    due: 0,
+    peer: peerAfter(self, setting.voters, setting.voters),
+    rotation: initialRotation(),
+    targetSlot: 0,
     requests: new RequestPool(),
     answered: new Map(),
-    repeatingTo: new Set(),
+    resendingTo: new Set(),
   };
 }
 
-/** A stretch that begins at this stable checkpoint, without decisions yet. */
-export function stretchFrom<D>(start: CheckpointProof): Stretch<D> {
+/** A segment that begins at this stable checkpoint, without decisions yet. */
+export function segmentFrom<D>(start: CheckpointProof): HistorySegment<D> {
   return { start, decided: new Map(), stable: new Map([[start.n, start]]), bytes: 0 };
 }
 

@@ -1,36 +1,36 @@
 /**
- * P12: a replica that is behind asks the others in turn for the missing decisions
- * (`kit/helper-turns.ts`). If these are deleted or dearer, it is offered a state instead, and fetches that in pieces from all
+ * A replica that is behind asks the others in turn for the missing decisions (`kit/peer-rotation.ts`; P12). If these are
+ * deleted or larger than the state, it is offered a state instead, and fetches that in chunks from all
  * (`kit/downloads.ts`). Then it asks for the decisions after that state.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { mayAnswer } from '#protocols/shared/kit/answers.ts';
-import type { Pieces } from '#protocols/shared/kit/certified-state.ts';
+import type { ChunkedState } from '#protocols/shared/kit/certified-state.ts';
 import {
   admitOffer,
-  askAfterTimeout,
+  retryChunks,
   downloadProgress,
   dropDownloadsUpTo,
   fastestSource,
-  hasGiven,
+  hasDelivered,
   isFetching,
   isIdle,
   noDownloads,
-  type PieceQuestion,
-  takeOffer,
-  takePiece,
+  type ChunkRequest,
+  acceptOffer,
+  acceptChunk,
 } from '#protocols/shared/kit/downloads.ts';
 import {
   backOff,
   countAnswer,
-  endTurns,
+  endRotation,
   extendTurn,
-  helperAfter,
+  peerAfter,
   startTurn,
-} from '#protocols/shared/kit/helper-turns.ts';
+} from '#protocols/shared/kit/peer-rotation.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
-import { awaitAnswer, type Probe, takeProbe } from '#protocols/shared/kit/probes.ts';
+import { awaitAnswer, type Probe, handleProbe } from '#protocols/shared/kit/probes.ts';
 import { keepCheckpoint, learnProof, makeStable } from './checkpoints.ts';
 import { restoreState } from './execution.ts';
 import type { Checkpoint, SlotMessage, StateData } from './messages.ts';
@@ -40,7 +40,7 @@ import {
   type SlotsCore,
   othersThan,
   type SlotState,
-  stretchFrom,
+  segmentFrom,
   type StateTransfer,
 } from './state.ts';
 
@@ -59,12 +59,12 @@ export function onStable(core: SlotsCore, checkpoints: readonly Signed<Checkpoin
     keepCheckpoint(state, checkpoint);
   }
   learnProof(core, proof);
-  // It answers a STATUS: nobody will send the slots below it again.
+  // The proof came in reply to a STATUS, so no peer will resend the slots below it.
   catchUp(core);
   return true;
 }
 
-/** Called after every step. Votes for slots that far ahead were not kept, so this replica asks for the decisions. */
+/** Called after every step. Begins a transfer if a proven checkpoint is beyond the buffered votes, or ends a finished one. */
 export function updateTransfer(core: SlotsCore): void {
   const { state, rules } = core;
   const { proven, transfer, executed } = state;
@@ -75,203 +75,207 @@ export function updateTransfer(core: SlotsCore): void {
   }
   dropDownloadsUpTo(transfer.downloads, executed);
   for (const [id, n] of transfer.ahead) if (n <= executed) transfer.ahead.delete(id);
-  // The end of an answer is awaited, since it may say that the helper has gone on.
-  if (transfer.received === 0) endIfLevel(core, transfer);
+  // During a reply, wait for its closing AHEAD: the peer may have executed more slots.
+  if (transfer.received === 0) endIfCaughtUp(core, transfer);
 }
 
 /** Ends the transfer if nobody is known to be ahead. Returns whether it did. */
-function endIfLevel(core: SlotsCore, { ahead }: StateTransfer): boolean {
+function endIfCaughtUp(core: SlotsCore, { ahead }: StateTransfer): boolean {
   const { state } = core;
   if (state.proven || ahead.size > 0) return false;
   state.transfer = null;
-  endTurns(core, state.turns);
+  endRotation(core, state.rotation);
   return true;
 }
 
 /** Begins a transfer if this replica is behind a proven checkpoint, unless one runs. */
 export function catchUp(core: SlotsCore): void {
-  const { proven, transfer, helper } = core.state;
-  if (proven && !transfer) beginTransfer(core, helper, new Map());
+  const { proven, transfer, peer } = core.state;
+  if (proven && !transfer) beginTransfer(core, peer, new Map());
 }
 
-function beginTransfer(core: SlotsCore, helper: ReplicaId, ahead: StateTransfer['ahead']): void {
+function beginTransfer(core: SlotsCore, peer: ReplicaId, ahead: StateTransfer['ahead']): void {
   const transfer: StateTransfer = {
-    helper,
+    peer,
     received: 0,
-    piecesAtTurn: 0,
+    chunksAtTurnStart: 0,
     ahead,
-    doubted: new Set(),
+    suspected: new Set(),
     takesState: true,
     downloads: noDownloads(),
   };
   core.state.transfer = transfer;
-  beginTurn(core, transfer, helper);
-  askForDecisions(core, transfer, copiesAsked(core));
+  beginTurn(core, transfer, peer);
+  askForDecisions(core, transfer, fanOut(core));
 }
 
 /**
- * `from` says that it has executed slot `n`. That begins a transfer, or ends an answer: then the next question follows,
- * if the answer has brought something. The last question brings the slots whose votes came while they were beyond the
- * window. Our addition (P12, K24).
+ * Handles the claim of `from` that it has executed slot `n`. It begins a transfer, or closes a reply; a useful reply is
+ * followed by the next request. The last request fetches the slots whose votes arrived while they were beyond the window.
+ * Our addition (P12, K24).
  */
 export function onAhead(core: SlotsCore, from: ReplicaId, n: number): void {
   const { state } = core;
   const { transfer, executed } = state;
   if (!othersThan(state).includes(from)) return;
   if (!transfer) {
-    // K11: a liar can end its transfer at once, and each new one sends questions.
+    // A Byzantine replica can end its transfer at once, and each new one sends requests (K11).
     const mayBegin = n > executed && mayAnswer(core, from, 'ahead', limits.statusesAnsweredMax);
     if (mayBegin) beginTransfer(core, from, new Map([[from, n]]));
     return;
   }
-  if (transfer.received > 0) transfer.doubted.clear();
-  if (n > executed && !transfer.doubted.has(from)) transfer.ahead.set(from, n);
+  if (transfer.received > 0) transfer.suspected.clear();
+  if (n > executed && !transfer.suspected.has(from)) transfer.ahead.set(from, n);
   // Without proofs, the answer of any replica may be the one that completes f + 1.
-  const isAwaited = from === transfer.helper || core.ordering.lacksProofs;
+  const isAwaited = from === transfer.peer || core.ordering.lacksProofs;
   if (!isAwaited || transfer.received === 0) return;
-  countAnswer(state.turns, transfer.received * copiesAsked(core));
-  if (state.turns.isEnding) beginTurn(core, transfer, nextHelper(state, transfer));
-  askForDecisions(core, transfer, copiesAsked(core));
+  countAnswer(state.rotation, transfer.received * fanOut(core));
+  if (state.rotation.isEnding) beginTurn(core, transfer, nextPeer(state, transfer));
+  askForDecisions(core, transfer, fanOut(core));
 }
 
-/** Ends the helper's turn, and asks silent sources of a state again. Our addition (P12, K23). */
+/** Ends the peer's turn, and asks silent sources of a state again. Our addition (P12, K23). */
 export function onFetchTimeout(core: SlotsCore): void {
   const { state } = core;
   const { transfer, setting } = state;
   if (!transfer) return;
   const { downloads } = transfer;
-  askForPieces(core, askAfterTimeout(downloads));
-  if (extendTurn(core, state.turns)) return;
-  if (downloadProgress(downloads, setting.voters) <= transfer.piecesAtTurn) {
-    // Liars alone must not keep a transfer going. An honest replica repeats its claim after the next STATUS.
-    if (isSurelyBehind(state)) backOff(core, state.turns);
-    else doubt(transfer, transfer.helper);
+  requestChunks(core, retryChunks(downloads));
+  if (extendTurn(core, state.rotation)) return;
+  if (downloadProgress(downloads, setting.voters) <= transfer.chunksAtTurnStart) {
+    // Byzantine replicas alone must not keep a transfer going. An honest replica repeats its claim after the next STATUS.
+    if (isSurelyBehind(state)) backOff(core, state.rotation);
+    else suspect(transfer, transfer.peer);
   }
-  askNextHelper(core, transfer);
+  askNextPeer(core, transfer);
 }
 
-/** Asks the next helper at once if the answer is lost. While a state is fetched, the timer must run out. Our addition (K24). */
+/** Asks the next peer at once if the answer is lost. While a state is fetched, the timer must run out. Our addition (K24). */
 export function onProbe(core: SlotsCore, from: ReplicaId, probe: Probe): void {
   const { state } = core;
   const { transfer } = state;
-  const isLost = takeProbe(core, state.turns, from, probe);
+  const isLost = handleProbe(core, state.rotation, from, probe);
   if (!isLost || !transfer || !isIdle(transfer.downloads)) return;
-  if (!isSurelyBehind(state)) doubt(transfer, from);
-  askNextHelper(core, transfer);
+  if (!isSurelyBehind(state)) suspect(transfer, from);
+  askNextPeer(core, transfer);
 }
 
-function doubt({ ahead, doubted }: StateTransfer, helper: ReplicaId): void {
-  ahead.delete(helper);
-  doubted.add(helper);
+function suspect({ ahead, suspected }: StateTransfer, peer: ReplicaId): void {
+  ahead.delete(peer);
+  suspected.add(peer);
 }
 
-/** Repeats the open question, unless nobody is left to ask. */
-function askNextHelper(core: SlotsCore, transfer: StateTransfer): void {
+/** Repeats the pending request, unless nobody is left to ask. */
+function askNextPeer(core: SlotsCore, transfer: StateTransfer): void {
   const { state } = core;
-  if (endIfLevel(core, transfer)) return;
-  beginTurn(core, transfer, nextHelper(state, transfer));
+  if (endIfCaughtUp(core, transfer)) return;
+  beginTurn(core, transfer, nextPeer(state, transfer));
   askForDecisions(core, transfer, 1);
 }
 
-/** Whether a proof or f + 1 replicas say so. */
+/** Whether a checkpoint proof or the claims of f + 1 peers show that this replica lags. */
 function isSurelyBehind({ proven, transfer, setting }: SlotState): boolean {
   return proven !== null || (transfer?.ahead.size ?? 0) >= weakQuorumOf(setting);
 }
 
-function beginTurn(core: SlotsCore, transfer: StateTransfer, helper: ReplicaId): void {
+function beginTurn(core: SlotsCore, transfer: StateTransfer, peer: ReplicaId): void {
   const { state } = core;
-  transfer.helper = helper;
-  // Without a proof, a liar could choose whom `helperIfLagging` names.
-  if (state.proven) state.helper = helper;
-  transfer.piecesAtTurn = downloadProgress(transfer.downloads, state.setting.voters);
-  startTurn(core, state.turns);
+  transfer.peer = peer;
+  // Without a proof, a Byzantine replica could choose whom `peerIfLagging` names.
+  if (state.proven) state.peer = peer;
+  transfer.chunksAtTurnStart = downloadProgress(transfer.downloads, state.setting.voters);
+  startTurn(core, state.rotation);
 }
 
-/** The next of those that say that they are ahead. If these may all lie and there is a proof, the next of all. */
-function nextHelper(state: SlotState, { helper, ahead }: StateTransfer): ReplicaId {
+/** The next peer that claims to be ahead. If at most f do, and a checkpoint proves the lag, any peer may be next. */
+function nextPeer(state: SlotState, { peer, ahead }: StateTransfer): ReplicaId {
   const mayAllLie = ahead.size < weakQuorumOf(state.setting);
   const candidates = state.proven && mayAllLie ? othersThan(state) : [...ahead.keys()];
-  return helperAfter(helper, state.setting.voters, candidates);
+  return peerAfter(peer, state.setting.voters, candidates);
 }
 
-/** How many replicas get a new question. Without proofs, f + 1 must answer although f are silent. */
-function copiesAsked({ state, ordering }: SlotsCore): number {
+/** How many replicas get a new request. Without proofs, f + 1 must answer although f are silent. */
+function fanOut({ state, ordering }: SlotsCore): number {
   return ordering.lacksProofs ? quorumOf(state.setting) : 1;
 }
 
-/** A text that changes when this replica executes a slot, or gets pieces of a state that an honest replica has. */
+/** A text that changes when this replica executes a slot, or gets chunks of a state that an honest replica has. */
 export function transferProgress({ executed, transfer, setting }: SlotState): string {
   return `${executed} ${transfer ? downloadProgress(transfer.downloads, setting.voters) : 0}`;
 }
 
 /**
- * Asks `count` replicas: the helper and those before it, so that the next helper is a new one. Also asks while a state is
- * being fetched: perhaps only a liar has that state, and the others have the decisions.
+ * Asks `count` replicas: the peer and those before it, so that the next peer is a new one. Also asks while a state is
+ * being fetched: perhaps only a Byzantine replica has that state, and the others have the decisions.
  */
 function askForDecisions(core: SlotsCore, transfer: StateTransfer, count: number): void {
   const { state, effects } = core;
-  const { helper, takesState, downloads } = transfer;
+  const { peer, takesState, downloads } = transfer;
   const others = othersThan(state);
-  const next = others.indexOf(helper) + 1;
-  const inTurn = [...others.slice(next), ...others.slice(0, next)];
-  const to = inTurn.slice(-count).filter((id) => !takesState || !hasGiven(downloads, id));
+  const next = others.indexOf(peer) + 1;
+  const rotated = [...others.slice(next), ...others.slice(0, next)];
+  const to = rotated.slice(-count).filter((id) => !takesState || !hasDelivered(downloads, id));
   transfer.received = 0;
   if (to.length === 0) return;
   const message: SlotMessage = {
     type: 'FETCH-DECIDED',
     stable: state.stable.n,
     executed: state.executed,
-    size: Math.ceil(state.turns.size / copiesAsked(core)),
+    size: Math.ceil(state.rotation.size / fanOut(core)),
     takesState,
   };
   effects.push({ type: 'send', to, message });
-  awaitAnswer(core, state.turns, helper);
+  awaitAnswer(core, state.rotation, peer);
 }
 
-function askForPieces({ effects }: SlotsCore, questions: readonly PieceQuestion[]): void {
-  for (const { to, checkpoint, pieces } of questions) {
-    effects.push({ type: 'send', to: [to], message: { type: 'FETCH', n: checkpoint, pieces } });
+function requestChunks({ effects }: SlotsCore, requests: readonly ChunkRequest[]): void {
+  for (const { to, checkpoint, chunks } of requests) {
+    effects.push({
+      type: 'send',
+      to: [to],
+      message: { type: 'FETCH', n: checkpoint, pieces: chunks },
+    });
   }
 }
 
 /**
- * K23: a protocol asks for help when nothing moves. A liar could prevent that, with one decision before each timeout. So
+ * A protocol asks for help when nothing moves (K23). A Byzantine replica could prevent that, with one decision before each timeout. So
  * the protocol calls this function whenever its timer ends after some progress. If f + 1 others were further at the last
- * call than this replica is now, it returns the next helper, and the protocol sends that one its STATUS. Otherwise `null`.
+ * call than this replica is now, it returns the next peer, and the protocol sends that one its STATUS. Otherwise `null`.
  *
  * @param positions for each other replica the last slot that it says it has reached
  */
-export function helperIfLagging(state: SlotState, positions: readonly number[]): ReplicaId | null {
+export function peerIfLagging(state: SlotState, positions: readonly number[]): ReplicaId | null {
   const { transfer, proven, executed, setting } = state;
   const reached = positions.toSorted((a, b) => b - a)[weakQuorumOf(setting) - 1] ?? 0;
-  const due = Math.min(state.due, reached);
-  state.due = reached;
-  // A transfer has its own turns, but a liar may have begun it with an old proof.
+  const targetSlot = Math.min(state.targetSlot, reached);
+  state.targetSlot = reached;
+  // A transfer has its own turns, but a Byzantine replica may have begun it with an old proof.
   const covered = transfer && proven ? proven.n + setting.window : executed;
-  if (covered >= due) return null;
-  state.helper = helperAfter(state.helper, setting.voters, othersThan(state));
-  return state.helper;
+  if (covered >= targetSlot) return null;
+  state.peer = peerAfter(state.peer, setting.voters, othersThan(state));
+  return state.peer;
 }
 
 /**
- * Fetches the state that `from` offers, if a quorum signed its checkpoint and the list of pieces has that digest. PBFT
+ * Fetches the state that `from` offers, if a quorum signed its checkpoint and the list of chunks has that digest. PBFT
  * §4.3 asks for such a transfer; the messages are ours (P12).
  */
 export function onState(
   core: SlotsCore,
   from: ReplicaId,
-  { checkpoints, pieces: pieceDigests }: Extract<SlotMessage, { type: 'STATE' }>,
+  { checkpoints, pieces: chunkDigests }: Extract<SlotMessage, { type: 'STATE' }>,
 ): void {
   const { state, rules, effects } = core;
   const { transfer, setting, executed, stableSnapshot: own } = state;
   const others = othersThan(state);
   if (!transfer || !others.includes(from)) return;
   const proof = rules.stableProof(checkpoints, setting);
-  if (!proof || rules.checkpointDigest(pieceDigests) !== proof.digest) {
+  if (!proof || rules.checkpointDigest(chunkDigests) !== proof.digest) {
     effects.push({ type: 'note', note: { note: 'stateRefused', n: proof?.n ?? 0, from } });
-    if (from === transfer.helper) {
-      doubt(transfer, from);
-      askNextHelper(core, transfer);
+    if (from === transfer.peer) {
+      suspect(transfer, from);
+      askNextPeer(core, transfer);
     }
     return;
   }
@@ -281,12 +285,12 @@ export function onState(
   if (!isFetching(downloads, n)) {
     effects.push({ type: 'note', note: { note: 'stateFetched', n, from } });
   }
-  const offer = { checkpoint: n, proof, pieceDigests };
-  askForPieces(core, takeOffer(downloads, { from, offer, others, own }));
+  const offer = { checkpoint: n, proof, chunkDigests };
+  requestChunks(core, acceptOffer(downloads, { from, offer, others, own }));
 }
 
 /**
- * Keeps a piece of a state, and asks for more or installs the whole. The digest shows whether the piece is right. PBFT
+ * Keeps a chunk of a state, and asks for more or installs the whole. The digest shows whether the chunk is right. PBFT
  * §4.3 asks for such a transfer; the messages are ours (P12).
  */
 export function onStateData(core: SlotsCore, from: ReplicaId, { n, piece, data }: StateData): void {
@@ -294,32 +298,37 @@ export function onStateData(core: SlotsCore, from: ReplicaId, { n, piece, data }
   const { transfer } = state;
   if (!transfer) return;
   const { downloads } = transfer;
-  const outcome = takePiece(downloads, { from, checkpoint: n, piece, data }, rules);
+  const outcome = acceptChunk(downloads, { from, checkpoint: n, chunk: piece, data }, rules);
   switch (outcome.type) {
     case 'false':
       effects.push({ type: 'note', note: { note: 'stateRefused', n, from } });
       return;
     case 'incomplete':
-      return askForPieces(core, outcome.questions);
+      return requestChunks(core, outcome.requests);
     case 'whole': {
-      const helper = fastestSource(downloads, state.setting.voters) ?? transfer.helper;
+      const peer = fastestSource(downloads, state.setting.voters) ?? transfer.peer;
       dropDownloadsUpTo(downloads, n);
       install(core, outcome.proof, outcome.state, from);
       transfer.takesState = false;
-      beginTurn(core, transfer, helper);
-      return askForDecisions(core, transfer, copiesAsked(core));
+      beginTurn(core, transfer, peer);
+      return askForDecisions(core, transfer, fanOut(core));
     }
   }
 }
 
-/** Installs the state, the client table and h in one step (P12). */
-function install(core: SlotsCore, proof: CheckpointProof, whole: Pieces, from: ReplicaId): void {
+/** Installs the state, the client table and the stable checkpoint in one step (P12). */
+function install(
+  core: SlotsCore,
+  proof: CheckpointProof,
+  chunked: ChunkedState,
+  from: ReplicaId,
+): void {
   const { state, effects } = core;
   const { n, digest } = proof;
-  const snapshot = { n, digest, ...whole };
+  const snapshot = { n, digest, ...chunked };
   if (!restoreState(core, snapshot)) return;
   makeStable(core, proof, snapshot);
-  state.past = [stretchFrom(proof)];
+  state.past = [segmentFrom(proof)];
   state.offered.clear();
   effects.push({ type: 'note', note: { note: 'stateInstalled', n, from } });
   core.ordering.executeReady();

@@ -81,7 +81,7 @@ const lies: readonly Omit<LieKind, 'convictedBy'>[] = [
     id: vrLie.equivocate,
     title: 'When you lead, send a false command',
     waitsFor: 'leading',
-    isForHalf: true,
+    targetsHalf: true,
     forecast: () => `Replicas execute logs that differ. ${noToleranceText}`,
     begin: (behaviour, liar) =>
       editSends(halfOf(behaviour, liar), (message, to) =>
@@ -130,7 +130,7 @@ const lies: readonly Omit<LieKind, 'convictedBy'>[] = [
   {
     id: vrLie.poseAsPrimary,
     title: 'Pose as the leader, and send a false command',
-    isForFollowers: true,
+    targetsFollowers: true,
     waitsFor: 'following',
     forecast: () =>
       `The other backups believe you, and commit the false command. ${noToleranceText}`,

@@ -1,8 +1,8 @@
 /** Captioned scenarios of VR. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
-import type { Scenario, Stop } from '#protocols/shared/checking/scenario.ts';
+import type { Scenario, CaptionedStop } from '#protocols/shared/checking/scenario.ts';
 import { longestLogLoses, oneMissesStartView, withoutDisks } from './schedules.ts';
 
-const openingStops: readonly Stop[] = [
+const openingStops: readonly CaptionedStop[] = [
   {
     at: 39,
     title: 'A long log',
@@ -15,7 +15,7 @@ const openingStops: readonly Stop[] = [
   },
 ];
 
-const pizzaIsCommitted: Stop = {
+const pizzaIsCommitted: CaptionedStop = {
   at: 29,
   title: 'Committed',
   text: 'S1 has committed “pizza”, and its client got the answer. All three have it, but S2 and S3 do not know yet that it is committed.',

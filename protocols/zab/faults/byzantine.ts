@@ -11,7 +11,7 @@ import type { ZabState } from '../state.ts';
 import { zabLie } from './lie-ids.ts';
 
 type LieKind = BehaviourKind<ZabMessage, ZabState, ZabNote>;
-type LieInfo = Pick<LieKind, 'id' | 'title' | 'waitsFor' | 'isForHalf'>;
+type LieInfo = Pick<LieKind, 'id' | 'title' | 'waitsFor' | 'targetsHalf'>;
 
 const lie = (about: LieInfo, effect: string, begin: LieKind['begin']): LieKind => ({
   ...about,
@@ -64,7 +64,7 @@ const lies: readonly LieKind[] = [
       id: zabLie.equivocate,
       title: 'When you lead, send a false command to half of the others',
       waitsFor: 'leading',
-      isForHalf: true,
+      targetsHalf: true,
     },
     'Replicas execute logs that differ.',
     (behaviour, liar) =>

@@ -1,7 +1,7 @@
 /** Hard-to-reach states of Zab that random runs must cover, and the request fields that each response must echo. */
 import type { DeepState } from '#protocols/shared/checking/harness.ts';
-import { repeatsIn } from '#protocols/shared/checking/repeats.ts';
-import { logTruncated, readIndexRepeat, snapshotInstalled } from '#protocols/shared/log/faults.ts';
+import { echoRulesFor } from '#protocols/shared/checking/echo-rules.ts';
+import { logTruncated, readIndexEcho, snapshotInstalled } from '#protocols/shared/log/faults.ts';
 import type { ZabMessage } from '../messages.ts';
 import type { ZabNote } from '../events.ts';
 import type { ZabState } from '../state.ts';
@@ -26,12 +26,12 @@ export const deepStates: readonly DeepState<ZabState, ZabNote>[] = [
   },
 ];
 
-const repeat = repeatsIn<ZabMessage>();
+const repeat = echoRulesFor<ZabMessage>();
 
-export const repeats = [
+export const echoRules = [
   repeat('Ping', 'Ack', ['epoch', 'round'], ({ round }) => round === 0),
   repeat('Vote', 'WouldFollow', ['round']),
   repeat('NewEpoch', 'AckEpoch', ['epoch']),
   repeat('NewLeader', 'AckNewLeader', ['epoch']),
-  readIndexRepeat,
+  readIndexEcho,
 ];

@@ -95,7 +95,7 @@ describe('[C14] pruning', () => {
       expect(snapshots.size).toBeLessThanOrEqual(1);
       expect(checkpoints.size).toBe(8);
       expect([...giver.disk.keys()].filter((key) => key.startsWith('stable/'))).toHaveLength(
-        stable?.snapshot.pieces.length ?? 0,
+        stable?.snapshot.chunks.length ?? 0,
       );
     });
   }
@@ -188,7 +188,7 @@ describe('[C15] a state for a replica that is far behind', () => {
     const { bench } = behind();
     bench.receive(proof, bench.state.helper);
     const { height, snapshot } = stable;
-    if (listed) bench.receive({ type: 'STATE', height, pieces: snapshot.pieceDigests }, r(0));
+    if (listed) bench.receive({ type: 'STATE', height, pieces: snapshot.chunkDigests }, r(0));
     return bench;
   }
 
@@ -196,8 +196,8 @@ describe('[C15] a state for a replica that is far behind', () => {
     const { bench, asks } = behind();
     const said = served(bench, giver, asks);
     expect(said.slice(0, 2)).toEqual(['STABLE', 'STATE']);
-    expect(said.filter((type) => type === 'DATA').length).toBe(stable.snapshot.pieces.length);
-    expect(stable.snapshot.pieces.length).toBeGreaterThan(8);
+    expect(said.filter((type) => type === 'DATA').length).toBe(stable.snapshot.chunks.length);
+    expect(stable.snapshot.chunks.length).toBeGreaterThan(8);
     expect(said.at(-1)).toBe('BLOCKS');
     expect(bench.state.committed.digest).toBe(giver.state.committed.digest);
     expect(bench.service.digest()).toBe(giver.service.digest());
@@ -211,7 +211,7 @@ describe('[C15] a state for a replica that is far behind', () => {
     const { bench, asks } = behind();
     served(bench, giver, asks, 'DATA');
     giver.timeout('answers');
-    expect(bench.state.fetching?.downloads.sources.get(r(0))?.given).toBe(1);
+    expect(bench.state.fetching?.downloads.sources.get(r(0))?.delivered).toBe(1);
     const again = newBench(r(3), bench.disk);
     expect(again.state).toMatchObject({ index: 0, stable: null });
     served(again, giver, [...again.startEffects, ...again.propose(last)]);

@@ -11,8 +11,8 @@ export class Budget {
     this.spent += steps;
   }
 
-  /** One of `parts` equal shares of the remaining budget. */
-  share(parts: number): Budget {
+  /** A new budget with one of `parts` equal parts of the remaining steps. */
+  slice(parts: number): Budget {
     return new Budget(Math.max(1, Math.floor((this.max - this.spent) / parts)));
   }
 }

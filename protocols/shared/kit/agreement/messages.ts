@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { bitSchema as bit, type Bit } from '#protocols/shared/contract/instances.ts';
-import { sayWithShare } from '../signatures/aggregate.ts';
+import { toBeSignedWithShare } from '../signatures/aggregate.ts';
 import { toBeSigned, signedSchema, type Signed } from '../signatures/signed.ts';
 import { coinShareSchema, roundSchema, type CoinName } from '../signatures/threshold.ts';
 
@@ -14,22 +14,22 @@ interface InRound<Kind> {
   readonly round: number;
 }
 
-/** CC1, CC2: the signer's estimate, or a value that it passes on. */
+/** The signer's estimate, or a value that it passes on (CC1, CC2). */
 export interface Bval extends InRound<'BVAL'> {
   readonly value: Bit;
 }
 
-/** CC4: the first value that the signer accepted. */
+/** The first value that the signer accepted (CC4). */
 export interface Aux extends InRound<'AUX'> {
   readonly value: Bit;
 }
 
-/** CC6: the values of the n − f AUX that the signer has counted, ascending. */
+/** The values of the n − f AUX that the signer has counted, ascending (CC6). */
 export interface Conf extends InRound<'CONF'> {
   readonly values: readonly Bit[];
 }
 
-/** CC9: stands for the signer's BVAL, AUX and CONF in all rounds after `round`. */
+/** Stands for the signer's BVAL, AUX and CONF in all rounds after `round` (CC9). */
 export interface Decided extends InRound<'DECIDED'> {
   readonly value: Bit;
 }
@@ -45,7 +45,7 @@ export type AgreementMessage =
 
 /** The host adds the signature, and to a COIN the share. */
 export function messageOf(self: ReplicaId, body: AgreementStatement): AgreementMessage {
-  const statement = body.kind === 'COIN' ? sayWithShare(self, body) : toBeSigned(self, body);
+  const statement = body.kind === 'COIN' ? toBeSignedWithShare(self, body) : toBeSigned(self, body);
   return { type: body.kind, statement } as AgreementMessage;
 }
 

@@ -1,7 +1,7 @@
 /**
  * Aggregates: one body with one signature of everybody who signed it. A replica adds a share to its ordinary signed
  * statement; a share is only useful together with others. Shares are not checked one by one: a core asks its host to
- * combine them, and the host checks the result and looks for false shares only if that fails.
+ * combine them, and the host checks the result and looks for invalid shares only if that fails.
  *
  * A bitmap names the signers. Everybody has proved that they hold the secret of their key, so a valid aggregate proves
  * of each signer that it signed, and convicts like an ordinary signature (Boneh, Drijvers and Neven, 2018).
@@ -36,7 +36,7 @@ export type AggregateAnswer =
     };
 
 /** A statement of `signer` with a share: the host creates both the signature and the share. */
-export function sayWithShare<B extends Statement>(signer: MemberId, body: B): Signed<B> {
+export function toBeSignedWithShare<B extends Statement>(signer: MemberId, body: B): Signed<B> {
   return { body, signer, signature: notYetSigned, share: notYetSigned };
 }
 
@@ -61,7 +61,7 @@ export function aggregateSchema<B extends Statement>(
 }
 
 /** The schema of a statement with this body, with or without a share. */
-export function sharedSchema<B extends Statement>(
+export function optionalShareSchema<B extends Statement>(
   body: v.GenericSchema<unknown, B>,
 ): v.GenericSchema<unknown, Signed<B>> {
   return v.strictObject({
@@ -81,7 +81,7 @@ export function isAggregate(value: object): value is Aggregate {
 }
 
 /** The voters that a bitmap names, in the order of the roster. */
-export function namedBy(signers: number, voters: readonly MemberId[]): MemberId[] {
+export function signersInBitmap(signers: number, voters: readonly MemberId[]): MemberId[] {
   return voters.filter((_, place) => ((signers >>> place) & 1) === 1);
 }
 
@@ -106,11 +106,11 @@ export function statementsOf<B extends Statement>(
   voters: readonly MemberId[],
 ): Signed<B>[] {
   const signature = signers.toString(16).padStart(bitmapDigits, '0') + aggregate;
-  return namedBy(signers, voters).map((signer) => ({ body, signer, signature }));
+  return signersInBitmap(signers, voters).map((signer) => ({ body, signer, signature }));
 }
 
 /** The schema of a statement that an aggregate proves, with this body. */
-export function shownSchema<B extends Statement>(
+export function aggregatedSchema<B extends Statement>(
   body: v.GenericSchema<unknown, B>,
 ): v.GenericSchema<unknown, Signed<B>> {
   const signature = v.pipe(v.string(), v.regex(/^[0-7][0-9a-f]{103}$/));

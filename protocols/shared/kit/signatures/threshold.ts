@@ -1,6 +1,6 @@
 /**
  * Threshold signatures: any f + 1 shares of one body give the same signature, and f shares tell nothing about it. A
- * share travels like the share of an aggregate (`sayWithShare`), and a core asks its host to combine shares.
+ * share travels like the share of an aggregate (`toBeSignedWithShare`), and a core asks its host to combine shares.
  *
  * The hash of such a signature is a common coin (CC10). Under a second key (HBR9), the signature of a label is the key
  * that opens what was encrypted for this label (Boneh and Franklin, 2001). So a copy of a ciphertext under another label
@@ -15,18 +15,18 @@ import { shareSchema } from './aggregate.ts';
 import type { Batch } from '../requests/signed-batch.ts';
 import { signatureSchema, type Signed, type Statement } from './signed.ts';
 
-/** CC10: the name of a coin. Like every signature, its shares also cover the cluster and the epoch (K8). */
+/** The name of a coin (CC10). Like every signature, its shares also cover the cluster and the epoch (K8). */
 export interface CoinName {
   readonly kind: 'COIN';
   readonly instance: number;
   readonly round: number;
 }
 
-/** What a ciphertext is made for. A share of this body helps to open this ciphertext, and no other. */
+/** The label under which a batch is encrypted. A share for this label helps to decrypt only that ciphertext. */
 export interface CiphertextLabel {
   readonly kind: 'DECRYPT';
   readonly instance: number;
-  /** A place in the roster. */
+  /** The proposer's index in the roster. */
   readonly proposer: number;
 }
 
@@ -47,12 +47,13 @@ export type ThresholdAnswer =
   /** The host has verified the clients' signatures. `batch` is empty if it does not open, parse or verify. */
   | { readonly type: 'decrypted'; readonly body: CiphertextLabel; readonly batch: Batch };
 
-/** One more than the liars have. */
+/** The threshold f + 1: the Byzantine replicas alone have too few shares. */
 export const sharesNeeded = (n: number): number => faultsTolerated(n) + 1;
 
 /** Which of the two dealt keys signs a body. */
-export type Secret = (CoinName | CiphertextLabel)['kind'];
-export const secretOf = ({ kind }: Statement): Secret => (kind === 'DECRYPT' ? kind : 'COIN');
+export type ThresholdKeyKind = (CoinName | CiphertextLabel)['kind'];
+export const secretOf = ({ kind }: Statement): ThresholdKeyKind =>
+  kind === 'DECRYPT' ? kind : 'COIN';
 
 /** The schema of a statement with this body and a share. */
 function withShare<B extends Statement>(

@@ -9,7 +9,7 @@ import type { Agenda } from '#features/workshop/lessons/agenda/agenda.ts';
 import { lessonNamed, lessonOf } from '#features/workshop/lessons/content/index.ts';
 import { replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { isolated } from '#protocols/shared/contract/display/words.ts';
+import { bidiIsolate } from '#protocols/shared/contract/display/words.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { emptyLessonProgress } from '#features/workshop/lessons/runner/lesson-runner.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
@@ -98,7 +98,7 @@ export class RoomLessons implements LessonActions {
   presenterName = $state('');
   /** All that a facilitator does to the lessons goes through this. */
   readonly controls: LessonControls;
-  readonly nameOf: MemberNameLookup = (id) => isolated(this.handle.room.nameOf(id));
+  readonly nameOf: MemberNameLookup = (id) => bidiIsolate(this.handle.room.nameOf(id));
   readonly handle: WorkshopRoom;
   readonly #screen: FacilitatorScreen;
   readonly #replica: LessonReplica;

@@ -38,6 +38,17 @@ test.each([
   },
 );
 
+test.each([
+  ['log', 'state machine replication'],
+  ['entry', 'fsync'],
+  ['seat', 'Sybil attack'],
+  ['partition', 'split brain'],
+  ['convicted', 'equivocation'],
+  ['batch', 'throughput'],
+])('the plain word “%s” teaches the term “%s”', (word, term) => {
+  expect(glossary.find(({ name }) => name === word)?.text).toContain(term);
+});
+
 test('a lock and a lease mean something else where the printer is the subject', () => {
   const lessonsOf = (subject: GlossarySubject) =>
     splitAtGlossaryWords('a lock, a lease, a session', subject).flatMap(

@@ -32,9 +32,13 @@ export const glossary: readonly GlossaryEntry[] = [
   glossaryEntry(
     'log',
     'one-list',
-    'A log is a numbered list of commands, which every replica executes in the same order.',
+    'A log is a numbered list of commands, which every replica executes in the same order; this method is called state machine replication.',
   ),
-  glossaryEntry('entry, entries', 'one-list', 'An entry is one line of a log.'),
+  glossaryEntry(
+    'entry, entries',
+    'one-list',
+    'An entry is one line of a log; it is safe from a power cut only after fsync, the system call that waits until it is really on the disk.',
+  ),
   glossaryEntry(
     'state machine replication',
     'one-list',
@@ -120,7 +124,11 @@ export const glossary: readonly GlossaryEntry[] = [
     'two-are-left',
     'A quorum is a group that is large enough to decide: any two quorums share an honest replica.',
   ),
-  glossaryEntry('seat', 'who-counts', 'A seat is a place on the list of replicas that may vote.'),
+  glossaryEntry(
+    'seat',
+    'who-counts',
+    'A seat is a place on the list of replicas that may vote; without such a list, one person could vote under many names, which is called a Sybil attack.',
+  ),
   glossaryEntry(
     'Sybil attack',
     'who-counts',
@@ -176,7 +184,7 @@ export const glossary: readonly GlossaryEntry[] = [
   glossaryEntry(
     'partition',
     'both-sides',
-    'A partition splits the network into sides that cannot hear each other.',
+    'A partition splits the network into sides that cannot hear each other; if two sides both accept writes, that is called a split brain.',
   ),
   glossaryEntry(
     'split brain',
@@ -272,7 +280,7 @@ export const glossary: readonly GlossaryEntry[] = [
   glossaryEntry(
     'convicted',
     'find-the-liar',
-    'A replica is convicted when its own signatures prove that it has lied; everybody can check that proof.',
+    'A replica is convicted when its own signatures prove to everybody that it has lied; the usual lie is equivocation: two different messages where only one is allowed.',
   ),
   glossaryEntry(
     'digest',
@@ -317,7 +325,7 @@ export const glossary: readonly GlossaryEntry[] = [
   glossaryEntry(
     'batch, batches',
     'nobody-to-slow-down',
-    'A batch is a list of commands that travel together.',
+    'A batch is a list of commands that travel together; this raises the throughput, which is the number of commands committed per second.',
   ),
   glossaryEntry(
     'common subset',

@@ -42,7 +42,7 @@ function fragmentsOf(node: Node): AST.Fragment[] {
   );
 }
 
-function translateAttributeOf({ attributes }: Element): AST.Attribute | undefined {
+function translateAttributeOf({ attributes }: Element | AST.Component): AST.Attribute | undefined {
   return attributes.find(
     (one): one is AST.Attribute => one.type === 'Attribute' && one.name === 'translate',
   );
@@ -123,7 +123,8 @@ function scopeWithin(node: Node, scope: Scope): Scope {
   if (node.type === 'KeyBlock') return { ...scope, keys: [...scope.keys, codeOf(node, scope)] };
   // These may give the name in a key another meaning.
   if (node.type === 'EachBlock' || node.type === 'SnippetBlock') return { ...scope, keys: [] };
-  const attribute = isElement(node) && translateAttributeOf(node);
+  // A component that takes `translate` gives it to the element around its children.
+  const attribute = (isElement(node) || node.type === 'Component') && translateAttributeOf(node);
   return attribute ? { ...scope, isTranslated: constantOf(attribute) !== 'no' } : scope;
 }
 

@@ -49,7 +49,7 @@ test.each([
   expect(translationViolations(markup).map((one) => one.rule)).toEqual([rule]);
 });
 
-test('the rules ask nothing of a part with translate="no"', () => {
-  const markup = '<p translate="no">Ana has {a}{#if b} and <Other />{/if}</p>';
+test.each(['p', 'ReplicaTable'])('the rules ask nothing of a %s with translate="no"', (tag) => {
+  const markup = `<${tag} translate="no">Ana has {a}{#if b} and <Other />{/if}</${tag}>`;
   expect(translationViolations(markup)).toEqual([]);
 });

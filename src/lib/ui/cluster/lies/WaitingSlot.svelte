@@ -4,6 +4,7 @@
   import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
   import type { SeatView } from '#ui/cluster/model/seat-view.ts';
   import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
+  import ReplicaTable from '#ui/cluster/protocols/ReplicaTable.svelte';
   import LieValue from './LieValue.svelte';
 
   /** Why the slot of a proven lie is not committed, while that is so and the protocol's picture can tell. */
@@ -18,28 +19,19 @@
 
 {#if slot}
   <h3><Text value="Why {slot.name} waits" /></h3>
-  <table class="ruled number">
-    <thead>
-      <tr>
-        <th scope="col">Replica</th>
-        <th scope="col">accepted</th>
-        {#each slot.phases as phase (phase)}<th scope="col"><Text value={phase} /></th>{/each}
+  <ReplicaTable corner="Replica" columns={['accepted', ...slot.phases]}>
+    {#each slot.rows as { id, name, accepted, votes } (id)}
+      <tr class="number">
+        <th scope="row" translate="no">{name}</th>
+        <td><LieValue version={accepted} /></td>
+        {#each votes as count, i (i)}
+          <td class={count >= slot.quorum ? 'tone-ok' : 'tone-unknown'}>
+            <Text value="{count} of {slot.quorum}" />
+          </td>
+        {/each}
       </tr>
-    </thead>
-    <tbody>
-      {#each slot.rows as { id, name, accepted, votes } (id)}
-        <tr>
-          <th scope="row" translate="no">{name}</th>
-          <td><LieValue version={accepted} /></td>
-          {#each votes as count, i (i)}
-            <td class={count >= slot.quorum ? 'tone-ok' : 'tone-unknown'}>
-              <Text value="{count} of {slot.quorum}" />
-            </td>
-          {/each}
-        </tr>
-      {/each}
-    </tbody>
-  </table>
+    {/each}
+  </ReplicaTable>
   <p class="soft"><Text value={slot.note} /></p>
 {/if}
 
@@ -47,22 +39,6 @@
   h3 {
     margin-top: var(--s1);
     font-size: var(--t-m);
-  }
-
-  table {
-    width: 100%;
-  }
-
-  th,
-  td {
-    padding: var(--s1) var(--s2) var(--s1) 0;
-    text-align: left;
-  }
-
-  thead th {
-    color: var(--ink-soft);
-    font-weight: var(--regular);
-    overflow-wrap: normal;
   }
 
   td[class^='tone'] {

@@ -3,6 +3,7 @@
   import { eraColour } from '#ui/base/kit/graphics/colours.ts';
   import { eraOf, instanceRows } from '#ui/cluster/model/consensus-instances.ts';
   import type { ProtocolDetailProps } from '#ui/cluster/protocols/protocol-ui.ts';
+  import ReplicaTable from '#ui/cluster/protocols/ReplicaTable.svelte';
   import ValueIcon from './ValueIcon.svelte';
   import PhaseHistogram from './PhaseHistogram.svelte';
   import { describeReplicaStep, phaseDistributionOf, bitLabel } from './phases.ts';
@@ -14,54 +15,49 @@
   const newest = $derived(instanceRows(seats, 1)[0]?.instance ?? 0);
 </script>
 
-<table class="small" translate="no" aria-label="Votes">
-  <thead>
-    <tr class="soft">
-      <th scope="col">Phase</th>
-      <th scope="col">Wants</th>
-      <th scope="col">Reports</th>
-      <th scope="col">Proposals</th>
-    </tr>
-  </thead>
-  <tbody>
-    {#each seats as { id, name, summary, condition } (id)}
-      {#if summary?.instances}
-        {@const { value, tallies } = summary.instances.open}
-        <tr>
-          <th scope="row">
-            <span class="phase number" style:background={eraColour(eraOf(summary), 1)}>
-              {eraOf(summary) || '–'}
-            </span>
-            {name}
-            <span class="doing soft">
-              {condition === 'running' ? describeReplicaStep(summary, newest) : condition}
-            </span>
-          </th>
-          <td>
-            {#if value !== null}
-              <ValueIcon {value} size={18} />
-              {bitLabel(value)}
-              {#if detailOf(summary)?.hasFlipped}<span class="doing soft">by coin</span>{/if}
-            {/if}
-          </td>
-          {#each tallies as { needed, votes }, step (step)}
-            <td class:few={needed <= 3}>
-              {#each { length: needed }, i}
-                {@const vote = votes[i]}
-                <span class="vote" class:missing={!vote}>
-                  {#if vote}<ValueIcon value={vote.value} size={16} />{/if}
-                </span>
-              {/each}
-              <span class="unseen">
-                {votes.length} of {needed}: {votes.map((vote) => bitLabel(vote.value)).join(', ')}
+<ReplicaTable
+  translate="no"
+  aria-label="Votes"
+  corner="Phase"
+  columns={['Wants', 'Reports', 'Proposals']}
+>
+  {#each seats as { id, name, summary, condition } (id)}
+    {#if summary?.instances}
+      {@const { value, tallies } = summary.instances.open}
+      <tr>
+        <th scope="row">
+          <span class="phase number" style:background={eraColour(eraOf(summary), 1)}>
+            {eraOf(summary) || '–'}
+          </span>
+          {name}
+          <span class="doing soft">
+            {condition === 'running' ? describeReplicaStep(summary, newest) : condition}
+          </span>
+        </th>
+        <td>
+          {#if value !== null}
+            <ValueIcon {value} size={18} />
+            {bitLabel(value)}
+            {#if detailOf(summary)?.hasFlipped}<span class="doing soft">by coin</span>{/if}
+          {/if}
+        </td>
+        {#each tallies as { needed, votes }, step (step)}
+          <td class:few={needed <= 3}>
+            {#each { length: needed }, i}
+              {@const vote = votes[i]}
+              <span class="vote" class:missing={!vote}>
+                {#if vote}<ValueIcon value={vote.value} size={16} />{/if}
               </span>
-            </td>
-          {/each}
-        </tr>
-      {/if}
-    {/each}
-  </tbody>
-</table>
+            {/each}
+            <span class="unseen">
+              {votes.length} of {needed}: {votes.map((vote) => bitLabel(vote.value)).join(', ')}
+            </span>
+          </td>
+        {/each}
+      </tr>
+    {/if}
+  {/each}
+</ReplicaTable>
 {#if histogram.instances > 0}<PhaseHistogram {histogram} />{/if}
 <p class="small soft">
   Why coins? Play <a href="#/network" target="_blank">You are the network</a>.
@@ -72,13 +68,6 @@
     margin: var(--s1);
   }
 
-  th,
-  td {
-    position: relative;
-    padding: 1px var(--s1);
-  }
-
-  thead th,
   .doing {
     font-weight: var(--regular);
   }

@@ -3,6 +3,7 @@
   import ScrollRegion from '#ui/base/kit/layout/ScrollRegion.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import type { ProtocolDetailProps } from '#ui/cluster/protocols/protocol-ui.ts';
+  import ReplicaTable from '#ui/cluster/protocols/ReplicaTable.svelte';
   import CoinEnvelope from './CoinEnvelope.svelte';
   import { describeCoin, coinOutcomeOf, coinRoundsOf, bitLabel } from './rounds.ts';
 
@@ -34,44 +35,37 @@
       </div>
     </div>
     <ScrollRegion role="group" label="Rounds">
-      <table translate="no" style:min-width="{90 + 62 * seats.length}px">
-        <thead>
+      <ReplicaTable
+        translate="no"
+        corner="Round"
+        columns={seats}
+        widthsPx={{ first: 78, other: 64 }}
+      >
+        {#each view.rows as { round, cells, envelope: { coin } } (round)}
           <tr>
-            <th scope="col" class="first">Round</th>
-            {#each seats as { id, name, liar } (id)}
-              <th scope="col">
-                {name}{#if liar}<span class="tone-fail">, lies</span>{/if}
-              </th>
+            <th scope="row">
+              <b class="number" style:background={eraColour(round, 1)}>{round}</b>
+              {coin === null ? 'closed' : bitLabel(coin)}
+            </th>
+            {#each cells as cell, i (i)}
+              <td>
+                {#if cell && !seats[i]?.liar}
+                  {@const { left, coin } = cell}
+                  {@const outcome = coin === null ? null : coinOutcomeOf(left, coin)}
+                  <span class="soft">
+                    {left.length === 1
+                      ? `only ${left.map(bitLabel).join()}`
+                      : ['votes', '', 'both'][left.length]}
+                  </span>
+                  {#if outcome}
+                    <span class={outcome.verb}>{outcome.verb} {outcome.word}</span>
+                  {/if}
+                {/if}
+              </td>
             {/each}
           </tr>
-        </thead>
-        <tbody>
-          {#each view.rows as { round, cells, envelope: { coin } } (round)}
-            <tr>
-              <th scope="row">
-                <b class="number" style:background={eraColour(round, 1)}>{round}</b>
-                {coin === null ? 'closed' : bitLabel(coin)}
-              </th>
-              {#each cells as cell, i (i)}
-                <td>
-                  {#if cell && !seats[i]?.liar}
-                    {@const { left, coin } = cell}
-                    {@const outcome = coin === null ? null : coinOutcomeOf(left, coin)}
-                    <span class="soft">
-                      {left.length === 1
-                        ? `only ${left.map(bitLabel).join()}`
-                        : ['votes', '', 'both'][left.length]}
-                    </span>
-                    {#if outcome}
-                      <span class={outcome.verb}>{outcome.verb} {outcome.word}</span>
-                    {/if}
-                  {/if}
-                </td>
-              {/each}
-            </tr>
-          {/each}
-        </tbody>
-      </table>
+        {/each}
+      </ReplicaTable>
     </ScrollRegion>
   </section>
 {/if}
@@ -132,24 +126,8 @@
     border-color: transparent;
   }
 
-  table {
+  tr {
     font-size: var(--t-xs);
-    table-layout: fixed;
-  }
-
-  .first {
-    width: 78px;
-  }
-
-  th,
-  td {
-    padding: 2px;
-    overflow: hidden;
-    text-overflow: ellipsis;
-  }
-
-  tbody tr {
-    border-top: 1px solid var(--line);
   }
 
   td span {

@@ -8,6 +8,7 @@
   import { highestCorroboratedNumber } from '#runtime/room/corroboration.ts';
   import { startedInstancesOf, lastShownInstance } from '#ui/cluster/model/consensus-instances.ts';
   import type { ProtocolDetailProps } from '#ui/cluster/protocols/protocol-ui.ts';
+  import ReplicaTable from '#ui/cluster/protocols/ReplicaTable.svelte';
   import RelayPaths from './RelayPaths.svelte';
   import { describeSynchronyAssumption, orderLabel } from './order-text.ts';
 
@@ -15,6 +16,10 @@
   const { seats, switches, Explained }: ProtocolDetailProps = $props();
   const { isSigned, m } = $derived(settingOf(switches));
   const names = $derived(seats.map(({ name }) => name));
+  const columns = $derived([
+    ...names.map((name, i) => ({ above: i === 0 ? 'from' : 'through', name })),
+    { above: 'so it', name: 'decides' },
+  ]);
   const details = $derived(seats.map(({ summary }) => detailOf(summary)));
   const last = $derived(lastShownInstance(seats));
   const instance = $derived(
@@ -36,49 +41,38 @@
 <!-- In a box of its own, so that a full panel does not make it lower. -->
 <div>
   <ScrollRegion label="Who heard what">
-    <table class="small" translate="no">
-      <thead>
-        <tr class="soft">
-          <td></td>
-          {#each names as name, i (i)}
-            <th scope="col">{i === 0 ? 'from' : 'through'}<br /><b>{name}</b></th>
+    <ReplicaTable translate="no" {columns} isCentred>
+      {#each rows as { seat, heard, decision } (seat.id)}
+        <tr>
+          <th scope="row">
+            {seat.name}{#if seat.liar}<span class="tone-fail">, lies</span>{/if}
+          </th>
+          {#each names as _, i (i)}
+            {@const path = i === 0 ? '0' : `0${i}`}
+            {@const through = heard.filter((one) =>
+              isSigned ? one.path.endsWith(`${i}`) : one.path === path,
+            )}
+            {@const deeper = heard.filter((one) => one.path.slice(0, -1) === path)}
+            <td class:own={i === seat.index}>
+              {#each through as one, at (at)}
+                <span
+                  class="order {orderLabel(one)}"
+                  class:hearsay={i > 0}
+                  style:--round={eraColour(one.path.length, 1)}
+                >
+                  {orderLabel(one)}
+                </span>
+              {/each}
+              {#if !isSigned && i > 0 && deeper.length > 0}<RelayPaths
+                  heard={deeper}
+                  {names}
+                />{/if}
+            </td>
           {/each}
-          <th scope="col">so it<br /><b>decides</b></th>
+          <td><b>{decision === null ? '…' : wordFor(decision)}</b></td>
         </tr>
-      </thead>
-      <tbody>
-        {#each rows as { seat, heard, decision } (seat.id)}
-          <tr>
-            <th scope="row">
-              <b>{seat.name}</b>{#if seat.liar}<span class="tone-fail">, lies</span>{/if}
-            </th>
-            {#each names as _, i (i)}
-              {@const path = i === 0 ? '0' : `0${i}`}
-              {@const through = heard.filter((one) =>
-                isSigned ? one.path.endsWith(`${i}`) : one.path === path,
-              )}
-              {@const deeper = heard.filter((one) => one.path.slice(0, -1) === path)}
-              <td class:own={i === seat.index}>
-                {#each through as one, at (at)}
-                  <span
-                    class="order {orderLabel(one)}"
-                    class:hearsay={i > 0}
-                    style:--round={eraColour(one.path.length, 1)}
-                  >
-                    {orderLabel(one)}
-                  </span>
-                {/each}
-                {#if !isSigned && i > 0 && deeper.length > 0}<RelayPaths
-                    heard={deeper}
-                    {names}
-                  />{/if}
-              </td>
-            {/each}
-            <td><b>{decision === null ? '…' : wordFor(decision)}</b></td>
-          </tr>
-        {/each}
-      </tbody>
-    </table>
+      {/each}
+    </ReplicaTable>
   </ScrollRegion>
 </div>
 <p class="small">
@@ -95,24 +89,8 @@
     margin-top: var(--s1);
   }
 
-  th,
-  td {
-    padding: var(--s1) 2px;
-    font-weight: var(--regular);
-    text-align: center;
-  }
-
-  th[scope='row'] {
-    text-align: left;
-  }
-
-  b {
-    color: var(--ink);
-  }
-
-  tbody tr {
+  tr {
     height: 2.8em;
-    border-top: 1px solid var(--line);
   }
 
   .own {

@@ -5,6 +5,7 @@
   import type { ProtocolDetailProps } from '#ui/cluster/protocols/protocol-ui.ts';
   import { batchCellsOf, describeSlotProgress, batchStages } from './batches.ts';
   import { representativeSeatOf } from '#ui/cluster/model/confirmed-state.ts';
+  import ReplicaTable from '#ui/cluster/protocols/ReplicaTable.svelte';
 
   /** The newest slot as one replica sees it: a row for each batch, from its broadcast to its content. */
   const { seats, Explained }: ProtocolDetailProps = $props();
@@ -16,6 +17,7 @@
   );
   const slot = $derived(observer?.summary ? detailOf(observer.summary) : null);
   const names = $derived(seats.map(({ name }) => name));
+  const columns = batchStages.map((stage, i) => `${i + 1}. ${stage}`);
 </script>
 
 {#if slot && observer}
@@ -39,24 +41,16 @@
         </select>
       </label>
     </header>
-    <table translate="no" aria-label="Batches">
-      <thead>
-        <tr class="soft">
-          <th scope="col">Batch of</th>
-          {#each batchStages as stage, i (stage)}<th scope="col">{i + 1}. {stage}</th>{/each}
+    <ReplicaTable translate="no" aria-label="Batches" corner="Batch of" {columns} isCentred>
+      {#each proposals as proposal, place (place)}
+        <tr>
+          <th scope="row">{names[place]}</th>
+          {#each batchCellsOf(proposal, proposals.length) as { text, state, share = 0 }, i (i)}
+            <td><span class={state} style:--share="{100 * share}%">{text}</span></td>
+          {/each}
         </tr>
-      </thead>
-      <tbody>
-        {#each proposals as proposal, place (place)}
-          <tr>
-            <th scope="row">{names[place]}</th>
-            {#each batchCellsOf(proposal, proposals.length) as { text, state, share = 0 }, i (i)}
-              <td class={state} style:--share="{100 * share}%">{text}</td>
-            {/each}
-          </tr>
-        {/each}
-      </tbody>
-    </table>
+      {/each}
+    </ReplicaTable>
     <p><Explained text={describeSlotProgress(proposals, names)} /></p>
     <p class="soft note">
       No timer decides anything. A replica only uses one to ask for lost messages.
@@ -86,36 +80,23 @@
     font-size: inherit;
   }
 
-  table {
-    border-spacing: 3px;
-    table-layout: fixed;
-    border-collapse: separate;
-  }
-
   th,
   td {
-    padding: 3px var(--s1);
-    line-height: 1.2;
-    text-align: center;
+    overflow-wrap: anywhere;
   }
 
-  thead th {
-    padding: 0;
-    font-size: var(--t-xs);
-    font-weight: var(--regular);
+  td {
+    width: 24%;
   }
 
-  tr > :first-child {
-    width: 14%;
-    padding-left: 0;
-    text-align: left;
-  }
-
-  tr > :last-child {
+  td:last-child {
     width: 37%;
   }
 
-  td {
+  span {
+    display: block;
+    padding: 3px 2px;
+    line-height: 1.2;
     border: 1px solid transparent;
     border-radius: 4px;
   }

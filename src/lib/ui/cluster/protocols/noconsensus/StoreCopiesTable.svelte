@@ -4,6 +4,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { getPeopleDirectory } from '#ui/cluster/model/people-context.ts';
   import type { StoreCopiesProps } from '#ui/cluster/protocols/protocol-ui.ts';
+  import ReplicaTable from '#ui/cluster/protocols/ReplicaTable.svelte';
   import { describeConvergence, storeKeyRows, lostWrites } from './store-copies.ts';
 
   /** Each seat's value of the newest keys, in the colour of its writer. Below them: the writes that were lost. */
@@ -19,36 +20,26 @@
   {:else}
     <p class="small"><Text value={describeConvergence(seats)} /></p>
     <ScrollRegion label={label ?? 'The copy of each replica'} framed>
-      <table class="small" translate="no" style:--columns={seats.length}>
-        <thead>
+      <ReplicaTable translate="no" corner="Key" columns={seats} widthsPx={{ other: 52 }}>
+        {#each rows as { key, cells }, row (row)}
           <tr>
-            <th scope="col">Key</th>
-            {#each seats as { id, name, stale } (id)}
-              <th scope="col" class="ellipsis" class:soft={stale} translate="no">{name}</th>
+            <th scope="row" translate="no">{key}</th>
+            {#each cells as cell, i (i)}
+              <td>
+                {#if typeof cell === 'string'}
+                  <span class="note soft">{cell === 'absent' ? 'none' : 'not shown'}</span>
+                {:else}
+                  <span class="cell" style:background={cell.colour}>
+                    {#if cell.value === null}<i>deleted</i>
+                    {:else}<b translate="no">{cell.value}</b>{/if}
+                  </span>
+                  {#if cell.by}<span class="note soft ellipsis">by {cell.by}</span>{/if}
+                {/if}
+              </td>
             {/each}
           </tr>
-        </thead>
-        <tbody>
-          {#each rows as { key, cells }, row (row)}
-            <tr>
-              <th scope="row" translate="no">{key}</th>
-              {#each cells as cell, i (i)}
-                <td>
-                  {#if typeof cell === 'string'}
-                    <span class="note soft">{cell === 'absent' ? 'none' : 'not shown'}</span>
-                  {:else}
-                    <span class="cell" style:background={cell.colour}>
-                      {#if cell.value === null}<i>deleted</i>
-                      {:else}<b translate="no">{cell.value}</b>{/if}
-                    </span>
-                    {#if cell.by}<span class="note soft ellipsis">by {cell.by}</span>{/if}
-                  {/if}
-                </td>
-              {/each}
-            </tr>
-          {/each}
-        </tbody>
-      </table>
+        {/each}
+      </ReplicaTable>
     </ScrollRegion>
   {/if}
   {#if lost.length > 0}
@@ -63,20 +54,9 @@
 </div>
 
 <style>
-  table {
-    width: max(100%, (var(--columns) + 1) * 52px);
-    table-layout: fixed;
-  }
-
-  th,
-  td {
-    padding: 2px;
+  tr {
     vertical-align: top;
     overflow-wrap: anywhere;
-  }
-
-  tbody tr {
-    border-top: 1px solid var(--line);
   }
 
   .cell {

@@ -3,6 +3,7 @@
   import ScrollRegion from '#ui/base/kit/layout/ScrollRegion.svelte';
   import type { SeatView } from '#ui/cluster/model/seat-view.ts';
   import ValueLegend from '#ui/cluster/protocols/ValueLegend.svelte';
+  import ReplicaTable from '#ui/cluster/protocols/ReplicaTable.svelte';
   import type { BallotRow } from './ballot-grid.ts';
 
   /** A row for each ballot, the highest on top, and a column for each acceptor. */
@@ -16,75 +17,55 @@
   const cards = $derived(
     new Set(shown.flatMap(({ cells }) => cells.flatMap(({ card }) => card ?? []))),
   );
+  const columns = $derived(
+    seats.map(({ name, condition }) => ({ name, below: condition === 'crashed' ? condition : '' })),
+  );
 </script>
 
 <ScrollRegion role="group" label="Ballots and acceptors">
-  <table class="ruled" translate="no">
-    <thead>
-      <tr>
-        <th scope="col">Ballot</th>
-        {#each seats as { id, name, condition } (id)}
-          <th scope="col">
-            {name}{#if condition === 'crashed'}<small>crashed</small>{/if}
-          </th>
+  <ReplicaTable translate="no" corner="Ballot" {columns} isCentred>
+    {#each shown as row (`${row.ballot} ${row.step}`)}
+      <tr style:--ballot={eraColour(row.ballot, 1)}>
+        <th scope="row" style:padding-left="{Math.min(row.side, 3) * 1.5}em">
+          <b>{row.ballot}{row.step > 0 ? `.${row.step}` : ''}</b>
+          {row.owner}
+          <small class:overruled={row.isOverruled}>{row.note}</small>
+          {#if row.chosen}<small class="chosen">chosen here</small>{/if}
+        </th>
+        {#each row.cells as { card, promise, isClosed }, i (i)}
+          <td class:closed={isClosed}>
+            {#if card}
+              <span
+                class="card"
+                translate="no"
+                class:chosen={card === row.chosen}
+                style:background={card.colour}
+              >
+                {card.name}
+              </span>
+            {/if}
+            {#if promise}<span class="bar {promise}">promised</span>{/if}
+          </td>
         {/each}
       </tr>
-    </thead>
-    <tbody>
-      {#each shown as row (`${row.ballot} ${row.step}`)}
-        <tr style:--ballot={eraColour(row.ballot, 1)}>
-          <th scope="row" style:padding-left="{Math.min(row.side, 3) * 1.5}em">
-            <b>{row.ballot}{row.step > 0 ? `.${row.step}` : ''}</b>
-            {row.owner}
-            <small class:overruled={row.isOverruled}>{row.note}</small>
-            {#if row.chosen}<small class="chosen">chosen here</small>{/if}
-          </th>
-          {#each row.cells as { card, promise, isClosed }, i (i)}
-            <td class:closed={isClosed}>
-              {#if card}
-                <span
-                  class="card"
-                  translate="no"
-                  class:chosen={card === row.chosen}
-                  style:background={card.colour}
-                >
-                  {card.name}
-                </span>
-              {/if}
-              {#if promise}<span class="bar {promise}">promised</span>{/if}
-            </td>
-          {/each}
-        </tr>
-      {/each}
-    </tbody>
-  </table>
+    {/each}
+  </ReplicaTable>
 </ScrollRegion>
 <ValueLegend values={[...cards]} />
 
 <style>
-  table {
-    border-spacing: 3px 0;
-    border-collapse: separate;
-    font-size: var(--t-s);
-  }
-
-  th,
-  td {
-    padding: 2px 0;
-    text-align: center;
+  tr {
     vertical-align: bottom;
   }
 
-  tr > :first-child {
+  th {
     font-weight: var(--regular);
-    text-align: left;
   }
 
   small {
     display: block;
     color: var(--ink-soft);
     font-size: var(--t-xs);
-    font-weight: var(--regular);
   }
 
   .overruled {

@@ -3,6 +3,7 @@
   import { eraColour } from '#ui/base/kit/graphics/colours.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import type { ProtocolDetailProps } from '#ui/cluster/protocols/protocol-ui.ts';
+  import ReplicaTable from '#ui/cluster/protocols/ReplicaTable.svelte';
 
   /** Each replica on its way through the four phases, with the two numbers that they change. */
   const { seats }: ProtocolDetailProps = $props();
@@ -12,45 +13,31 @@
   <span class="epoch number" style:background={eraColour(number, 1)}><Text value={number} /></span>
 {/snippet}
 
-<table class="small" translate="no" aria-label="Phases">
-  <thead>
-    <tr class="soft">
-      <th scope="col">Replica</th>
-      <th scope="col">Phase</th>
-      <th scope="col">Promised</th>
-      <th scope="col">Label of log</th>
-    </tr>
-  </thead>
-  <tbody>
-    {#each seats as { id, name, summary, condition } (id)}
-      {#if summary?.detail}
-        {@const { phase, label } = summary.detail as ZabDetail}
-        {@const reached = condition === 'running' ? phases.indexOf(phase) : -1}
-        <tr>
-          <th scope="row">{name}</th>
-          <td class="phase">
-            {#each phases as one, i (one)}<span class="step" class:reached={i <= reached}
-              ></span>{/each}
-            {reached < 0 ? condition : phase}
-          </td>
-          <td>{@render epoch(summary.term)}</td>
-          <td>{@render epoch(label)}</td>
-        </tr>
-      {/if}
-    {/each}
-  </tbody>
-</table>
+<ReplicaTable
+  translate="no"
+  aria-label="Phases"
+  corner="Replica"
+  columns={['Phase', 'Promised', 'Label of log']}
+>
+  {#each seats as { id, name, summary, condition } (id)}
+    {#if summary?.detail}
+      {@const { phase, label } = summary.detail as ZabDetail}
+      {@const reached = condition === 'running' ? phases.indexOf(phase) : -1}
+      <tr>
+        <th scope="row">{name}</th>
+        <td class="phase">
+          {#each phases as one, i (one)}<span class="step" class:reached={i <= reached}
+            ></span>{/each}
+          {reached < 0 ? condition : phase}
+        </td>
+        <td>{@render epoch(summary.term)}</td>
+        <td>{@render epoch(label)}</td>
+      </tr>
+    {/if}
+  {/each}
+</ReplicaTable>
 
 <style>
-  th,
-  td {
-    padding: 1px var(--s1);
-  }
-
-  thead th {
-    font-weight: var(--regular);
-  }
-
   .phase {
     width: 50%;
     white-space: nowrap;

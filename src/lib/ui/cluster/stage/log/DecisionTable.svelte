@@ -5,6 +5,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { instanceRows } from '#ui/cluster/model/consensus-instances.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import ReplicaTable from '#ui/cluster/protocols/ReplicaTable.svelte';
   import LogTable from './LogTable.svelte';
 
   /** What each replica has decided: its log, or in a protocol without one its instances or its keys. */
@@ -22,71 +23,49 @@
   {/await}
 {:else if instances}
   <ScrollRegion label={label ?? terms.logs} framed>
-    <table class="small" style:--columns={seats.length}>
-      <thead>
+    <ReplicaTable
+      corner="#"
+      cornerLabel={terms.entry}
+      columns={seats}
+      widthsPx={{ first: 44, other: 64 }}
+    >
+      {#each instanceRows(seats, rowsMax) as { instance, cells, isSplit } (instance)}
         <tr>
-          <th scope="col"><span class="unseen"><Text value={terms.entry} /></span>#</th>
-          {#each seats as { id, name, liar, stale } (id)}
-            <th scope="col" class:soft={stale}>
-              <Text value={name} />{#if liar}<span class="tone-fail">, lies</span>{/if}
-            </th>
+          <th class="number" scope="row">
+            <Text value={instance} />{#if isSplit}<span class="note tone-fail">differ</span>{/if}
+          </th>
+          {#each cells as cell, i (i)}
+            <td>
+              {#if cell}
+                {@const { input, decision, phase } = cell}
+                <span class="cell" class:decided={decision !== null}>
+                  <b class="number" style:background={eraColour(phase, terms.firstEra)}>
+                    <span class="unseen"><Text value={terms.era} /></span>
+                    <Text value={terms.eraMark(phase)} />
+                  </b>
+                  <span class="word">
+                    <Text value={decision === null ? 'open' : instances.values[decision]} />
+                  </span>
+                </span>
+                {#if input !== null}
+                  <span class="note soft"><Text value="input: {instances.values[input]}" /></span>
+                {/if}
+              {/if}
+            </td>
           {/each}
         </tr>
-      </thead>
-      <tbody>
-        {#each instanceRows(seats, rowsMax) as { instance, cells, isSplit } (instance)}
-          <tr>
-            <th class="number" scope="row">
-              <Text value={instance} />{#if isSplit}<span class="note tone-fail">differ</span>{/if}
-            </th>
-            {#each cells as cell, i (i)}
-              <td>
-                {#if cell}
-                  {@const { input, decision, phase } = cell}
-                  <span class="cell" class:decided={decision !== null}>
-                    <b class="number" style:background={eraColour(phase, terms.firstEra)}>
-                      <span class="unseen"><Text value={terms.era} /></span>
-                      <Text value={terms.eraMark(phase)} />
-                    </b>
-                    <span class="word">
-                      <Text value={decision === null ? 'open' : instances.values[decision]} />
-                    </span>
-                  </span>
-                  {#if input !== null}
-                    <span class="note soft"><Text value="input: {instances.values[input]}" /></span>
-                  {/if}
-                {/if}
-              </td>
-            {/each}
-          </tr>
-        {:else}
-          <tr><td class="soft" colspan={seats.length + 1}><Text value={terms.emptyLog} /></td></tr>
-        {/each}
-      </tbody>
-    </table>
+      {:else}
+        <tr><td class="soft" colspan={seats.length + 1}><Text value={terms.emptyLog} /></td></tr>
+      {/each}
+    </ReplicaTable>
   </ScrollRegion>
 {:else}
   <LogTable {...props} />
 {/if}
 
 <style>
-  table {
-    width: max(100%, 44px + var(--columns) * 64px);
-    table-layout: fixed;
-  }
-
-  th,
-  td {
-    padding-inline: 2px;
+  tr {
     vertical-align: top;
-  }
-
-  tr > :first-child {
-    width: 44px;
-  }
-
-  tbody tr {
-    border-top: 1px solid var(--line);
   }
 
   .cell {

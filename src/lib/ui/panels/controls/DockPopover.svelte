@@ -1,12 +1,13 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { lightDismiss, type PopoverFocus } from '#ui/base/kit/overlays/popover.ts';
   import ErrorBoundary from '#ui/base/kit/layout/ErrorBoundary.svelte';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
   /**
    * Stands above the dock, and covers none of it. It belongs to its parent element: a press or the focus outside that
-   * closes it, and so do Esc and its cross. The oldest browsers that we support have no `popover`.
+   * closes it, and so do Esc and its cross.
    */
   interface Props {
     readonly title: string;
@@ -16,8 +17,7 @@
     readonly side: 'left' | 'right';
     /** Whether the keyboard goes on in it when it opens. */
     readonly takesFocus?: boolean;
-    /** `inside`: the focus is in the parent, and must not get lost. */
-    readonly onClose: (focus: 'inside' | 'elsewhere') => void;
+    readonly onClose: (focus: PopoverFocus) => void;
     readonly children: Snippet;
   }
   const { title, isOpen, side, takesFocus = false, onClose, children }: Props = $props();
@@ -26,26 +26,11 @@
   $effect(() => {
     if (isOpen && takesFocus) popover.focus({ preventScroll: true });
   });
-
-  /** The answer to *Why?* is a dialog, after which people read on here. */
-  const isInDialog = ({ target }: Event) => target instanceof Element && target.closest('dialog');
-
-  function closeIfOutside(event: Event) {
-    if (!isOpen || isInDialog(event)) return;
-    if (!popover.parentElement?.contains(event.target as Node)) onClose('elsewhere');
-  }
-
-  function onkeydown(event: KeyboardEvent) {
-    if (!isOpen || event.key !== 'Escape' || isInDialog(event)) return;
-    event.preventDefault();
-    onClose('inside');
-  }
 </script>
-
-<svelte:document onpointerdown={closeIfOutside} onfocusin={closeIfOutside} {onkeydown} />
 
 <div
   bind:this={popover}
+  {@attach isOpen && lightDismiss(onClose)}
   class="popover {side}"
   hidden={!isOpen}
   role="group"
@@ -69,13 +54,7 @@
     width: min(33rem, 100%);
     max-height: min(40rem, 100dvh - var(--popover-floor));
     padding: 0 var(--s3) var(--s3);
-    overflow: auto;
-    overscroll-behavior: contain;
     background: var(--surface);
-    border: 1px solid var(--line-strong);
-    border-radius: var(--radius-l);
-    outline: none;
-    box-shadow: var(--lift);
     scrollbar-width: thin;
   }
 

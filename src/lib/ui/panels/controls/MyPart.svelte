@@ -3,6 +3,7 @@
   import type { Instances } from '#protocols/shared/contract/instances.ts';
   import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
   import type { ReplicaControls } from '#runtime/controls/actions.ts';
+  import type { PopoverFocus } from '#ui/base/kit/overlays/popover.ts';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { isReplicaDown } from '#ui/cluster/model/seat-view.ts';
@@ -43,7 +44,7 @@
   let opener: HTMLElement | undefined = $state();
   let isDetailOpen = $state(false);
 
-  function close(focus: 'inside' | 'elsewhere') {
+  function close(focus: PopoverFocus) {
     if (focus === 'inside') opener?.focus();
     isDetailOpen = false;
   }

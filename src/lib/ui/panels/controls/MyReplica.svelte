@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { ReplicaAction, ReplicaControls } from '#runtime/controls/actions.ts';
+  import type { PopoverFocus } from '#ui/base/kit/overlays/popover.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import LiePicker from '#ui/cluster/lies/LiePicker.svelte';
   import { getLieEditorOpener } from '#ui/cluster/lies/lie-editor-context.ts';
@@ -62,7 +63,7 @@
   }
 
   /** The keyboard goes on from the button that opened the popover. */
-  function close(focus: 'inside' | 'elsewhere' = 'inside') {
+  function close(focus: PopoverFocus = 'inside') {
     if (focus === 'inside') focusButton(opened);
     opened = null;
   }

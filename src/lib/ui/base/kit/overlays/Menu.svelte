@@ -3,6 +3,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import Icon from '../graphics/Icon.svelte';
   import type { IconName } from '../graphics/icons.ts';
+  import { lightDismiss, type PopoverFocus } from './popover.ts';
 
   /** A tool of a bar that opens a list of buttons. A press on one of them, Esc or a press outside closes it. */
   interface Props {
@@ -16,29 +17,16 @@
   }
   const { label, icon, waiting = 0, opensUp = false, children }: Props = $props();
   let isOpen = $state(false);
-  let menu: HTMLElement;
   let opener: HTMLElement;
 
   /** A sheet that one of the buttons opens gives the focus back to the opener. */
-  function close() {
+  function close(focus: PopoverFocus) {
     isOpen = false;
-    opener.focus({ preventScroll: true });
-  }
-
-  function closeIfOutside({ target }: Event) {
-    if (isOpen && !menu.contains(target as Node)) isOpen = false;
-  }
-
-  function onkeydown(event: KeyboardEvent) {
-    if (event.key !== 'Escape' || !isOpen) return;
-    event.preventDefault();
-    close();
+    if (focus === 'inside') opener.focus({ preventScroll: true });
   }
 </script>
 
-<svelte:document onpointerdown={closeIfOutside} onfocusin={closeIfOutside} {onkeydown} />
-
-<div class="menu" bind:this={menu}>
+<div class="menu">
   <button
     bind:this={opener}
     class="tool"
@@ -53,12 +41,13 @@
   </button>
   <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions (it receives the clicks of its buttons) -->
   <div
-    class="list stack tight"
+    {@attach isOpen && lightDismiss(close)}
+    class="list popover stack tight"
     class:closed={!isOpen}
     class:up={opensUp}
     role="group"
     aria-label={label}
-    onclick={({ target }) => isOpen && (target as Element).closest('button') && close()}
+    onclick={({ target }) => isOpen && (target as Element).closest('button') && close('inside')}
   >
     {@render children()}
   </div>
@@ -77,11 +66,6 @@
     width: min(20.5rem, 100vw - 2 * var(--s2));
     max-height: calc(100dvh - 60px);
     padding: var(--s2);
-    overflow: auto;
-    background: var(--raised);
-    border: 1px solid var(--line-strong);
-    border-radius: var(--radius-l);
-    box-shadow: var(--lift);
   }
 
   /* Not removed: a sheet that one of its buttons has opened stays visible. */

@@ -2,12 +2,13 @@
   import type { Snippet } from 'svelte';
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
   import type { LinkFaultChange } from '#runtime/controls/link-fault.ts';
+  import { lightDismiss, type PopoverFocus } from '#ui/base/kit/overlays/popover.ts';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import type { SeatView } from '#ui/cluster/model/seat-view.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import { clamp } from './geometry.ts';
   import { statusWordsOf } from './seat-look.ts';
-  import SeatPopover from './SeatPopover.svelte';
   import { cutOffIdsOf, linkToggleOf, type RingSide } from './sides.ts';
 
   /** What a person can do with a pressed replica. Each button is there only if its callback is. */
@@ -15,6 +16,7 @@
     readonly seat: SeatView;
     readonly sides: readonly RingSide[];
     readonly quorum: number;
+    /** The replica in the ring. It gets the focus back. */
     readonly anchor: HTMLElement;
     readonly onMove: ((seat: ReplicaId) => void) | undefined;
     readonly onLink: ((fault: LinkFaultChange) => void) | undefined;
@@ -39,9 +41,52 @@
       mine !== seat &&
       sides.some((side) => side.seats.includes(mine) && side.seats.includes(seat)),
   );
+  let popover: HTMLElement;
+
+  /** From the replica and from the edge of the window, in px. */
+  const gap = 10;
+
+  /** Beside the replica if there is room, else below or above it. It may leave the ring, which can be lower than it is. */
+  function show(element: HTMLElement) {
+    // Safari has popovers since version 17. Before, it is an ordinary fixed element.
+    element.showPopover?.();
+    const { width, height } = element.getBoundingClientRect();
+    const { left, right, top, bottom } = anchor.getBoundingClientRect();
+    const beside = [right + gap, left - gap - width].find((x) => x > 0 && x + width < innerWidth);
+    const stacked = bottom + gap + height < innerHeight ? bottom + gap : top - gap - height;
+    const x = beside ?? (left + right - width) / 2;
+    const y = beside === undefined ? stacked : (top + bottom - height) / 2;
+    element.style.left = `${clamp(x, gap, innerWidth - width - gap)}px`;
+    element.style.top = `${clamp(y, gap, innerHeight - height - gap)}px`;
+    (element.querySelector('button') ?? element).focus({ preventScroll: true });
+  }
+
+  function close(focus: PopoverFocus) {
+    // A button may have moved the focus on purpose.
+    const hasFocus = popover.contains(document.activeElement);
+    if (focus === 'inside' && hasFocus) anchor.focus({ preventScroll: true });
+    onClose();
+  }
 </script>
 
-<SeatPopover {seat} {status} {anchor} {onClose}>
+<svelte:window onresize={onClose} />
+
+<!-- svelte-ignore a11y_click_events_have_key_events (it receives the clicks of its buttons) -->
+<div
+  bind:this={popover}
+  {@attach show}
+  {@attach lightDismiss(close, anchor)}
+  class="popover"
+  popover="manual"
+  role="dialog"
+  tabindex="-1"
+  aria-label={seat.name}
+  onclick={({ target }) => (target as Element).closest('button, a') && close('inside')}
+>
+  <header>
+    <b><Text value="{seat.name}{seat.mine ? ' · you' : ''}" /></b>
+    <p class="small soft"><Text value={status} /></p>
+  </header>
   {#if onMove}
     <button type="button" onclick={() => onMove(seat.id)}>
       <Icon name="partition" />Move across
@@ -57,4 +102,40 @@
   {#if onOpen}
     <button type="button" onclick={() => onOpen(seat.id)}><Icon name="details" />Details</button>
   {/if}
-</SeatPopover>
+</div>
+
+<style>
+  .popover {
+    position: fixed;
+    inset: auto;
+    z-index: 7;
+    display: grid;
+    width: min(17rem, 100vw - 20px);
+    max-height: calc(100dvh - 20px);
+    margin: 0;
+    padding: var(--s1);
+    color: var(--ink);
+    font-size: var(--t-m);
+  }
+
+  header {
+    padding: var(--s1) var(--s2);
+    line-height: 1.3;
+    overflow-wrap: anywhere;
+  }
+
+  .popover > :global(:is(button, .button)) {
+    gap: var(--s3);
+    justify-content: flex-start;
+    padding-inline: var(--s2);
+    text-align: left;
+    background: none;
+    border-color: transparent;
+    outline-offset: -2px;
+    overflow-wrap: anywhere;
+  }
+
+  .popover > :global(:is(button, .button):hover) {
+    background: var(--sunken);
+  }
+</style>

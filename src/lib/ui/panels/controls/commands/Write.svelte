@@ -2,6 +2,7 @@
   import type { Snippet } from 'svelte';
   import { protocolNamed } from '#protocols/registry.ts';
   import type { ClientCommand, ReplicaControls } from '#runtime/controls/actions.ts';
+  import type { PopoverFocus } from '#ui/base/kit/overlays/popover.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { explainPendingCommand } from '#ui/cluster/model/explanations.ts';
   import { getPeopleDirectory } from '#ui/cluster/model/people-context.ts';
@@ -69,7 +70,7 @@
     field.focus();
   }
 
-  function close(focus: 'inside' | 'elsewhere') {
+  function close(focus: PopoverFocus) {
     // The field would open the keyboard of a phone. In the past it is read-only, and the button is disabled.
     if (focus === 'inside' && document.activeElement !== field) (past ? field : sendButton).focus();
     isOpen = false;

@@ -29,7 +29,11 @@ import {
   crowdedLineFindings,
 } from './setup/readability.ts';
 import { readSources, parseSource, type ParsedSource } from './setup/parsed-sources.ts';
-import { fontWeightFindings, phoneSizeFindings } from './setup/style-checks.ts';
+import {
+  fontWeightFindings,
+  phoneSizeFindings,
+  secondMechanismFindings,
+} from './setup/style-checks.ts';
 import {
   disabledTestFindings,
   evictionFindings,
@@ -359,6 +363,19 @@ hold('one file says how large a phone is', phoneSizeFindings, {
     '@media (max-width: 1160px) {',
     '@container (max-width: 240px) {',
     svelte('new MediaQuery(media.phone);'),
+  ].map(inScreen),
+});
+
+hold('there is one disclosure and one popover', secondMechanismFindings, {
+  bad: [
+    '<details><summary>More</summary></details>',
+    '<button aria-expanded={isOpen}>More</button> {#if isOpen}<p></p>{/if}',
+    '<svelte:document onpointerdown={closeIfOutside} />',
+    svelte(`document.addEventListener('focusin', closeIfOutside);`),
+  ].map(inScreen),
+  good: [
+    '<button aria-expanded={showsAll}>More lies</button>',
+    '<svelte:window {onkeydown} />',
   ].map(inScreen),
 });
 

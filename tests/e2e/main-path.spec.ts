@@ -174,6 +174,8 @@ test(
       /to \w+( and \w+)?\s*A proposal for [^:]+:\s*despite = the lie/,
     );
     await expect(caught).toContainText(/to \w+( and \w+)?\s*A proposal for [^:]+:\s*no command/);
+    const proposals = caught.getByRole('listitem').filter({ hasText: 'A proposal for' });
+    await press(proposals.getByRole('button', { name: 'Digests and signatures' }));
     await expect(caught.getByText(/^PRE-PREPARE: /)).toHaveCount(2);
 
     await setClockRate(rest, 1);

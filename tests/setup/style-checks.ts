@@ -1,4 +1,4 @@
-/** Checks that screens use the shared styles in src/lib/ui/base/kit/styles instead of values of their own. */
+/** Checks that screens use the shared styles and parts in src/lib/ui/base/kit instead of their own. */
 import type { ParsedSource } from './parsed-sources.ts';
 
 const mediaFile = 'src/lib/ui/base/kit/styles/media.ts';
@@ -40,4 +40,21 @@ export function phoneSizeFindings(source: ParsedSource): string[] {
   if (!source.path.startsWith('src/')) return [];
   const matches = [...source.text.matchAll(mediaQuery)].filter(([query]) => hasPhoneSize(query));
   return findings(source, matches, `use a name from ${mediaFile}`);
+}
+
+/** A native disclosure, or a button that expands the block right after it. */
+const ownDisclosure = /<details\b|aria-expanded=(?=((?!<\/button>)[^])*<\/button>\s*\{#if)/g;
+
+/** A listener for presses or the focus anywhere on the page, or the browser's own light dismiss. */
+const ownDismissal =
+  /<svelte:(document|window|body)\b.*\bon(pointerdown|mousedown|click|focusin)\b|\b(document|window)\b.*'(pointerdown|mousedown|focusin)'|\bpopovertarget\b/g;
+
+export function secondMechanismFindings(source: ParsedSource): string[] {
+  const { path, text } = source;
+  if (!/^src\/lib\/(ui|features|app)\//.test(path) || path.endsWith('/overlays/popover.ts'))
+    return [];
+  return [
+    ...findings(source, [...text.matchAll(ownDisclosure)], 'use Disclosure.svelte'),
+    ...findings(source, [...text.matchAll(ownDismissal)], 'use lightDismiss'),
+  ];
 }

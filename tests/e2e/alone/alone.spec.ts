@@ -107,6 +107,8 @@ test('[PB1, E1] a change to PBFT keeps the data, and its lying primary is convic
   await expectCommandDone(page, 'put despite = the lie');
   const caught = (await openDetails(page, 'Lies')).getByRole('list', { name: 'Convictions' });
   await expect(caught).toContainText('despite = the lie');
+  const proposals = caught.getByRole('listitem').filter({ hasText: 'A proposal for' });
+  await press(proposals.getByRole('button', { name: 'Digests and signatures' }));
   await expect(caught.getByText(/^PRE-PREPARE: /)).toHaveCount(2);
   await press(buttonNamed(page, 'Branches'));
   await press(page.getByRole('button', { name: /Cluster 1: Raft/ }));

@@ -95,7 +95,7 @@ test('a person opens the secret card, and the next step covers it again', async 
   await pressNext(page, 'Next step');
   await expect(page.getByRole('heading', { name: 'Who is the liar?' })).toBeVisible();
   await expect(card).toBeHidden();
-  await page.locator('summary', { hasText: 'Your secret card' }).press('Enter');
+  await page.getByRole('button', { name: 'Your secret card' }).press('Enter');
   await expect(card).toBeVisible();
   await expectClusterHidden(page);
 });

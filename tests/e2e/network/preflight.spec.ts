@@ -56,7 +56,7 @@ test(
       name: 'Network between these devices',
     });
     await expect(guest.getByRole('status')).toContainText(verdict);
-    await expect(guest.getByRole('button')).toHaveCount(0);
+    await expect(guest.getByRole('button')).toHaveText(['What each device can do']);
 
     await press(strip.getByRole('button', { name: 'Use these timeouts' }));
     await page.keyboard.press('Escape');

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Disclosure from '#ui/base/kit/layout/Disclosure.svelte';
   import { loadScenarioGalleries, type ScenarioLink } from '#ui/screens/alone/scenarios.ts';
   import { pluralize } from '#ui/base/kit/text/amounts.ts';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
@@ -27,12 +28,9 @@
         <h2 translate="no">{title}</h2>
         {@render list(scenarios)}
         {#if bugs.length > 0}
-          <details>
-            <summary class="soft">
-              <Text value="{pluralize(bugs.length, 'classic mistake')} to watch" />
-            </summary>
+          <Disclosure title="{pluralize(bugs.length, 'classic mistake')} to watch">
             {@render list(bugs)}
-          </details>
+          </Disclosure>
         {/if}
       </section>
     {/each}
@@ -59,12 +57,17 @@
   }
 
   a,
-  summary {
+  section :global(.toggle) {
     min-height: 44px;
     padding: var(--s2) var(--s3) var(--s2) var(--s4);
     border-top: 1px solid var(--line);
     text-decoration: none;
     outline-offset: -2px;
+  }
+
+  section :global(.toggle) {
+    color: var(--ink-soft);
+    border-radius: 0;
   }
 
   a:hover {

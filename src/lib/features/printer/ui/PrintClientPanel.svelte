@@ -86,8 +86,9 @@
   </button>
   {#if lackOfRoom}<p class="tone-fail small" role="alert"><Text value={lackOfRoom} /></p>{/if}
   <Disclosure
+    look="boxed"
     title="More"
-    chosen={rate === 1 ? 'clock, changes' : `your clock runs at ${formatClockRate(rate)}`}
+    summary={rate === 1 ? 'clock, changes' : `your clock runs at ${formatClockRate(rate)}`}
   >
     <div class="clock row small">
       <span class="soft" aria-hidden="true">Your clock</span>

@@ -81,7 +81,7 @@ export function timeBarAction(press: KeyPress, target: object): TimeBarAction | 
       !(is('[type=range], [readonly]') && [' ', 'Escape'].includes(press.key))) ||
     // The page itself has the focus when a button in a dialog was disabled.
     is('dialog, dialog *, :has(dialog[open])') ||
-    (press.key === ' ' && is('button, a, summary, [role=button]')) ||
+    (press.key === ' ' && is('button, a, [role=button]')) ||
     (press.key !== 'Escape' && is('[role=region], [role=log]'));
   return isTaken ? null : (timeActions[press.key] ?? null);
 }

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import Disclosure from '#ui/base/kit/layout/Disclosure.svelte';
   import { formatShortList } from '#ui/base/kit/text/names.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import type { SeatView } from '#ui/cluster/model/seat-view.ts';
@@ -69,25 +70,28 @@
       {/if}
       <SeeMoment momentIn={(run) => momentOfProof(run, conviction)} />
       {@render effect?.(conviction)}
-      <details>
-        <summary>Digests and signatures</summary>
-        <p><Text value="{kind}: {name} {claim}." /></p>
-        {#each statements as statement, i (i)}
-          <p class="mono">
-            <Text value="{statement.kind}: {statement.text}" />
-            <span class="soft" title={statement.signature}>
-              <Text value="signed {statement.signature.replace(/^0{16,}/, '').slice(0, 16)}…" />
-            </span>
+      <Disclosure title="Digests and signatures">
+        <div class="stack tight">
+          <p><Text value="{kind}: {name} {claim}." /></p>
+          {#each statements as statement, i (i)}
+            <p class="mono">
+              <Text value="{statement.kind}: {statement.text}" />
+              <span class="soft" title={statement.signature}>
+                <Text value="signed {statement.signature.replace(/^0{16,}/, '').slice(0, 16)}…" />
+              </span>
+            </p>
+          {/each}
+          {#if publicKey !== ''}
+            <p class="soft mono" title={publicKey}>
+              <Text value="key {publicKey.slice(0, 16)}…" />
+            </p>
+          {/if}
+          <p class="soft">
+            The signatures prove the digests. Commands and receivers are shown as replicas reported
+            them.
           </p>
-        {/each}
-        {#if publicKey !== ''}
-          <p class="soft mono" title={publicKey}><Text value="key {publicKey.slice(0, 16)}…" /></p>
-        {/if}
-        <p class="soft">
-          The signatures prove the digests. Commands and receivers are shown as replicas reported
-          them.
-        </p>
-      </details>
+        </div>
+      </Disclosure>
     </li>
   {/each}
 </ul>
@@ -144,9 +148,5 @@
     font-size: 1.6em;
     font-weight: var(--bold);
     line-height: 1;
-  }
-
-  details p {
-    margin-bottom: 0.4em;
   }
 </style>

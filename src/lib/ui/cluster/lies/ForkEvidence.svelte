@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Disclosure from '#ui/base/kit/layout/Disclosure.svelte';
   import type { ForkView } from '#ui/cluster/model/events/evidence-views.ts';
   import { firstTimeMatching } from '#ui/cluster/time/stage-history.ts';
   import { formatShortList } from '#ui/base/kit/text/names.ts';
@@ -44,12 +45,13 @@
     <Text value="The evidence cannot tell who lied: {fork.because}." />
   {/if}
 </p>
-<details>
-  <summary>Digests</summary>
-  {#each fork.ledgers as { holder, decided }, i (i)}<p class="mono">
-      <Text value="{holder}: {decided.text}" />
-    </p>{/each}
-</details>
+<div class="digests">
+  <Disclosure title="Digests">
+    {#each fork.ledgers as { holder, decided }, i (i)}<p class="mono">
+        <Text value="{holder}: {decided.text}" />
+      </p>{/each}
+  </Disclosure>
+</div>
 <SeeMoment momentIn={(run) => firstTimeMatching(run, ({ isForked }) => isForked)} />
 
 <style>
@@ -60,7 +62,7 @@
   }
 
   .ledgers,
-  details {
+  .digests {
     font-size: 0.87em;
   }
 

@@ -6,6 +6,7 @@
     type LinkFaultChange,
     type LinkFault,
   } from '#runtime/controls/link-fault.ts';
+  import Disclosure from '#ui/base/kit/layout/Disclosure.svelte';
   import type { SeatView } from '#ui/cluster/model/seat-view.ts';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
@@ -29,35 +30,29 @@
     {#each peers as peer (peer.id)}
       {@const fault = faultOf.get(peer.id) ?? noLinkFault(peer.id)}
       {@const faultSummary = describeLinkFault(fault)}
-      <li class:open={opened === peer.id}>
-        <div class="link">
-          <button
-            class="quiet name"
-            type="button"
-            aria-expanded={opened === peer.id}
-            onclick={() => (opened = opened === peer.id ? null : peer.id)}
-          >
-            <span class="turn"><Icon name="down" size={16} /></span>
-            <span class="to ellipsis" translate="no">{peer.name}</span>
-            <span class="small words" class:hurt={faultSummary !== ''}>
-              <Text value={faultSummary === '' ? 'no fault' : faultSummary} />
-            </span>
-          </button>
-          <button
-            class="cut"
-            type="button"
-            aria-pressed={fault.cut === 'both'}
-            aria-label={fault.cut === 'both'
-              ? `Heal the cut to ${peer.name}`
-              : `Cut off ${peer.name}`}
-            onclick={() => onChange({ peer: peer.id, cut: fault.cut === 'both' ? null : 'both' })}
-          >
-            <Icon name={fault.cut === 'both' ? 'heal' : 'cut'} /><Text
-              value={fault.cut === 'both' ? 'Heal' : 'Cut'}
-            />
-          </button>
-        </div>
-        {#if opened === peer.id}<LinkFaultEditor {fault} name={peer.name} {onChange} />{/if}
+      <li class:open={opened === peer.id} class:hurt={faultSummary !== ''}>
+        <Disclosure
+          title={peer.name}
+          summary={faultSummary || 'no fault'}
+          bind:isOpen={() => opened === peer.id, (isOpen) => (opened = isOpen ? peer.id : null)}
+        >
+          {#snippet action()}
+            <button
+              class="cut"
+              type="button"
+              aria-pressed={fault.cut === 'both'}
+              aria-label={fault.cut === 'both'
+                ? `Heal the cut to ${peer.name}`
+                : `Cut off ${peer.name}`}
+              onclick={() => onChange({ peer: peer.id, cut: fault.cut === 'both' ? null : 'both' })}
+            >
+              <Icon name={fault.cut === 'both' ? 'heal' : 'cut'} /><Text
+                value={fault.cut === 'both' ? 'Heal' : 'Cut'}
+              />
+            </button>
+          {/snippet}
+          <LinkFaultEditor {fault} name={peer.name} {onChange} />
+        </Disclosure>
       </li>
     {/each}
   </ul>
@@ -77,45 +72,21 @@
     background: var(--sunken);
   }
 
-  .link {
-    display: flex;
-    gap: var(--s2);
-  }
-
-  .name {
-    flex: 1;
-    min-width: 0;
-    justify-content: flex-start;
+  li :global(.toggle) {
     padding-inline: var(--s1);
+    font-weight: var(--semibold);
+    overflow-wrap: anywhere;
   }
 
-  .to {
-    flex: none;
-    max-width: 9em;
-  }
-
-  .words {
-    flex: 1;
-    min-width: 0;
-    font-weight: var(--regular);
-    color: var(--ink-faint);
-    text-align: right;
+  li :global(.summary) {
+    flex-basis: 5em;
+    font-size: var(--t-s);
     line-height: 1.2;
   }
 
-  .hurt {
+  .hurt :global(.summary) {
     color: var(--fail);
     font-weight: var(--semibold);
-  }
-
-  .turn {
-    display: grid;
-    rotate: -90deg;
-    color: var(--ink-faint);
-  }
-
-  .open .turn {
-    rotate: none;
   }
 
   .cut {

@@ -3,6 +3,7 @@
   import { hasLog } from '#protocols/shared/contract/protocol.ts';
   import { defaultRoomSwitches, protocolNamed, roomFamilies } from '#protocols/registry.ts';
   import type { EpochChoice } from './epoch-choice.ts';
+  import Disclosure from '#ui/base/kit/layout/Disclosure.svelte';
   import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
   import type { LobbyMember } from '#ui/cluster/model/members.ts';
   import type { SeatView } from '#ui/cluster/model/seat-view.ts';
@@ -11,7 +12,6 @@
   import { startLabel } from './epoch-text.ts';
   import { planSeats } from './seat-plan.ts';
   import SeatStepper from './SeatStepper.svelte';
-  import SettingRow from './SettingRow.svelte';
   import RulesPicker from './RulesPicker.svelte';
   import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
@@ -97,7 +97,7 @@
     seats={seatPlan.size}
     defaultSwitches={defaultRoomSwitches}
   >
-    <SettingRow title="Seats" chosen={formatShortList(seatNames)}>
+    <Disclosure look="setting" title="Seats" summary={formatShortList(seatNames)}>
       <fieldset>
         <legend>Who gets a seat</legend>
         <ul>
@@ -123,8 +123,12 @@
         />
         <p class="small soft">New bots take the free seats.</p>
       </div>
-    </SettingRow>
-    <SettingRow title="Keys and values" chosen={isCarried ? 'carried over' : 'started empty'}>
+    </Disclosure>
+    <Disclosure
+      look="setting"
+      title="Keys and values"
+      summary={isCarried ? 'carried over' : 'started empty'}
+    >
       {#if running.isUnordered}
         <p class="small">The copies may differ, so the next cluster starts empty.</p>
       {:else}
@@ -145,7 +149,7 @@
           fixed={false}
         />
       {/if}
-    </SettingRow>
+    </Disclosure>
   </RulesPicker>
 
   {#if seated.length < chosen.length}

@@ -1,10 +1,10 @@
 <script lang="ts" generics="Name extends RoomProtocolName">
   import type { Snippet } from 'svelte';
   import { type Family, type RoomProtocolName, protocolNamed } from '#protocols/registry.ts';
+  import Disclosure from '#ui/base/kit/layout/Disclosure.svelte';
   import RadioCards from '#ui/base/kit/controls/RadioCards.svelte';
   import { optionTitles } from './epoch-text.ts';
   import ProtocolSwitchPicker from './ProtocolSwitchPicker.svelte';
-  import SettingRow from './SettingRow.svelte';
 
   /** The forms and switches of the chosen protocol, after the screen's own options. */
   interface Props {
@@ -37,7 +37,7 @@
   const summary = $derived([...optionTitles(chosen, switches), ...alsoOn].join(', '));
 </script>
 
-<SettingRow title="Options" chosen={summary || 'none'}>
+<Disclosure look="setting" title="Options" summary={summary || 'none'}>
   {@render children?.()}
   {#if forms.length > 1}
     <RadioCards legend="Which {title}" choices={forms} {chosen} {onChoose} {fixed} />
@@ -49,4 +49,4 @@
       If it kept them, it could know all coins and read whatever is encrypted with these keys.
     </p>
   {/if}
-</SettingRow>
+</Disclosure>

@@ -28,7 +28,7 @@
     readonly seats: number;
     /** The switches that the choice of a protocol turns on. Absent: none. */
     readonly defaultSwitches?: (protocol: Name) => readonly string[];
-    /** More `SettingRow`s. */
+    /** More rows of settings. */
     readonly children?: Snippet;
   }
   let {

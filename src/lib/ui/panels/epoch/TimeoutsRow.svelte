@@ -1,11 +1,11 @@
 <script lang="ts">
   import { clusterTiming, type PaceChoice } from '#protocols/shared/contract/timing.ts';
   import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
+  import Disclosure from '#ui/base/kit/layout/Disclosure.svelte';
   import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
   import RadioCards from '#ui/base/kit/controls/RadioCards.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { timeoutProfiles, timeoutsTitle } from './epoch-text.ts';
-  import SettingRow from './SettingRow.svelte';
 
   /** Chooses the timing profile of a cluster. Each choice says what it is good for. */
   interface Props {
@@ -36,7 +36,7 @@
   );
 </script>
 
-<SettingRow title="Timeouts" chosen={timeoutsTitle(chosen)}>
+<Disclosure look="setting" title="Timeouts" summary={timeoutsTitle(chosen)}>
   <RadioCards
     legend="How long replicas wait for each other"
     {choices}
@@ -54,4 +54,4 @@
       </span>
     {/snippet}
   </RadioCards>
-</SettingRow>
+</Disclosure>

@@ -27,7 +27,7 @@
     onConfirm={() => actions.formGroupAnew(number)}
   />
 </div>
-<Disclosure title="Members" chosen="remove a person">
+<Disclosure look="boxed" title="Members" summary="remove a person">
   <ul>
     {#each split.groups[number - 1] ?? [] as member (member)}
       <li class="listed">

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Disclosure from '#ui/base/kit/layout/Disclosure.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { joinHintsFor } from './join-help.ts';
 
@@ -6,17 +7,18 @@
   const { url, open }: { readonly url: string; readonly open: boolean } = $props();
 </script>
 
-<details class="small" {open}>
-  <summary>If phones cannot join</summary>
-  <ul>
-    {#each joinHintsFor(url) as hint, i (hint)}
-      <li data-spare={-i}><Text value={hint} /></li>
-    {/each}
-  </ul>
-</details>
+<div class="small">
+  <Disclosure title="If phones cannot join" isOpen={open}>
+    <ul>
+      {#each joinHintsFor(url) as hint, i (hint)}
+        <li data-spare={-i}><Text value={hint} /></li>
+      {/each}
+    </ul>
+  </Disclosure>
+</div>
 
 <style>
-  summary {
+  div :global(.toggle) {
     font-weight: var(--semibold);
   }
 

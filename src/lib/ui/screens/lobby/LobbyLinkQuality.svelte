@@ -1,6 +1,8 @@
 <script lang="ts">
   import { clusterTiming, type MeasuredPace } from '#protocols/shared/contract/timing.ts';
   import { protocolNamed } from '#protocols/registry.ts';
+  import Disclosure from '#ui/base/kit/layout/Disclosure.svelte';
+  import ScrollRegion from '#ui/base/kit/layout/ScrollRegion.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
   import type { LobbyMember } from '#ui/cluster/model/members.ts';
@@ -28,8 +30,6 @@
   /** A larger table does not fit a phone. The worst pairs are shown instead. */
   const tableMax = 7;
   const worstShown = 5;
-  /** Closed sections are not drawn: with 31 members the table has a thousand cells. */
-  let [pairsOpen, devicesOpen] = $state([false, false]);
 
   const pairs = $derived(
     pairLinkQualitiesOf(members).filter(({ linked }) => linked || !header.relayed),
@@ -62,14 +62,12 @@
         </li>
       {/each}
     </ol>
-    <details bind:open={pairsOpen}>
-      <summary><Text value="All {pairs.length} pairs" /></summary>
-      {#if pairsOpen}<RoundTripMatrix {members} {pairs} />{/if}
-    </details>
+    <Disclosure title="All {pairs.length} pairs">
+      <RoundTripMatrix {members} {pairs} />
+    </Disclosure>
   {/if}
-  <details bind:open={devicesOpen}>
-    <summary>What each device can do</summary>
-    {#if devicesOpen}
+  <Disclosure title="What each device can do">
+    <ScrollRegion role="group" label="Devices">
       <table class="small">
         <thead>
           <tr>
@@ -93,8 +91,8 @@
           {/each}
         </tbody>
       </table>
-    {/if}
-  </details>
+    </ScrollRegion>
+  </Disclosure>
 
   {#if proposal !== null && header.facilitator}
     <div class="proposal row wrap spread">
@@ -124,16 +122,8 @@
     border-top: 1px solid var(--line);
   }
 
-  summary {
-    min-height: 32px;
+  section :global(.toggle) {
     font-size: var(--t-s);
-    line-height: 32px;
-    cursor: pointer;
-  }
-
-  details {
-    min-width: 0;
-    overflow: auto;
   }
 
   th,
@@ -152,12 +142,5 @@
 
   .proposal p {
     flex: 1 1 14em;
-  }
-
-  @media (pointer: coarse) {
-    summary {
-      min-height: var(--touch);
-      line-height: var(--touch);
-    }
   }
 </style>

@@ -1,10 +1,10 @@
 <script lang="ts">
   import { roomFamilies } from '#protocols/registry.ts';
+  import Disclosure from '#ui/base/kit/layout/Disclosure.svelte';
   import RadioCards from '#ui/base/kit/controls/RadioCards.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import OptionsRow from '#ui/panels/epoch/OptionsRow.svelte';
   import ProtocolPicker from '#ui/panels/epoch/ProtocolPicker.svelte';
-  import SettingRow from '#ui/panels/epoch/SettingRow.svelte';
   import TimeoutsRow from '#ui/panels/epoch/TimeoutsRow.svelte';
   import {
     membersWithOwnDevice,
@@ -59,7 +59,11 @@
   />
 {/if}
 <div>
-  <SettingRow title="Seat or screen" chosen={wantsSeat ? 'I take a seat' : 'I am a screen'}>
+  <Disclosure
+    look="setting"
+    title="Seat or screen"
+    summary={wantsSeat ? 'I take a seat' : 'I am a screen'}
+  >
     <RadioCards
       legend="This tab"
       choices={seatChoices}
@@ -67,7 +71,7 @@
       onChoose={(name) => actions.chooseSeat(name === 'seat')}
       fixed={false}
     />
-  </SettingRow>
+  </Disclosure>
   <TimeoutsRow
     protocol={header.protocol}
     seats={view.seatPlan.size}

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { RoomFilesState, RoomFiles } from '#runtime/room/files/room-files.ts';
   import { sourceCharactersMax } from '#protocols/shared/contract/sandbox.ts';
-  import Panel from '#ui/base/kit/layout/Panel.svelte';
+  import Disclosure from '#ui/base/kit/layout/Disclosure.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import type { LobbyMember } from '#ui/cluster/model/members.ts';
   import OpenFileButton from './OpenFileButton.svelte';
@@ -31,7 +31,12 @@
   const isMine = $derived(members.some(({ id, mine }) => mine && id === offer?.from));
 </script>
 
-<Panel title="Everybody’s files" summary="{done} of {rows.length} passed all" {open}>
+<Disclosure
+  look="card"
+  title="Everybody’s files"
+  summary="{done} of {rows.length} passed all"
+  isOpen={open}
+>
   <div class="stack small" role="group" aria-label="Everybody’s files">
     <table class="ruled">
       <thead>
@@ -76,7 +81,7 @@
       {/if}
     </div>
   </div>
-</Panel>
+</Disclosure>
 
 <style>
   .stack {

@@ -7,7 +7,7 @@
     type StudentDraft,
   } from '#runtime/room/files/seat-file.ts';
   import { CodeDraft } from '#features/own-code/ui/editor/draft.svelte.ts';
-  import Panel from '#ui/base/kit/layout/Panel.svelte';
+  import Disclosure from '#ui/base/kit/layout/Disclosure.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import type { SeatView } from '#ui/cluster/model/seat-view.ts';
   import { raftDraftName } from './student-draft.ts';
@@ -50,7 +50,7 @@
   }
 </script>
 
-<Panel title="My file" summary={isOffered ? 'a file is offered' : name}>
+<Disclosure look="card" title="My file" summary={isOffered ? 'a file is offered' : name} isOpen>
   <div class="stack small" role="group" aria-label="My file">
     {#if offer && isOffered}
       {#key offer.source}
@@ -99,7 +99,7 @@
       {#if file.origin !== 'sample'}<ConsoleOutput {prints} {seats} />{/if}
     {/if}
   </div>
-</Panel>
+</Disclosure>
 
 {#if isEditing}
   <FileSheetLoader {files} {file} {halt} {isSeated} onClose={() => (isEditing = false)} />

@@ -88,7 +88,7 @@
       onChoose={(i) => change({ nodes: sizes[i] ?? nodes })}
     />
   </div>
-  <Disclosure title="Protocols" chosen="{list(titles)}.">
+  <Disclosure look="boxed" title="Protocols" summary="{list(titles)}.">
     <div class="chips" role="group" aria-label="Protocols">
       {#each comparableProtocols as name (name)}
         {@const checked = protocols.includes(name)}
@@ -122,7 +122,7 @@
         waits 1.5 s for its leader, or up to 3 s if its protocol draws that time at random."
       />{/if}
   </p>
-  <Disclosure title="Protocols without clients" chosen="single decisions.">
+  <Disclosure look="boxed" title="Protocols without clients" summary="single decisions.">
     <SingleDecisionTable {nodes} />
   </Disclosure>
 </Page>

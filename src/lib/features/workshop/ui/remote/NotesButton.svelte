@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Disclosure from '#ui/base/kit/layout/Disclosure.svelte';
   import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
 
@@ -13,15 +14,8 @@
 
 {#if isOpen}
   <Sheet title="Notes for the facilitator" onClose={() => (isOpen = false)}>
-    <details>
-      <summary>Show the notes. They give the answer away.</summary>
+    <Disclosure title="Show the notes. They give the answer away.">
       {#await import('./Notes.svelte') then { default: Notes }}<Notes {lessons} />{/await}
-    </details>
+    </Disclosure>
   </Sheet>
 {/if}
-
-<style>
-  summary {
-    padding-block: var(--s2);
-  }
-</style>

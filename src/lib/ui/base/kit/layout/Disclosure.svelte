@@ -2,48 +2,167 @@
   import type { Snippet } from 'svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import Icon from '../graphics/Icon.svelte';
+  import type { IconName } from '../graphics/icons.ts';
+  import ErrorBoundary from './ErrorBoundary.svelte';
 
-  /** One line that says what is chosen. A press on it shows the choices. */
+  /** A line that shows or hides the content below it. Hidden content is not drawn. */
   interface Props {
     readonly title: string;
-    readonly chosen: string;
+    /** A few words about the content, such as what is chosen in it. */
+    readonly summary?: string;
+    /** `plain`: like the text around it. `boxed`: a wide button. `setting`: a row of a list. `card`: a titled section. */
+    readonly look?: 'plain' | 'boxed' | 'setting' | 'card';
+    /** In the place of the arrow. */
+    readonly icon?: IconName;
+    isOpen?: boolean;
+    /** A control at the end of the line. */
+    readonly action?: Snippet;
     readonly children: Snippet;
   }
-  const { title, chosen, children }: Props = $props();
-  let open = $state(false);
+  let {
+    title,
+    summary = '',
+    look = 'plain',
+    icon,
+    isOpen = $bindable(false),
+    action,
+    children,
+  }: Props = $props();
+
+  function reveal(content: HTMLElement) {
+    content.parentElement?.scrollIntoView({ block: 'nearest' });
+  }
 </script>
 
-<div class="fold">
-  <button type="button" aria-expanded={open} onclick={() => (open = !open)}>
-    <span><strong><Text value="{title}:" /></strong> <Text value={chosen} /></span>
-    <span class="turn" class:open><Icon name="down" size={16} /></span>
+{#snippet toggle(note: string)}
+  <button
+    class="toggle"
+    class:quiet={look !== 'boxed'}
+    type="button"
+    aria-expanded={isOpen}
+    onclick={() => (isOpen = !isOpen)}
+  >
+    <span class="sign" class:arrow={!icon}><Icon name={icon ?? 'down'} size={16} /></span>
+    <span class="words">
+      <Text value={look === 'boxed' ? `${title}:` : title} />
+      {#if note}<span class="summary" class:ellipsis={look === 'setting'}>
+          <Text value={note} />
+        </span>{/if}
+    </span>
   </button>
-  {#if open}{@render children()}{/if}
+{/snippet}
+
+<div class="disclosure {look}" class:surface={look === 'card'}>
+  <div class="row">
+    {#if look === 'card'}
+      <h2>{@render toggle('')}</h2>
+      <p class="summary small number"><Text value={summary} /></p>
+    {:else}{@render toggle(summary)}{/if}
+    {@render action?.()}
+  </div>
+  {#if isOpen}
+    <div class="content" {@attach look === 'setting' && reveal}>
+      <ErrorBoundary>{@render children()}</ErrorBoundary>
+    </div>
+  {/if}
 </div>
 
 <style>
-  .fold {
-    display: grid;
-    gap: var(--s4);
+  .disclosure {
+    min-width: 0;
+  }
+
+  button,
+  .words,
+  .summary {
+    flex: 1;
     min-width: 0;
   }
 
   button {
-    justify-content: space-between;
-    width: 100%;
-    font-weight: var(--regular);
     text-align: left;
-    text-wrap: pretty;
+    outline-offset: -2px;
   }
 
-  .turn {
+  .words {
+    display: flex;
+    gap: var(--s2);
+    align-items: center;
+  }
+
+  .summary {
+    color: var(--ink-soft);
+    font-weight: var(--regular);
+    text-align: right;
+  }
+
+  /* A long summary must not make the list wider. */
+  .ellipsis {
+    width: 0;
+  }
+
+  .sign {
     display: grid;
-    flex: none;
     color: var(--ink-soft);
     transition: rotate 120ms;
   }
 
-  .open {
+  /* Before the title, the arrow points right or down. After it, down or up. */
+  :is(.plain, .card) > .row [aria-expanded='false'] .arrow {
+    rotate: -90deg;
+  }
+
+  :is(.boxed, .setting) > .row .arrow {
+    order: 1;
+  }
+
+  :is(.boxed, .setting) > .row [aria-expanded='true'] .arrow {
     rotate: 180deg;
+  }
+
+  /* With `:where`, so that a parent's style for `.toggle` wins. */
+  :where(.plain > .row, h2) > button {
+    gap: var(--s1);
+    padding: 0;
+    font-weight: inherit;
+    background: none;
+  }
+
+  .boxed > .row .words {
+    display: block;
+  }
+
+  .boxed > .content {
+    display: grid;
+    gap: var(--s4);
+    padding-top: var(--s4);
+  }
+
+  .setting {
+    border-top: 1px solid var(--line);
+  }
+
+  .setting > .row button {
+    min-height: max(40px, var(--touch));
+    padding-inline: var(--s1);
+  }
+
+  .setting > .content {
+    display: grid;
+    gap: var(--s2);
+    padding-bottom: var(--s3);
+  }
+
+  .card {
+    padding-inline: var(--s3);
+  }
+
+  .card > .content {
+    padding-bottom: var(--s3);
+  }
+
+  h2 {
+    display: flex;
+    font-size: var(--t-m);
   }
 </style>

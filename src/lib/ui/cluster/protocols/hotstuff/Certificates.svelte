@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Disclosure from '#ui/base/kit/layout/Disclosure.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import {
     certificatesTitle,
@@ -16,45 +17,45 @@
   const { n, quorum, aggregate }: Props = $props();
 </script>
 
-<details>
-  <summary><Text value={certificatesTitle(quorum, aggregate)} /></summary>
-  <table class="small number ruled" translate="no">
-    <thead>
-      <tr>
-        <th scope="col">Form</th>
-        <th scope="col">Signatures</th>
-        <th scope="col" class="right">Bytes</th>
-      </tr>
-    </thead>
-    <tbody>
-      {#each certificateFormRows(n, quorum, aggregate) as { form, signatures, bytes, chosen } (form)}
-        <tr class:chosen>
-          <th scope="row">{form}{chosen ? ', here' : ''}</th>
-          <td>{signatures}</td>
-          <td class="right">{bytes}</td>
+<div>
+  <Disclosure title={certificatesTitle(quorum, aggregate)}>
+    <table class="small number ruled" translate="no">
+      <thead>
+        <tr>
+          <th scope="col">Form</th>
+          <th scope="col">Signatures</th>
+          <th scope="col" class="right">Bytes</th>
         </tr>
-      {/each}
-    </tbody>
-  </table>
-  <p class="soft">
-    <Text
-      value="The bytes are the signatures and a bitmap of the signers. An aggregate is smaller, but
+      </thead>
+      <tbody>
+        {#each certificateFormRows(n, quorum, aggregate) as { form, signatures, bytes, chosen } (form)}
+          <tr class:chosen>
+            <th scope="row">{form}{chosen ? ', here' : ''}</th>
+            <td>{signatures}</td>
+            <td class="right">{bytes}</td>
+          </tr>
+        {/each}
+      </tbody>
+    </table>
+    <p class="soft">
+      <Text
+        value="The bytes are the signatures and a bitmap of the signers. An aggregate is smaller, but
       a BLS signature takes much longer to check than an Ed25519 signature."
-    />
-  </p>
-  {#each certificateEvidenceTexts(n) as text (text)}
-    <p><Text value={text} /></p>
-  {/each}
-</details>
+      />
+    </p>
+    {#each certificateEvidenceTexts(n) as text (text)}
+      <p><Text value={text} /></p>
+    {/each}
+  </Disclosure>
+</div>
 
 <style>
-  details {
+  div {
     padding: var(--s2) 0;
     border-top: 1px solid var(--line);
   }
 
-  summary {
-    cursor: pointer;
+  div :global(.toggle) {
     font-weight: var(--semibold);
   }
 

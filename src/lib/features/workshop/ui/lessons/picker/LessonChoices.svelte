@@ -5,6 +5,7 @@
   import { builtInAgendas } from '#features/workshop/lessons/content/index.ts';
   import type { Lesson } from '#features/workshop/lessons/lesson.ts';
   import { hasSecretCards } from '#features/workshop/lessons/lesson-run.ts';
+  import Disclosure from '#ui/base/kit/layout/Disclosure.svelte';
   import { pluralize } from '#ui/base/kit/text/amounts.ts';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
@@ -135,10 +136,9 @@
       <a href="#/agendas" target="_blank">Make or change an agenda</a>
       <span class="soft">in a new tab. It then appears here.</span>
     </p>
-    <details>
-      <summary>Open a link or a file</summary>
+    <Disclosure title="Open a link or a file">
       <OpenAgendaForm onOpen={(agenda) => (shown = { agenda, isForeign: true })} />
-    </details>
+    </Disclosure>
     <h3>One lesson</h3>
     <p class="soft">
       Each lesson starts a new, empty cluster. Bots fill free seats, and everybody answers the

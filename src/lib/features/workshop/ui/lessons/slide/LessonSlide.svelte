@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { ComponentProps, Snippet } from 'svelte';
   import type { LessonActions, LessonView } from '../view.ts';
+  import Disclosure from '#ui/base/kit/layout/Disclosure.svelte';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import { fitToHeight } from '#ui/base/kit/layout/fit-to-height.ts';
-  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import { setGlossarySubject } from '#ui/base/kit/glossary/subject-context.ts';
   import { bankDictionary } from '#features/banks/ui/glossary.ts';
   import { printerDictionary } from '#features/printer/ui/glossary.ts';
@@ -72,8 +72,13 @@
   const toCard: LessonActions = {
     answer: (answer) => actions.answer(answer),
     undo: () => actions.undo(),
-    press: () => (isCardOpen = isCardSeen = true),
+    press: () => setCardOpen(true),
   };
+
+  function setCardOpen(isOpen: boolean) {
+    isCardOpen = isOpen;
+    isCardSeen ||= isOpen;
+  }
 </script>
 
 <SlideLayout {isWall} {notes} {foot} isCaptionFirst={record !== null && !view.item}>
@@ -100,17 +105,15 @@
       {@attach isWall && fitToHeight}
     >
       {#if secrets.length}
-        <details
-          bind:open={isCardOpen}
-          ontoggle={({ currentTarget }) => (isCardSeen ||= currentTarget.open)}
-        >
-          <summary>
-            <Icon name="lock" size={16} /><Text
-              value={room ? 'Your secret card. Hide your screen, then tap.' : 'What they say'}
-            />
-          </summary>
-          {#each secrets as text (text)}<p><Text value={text} /></p>{/each}
-        </details>
+        <div class="secret" class:open={isCardOpen}>
+          <Disclosure
+            title={room ? 'Your secret card. Hide your screen, then tap.' : 'What they say'}
+            icon="lock"
+            bind:isOpen={() => isCardOpen, setCardOpen}
+          >
+            {#each secrets as text (text)}<p><Text value={text} /></p>{/each}
+          </Disclosure>
+        </div>
       {/if}
       {#if question}
         {#if view.scene}
@@ -220,7 +223,7 @@
     }
   }
 
-  details {
+  .secret {
     padding: 0 var(--s3);
     font-weight: var(--semibold);
     background: var(--raised);
@@ -229,18 +232,15 @@
   }
 
   /* All cards are equally large. */
-  details[open] {
+  .secret.open {
     min-height: 12em;
   }
 
-  summary {
-    display: flex;
+  .secret :global(.toggle) {
     gap: var(--s2);
-    align-items: center;
     min-height: 3em;
     padding-block: var(--s2);
     color: var(--ink-soft);
-    cursor: pointer;
   }
 
   @media (--short) {

@@ -49,6 +49,7 @@
   /* The popover grows upwards. At its lower end, these buttons stay under the finger. */
   .buttons {
     position: sticky;
+    z-index: 1;
     bottom: calc(-1 * var(--s3));
     display: flex;
     order: 1;

@@ -43,7 +43,7 @@ export function phoneSizeFindings(source: ParsedSource): string[] {
 }
 
 /** A native disclosure, or a button that expands the block right after it. */
-const ownDisclosure = /<details\b|aria-expanded=(?=((?!<\/button>)[^])*<\/button>\s*\{#if)/g;
+const ownDisclosure = /<details\b|aria-expanded=\{(\w+)\}(?=.*<\/button>\s*\{#if \1\})/gs;
 
 /** A listener for presses or the focus anywhere on the page, or the browser's own light dismiss. */
 const ownDismissal =

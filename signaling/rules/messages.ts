@@ -112,7 +112,7 @@ export const linkedMembersSchema = v.pipe(
   v.maxLength(policyLimits.admittedMax),
 );
 
-/** The build of a tab, such as `0.3.0+5f0c2a91d7e4`. The server only compares versions, and shows them to nobody. */
+/** The build of a tab, such as `0.4.0+5f0c2a91d7e4`. The server only compares versions, and shows them to nobody. */
 export const buildVersionSchema = v.pipe(v.string(), v.regex(/^[\w.+-]{0,64}$/));
 
 /** The fields of every entry. */

@@ -3,7 +3,7 @@
 /** Set by the build (`vite.config.ts`). */
 declare const __VERSION__: string | undefined;
 
-/** The release and a digest of the sources, such as `0.3.0+5f0c2a91d7e4`. Empty in code that was not built. */
+/** The release and a digest of the sources, such as `0.4.0+5f0c2a91d7e4`. Empty in code that was not built. */
 export const buildVersion = typeof __VERSION__ === 'string' ? __VERSION__ : '';
 
 /** The version in package.json, such as `0.2.0`. CHANGELOG.md says what it contains. */

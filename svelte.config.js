@@ -16,8 +16,9 @@ const hashesOf = (html) =>
       /** @type {const} */ (`sha256-${createHash('sha256').update(script).digest('base64')}`),
   );
 
-/** The service worker keeps no pictures for the README or for previews, and nothing that only other pages show. */
-const notKept = /^(pictures\/|\w+\.html|service-worker\.js|_app\/(version|on-demand))/;
+/** The service worker keeps no pictures for the README or for previews, no licences, and nothing that only other pages show. */
+const notKept =
+  /^(pictures\/|\w+\.html|licences\.txt|service-worker\.js|_app\/(version|on-demand))/;
 
 /** Lists the files that the service worker keeps beside the page. SvelteKit's own list lacks those of the workers. */
 function listFiles() {

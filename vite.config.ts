@@ -4,6 +4,7 @@ import svelteConfig from './svelte.config.js';
 import { computeCodeVersion } from './src/lib/runtime/replay/code-version.ts';
 import { chunkSplittingPlugin } from './src/lib/app/shell/vite-plugin.ts';
 import { embedPlugin } from './src/lib/app/embed/vite-plugin.ts';
+import { licencePlugins } from './src/lib/app/licences/vite-plugin.ts';
 import { expandMediaQueries } from './src/lib/ui/base/kit/styles/media.ts';
 import { raftApiPlugin } from './src/lib/runtime/sandbox/vite-plugin.ts';
 import { buildTarget } from './src/lib/runtime/version/browsers.mjs';
@@ -56,6 +57,7 @@ const sodiumChunk: Plugin = {
 
 const version = svelteConfig.kit?.version?.name ?? '';
 const fileLists = fileListPlugins(version);
+const licences = licencePlugins();
 /** A slow machine is no reason for a warning. */
 const checks = { bundlerTimings: false };
 
@@ -68,6 +70,7 @@ export default defineConfig({
     chunkSplittingPlugin(),
     raftApiPlugin(),
     fileLists.page,
+    licences.page,
   ],
   // simple-peer's main entry expects Node's globals; its own browser bundle does not.
   resolve: {
@@ -90,7 +93,7 @@ export default defineConfig({
   },
   worker: {
     format: 'es',
-    plugins: () => [fileLists.worker, sodiumChunk],
+    plugins: () => [fileLists.worker, licences.worker, sodiumChunk],
     rolldownOptions: {
       // Workers share modules, and one worker needs at once what another loads on demand.
       checks: { ...checks, ineffectiveDynamicImport: false },

@@ -72,6 +72,21 @@ test('typing replaces the last name, and nothing else changes its field', async 
   await expect(field).toHaveValue('Zoe');
 });
 
+test('About links to the licences of all libraries, which the offline copy leaves out', async ({
+  page,
+  request,
+}) => {
+  await page.goto('/#/about');
+  await page.getByRole('link', { name: /licence/ }).click();
+  const notices = page.locator('pre');
+  const inWorkers = ['typescript', 'libsodium', '@jitl/quickjs-wasmfile-release-sync'];
+  const inPackages = ['readable-stream', 'eventemitter3'];
+  for (const name of ['svelte', ...inWorkers, ...inPackages]) {
+    await expect(notices).toContainText(`===== ${name}: LICENSE`);
+  }
+  expect(await (await request.get('/_app/files.json')).text()).not.toContain('licences');
+});
+
 test('a shared link has a preview of 1200 by 630 pixels', async ({ request }) => {
   const html = await (await request.get('/')).text();
   const [, address = ''] = /property="og:image" content="([^"]*)"/.exec(html) ?? [];

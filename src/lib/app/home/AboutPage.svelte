@@ -90,6 +90,12 @@
       </dl>
     </section>
   {/each}
+  <section>
+    <h2><Text value="Licence" /></h2>
+    <p>
+      <a href="licences.txt" rel="external">Synod’s MIT licence, and those of its libraries</a>
+    </p>
+  </section>
 </Page>
 
 <style>

@@ -7,6 +7,7 @@ import { parseIceConfig, type IceConfig } from './network/ice.ts';
 import { parseOriginRule, type OriginRule } from './network/origin.ts';
 import { defaultStunPort } from './network/stun.ts';
 import type { TlsFiles } from './network/tls.ts';
+import { resolveTypedPath } from './typed-path.ts';
 
 export interface ServerOptions {
   /** `undefined`: the first free one from 3000. */
@@ -90,7 +91,10 @@ export function parseServerOptions(args: string[], env: NodeJS.ProcessEnv): Serv
     port: port === '' ? undefined : Number(port),
     host: given.host,
     stunPort: given['no-stun'] ? null : Number(stunPort || defaultStunPort),
-    tls: cert === undefined || key === undefined ? null : { cert, key },
+    tls:
+      cert === undefined || key === undefined
+        ? null
+        : { cert: resolveTypedPath(cert), key: resolveTypedPath(key) },
     json: log === 'json',
     peerjs: given.peerjs ?? env['PEERJS'] === '1',
     isProxy,

@@ -1,4 +1,4 @@
-/** `npm run build`: the page for a release. It works on a fresh clone. */
+/** `npm run build`: builds the page for a release. It works on a fresh clone. */
 import { buildPage } from './setup/build.mjs';
 import { ensureNode } from './setup/node-version.mjs';
 import { ensurePackages } from './setup/packages.mjs';

@@ -1,5 +1,6 @@
-/** What all commands share: their output, their errors, and how they read a stranger's file. For Node only. */
-import { closeSync, constants, openSync, readSync } from 'node:fs';
+/** Helpers for all commands: output, errors, files, and worker threads. For Node only. */
+import { accessSync, closeSync, constants, openSync, readSync, rmSync, statSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
 import { Worker } from 'node:worker_threads';
 import { formatMebibytes, OverBudgetError } from '#runtime/budget/limits.ts';
 import type { JobThreadMessage, JobThread } from '#runtime/budget/supervisor.ts';
@@ -9,15 +10,15 @@ import { ProgressLine } from './progress.ts';
 /** The command line or its file is invalid; the message is a sentence that says why. */
 export class BadArgumentsError extends Error {}
 
-/** Characters that could move a terminal's cursor, begin a false line, or turn the text around. */
+/** Characters that could move a terminal's cursor, forge a line of output, or reverse the text direction. */
 const unprintable = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu;
-/** An error may quote its file. */
+/** An error message may quote an untrusted file, so its length is limited. */
 const errorCharactersMax = 1_000;
 
 const escaped = (character: string): string =>
   `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
 
-/** Writes control characters as JSON does, so a line of JSON keeps its value. */
+/** Escapes control characters with JSON's syntax, so a line of JSON still parses to the same value. */
 export const escapeUnprintable = (line: string): string => line.replace(unprintable, escaped);
 
 const progress = new ProgressLine(process.stderr);
@@ -25,7 +26,7 @@ const progress = new ProgressLine(process.stderr);
 /** Shows the progress of long work on the standard error. It is cheap enough to call a thousand times a second. */
 export const showProgress = (text: string): void => progress.update(escapeUnprintable(text));
 
-/** Shows which share of `what`, from 0 to 1, is done. */
+/** Shows progress as a percentage. `share` is between 0 and 1. */
 export const showPercent = (what: string, share: number): void =>
   showProgress(`${what}: ${Math.floor(100 * share)} %`);
 
@@ -36,7 +37,7 @@ export function printLine(line: string): void {
   progress.interrupt(() => console.log(escapeUnprintable(line)));
 }
 
-/** Prints a text of our own that has several lines. A stranger's text goes to {@link printLine}, so that it cannot begin a line. */
+/** Prints trusted text with several lines. Use {@link printLine} for untrusted text, because it escapes line breaks. */
 export const printLines = (text: string): void => text.split('\n').forEach(printLine);
 
 /** Prints one line on the standard error: an error, or a message that is no part of the result. */
@@ -79,9 +80,33 @@ export function readFileBounded(
   return Buffer.concat(chunks);
 }
 
+const unwritableFileError = (file: string, cause: unknown): BadArgumentsError =>
+  new BadArgumentsError(`${file} cannot be written: ${(cause as Error).message}`);
+
+/**
+ * Lets a command fail before its long work. An existing file stays unchanged, and no new file remains.
+ *
+ * @throws BadArgumentsError
+ */
+export function ensureWritable(file: string): void {
+  try {
+    const stats = statSync(file, { throwIfNoEntry: false });
+    if (stats?.isDirectory()) throw new Error('it is a folder.');
+    if (stats) return accessSync(file, constants.W_OK);
+    closeSync(openSync(file, 'wx'));
+    rmSync(file);
+  } catch (error) {
+    throw unwritableFileError(file, error);
+  }
+}
+
+/** @throws BadArgumentsError, for example if the disk is full */
+export const writeOutputFile = (file: string, text: string | Iterable<string>): Promise<void> =>
+  writeFile(file, text).catch((error: unknown) => Promise.reject(unwritableFileError(file, error)));
+
 const lastReading = { at: -Infinity, ms: 0 };
 
-/** Processor time, so that other programs cannot use up a budget. It asks the system once a millisecond at most. */
+/** Budgets count processor time, so load from other programs does not use them up. The value is cached for 1 ms. */
 export const processorTimeMs: TimeSource = () => {
   const at = performance.now();
   if (at - lastReading.at >= 1) {

@@ -1,4 +1,4 @@
-/** A thread of a command: see `createThreadStarter`. */
+/** The entry point of the worker threads that `createThreadStarter` starts. Each runs one job. */
 import { parentPort, workerData } from 'node:worker_threads';
 import { processorTimeMs } from './command-support.ts';
 import { serveJob, type SupervisedJob } from '#runtime/budget/supervisor.ts';

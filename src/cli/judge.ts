@@ -22,7 +22,7 @@ export async function runJudgeCommand(
       });
       results[i] = judged;
       shares[i] = 1;
-      // The table needs all files, so each verdict goes to the standard error first.
+      // The table is printed only at the end, so report each verdict on the standard error as it arrives.
       if (files.length > 1) printWarning(`${file}: ${judged.result}`);
     }
   }

@@ -2,7 +2,7 @@
 import { Option } from '@commander-js/extra-typings';
 import { BadArgumentsError } from './command-support.ts';
 
-/** Both ends belong to it. */
+/** Both ends are inclusive. */
 export type SeedRange = readonly [first: number, last: number];
 
 /** @throws BadArgumentsError, which names `option` */
@@ -18,7 +18,7 @@ export function parseIntegerOption(
 }
 
 /**
- * For names that are known only when the subcommand's code is loaded, such as those of the protocols.
+ * Validates a choice whose values are known only after the subcommand has loaded, such as a protocol's name.
  *
  * @throws BadArgumentsError, which names `option` and all of `known`
  */
@@ -40,7 +40,7 @@ export function integerOption<Flags extends string>(flags: Flags, help: string, 
   return option.argParser((value) => parseIntegerOption(`--${option.name()}`, value, ...bounds));
 }
 
-/** Integers with commas between them. */
+/** An option that takes a comma-separated list of integers. */
 export function integersOption<Flags extends string>(flags: Flags, help: string, bounds: Bounds) {
   const option = new Option(flags, help);
   return option.argParser((list) =>
@@ -48,7 +48,7 @@ export function integersOption<Flags extends string>(flags: Flags, help: string,
   );
 }
 
-/** Names with commas between them. */
+/** An option that takes a comma-separated list of names. */
 export const listOption = <Flags extends string>(flags: Flags, help: string) =>
   new Option(flags, help).argParser((list) => list.split(','));
 
@@ -64,7 +64,7 @@ function seedRange(value: string): SeedRange {
 export const seedsOption = (help: string) =>
   new Option('--seeds <range>', help).argParser(seedRange);
 
-/** The same, and by default the seeds from 1 to `last`. */
+/** Like {@link seedsOption}, with the default `1..last`. */
 export const seedsUpToOption = (last: number, help: string) =>
   seedsOption(help).default([1, last], `1..${last}`);
 

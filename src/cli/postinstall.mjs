@@ -1,4 +1,4 @@
-/** npm runs this after `npm ci` and `npm install`, so that `npm start` trusts an installation by hand. */
+/** Records the installed files after `npm ci` and `npm install`, so that `npm start` does not install them again. */
 import { projectRoot } from './setup/files.mjs';
 import { recordInstalledPackageFiles } from './setup/packages.mjs';
 

@@ -1,6 +1,6 @@
 /**
- * What `npm run synod` and `npm run lab` share: the form of their help, their errors and their exit status. The file that
- * defines a subcommand imports little, and its action loads the code that does the work. So the help is fast.
+ * The help format, error handling and exit statuses of `npm run synod` and `npm run lab`. To keep `--help` fast,
+ * a subcommand imports its implementation only when its action runs.
  */
 import { Command, CommanderError, type CommandUnknownOpts } from '@commander-js/extra-typings';
 import { OverBudgetError } from '#runtime/budget/limits.ts';
@@ -11,13 +11,13 @@ export interface SubcommandHelp {
   readonly summary: string;
   /** Sentences for `--help`, below the summary. */
   readonly details?: string;
-  /** A whole command line, from `npm run` on. */
+  /** A complete command line that starts with `npm run`. */
   readonly example: string;
   /** The meaning of each exit status. By default, 2 means that the command line is wrong. */
   readonly exitStatus: { readonly 0: string; readonly 1?: string; readonly 2?: string };
 }
 
-/** Begins a subcommand. The caller adds its options, and an action that sets `process.exitCode`. */
+/** Creates a subcommand. The caller adds its options, and an action that sets `process.exitCode`. */
 export function defineSubcommand(name: string, help: SubcommandHelp): Command {
   const { summary, details, example, exitStatus } = help;
   const statuses = Object.entries({ 2: 'the command line is wrong', ...exitStatus }).map(
@@ -29,7 +29,7 @@ export function defineSubcommand(name: string, help: SubcommandHelp): Command {
     .addHelpText('after', `\nExample:\n  ${example}\n\nExit status:\n${statuses.join('\n')}`);
 }
 
-/** The program of the npm script `script`. It parses one command line. */
+/** Creates the parser for the npm script `script`. Each instance can parse only one command line. */
 export function createCliProgram(
   script: string,
   description: string,
@@ -48,7 +48,7 @@ function configure(command: CommandUnknownOpts, script: string): void {
     .helpCommand(false)
     .helpOption('-h, --help', 'prints this text')
     .configureHelp({ subcommandTerm: (listed) => listed.name() })
-    // An error may quote a stranger's file name, so `runCommandLine` prints it.
+    // An error may quote an untrusted file name, so `runCommandLine` escapes and prints it instead.
     .configureOutput({ outputError: () => undefined })
     .exitOverride((error) => {
       throw error.exitCode === 0 ? error : new BadArgumentsError(sentenceOf(error));
@@ -64,7 +64,7 @@ function sentenceOf({ code, message }: CommanderError): string {
   return `${message.replace('\n', ' ').replace(/\.$/, '')}. --help says more.`;
 }
 
-/** Commander would silently take the last of two values, and an empty one. */
+/** By default, Commander accepts an empty value, and silently takes the last value of a repeated option. */
 function refuseRepeatedAndEmptyOptions(command: CommandUnknownOpts): void {
   for (const option of command.options) {
     let count = 0;
@@ -76,7 +76,7 @@ function refuseRepeatedAndEmptyOptions(command: CommandUnknownOpts): void {
 }
 
 /**
- * Without `--`, npm takes the options for its own, and passes them only as environment variables. This is a warning and no
+ * Without `--`, npm consumes the options itself, and passes them only as environment variables. This is a warning and not an
  * error, because such a variable may also come from the user's `.npmrc`.
  */
 function warnOfFlagsThatNpmKept(command: CommandUnknownOpts, script: string): void {
@@ -93,7 +93,7 @@ function warnOfFlagsThatNpmKept(command: CommandUnknownOpts, script: string): vo
 /** The status of a process that the signal SIGPIPE has ended. */
 const brokenPipeStatus = 141;
 
-/** A reader such as `head` may go before the work is done. */
+/** A reader such as `head` may close the pipe before the command has finished. */
 function endIfNobodyReads(error: NodeJS.ErrnoException): never {
   if (error.code !== 'EPIPE') throw error;
   endProgress();

@@ -1,4 +1,4 @@
-/** The progress of long work: one live line on a terminal, and a plain line from time to time elsewhere. */
+/** Shows progress. A terminal gets one line that updates in place; a pipe or a file gets a new line every few seconds. */
 
 /** The part of `process.stderr` that progress needs. */
 export interface ProgressStream {
@@ -15,7 +15,7 @@ export class ProgressLine {
   readonly #stream: ProgressStream;
   readonly #startedAt = Date.now();
   #text = '';
-  /** The live line that the terminal shows now. */
+  /** The progress line that the terminal shows now. */
   #drawn = '';
   #lastPlain = { text: '', at: this.#startedAt };
   #timer: NodeJS.Timeout | undefined;
@@ -24,21 +24,21 @@ export class ProgressLine {
     this.#stream = stream;
   }
 
-  /** Says what happens now. It writes without waiting for a timer, so a loop that never yields can call it. */
+  /** Sets the text and renders it synchronously, so it also works in a loop that blocks the event loop. */
   update(text: string): void {
     this.#text = text;
     this.#timer ??= setInterval(() => this.#render(), tickMs).unref();
     this.#render();
   }
 
-  /** Runs `write`, which prints whole lines. The live line then stands below them. */
+  /** Erases the progress line, lets `write` print whole lines, and draws the progress line again below them. */
   interrupt(write: () => void): void {
     this.#draw('');
     write();
     if (this.#stream.isTTY) this.#render();
   }
 
-  /** Removes the live line. */
+  /** Removes the progress line. */
   end(): void {
     clearInterval(this.#timer);
     this.#timer = undefined;

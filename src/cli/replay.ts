@@ -25,7 +25,7 @@ export async function runReplayCommand(name: string): Promise<number> {
     superviseReplay(start, { file, code, foreignCode }, { onProgress }).catch((error: Error) =>
       Promise.reject(new BadArgumentsError(error.message)),
     );
-  // Only a run with foreign code gets the larger budgets for it.
+  // Students' code needs larger budgets, so only a run that contains such code is replayed with them.
   const plain = await play('skip');
   const { report } = plain.hasForeignCode ? await play('run') : plain;
   for (const line of reportOf(report)) printLine(line);

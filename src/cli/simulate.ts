@@ -1,8 +1,8 @@
 /** `npm run synod -- simulate`: runs the simulator over many seeds, or plays one script. */
-import { writeFileSync } from 'node:fs';
-import { printLine, showProgress } from './command-support.ts';
+import { ensureWritable, printLine, showProgress, writeOutputFile } from './command-support.ts';
 import {
   resolveSimulateArguments,
+  runOptionsOf,
   type SimulateArguments,
   type SimulateOptions,
 } from './simulation/arguments.ts';
@@ -13,24 +13,28 @@ import {
   formatCampaignReport,
   type ElapsedTime,
 } from './simulation/campaign-report.ts';
+import { describeWrittenHistory, writeHistoryFile } from './simulation/history-file.ts';
 import { runScriptWithinBudget } from './simulation/script-file.ts';
 import type { RunSummary } from '#runtime/simulator/summary.ts';
 
 /** Resolves to the exit status. */
 export async function runSimulateCommand(given: SimulateOptions): Promise<number> {
   const args = await resolveSimulateArguments(given);
+  for (const file of [given.save, given.history]) if (file) ensureWritable(file);
   const begun = timeSince({ cpu: 0, wall: 0 });
   const result = await simulate(args, given);
   const { summaries } = result;
   const { cpu, wall } = timeSince(begun);
   const elapsed = { cpu: cpu + result.cpu, wall };
   const failure = summaries.flatMap(({ failures }) => failures)[0];
-  if (args.save !== null && failure?.script) {
-    writeFileSync(args.save, `${JSON.stringify(failure.script, null, 2)}\n`);
+  if (given.save && failure?.script) {
+    await writeOutputFile(given.save, `${JSON.stringify(failure.script, null, 2)}\n`);
   }
+  const history = given.history && (await writeHistoryFile(given.history, args, failure));
+  if (history && !given.json) printLine(describeWrittenHistory(history));
   const figures = campaignStatisticsOf(args, summaries, elapsed);
   const lines = given.json
-    ? [JSON.stringify(figures)]
+    ? [JSON.stringify({ ...figures, history })]
     : formatCampaignReport(args, summaries, elapsed);
   lines.forEach(printLine);
   return figures.failed > 0 ? 1 : 0;
@@ -41,8 +45,8 @@ async function simulate(
   args: SimulateArguments,
   given: SimulateOptions,
 ): Promise<{ readonly summaries: readonly RunSummary[]; readonly cpu: number }> {
-  const { harness, bug, plan, checkers, played, seconds } = args;
-  const options = { harness, bug, ...(checkers && { checkers }) };
+  const { plan, played, seconds } = args;
+  const options = runOptionsOf(args);
   if (played)
     return { summaries: [await runScriptWithinBudget(options, played.script, seconds)], cpu: 0 };
   showProgress(`seeds ${plan.seeds.join('..')}`);

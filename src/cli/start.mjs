@@ -19,5 +19,5 @@ ensureNode();
 await ensurePackages('start');
 if (!asksForHelp(process.argv)) await ensureBuild();
 await registerTypeScript();
-// In this process, so that signals reach the server itself.
+// The server runs in this process, so that it receives signals directly.
 await import('#signaling/main.ts');

@@ -52,7 +52,7 @@ if (isFullSize) {
       ['--import', '@oxc-node/core/register', 'src/cli/synod.ts', 'judge', ...args],
       {
         encoding: 'utf8',
-        env: { ...process.env, INIT_CWD: folder },
+        env: { ...process.env, INIT_CWD: folder, npm_lifecycle_event: 'synod' },
       },
     );
 

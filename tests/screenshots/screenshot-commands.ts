@@ -1,5 +1,6 @@
 import { listOption } from '#cli/options.ts';
 import { defineSubcommand } from '#cli/program.ts';
+import { resolveTypedPath } from '#signaling/typed-path.ts';
 
 const onlyHelp = 'only these tours, such as pages,raft-room; a wrong name lists all';
 
@@ -10,7 +11,7 @@ export const screenshotsCommand = () =>
     example: 'npm run lab -- screenshots --out before --only pages',
     exitStatus: { 0: 'all pictures are written', 1: 'a screen could not be reached' },
   })
-    .requiredOption('--out <folder>', 'the folder for the pictures')
+    .requiredOption('--out <folder>', 'the folder for the pictures', resolveTypedPath)
     .option('--url <address>', 'where a Synod runs (default: builds and starts this one)')
     .addOption(listOption('--only <tours>', onlyHelp))
     .action(async (options) => {
@@ -26,9 +27,13 @@ export const compareScreenshotsCommand = () =>
     example: 'npm run lab -- compare-screenshots before after',
     exitStatus: { 0: 'no picture differs', 1: 'some differ' },
   })
-    .argument('<before>', 'a folder of screenshots')
-    .argument('<after>', 'another one')
-    .option('--out <folder>', 'the folder for the differences (default: <after>/differences)')
+    .argument('<before>', 'a folder of screenshots', resolveTypedPath)
+    .argument('<after>', 'another folder', resolveTypedPath)
+    .option(
+      '--out <folder>',
+      'the folder for the differences (default: <after>/differences)',
+      resolveTypedPath,
+    )
     .action(async (before, after, { out = `${after}/differences` }) => {
       const { compareScreenshotFolders } = await import('./compare.ts');
       process.exitCode = compareScreenshotFolders(before, after, out) > 0 ? 1 : 0;

@@ -1,6 +1,6 @@
 /**
- * Reads a file that a student has handed in. git and tar keep symbolic links, and tar also hard links. The link to a
- * failure contains the file. So such a file could bring its student any file of the teacher, or of another student.
+ * Reads a student's file, and refuses symbolic and hard links, which can survive in git and tar. The URL of a failed run
+ * contains the judged source. A link could therefore leak any file of the teacher or of another student.
  */
 import { constants, lstatSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
@@ -13,23 +13,23 @@ const pathsUpFrom = (path: string): string[] =>
   dirname(path) === path ? [path] : [path, ...pathsUpFrom(dirname(path))];
 
 /**
- * The folders on the way to `path` that a student may have made. Nothing says where the handed-in folder begins, so
- * these are all but the system's, such as /tmp on macOS, and those on the way to the teacher's own.
+ * The ancestors of `path` that a student may have created. We trust only the current, home and temporary folders with
+ * their ancestors, and the system's top-level folders (on macOS, /tmp is a symbolic link).
  */
-function foreignFoldersOf(path: string, currentFolder: string): string[] {
+function untrustedFoldersOf(path: string, currentFolder: string): string[] {
   const own = [currentFolder, homedir(), tmpdir()].flatMap((folder) =>
     pathsUpFrom(resolve(folder)),
   );
   const current = resolve(currentFolder);
-  // Students' folders can stand at the top of a drive or of a container, too.
+  // On Windows, or if the current folder is the root, a top-level folder may also come from a student.
   const isTopLevelOfSystem = process.platform !== 'win32' && dirname(current) !== current;
   const folders = pathsUpFrom(path).slice(1, isTopLevelOfSystem ? -2 : -1);
   return folders.filter((folder) => !own.includes(folder));
 }
 
-/** A sentence; `null` if the file may be read. */
+/** Returns the reason to refuse the file, or `null` if it may be read. */
 function whyRefused(path: string, currentFolder: string): string | null {
-  const link = foreignFoldersOf(path, currentFolder).find((folder) =>
+  const link = untrustedFoldersOf(path, currentFolder).find((folder) =>
     lstatSync(folder).isSymbolicLink(),
   );
   if (link) {
@@ -58,7 +58,7 @@ export function readHandedInFile(file: string, currentFolder: string): string {
     throw unreadableFileError(path, error);
   }
   if (refusal) throw new BadArgumentsError(refusal);
-  // A link or a pipe may have taken the file's place since. Windows ignores these flags.
+  // A link or a pipe may have replaced the file after the check above. Windows ignores these flags.
   const flags = constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK;
   return new TextDecoder().decode(readFileBounded(path, inputBudgets.sourceFile.bytesMax, flags));
 }

@@ -1,4 +1,4 @@
-/** Judges one file in a thread of its own, so that nothing in it can stop the others. */
+/** Judges one file in its own thread, so that a file that hangs or crashes does not affect the others. */
 import { fileSilenceMsMax } from '#protocols/shared/contract/sandbox.ts';
 import { OverBudgetError } from '#runtime/budget/limits.ts';
 import { JobStalledError, superviseJob } from '#runtime/budget/supervisor.ts';
@@ -16,19 +16,20 @@ import {
   verdictDetailsOf,
 } from '#features/own-code/judge/verdict.ts';
 import { givenStagesOf } from '#features/own-code/ui/code/course/given-stages.ts';
+import { typedFolder } from '#signaling/typed-path.ts';
 import { BadArgumentsError, createThreadStarter } from '../command-support.ts';
 import { readHandedInFile } from './handed-in-file.ts';
 
 export interface JudgeFileOptions {
   /** The last stage to judge, from 1 to 5. */
   readonly stage: number;
-  /** From 0, which is the page's, to 2³¹ − 1. */
+  /** From 0 to 2³¹ − 1. The page "Write code" uses 0. */
   readonly seed: number;
   /** Random runs in each stage; by default as many as on the page. */
   readonly runs?: number;
-  /** Files that are judged at the same time. */
+  /** How many files are judged in parallel. */
   readonly jobs: number;
-  /** For one file. */
+  /** The time limit for one file. */
   readonly seconds: number;
   /** The address of the page, without a `#`. */
   readonly site: string;
@@ -60,7 +61,7 @@ const startThread = createThreadStarter(
   'judgeJob',
 );
 
-/** Divides the stages in which nothing was found into those of the student, and those of a skeleton or the sample. */
+/** Splits the solved stages into those that the student solved, and those that a skeleton or the sample had solved. */
 function countStages(solved: number, given: number) {
   const stagesGiven = Math.min(solved, given);
   return { stagesPassed: solved - stagesGiven, stagesGiven };
@@ -103,7 +104,7 @@ function whyNotJudged(error: Error, seconds: number): string {
   return `The file needs more than ${seconds} s. To allow more, add --seconds ${Math.min(10 * seconds, 86_400)}.`;
 }
 
-/** It never rejects. */
+/** Never rejects: any error becomes the result `not judged`. */
 export async function judgeFile(
   file: string,
   { stage: upTo, seed, runs, jobs, seconds, site }: JudgeFileOptions,
@@ -112,8 +113,7 @@ export async function judgeFile(
   const subject = { file, seed, runs: runs ?? null };
   let counted = countStages(0, 0);
   try {
-    // npm runs a script in Synod's folder, wherever it was called.
-    const source = readHandedInFile(file, process.env['INIT_CWD'] ?? '.');
+    const source = readHandedInFile(file, typedFolder());
     const given = givenStagesOf(source);
     const verdict = await superviseJob<JudgeJobInput, JudgeProgress, JudgeVerdict>(
       startThread,
@@ -124,7 +124,7 @@ export async function judgeFile(
           onProgress(progress);
         },
         signal: AbortSignal.timeout(1_000 * seconds),
-        // The clock counts the processor time of all threads.
+        // The clock adds up the processor time of all threads, so the limit grows with their number.
         stallMs: fileSilenceMsMax * jobs,
       },
     );

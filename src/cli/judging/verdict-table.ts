@@ -1,4 +1,4 @@
-/** The output of `npm run synod -- judge` for people. */
+/** The human-readable output of `npm run synod -- judge`. */
 import { describeVerdictDetails } from '#features/own-code/judge/verdict.ts';
 import { escapeUnprintable } from '../command-support.ts';
 import type { JudgedFile, JudgeFileOptions } from './judge-file.ts';
@@ -16,7 +16,7 @@ function describeRuns({ seed, runs }: JudgeFileOptions): string {
   return `Seed: ${seed}. Random runs in each stage: ${runs ?? 'as many as on the page'}.`;
 }
 
-/** Links are thousands of characters long, so they stand above the table, which then stays in sight. */
+/** Prints the links before the table, because they have thousands of characters and would scroll it off the screen. */
 export function* formatVerdictTable(
   files: readonly JudgedFile[],
   options: JudgeFileOptions,

@@ -19,17 +19,18 @@ const sources = [
   'static',
   'protocols',
   'signaling/rules',
+  'LICENSE',
   'package.json',
   'package-lock.json',
   'svelte.config.js',
   'vite.config.ts',
 ];
 
-/** @param {string} file from the project's folder */
+/** @param {string} file relative to the project's folder */
 const versionIn = (file) => JSON.parse(readFileSync(join(projectRoot, file), 'utf8')).version;
 
 /**
- * The version of a build, such as `0.3.0+5f0c2a91d7e4`: the release, and a digest of the sources. It has no date, so
+ * The version of a build, such as `0.4.0+5f0c2a91d7e4`: the release, and a digest of the sources. It has no date, so
  * two machines that build the same sources serve the same version.
  */
 export function computeBuildVersion() {
@@ -40,7 +41,7 @@ export function computeBuildVersion() {
   return `${versionIn('package.json')}+${hash.digest('hex').slice(0, 12)}`;
 }
 
-/** Whether the page was built to its end, and from the present sources. The times of files do not count. */
+/** Whether a complete build of the current sources exists. It compares contents, not modification times. */
 export function isBuildCurrent() {
   const versionFile = 'build/_app/version.json';
   // The server's loader needs the tsconfig.json that a build generates.

@@ -10,7 +10,7 @@ import { listFilesUnder } from './files.mjs';
  */
 
 const levels = { quick: { gzip: 6, brotli: 5 }, release: { gzip: 9, brotli: 11 } };
-/** For a larger file, such as TypeScript itself, Brotli's best level alone would take ten seconds. */
+/** Files above this size, such as the TypeScript compiler, get a lower Brotli level: the highest would take ten seconds. */
 const large = { bytes: 2_000_000, brotli: 9 };
 const compressible = /\.(html|js|json|css|svg|wasm|txt)$/;
 
@@ -46,7 +46,7 @@ async function compressFile(file, compression) {
 export async function compressFolder(folder, compression) {
   const page = `${folder}/index.html`;
   const waiting = listFilesUnder(folder).filter((file) => compressible.test(file) && file !== page);
-  // As many files at once as Node has threads for zlib. A system may allow only 256 open files.
+  // Node has four threads for zlib. Opening all files at once could exceed a limit of 256 file descriptors.
   const threads = Array.from({ length: 4 }, async () => {
     for (let file = waiting.pop(); file; file = waiting.pop())
       await compressFile(file, compression);

@@ -1,4 +1,4 @@
-/** The project's files, with the same paths and in the same order on every system. */
+/** Lists the project's files, with the same paths and in the same order on every system. */
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -7,7 +7,7 @@ export const projectRoot = fileURLToPath(new URL('../../..', import.meta.url));
 
 /**
  * The names in a folder, sorted. Hidden ones are left out, such as the `.DS_Store` of macOS.
- * @param {string} folder absolute, or from the project's folder
+ * @param {string} folder absolute, or relative to the project's folder
  */
 export const listFolder = (folder) =>
   readdirSync(resolve(projectRoot, folder))
@@ -15,9 +15,9 @@ export const listFolder = (folder) =>
     .sort();
 
 /**
- * The files at or below `path`, without hidden ones; none if it does not exist. Each is `path`, followed by names
- * with `/` between them.
- * @param {string} path absolute, or from the project's folder
+ * Lists the files under `path` recursively, except hidden ones. Each result starts with `path` and uses `/` as its
+ * separator. The list is empty if `path` does not exist.
+ * @param {string} path absolute, or relative to the project's folder
  * @returns {string[]}
  */
 export function listFilesUnder(path) {

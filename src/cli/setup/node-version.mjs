@@ -1,4 +1,4 @@
-/** The versions of Node that Synod promises. `engines` in package.json is the only list of them. */
+/** Checks Node's version against `engines` in package.json, the only list of supported versions. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { projectRoot } from './files.mjs';
@@ -15,7 +15,7 @@ const promised = [...range.matchAll(/(\^|>=)(\d+)\.(\d+)/g)].map(([, operator, m
 
 /**
  * @param {string} version such as `22.12.0`
- * @returns {string | null} a sentence if Synod does not run on this version
+ * @returns {string | null} an error message if Synod does not run on this version
  */
 export function nodeVersionProblem(version) {
   const [major = 0, minor = 0] = version.split('.').map(Number);

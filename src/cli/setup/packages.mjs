@@ -1,4 +1,4 @@
-/** Keeps node_modules complete, and right for this system. */
+/** Installs the packages if node_modules is incomplete, out of date, or from another platform. */
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { projectRoot } from './files.mjs';
@@ -44,7 +44,7 @@ function thisSystem() {
 }
 
 /**
- * A native program comes as one optional package for each system. The package of this system is not optional.
+ * A native binary ships as one optional package for each platform. We require the package for this platform.
  * @param {Locked} locked
  * @param {System} system
  */
@@ -57,7 +57,7 @@ function isNeededOn({ optional, os, cpu, libc }, system) {
 
 /**
  * Lists the installed files, so that a later command notices if one is gone.
- * @param {string} project its folder
+ * @param {string} project the project's folder
  */
 export function recordInstalledPackageFiles(project) {
   /** @type {(folder: string) => string[]} */
@@ -73,8 +73,8 @@ export function recordInstalledPackageFiles(project) {
 }
 
 /**
- * What npm must do so that the packages for `purpose` are there.
- * @param {string} project its folder
+ * Chooses the npm command that installs the missing packages for `purpose`.
+ * @param {string} project the project's folder
  * @param {Purpose} purpose
  * @param {System} system
  * @returns {{ title: string, args: string[] } | null} `null` if nothing is missing
@@ -120,11 +120,11 @@ export async function ensurePackages(purpose) {
     rmSync(record, { force: true });
     // On Windows, npm is a .cmd file, which only a shell can start.
     if (!runQuietly(`${command} --no-progress --loglevel=error`, [], { shell: true })) {
-      // npm undoes a failed `install`. So `npm start` still works after `npm test` has found no network.
+      // npm rolls back a failed `install`. Restore the record too, so that `npm start` still works offline.
       if (installation.args.includes('install')) writeFileSync(record, JSON.stringify(before));
       exitWithError(`"${command}" failed. See the error above.`);
     }
-    // npm may be told to run no scripts, and then `postinstall` has not done this.
+    // With npm's setting `ignore-scripts`, `postinstall` has not recorded the files.
     recordInstalledPackageFiles(projectRoot);
     // npm succeeds even if it could not get an optional package.
     if (npmInstallPlanFor(projectRoot, 'start', thisSystem())) {

@@ -1,5 +1,5 @@
 /**
- * What the setup of a fresh clone prints and runs. The files of this folder use only Node, because the packages may not
+ * Output and child processes for the setup. This folder imports only Node's built-in modules, because the packages may not
  * be installed yet. Every slow stage prints a line, and every error says what to do.
  */
 import { spawnSync } from 'node:child_process';

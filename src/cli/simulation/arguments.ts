@@ -1,6 +1,4 @@
 /** Checks the options of `simulate` and `bugs` against their protocol, and loads what they name. */
-import { existsSync } from 'node:fs';
-import { dirname } from 'node:path';
 import type { AnyHarness, Bug, Variant } from '#protocols/shared/checking/harness.ts';
 import type { Script } from '#protocols/shared/checking/schedule.ts';
 import { switchesProblem, votersMinOf } from '#protocols/shared/contract/switches.ts';
@@ -10,7 +8,7 @@ import type { CampaignPlan } from '#runtime/simulator/campaign.ts';
 import { BadArgumentsError } from '../command-support.ts';
 import { parseIntegerOption, parseChoiceOption, type SeedRange } from '../options.ts';
 import { tacticNames } from '#runtime/simulator/faults/tactics/strategy.ts';
-import type { SimulationMode } from '#runtime/simulator/run.ts';
+import type { SimulationMode, SimulationRunOptions } from '#runtime/simulator/run.ts';
 import { readScriptFile } from './script-file.ts';
 
 type AnyBug = Bug<unknown, unknown, unknown>;
@@ -28,6 +26,7 @@ export interface SimulateOptions {
   readonly tactics?: readonly string[];
   readonly bug?: string;
   readonly save?: string;
+  readonly history?: string;
   readonly jobs: number;
   readonly script?: string;
   readonly seconds?: number;
@@ -39,15 +38,19 @@ export interface SimulateArguments {
   readonly harness: AnyHarness;
   readonly bug: Variant<unknown, unknown, unknown> | null;
   readonly plan: CampaignPlan;
-  /** `null`: on, unless there are more liars than the protocol tolerates. */
+  /** `null`: on, unless there are more Byzantine replicas than the protocol tolerates. */
   readonly checkers: 'on' | 'off' | null;
   /** The script to play instead of seeds. */
   readonly played: { readonly file: string; readonly script: Script } | null;
   /** Processor time that the script may take. */
   readonly seconds: number;
-  /** Where to write the script of the first failure. */
-  readonly save: string | null;
 }
+
+export const runOptionsOf = ({
+  harness,
+  bug,
+  checkers,
+}: SimulateArguments): SimulationRunOptions => ({ harness, bug, ...(checkers && { checkers }) });
 
 /** @throws BadArgumentsError */
 export async function resolveSimulateArguments(
@@ -58,16 +61,32 @@ export async function resolveSimulateArguments(
     played?.script.protocol ?? options.protocol ?? defaultProtocol,
   );
   const plan = planOf(harness, options);
-  const {
-    save = null,
-    checkers = null,
-    seconds = inputBudgets.simulation.commandMs / 1_000,
-  } = options;
-  if (save !== null && !existsSync(dirname(save))) {
-    throw new BadArgumentsError(`--save ${save}: there is no folder ${dirname(save)}.`);
-  }
+  const { checkers = null, seconds = inputBudgets.simulation.commandMs / 1_000 } = options;
+  checkHistoryOption(options, harness, played?.script);
   const bug = bugOf(harness, options, played?.script ?? null, plan);
-  return { harness, bug, plan, checkers, played, seconds, save };
+  return { harness, bug, plan, checkers, played, seconds };
+}
+
+function checkHistoryOption(
+  options: SimulateOptions,
+  { protocol }: AnyHarness,
+  script: Script | undefined,
+): void {
+  const { history } = options;
+  if (history === undefined) return;
+  if (history === options.script || history === options.save) {
+    throw new BadArgumentsError(`--history would overwrite the script ${history}.`);
+  }
+  if (protocol.instances) {
+    throw new BadArgumentsError(
+      `--history needs a protocol with clients, and ${protocol.name} only decides single values.`,
+    );
+  }
+  if (script?.world.past) {
+    throw new BadArgumentsError(
+      '--history needs a run that begins with an empty store, and this script continues a room.',
+    );
+  }
 }
 
 /** A script belongs to one protocol, so `--protocol` must not contradict it. */

@@ -1,4 +1,4 @@
-/** One process of the bug lab: receives the index of a bug in the list, searches for it, and returns the result. */
+/** A worker process of `bugs`: receives the index of a planted bug, searches for it, and returns the result. */
 import { searchForBug, type BugSearchResult } from '#runtime/simulator/bug-search.ts';
 import { bugsToPlant, type BugsCommandOptions } from './arguments.ts';
 import { readWorkerConfig } from './process-pool.ts';

@@ -1,4 +1,4 @@
-/** Reports of a campaign: text for people, and JSON. */
+/** Reports the results of a campaign (the runs of many seeds) as text or as JSON. */
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import type { SimulateArguments } from './arguments.ts';
 import { modeOfSeed, countDeepStates } from '#runtime/simulator/campaign.ts';
@@ -6,6 +6,7 @@ import { faultTitles, type FaultId } from '#runtime/simulator/faults/counts.ts';
 import { scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
 import { shortenSimulatedIds } from '#runtime/simulator/trace-text.ts';
 import type { SeedFailure, RunSummary } from '#runtime/simulator/summary.ts';
+import { quoteForShell, withNpmPrefix } from '../shell-command.ts';
 
 /** Seconds. `cpu` includes all threads of the process, also garbage collector and compiler. */
 export interface ElapsedTime {
@@ -26,7 +27,7 @@ export function campaignStatisticsOf(
   const runs = sum((summary) => summary.runs);
   const switches = played?.script.world.switches ?? plan.switches;
   const reached = countDeepStates(harness, switches, summaries);
-  // A single run is asked for because of what happens in it. Only a campaign is meant as evidence.
+  // Only a campaign must cover every deep state. A single seed or script cannot be expected to.
   const isCampaign = !played && plan.seeds[0] < plan.seeds[1];
   const unreached = isCampaign ? Object.keys(reached).filter((title) => reached[title] === 0) : [];
   return {
@@ -97,7 +98,7 @@ const timingLabels: Readonly<Record<AnyHarness['timing'], string>> = {
   synchronous: 'no message between correct replicas is lost or late; a crash counts for good',
 };
 
-/** The faults and delays under which the protocol keeps its promises. */
+/** Describes the protocol's fault model and timing assumptions. */
 function modelOf(harness: AnyHarness, n: number, on: readonly string[]): string {
   const { timing } = harness;
   const faults = harness.faultsTolerated(n, on);
@@ -176,19 +177,20 @@ function failureLines(
   lines.push(`The shortest script found, ${script.steps.length} steps:`, JSON.stringify(script));
   lines.push(`What happens in it, the last ${trace.length} events:`, ...trace.map((l) => `  ${l}`));
   const link = scriptLinkOf(script);
-  lines.push(`Again: ${replayCommand(args, nodes, seed)}`);
+  lines.push(`Again: ${withNpmPrefix(replayCommand(args, nodes, seed))}`);
   if (link) lines.push(`To watch it, run "npm start" and add this to the address: ${link}`);
   return [...lines, ''];
 }
 
 function replayCommand(
-  { harness, bug, plan, played }: SimulateArguments,
+  { harness, bug, plan, checkers, played }: SimulateArguments,
   nodes: number,
   seed: number,
 ): string {
   const planted = bug ? ` --bug ${bug.name}` : '';
-  const command = `npm run synod -- simulate --protocol ${harness.protocol.name}${planted}`;
-  if (played) return `${command} --script ${played.file}`;
+  const checked = checkers ? ` --checkers ${checkers}` : '';
+  const command = `npm run synod -- simulate --protocol ${harness.protocol.name}${planted}${checked}`;
+  if (played) return `${command} --script ${quoteForShell(played.file)}`;
   const { eventsMax, outsiders, liars, switches, tactics } = plan;
   const tacticsOption = tactics === 'drawn' ? '' : ` --tactics ${tactics.join(',') || 'none'}`;
   const lying = liars === 'tolerated' ? '' : ` --liars ${liars}`;

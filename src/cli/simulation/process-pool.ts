@@ -59,11 +59,11 @@ export interface ProcessPoolOptions {
   readonly worker: URL;
   /** Each process gets it as JSON, and reads it with {@link readWorkerConfig}. */
   readonly config: object;
-  /** Ends all processes, also one that hangs. */
+  /** Aborting it kills all processes, even one that hangs. */
   readonly signal?: AbortSignal;
 }
 
-/** In a process of {@link runInProcessPool}: its `config`. */
+/** Returns the `config` that {@link runInProcessPool} has passed to this worker process. */
 export const readWorkerConfig = <Config>(): Config => JSON.parse(process.argv[2] ?? '') as Config;
 
 /**
@@ -79,7 +79,7 @@ export async function runInProcessPool<P extends Serializable, S>(
   await Promise.all(Array.from({ length: jobs }, () => runWorker(work, batches, onResult)));
 }
 
-/** Feeds one process until no batches are left. */
+/** Starts one process, and sends it batches until none are left. */
 async function runWorker<P extends Serializable, S>(
   { worker, config, signal }: Omit<ProcessPoolOptions, 'jobs'>,
   batches: Iterator<P, void>,

@@ -23,11 +23,11 @@ export function readScriptFile(file: string): Script {
   throw new BadArgumentsError(`${file} ${verdict}: ${read.error}`);
 }
 
-/** Events before the progress says anything about the rest: the first ones run in code that is not compiled yet. */
+/** The total time is extrapolated only after this many events, because the JIT compiler must warm up first. */
 const sampleEvents = 5_000;
 const eventsPerProgress = 100;
 
-/** @throws OverBudgetError if the script needs more than `seconds` of processor time, or if its beginning suggests so */
+/** @throws OverBudgetError if the script takes, or is projected to take, more than `seconds` of processor time */
 export async function runScriptWithinBudget(
   options: SimulationRunOptions,
   script: Script,

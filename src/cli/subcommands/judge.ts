@@ -15,7 +15,7 @@ function siteOf(address: string): string {
   return url.href;
 }
 
-/** A right file needs a fifteenth of this on a quiet machine. The longest stages of the page have about 100 random runs. */
+/** The time limit for one file: about 15 times what a correct file needs. By default, a stage has up to about 100 runs. */
 const defaultSeconds = (runs = 0): number => Math.max(300, 3 * runs);
 
 export const judgeCommand = () =>

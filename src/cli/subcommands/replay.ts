@@ -1,4 +1,5 @@
 import { defineSubcommand } from '../program.ts';
+import { resolveTypedPath } from '#signaling/typed-path.ts';
 
 export const replayCommand = () =>
   defineSubcommand('replay', {
@@ -12,7 +13,7 @@ export const replayCommand = () =>
       2: 'the file or a part of it could not be replayed',
     },
   })
-    .argument('<file>', 'a saved run')
+    .argument('<file>', 'a saved run', resolveTypedPath)
     .action(async (file) => {
       const { runReplayCommand } = await import('../replay.ts');
       process.exitCode = await runReplayCommand(file);

@@ -1,5 +1,6 @@
 import { Option } from '@commander-js/extra-typings';
 import { inputBudgets } from '#runtime/budget/limits.ts';
+import { resolveTypedPath } from '#signaling/typed-path.ts';
 import {
   integerOption,
   integersOption,
@@ -17,7 +18,7 @@ const help: SubcommandHelp = {
   exitStatus: {
     0: 'all runs passed',
     1: 'a run failed, or none of several seeds reached one of the deep states',
-    2: 'the command line or the script is wrong, or the script needs more time',
+    2: 'the command line or the script is wrong, the script needs more time, or a file cannot be written',
   },
 };
 
@@ -29,9 +30,11 @@ const tacticsHelp =
   'faults that look at the cluster (faults/tactics/strategy.ts), or none (default: each seed draws its own)';
 const liarsHelp = 'number of liars (default: a random number that the protocol tolerates)';
 const eventsHelp = 'length of a run; in liveness mode, length of the phase with faults';
+const historyHelp =
+  "writes the clients' history of one run in Jepsen's EDN format: of the first run that fails, or else of the first run (see src/docs/command-line.md)";
 const secondsHelp = `processor time that the script may take (default: ${inputBudgets.simulation.commandMs / 1_000})`;
 
-/** A script has its own values for these. */
+/** These options apply only to random runs, so they conflict with `--script`. */
 const onlyForSeeds = [
   'nodes',
   'seeds',
@@ -61,14 +64,21 @@ export const simulateCommand = () =>
     .addOption(listOption('--switches <names>', 'turns on optional features of the protocol'))
     .addOption(listOption('--tactics <names>', tacticsHelp))
     .option('--bug <name>', 'runs the protocol with this planted bug')
-    .option('--save <file>', 'writes the script of the first failure to this file')
+    .option(
+      '--save <file>',
+      'writes the script of the first failure to this file',
+      resolveTypedPath,
+    )
+    .option('--history <file>', historyHelp, resolveTypedPath)
     .addOption(jobsOption().default(1))
     .addOption(
-      new Option('--script <file>', 'plays a script instead of seeds').conflicts(onlyForSeeds),
+      new Option('--script <file>', 'plays a script instead of seeds')
+        .argParser(resolveTypedPath)
+        .conflicts(onlyForSeeds),
     )
     .addOption(integerOption('--seconds <count>', secondsHelp, [1, 1e9]))
     .addOption(
-      new Option('--checkers <state>', 'turn them off to measure their cost').choices([
+      new Option('--checkers <state>', 'off: a run continues after a violation').choices([
         'on',
         'off',
       ]),

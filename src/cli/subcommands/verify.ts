@@ -1,4 +1,5 @@
 import { inputBudgets } from '#runtime/budget/limits.ts';
+import { resolveTypedPath } from '#signaling/typed-path.ts';
 import { integerOption } from '../options.ts';
 import { defineSubcommand } from '../program.ts';
 
@@ -14,7 +15,7 @@ export const verifyCommand = () =>
       2: 'nothing could be checked',
     },
   })
-    .argument('<file>', 'the file of "Save what was signed"')
+    .argument('<file>', 'the file of "Save what was signed"', resolveTypedPath)
     .addOption(
       integerOption('--seconds <count>', 'processor time that it may take', [1, 1e9]).default(
         inputBudgets.transcript.commandMs / 1_000,

@@ -2,6 +2,7 @@
 import { endProgress, printLine, showProgress } from '#cli/command-support.ts';
 import { parseChoiceOption } from '#cli/options.ts';
 import { runInProcessPool } from '#cli/simulation/process-pool.ts';
+import { withNpmPrefix } from '#cli/shell-command.ts';
 import { freshSeeds } from '../../room-simulation/seeds.ts';
 import { searchNames, SearchSchedule, type SearchJob, type SearchResult } from './schedule.ts';
 
@@ -50,7 +51,9 @@ export async function search(options: SearchOptions): Promise<number> {
 
   function failRunning(reason: string): void {
     for (const job of running.values()) {
-      const command = `npm run lab -- search --only ${job.name} --seed ${job.seed} --jobs 1 --minutes 1`;
+      const command = withNpmPrefix(
+        `npm run lab -- search --only ${job.name} --seed ${job.seed} --jobs 1 --minutes 1`,
+      );
       onResult({ ...job, command, failure: `not finished: ${reason}`, counts: {}, seconds: 0 });
     }
   }

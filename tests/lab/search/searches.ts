@@ -7,6 +7,7 @@ import { runSeed, simulationModes } from '#runtime/simulator/run.ts';
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import { runBanksFuzz } from '#features/banks/simulation/fuzz-run.ts';
 import { runPrinterFuzz } from '#features/printer/simulation/fuzz-run.ts';
+import { withNpmPrefix } from '#cli/shell-command.ts';
 import { harnessOf, logProtocols } from '../../protocols/fixtures/harnesses.ts';
 import { drawFileMutants } from '../../room-simulation/file-trials/file-mutants.ts';
 import { mutantOutcomeOf } from '../../room-simulation/file-trials/mutant-outcome.ts';
@@ -43,7 +44,9 @@ function cores(seed: number): SearchRun {
   const eventsMax = random.pick(protocol.instances ? [700, 3_000] : [3_000, 8_000, 20_000]);
   const on = switches.length === 0 ? '' : ` --switches ${switches.join(',')}`;
   return {
-    command: `npm run synod -- simulate --protocol ${name} --nodes ${nodes} --seeds ${seed} --events ${eventsMax} --mode ${mode}${on}`,
+    command: withNpmPrefix(
+      `npm run synod -- simulate --protocol ${name} --nodes ${nodes} --seeds ${seed} --events ${eventsMax} --mode ${mode}${on}`,
+    ),
     play() {
       const { violation, events, commits } = runSeed(
         { harness },
@@ -57,7 +60,7 @@ function cores(seed: number): SearchRun {
 function rooms(seed: number): SearchRun {
   const acts = 16;
   return {
-    command: `npm run lab -- fuzz-rooms --seeds ${seed} --acts ${acts}`,
+    command: withNpmPrefix(`npm run lab -- fuzz-rooms --seeds ${seed} --acts ${acts}`),
     async play() {
       const { failure, happened, plan, recovered, excusedBy } = await playFuzzSeed(seed, { acts });
       const verdict = verdictAfterFaults({ recovered, excusedBy });
@@ -88,7 +91,9 @@ function printer(seed: number): SearchRun {
   const name = inTurn(logProtocols, seed);
   const options = { harness: harnessOf(name), nodes: 4, seed, eventsMax: 10_000 };
   return {
-    command: `npm run lab -- fuzz-printer --protocol ${name} --nodes ${options.nodes} --seeds ${seed} --events ${options.eventsMax}`,
+    command: withNpmPrefix(
+      `npm run lab -- fuzz-printer --protocol ${name} --nodes ${options.nodes} --seeds ${seed} --events ${options.eventsMax}`,
+    ),
     play() {
       const { violation, events, counts } = runPrinterFuzz(options);
       return {
@@ -105,7 +110,9 @@ function banks(seed: number): SearchRun {
   const harnesses = [harnessOf(first), harnessOf(second)] as const;
   const options = { harnesses, nodes: 4, seed, eventsMax: 20_000 };
   return {
-    command: `npm run lab -- fuzz-banks --first ${first} --second ${second} --nodes ${options.nodes} --seeds ${seed} --events ${options.eventsMax}`,
+    command: withNpmPrefix(
+      `npm run lab -- fuzz-banks --first ${first} --second ${second} --nodes ${options.nodes} --seeds ${seed} --events ${options.eventsMax}`,
+    ),
     play() {
       const { violations, events, counts } = runBanksFuzz(options);
       return { counts: { events, transfers: counts.transfers }, failure: describe(violations[0]) };
@@ -115,7 +122,7 @@ function banks(seed: number): SearchRun {
 
 function judge(seed: number): SearchRun {
   return {
-    command: `npm run lab -- judge-mutants --seed ${seed} --count 1`,
+    command: withNpmPrefix(`npm run lab -- judge-mutants --seed ${seed} --count 1`),
     async play() {
       const [mutant] = await drawFileMutants(1, seed);
       const { name, change, brokenRule, rooms } = await mutantOutcomeOf(present(mutant), seed);

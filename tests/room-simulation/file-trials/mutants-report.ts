@@ -1,6 +1,7 @@
 /** The lines that `judge-mutants` prints. */
 import type { MutantOutcome } from './mutant-outcome.ts';
 import type { TrialDepth } from './trial.ts';
+import { withNpmPrefix } from '#cli/shell-command.ts';
 
 /** It has passed the judge, and has not survived a room. */
 const isOffender = ({ rooms }: MutantOutcome): boolean => rooms.some(({ failure }) => failure);
@@ -15,7 +16,7 @@ const offenderLines = ({ name, change, rooms }: MutantOutcome, seed: number): st
   '',
   `${name}: ${change}`,
   ...rooms.flatMap(({ room, failure }) => (failure ? `    ${room}: ${failure.message}` : [])),
-  `    npm run lab -- judge-mutants --seed ${seed} --only ${name}`,
+  withNpmPrefix(`    npm run lab -- judge-mutants --seed ${seed} --only ${name}`),
 ];
 
 /** The report, and whether every file that has passed the judge has survived. */

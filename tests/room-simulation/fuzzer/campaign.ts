@@ -5,6 +5,7 @@ import { playFuzzSeed, type FuzzRunResult, type FuzzSeedOptions } from './play-p
 import { screenStateNames, scriptStateNames, type RareState } from './rare-states.ts';
 import type { RecoveryResult } from './recovery.ts';
 import { shrinkPlan } from './shrink.ts';
+import { withNpmPrefix } from '#cli/shell-command.ts';
 
 /** A smaller campaign may miss a rare state by chance. */
 const seedsForCoverage = 300;
@@ -36,7 +37,9 @@ export async function seedOutcomeOf(seed: number, options: CampaignOptions): Pro
 }
 
 export function failureLines({ failure, plan }: FuzzRunResult): readonly string[] {
-  const command = `npm run lab -- fuzz-rooms --verbose --plan "${formatFuzzPlan(plan)}"`;
+  const command = withNpmPrefix(
+    `npm run lab -- fuzz-rooms --verbose --plan "${formatFuzzPlan(plan)}"`,
+  );
   return [...(failure?.message.split('\n') ?? []), command];
 }
 

@@ -3,6 +3,7 @@ import { lessons } from '#features/workshop/lessons/content/index.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import { lessonPhases, type LessonRun } from '#features/workshop/lessons/messages.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
+import { withNpmPrefix } from '#cli/shell-command.ts';
 import type { VenueName } from '../world/venue.ts';
 
 /** A seed chooses one of these numbers of people. */
@@ -109,4 +110,6 @@ export const describeLecturePlan = (plan: LecturePlan): string =>
   ].join(', ');
 
 export const lectureCommandOf = ({ lesson, seed, people, venue }: LecturePlan): string =>
-  `npm run lab -- play-lessons --lessons ${lesson.id} --seeds ${seed} --people ${people} --venue ${venue} --verbose`;
+  withNpmPrefix(
+    `npm run lab -- play-lessons --lessons ${lesson.id} --seeds ${seed} --people ${people} --venue ${venue} --verbose`,
+  );

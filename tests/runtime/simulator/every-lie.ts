@@ -3,6 +3,7 @@ import { BadArgumentsError } from '#cli/command-support.ts';
 import { parseChoiceOption, type SeedRange } from '#cli/options.ts';
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import { runSeed } from '#runtime/simulator/run.ts';
+import { withNpmPrefix } from '#cli/shell-command.ts';
 import { harnessOf, protocolsWithLies } from '../../protocols/fixtures/harnesses.ts';
 import { freshSeeds, seedsIn } from '../../room-simulation/seeds.ts';
 
@@ -45,7 +46,9 @@ export function runEveryLie(options: EveryLieOptions): number {
     tactics: 'drawn',
   } as const;
   const on = switches.length === 0 ? '' : ` --switches ${switches.join(',')}`;
-  const command = `npm run lab -- every-lie --protocol ${protocol}${on} --nodes ${nodes} --events ${events}`;
+  const command = withNpmPrefix(
+    `npm run lab -- every-lie --protocol ${protocol}${on} --nodes ${nodes} --events ${events}`,
+  );
   let failures = 0;
   for (const lie of lies) {
     let told = 0;

@@ -1,5 +1,7 @@
+import { resolve } from 'node:path';
 import { integerOption } from '#cli/options.ts';
 import { defineSubcommand } from '#cli/program.ts';
+import { resolveTypedPath } from '#signaling/typed-path.ts';
 
 export const lessonPicturesCommand = () =>
   defineSubcommand('lesson-pictures', {
@@ -10,7 +12,12 @@ export const lessonPicturesCommand = () =>
     exitStatus: { 0: 'all pictures are written', 1: 'a slide could not be drawn' },
   })
     .argument('[lessons...]', 'only the lessons with these ids; a wrong id lists all')
-    .option('--out <folder>', 'the folder for the pictures', 'test-results/lesson-pictures')
+    .option(
+      '--out <folder>',
+      'the folder for the pictures',
+      resolveTypedPath,
+      resolve('test-results/lesson-pictures'),
+    )
     .addOption(
       integerOption('--seed <number>', 'the seed of the simulator and of the order', [
         0,

@@ -1,11 +1,12 @@
 /** `npm run lab -- readme-pictures`: makes the pictures of the README, and the preview of a shared link, from the real product. */
 import { writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { printLine, showProgress } from '#cli/command-support.ts';
 import { parseChoiceOption } from '#cli/options.ts';
 import { withBrowser } from '../browser.ts';
 import { readmeScenes } from './scenes.ts';
 
-const folder = 'static/pictures';
+const folder = resolve('static/pictures');
 
 /** @param files the pictures to make; none means all */
 export async function makeReadmePictures(files: readonly string[]): Promise<void> {

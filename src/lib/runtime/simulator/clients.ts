@@ -57,6 +57,7 @@ export interface SimulatedClientsContext {
   /** The time of day at a client, in ms; `null` in a protocol whose clients do not stamp. */
   readonly timeOfDayAt: ((client: number) => number) | null;
   readonly send: (client: number, replica: number, requests: readonly ClientMessage[]) => void;
+  readonly onCall: ((call: ClientCall) => void) | null;
 }
 
 interface Seat {
@@ -265,6 +266,7 @@ export class SimulatedClients {
       sends: 0,
     };
     this.history.push(entry);
+    this.#context.onCall?.(entry);
     return entry;
   }
 
@@ -300,6 +302,7 @@ export class SimulatedClients {
         asked.index = effect.index;
         asked.tentative = effect.tentative;
         if (effect.type === 'answered') asked.served = effect.served;
+        this.#context.onCall?.(asked);
         this.#notifyCaller(asked, effect.result);
       }
     }

@@ -19,7 +19,7 @@ import type { OutgoingMessages } from '#runtime/host/environment.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import { recordsInKeyOrder } from '#runtime/host/storage.ts';
 import { simulatedRightsOf } from './client-members.ts';
-import { SimulatedClients } from './clients.ts';
+import { SimulatedClients, type ClientCall } from './clients.ts';
 import { SkewedClock } from './clock.ts';
 import { emptyFaultCounts } from './faults/counts.ts';
 import { WireEncodingCheck } from './checks/wire-encoding.ts';
@@ -53,6 +53,8 @@ export interface SimulationOptions {
     status: SignatureStatus | 'falseShare',
   ) => void;
   readonly lied?: LieListener;
+  /** Gets each call of a client when it is invoked, and the same object again when it is answered. */
+  readonly onClientCall?: (call: ClientCall) => void;
   /** Gets every packet that reaches its receiver. */
   readonly arrived?: (transit: PacketInTransit) => void;
   /** If it is given, a {@link WorkMeter} watches the run, and each step and event may throw `OverBudgetError`. */
@@ -154,6 +156,7 @@ export class Simulation {
       timeOfDayAt: protocol.isUnordered ? (client) => this.#timeOfDayAt(client) : null,
       queue,
       counts,
+      onCall: options.onClientCall ?? null,
       send: (client, replica, requests) => {
         this.network.send(nodes + client, replica, { type: 'requests', requests });
       },

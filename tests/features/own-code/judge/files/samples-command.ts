@@ -1,4 +1,5 @@
 import { defineSubcommand } from '#cli/program.ts';
+import { resolveTypedPath } from '#signaling/typed-path.ts';
 
 export const judgeSamplesCommand = () =>
   defineSubcommand('judge-samples', {
@@ -7,7 +8,7 @@ export const judgeSamplesCommand = () =>
     example: 'npm run lab -- judge-samples files',
     exitStatus: { 0: 'the files are written' },
   })
-    .argument('<folder>', 'it gets the subfolders right, partial and wrong')
+    .argument('<folder>', 'it gets the subfolders right, partial and wrong', resolveTypedPath)
     .action(async (folder) => {
       const { writeSampleFiles } = await import('./write-samples.ts');
       writeSampleFiles(folder);

@@ -4,7 +4,7 @@ import svelteConfig from './svelte.config.js';
 import { computeCodeVersion } from './src/lib/runtime/replay/code-version.ts';
 import { chunkSplittingPlugin } from './src/lib/app/shell/vite-plugin.ts';
 import { embedPlugin } from './src/lib/app/embed/vite-plugin.ts';
-import { licencePlugins } from './src/lib/app/licences/vite-plugin.ts';
+import { licencePlugins } from './src/cli/licences/vite-plugin.ts';
 import { expandMediaQueries } from './src/lib/ui/base/kit/styles/media.ts';
 import { raftApiPlugin } from './src/lib/runtime/sandbox/vite-plugin.ts';
 import { buildTarget } from './src/lib/runtime/version/browsers.mjs';
@@ -57,7 +57,8 @@ const sodiumChunk: Plugin = {
 
 const version = svelteConfig.kit?.version?.name ?? '';
 const fileLists = fileListPlugins(version);
-const licences = licencePlugins();
+const preBundledPackages = ['simple-peer', 'peerjs'];
+const licences = licencePlugins(preBundledPackages);
 /** A slow machine is no reason for a warning. */
 const checks = { bundlerTimings: false };
 

@@ -1,10 +1,11 @@
 /** Every command resolves relative paths against the folder in which the user typed it. */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { afterAll, afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { listFolder } from '#cli/setup/files.mjs';
 import { withNpmPrefix } from '#cli/shell-command.ts';
 import { synodProgram } from '#cli/subcommands/index.ts';
 import { parseServerOptions } from '#signaling/options.ts';
@@ -66,7 +67,7 @@ if (isFullSize) {
       const bug = '--seeds 2..3 --nodes 3 --events 4000 --bug longer-log-wins';
       npmRun(`synod -- simulate ${bug} --jobs 2 --save found.json --history run.edn`);
       npmRun('lab -- judge-samples samples');
-      expect(readdirSync(folder).sort()).toEqual(['found.json', 'run.edn', 'samples']);
+      expect(listFolder(folder)).toEqual(['found.json', 'run.edn', 'samples']);
       const again = /^Again: (.*)/m.exec(npmRun('synod -- simulate --script found.json'));
       expect(shell(present(again?.[1]))).toContain('0 passed, 1 failed');
       writeFileSync(join(folder, 'raft.ts'), 'throw 1;');

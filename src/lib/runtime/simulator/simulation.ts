@@ -157,9 +157,8 @@ export class Simulation {
       queue,
       counts,
       onCall: options.onClientCall ?? null,
-      send: (client, replica, requests) => {
-        this.network.send(nodes + client, replica, { type: 'requests', requests });
-      },
+      send: (client, replica, requests) =>
+        this.network.send(nodes + client, replica, { type: 'requests', requests }),
     });
   }
 

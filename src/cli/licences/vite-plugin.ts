@@ -3,15 +3,14 @@
  * misses the libraries of workers, and those inside a pre-bundled package. SvelteKit builds the service worker without
  * plugins, but that file imports no library.
  */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import type { Plugin, Rolldown } from 'vite';
+import { listFolder } from '../setup/files.mjs';
 
-/** These packages ship files that already contain their dependencies. */
-const preBundled = ['simple-peer', 'peerjs'];
 /** The bundlers add small helper functions of their own. */
 const bundlers = ['vite', 'rolldown'];
 /** Notices of bundled code for which node_modules has no licence file. */
-const otherNoticesFile = 'src/lib/app/licences/other-notices.txt';
+const otherNoticesFile = 'src/cli/licences/other-notices.txt';
 
 const read = (file: string): string => readFileSync(file, 'utf8').trim();
 const packageNameOf = (folder: string): string => folder.replace(/.*node_modules\//, '');
@@ -31,7 +30,7 @@ const sectionOf = (title: string, text: string): string => `===== ${title} =====
 /** @throws Error if a package has no licence file and no entry in `other-notices.txt` */
 function licenceSectionsOf(folder: string): string[] {
   const name = packageNameOf(folder);
-  const files = readdirSync(folder).filter((file) => /licen[sc]e|notice|^copying/i.test(file));
+  const files = listFolder(folder).filter((file) => /licen[sc]e|notice|^copying/i.test(file));
   if (files.length === 0 && !read(otherNoticesFile).includes(`\n${name} (`)) {
     throw new Error(`${name} has no licence file. Add its notice to ${otherNoticesFile}.`);
   }
@@ -39,7 +38,10 @@ function licenceSectionsOf(folder: string): string[] {
 }
 
 /** The content of `licences.txt` for a build that contains the modules with these ids. */
-export function licenceNoticesOf(moduleIds: readonly string[]): string {
+export function licenceNoticesOf(
+  moduleIds: readonly string[],
+  preBundled: readonly string[],
+): string {
   const packageFolder = /^[^\0].*\/node_modules\/(@[^/]+\/)?[^/]+/;
   const folders = new Set([
     ...moduleIds.flatMap((id) => packageFolder.exec(id.replaceAll('\\', '/'))?.[0] ?? []),
@@ -55,8 +57,11 @@ export function licenceNoticesOf(moduleIds: readonly string[]): string {
   ].join('\n');
 }
 
-/** @returns a plugin for the page's build, and one for the builds of its workers, which end earlier */
-export function licencePlugins(): { page: Plugin; worker: Plugin } {
+/**
+ * @param preBundled the packages whose files already contain their dependencies
+ * @returns a plugin for the page's build, and one for the builds of its workers, which end earlier
+ */
+export function licencePlugins(preBundled: readonly string[]): { page: Plugin; worker: Plugin } {
   const moduleIds: string[] = [];
   function collect(bundle: Rolldown.OutputBundle): void {
     for (const file of Object.values(bundle)) {
@@ -69,7 +74,7 @@ export function licencePlugins(): { page: Plugin; worker: Plugin } {
       applyToEnvironment: ({ name }) => name === 'client',
       generateBundle(_options, bundle) {
         collect(bundle);
-        const source = licenceNoticesOf(moduleIds);
+        const source = licenceNoticesOf(moduleIds, preBundled);
         this.emitFile({ type: 'asset', fileName: 'licences.txt', source });
       },
     },

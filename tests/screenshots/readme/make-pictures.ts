@@ -1,11 +1,12 @@
 /** `npm run lab -- readme-pictures`: makes the pictures of the documents, and the preview of a shared link, from the real product. */
 import { writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { printLine, showProgress } from '#cli/command-support.ts';
 import { parseChoiceOption } from '#cli/options.ts';
 import { withBrowser } from '../browser.ts';
 import { readmeScenes } from './scenes.ts';
 
-const folder = 'static/pictures';
+const folder = resolve('static/pictures');
 
 /** @param names the scenes to play; none means all */
 export async function makeReadmePictures(names: readonly string[]): Promise<void> {

@@ -33,6 +33,7 @@ import { fontWeightFindings, phoneSizeFindings } from './setup/style-checks.ts';
 import {
   disabledTestFindings,
   evictionFindings,
+  featureWordFindings,
   webRtcFindings,
   workerFindings,
 } from './setup/tidy.ts';
@@ -138,6 +139,20 @@ describe('no files import each other in a cycle', () => {
   test('every file', () => {
     expect(importCycles(sources.filter(({ path }) => !path.startsWith('tests/')))).toEqual([]);
   });
+});
+
+hold('ui and runtime name neither the banks nor the printer', featureWordFindings, {
+  bad: [
+    ['src/lib/ui/cluster/scene/panels/Banks.svelte', '<div></div>'],
+    ['src/lib/ui/base/kit/x.ts', `const icons = { printer: 'M7 9V4' };`],
+    ['src/lib/runtime/hall/x.ts', `v.literal('paper')`],
+    ['src/lib/runtime/hall/x.ts', 'const paperLinesMax = 24;'],
+    ['src/lib/runtime/room/x.ts', '// A teller sends this.'],
+  ],
+  good: [
+    ['src/lib/features/banks/x.ts', `v.literal('banks')`],
+    ['src/lib/ui/cluster/x.ts', '// The file has printed a section of the paper.'],
+  ],
 });
 
 hold('only the mesh touches WebRTC', webRtcFindings, {

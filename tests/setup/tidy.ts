@@ -16,6 +16,20 @@ export function webRtcFindings(source: ParsedSource): string[] {
     .map((node) => findingAt(source, node, node.getText(source.tree)));
 }
 
+/** "The paper" alone is no such word: it mostly means the paper of a protocol. */
+const featureWords = [
+  /bank|teller|printer|printout|printed.?page|fencing.?token/i,
+  /['"]paper['"]|--paper|[a-z]Paper|paper[A-Z]/,
+];
+
+/** The rule for imports does not notice a feature's schema, picture or text that is written inside the playground. */
+export function featureWordFindings({ path, text }: ParsedSource): string[] {
+  if (!/^src\/lib\/(ui|runtime)\//.test(path)) return [];
+  return featureWords
+    .flatMap((words) => words.exec(`${path} ${text}`)?.[0] ?? [])
+    .map((word) => `${path}: “${word}” belongs in src/lib/features`);
+}
+
 /** After an upgrade, a worker's program may be gone. The person learns that only if somebody listens. */
 export function workerFindings(source: ParsedSource): string[] {
   const { path, tree } = source;

@@ -8,8 +8,12 @@ test('a room loads only the schemas of two banks, and what their lessons draw', 
     'src/lib/features/banks/activity.ts',
     'src/lib/features/banks/device/bank-client-report.ts',
     'src/lib/features/banks/device/messages.ts',
+    'src/lib/features/banks/panel-schema.ts',
     'src/lib/features/banks/program/account-encoding.ts',
+    'src/lib/features/banks/ui/BanksPanel.svelte',
     'src/lib/features/banks/ui/glossary.ts',
+    'src/lib/features/banks/ui/panel-layout.ts',
+    'src/lib/features/banks/ui/panel-ui.ts',
     'src/lib/features/banks/ui/panels.ts',
   ]);
 });

@@ -23,9 +23,6 @@ export const sceneLimits = {
   carriedMax: 6,
   /** Of a chain. */
   blocksMax: 5,
-  paperLinesMax: 24,
-  /** Of a whole page of the printer. */
-  linesPerPage: 5,
   /** The scenes of a step before its result. */
   earlierMax: 4,
   /** Of a lesson's scene as JSON, before it has names. A result and its earlier scenes must fit one frame to the hall. */
@@ -185,60 +182,6 @@ const barsSchema = v.strictObject({
 /** Amounts on one scale. */
 export type SceneBars = Of<typeof barsSchema>;
 
-const paperSchema = v.strictObject({
-  type: v.literal('paper'),
-  /** The newest ones. `colour` is the same for all lines of one person. */
-  lines: list(
-    v.strictObject({
-      place: number,
-      name: text,
-      colour: number,
-      number,
-      token: number,
-      fate: v.picklist(['printed', 'mixed', 'refused']),
-    }),
-    sceneLimits.paperLinesMax,
-  ),
-  pages: number,
-});
-/** The printer's paper. */
-export type ScenePrintout = Of<typeof paperSchema>;
-
-const money = v.pipe(v.number(), v.safeInteger());
-
-const banksSchema = v.strictObject({
-  type: v.literal('banks'),
-  banks: list(
-    v.strictObject({
-      name: text,
-      /** Where it runs. */
-      note: text,
-      accounts: list(
-        v.strictObject({
-          name: text,
-          /** `null`: it is not known. */
-          balance: v.nullable(money),
-          isHeld: v.boolean(),
-          /** Who has just ended a hold on it. */
-          freedBy: v.exactOptional(text),
-          /** Its owner's payment. */
-          transfer: v.nullable(cellSchema),
-          /** The balance that `count` has found; `null` until it has read this account. */
-          read: v.nullable(money),
-        }),
-        2,
-      ),
-      /** The decisions that its log has. */
-      records: list(cellSchema, 2),
-    }),
-    2,
-  ),
-  /** Somebody adds the accounts up. */
-  count: v.nullable(v.strictObject({ label: text, sum: cellSchema })),
-});
-/** Two banks with their accounts. */
-export type SceneBanks = Of<typeof banksSchema>;
-
 const flag = v.exactOptional(v.literal(true));
 
 const flowSchema = v.strictObject({
@@ -292,19 +235,27 @@ const chainSchema = v.strictObject({
 /** One branch of a block tree. */
 export type SceneChain = Of<typeof chainSchema>;
 
-const panelSchema = v.variant('type', [
+const builtInPanelSchemas = [
   flowSchema,
   chainSchema,
   tableSchema,
   tallySchema,
   timelineSchema,
   barsSchema,
-  paperSchema,
-  banksSchema,
-]);
-export type ScenePanel = Of<typeof panelSchema>;
+] as const;
 
-export const clusterSceneSchema = v.strictObject({
+/** The panels of features, by their `type`. Each feature adds its own with `declare module`, beside the panel's schema. */
+// oxlint-disable-next-line typescript/no-empty-object-type -- features add the members
+export interface FeaturePanels {}
+
+/** The bounded parts from which a feature builds the schema of its panel. */
+export const sceneSchemaParts = { list, text, number, cellSchema };
+
+export type ScenePanel =
+  | Of<(typeof builtInPanelSchemas)[number]>
+  | FeaturePanels[keyof FeaturePanels];
+
+const ringSchema = v.strictObject({
   /** In the order of the ring. Empty while the roles are secret. */
   seats: list(seatSchema, seatsMax),
   /** Without it, the panels have the whole picture. */
@@ -321,9 +272,19 @@ export const clusterSceneSchema = v.strictObject({
   eraLabel: text,
   /** A sentence above the picture. A lesson leaves it empty, since its slide has the sentence. */
   headline: text,
-  panels: list(panelSchema, sceneLimits.panelsMax),
 });
-export type ClusterScene = Of<typeof clusterSceneSchema>;
+export type ClusterScene = Of<typeof ringSchema> & { readonly panels: readonly ScenePanel[] };
+
+/** The schema of a scene with the built-in panels and these. It refuses a panel of any other `type`. */
+export function sceneSchemaWith<const Schemas extends v.VariantOptions<'type'>>(
+  featurePanelSchemas: Schemas,
+) {
+  const panelSchema = v.variant('type', [...builtInPanelSchemas, ...featurePanelSchemas]);
+  return v.strictObject({
+    ...ringSchema.entries,
+    panels: list(panelSchema, sceneLimits.panelsMax),
+  });
+}
 
 export const emptyScene: ClusterScene = {
   seats: [],
@@ -335,15 +296,3 @@ export const emptyScene: ClusterScene = {
   headline: '',
   panels: [],
 };
-
-/** What a screen needs to show a result again, slowly. */
-export const sceneReplaySchema = v.strictObject({
-  /** From the beginning of the step, oldest first. `seconds`: how long before the result. */
-  earlier: list(
-    v.strictObject({ seconds: number, scene: clusterSceneSchema }),
-    sceneLimits.earlierMax,
-  ),
-  /** How often the facilitator has shown it again on all screens. */
-  shown: number,
-});
-export type SceneReplay = Of<typeof sceneReplaySchema>;

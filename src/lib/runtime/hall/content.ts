@@ -32,6 +32,8 @@ export interface HallContentSchemas<View extends HallContent = HallContent> {
   /** It must accept {@link emptyHallContent}. */
   readonly view: v.GenericSchema<unknown, View>;
   readonly progress: v.GenericSchema<unknown, NonNullable<View['lesson']>['progress']>;
+  /** Of the running cluster outside lessons. An activity may put its own panel there. */
+  readonly scene: v.GenericSchema<unknown, ClusterScene>;
 }
 
 /** The keys and values of guests whose writers the host sends to a remote: those of two batches of writes. */

@@ -12,7 +12,6 @@ import {
 } from '#runtime/groups/messages.ts';
 import { pairingAnswerSchema } from './pairing-request.ts';
 import { ownAudienceVotesSchema, audienceVoteSchema, type HallContentSchemas } from './content.ts';
-import { clusterSceneSchema } from './cluster-scene.ts';
 import { rollCallAttemptEntries, rollCallCodeSchema, rollCallReceiptSchema } from './roll-call.ts';
 
 export const hallLimits = {
@@ -124,24 +123,25 @@ const lossSchema = v.strictObject({
 });
 export type HallLostWrite = Of<typeof lossSchema>;
 
-const clusterSchema = v.strictObject({
-  /** As people call it. */
-  protocol: textSchema(64),
-  /** With names. `null` while the host has no picture. */
-  scene: v.nullable(clusterSceneSchema),
-  /** The newest first, as the facilitators allow them. */
-  entries: v.pipe(
-    v.array(v.strictTuple([displayTextSchema, displayTextSchema])),
-    v.maxLength(hallLimits.entriesMax),
-  ),
-  total: integerSchema,
-  /** Whether the cluster has no consensus. Then other replicas may hold other entries. */
-  isUnordered: v.boolean(),
-  /** The newest first. Each guest looks for its own. */
-  losses: v.pipe(v.array(lossSchema), v.maxLength(hallLimits.lossesMax)),
-});
+const clusterSchemaOf = (content: HallContentSchemas) =>
+  v.strictObject({
+    /** As people call it. */
+    protocol: textSchema(64),
+    /** With names. `null` while the host has no picture. */
+    scene: v.nullable(content.scene),
+    /** The newest first, as the facilitators allow them. */
+    entries: v.pipe(
+      v.array(v.strictTuple([displayTextSchema, displayTextSchema])),
+      v.maxLength(hallLimits.entriesMax),
+    ),
+    total: integerSchema,
+    /** Whether the cluster has no consensus. Then other replicas may hold other entries. */
+    isUnordered: v.boolean(),
+    /** The newest first. Each guest looks for its own. */
+    losses: v.pipe(v.array(lossSchema), v.maxLength(hallLimits.lossesMax)),
+  });
 /** The running cluster, as the host's tab sees it. */
-export type HallCluster = Of<typeof clusterSchema>;
+export type HallCluster = Of<ReturnType<typeof clusterSchemaOf>>;
 
 /** The broadcasts of a host whose content has these schemas. */
 export const hallBroadcastSchemaOf = (content: HallContentSchemas) =>
@@ -158,7 +158,7 @@ export const hallBroadcastSchemaOf = (content: HallContentSchemas) =>
       groupOrder: v.nullable(groupOrderSchema),
       writing: writingSchema,
       view: content.view,
-      cluster: v.nullable(clusterSchema),
+      cluster: v.nullable(clusterSchemaOf(content)),
       people: integerSchema,
     }),
     /** What changes every second. It also shows that the host is still there. */

@@ -7,7 +7,7 @@ import {
   overlappingSpansOf,
   describeLockWaiters,
 } from '#features/printer/ui/view.ts';
-import { printedSheetsOf } from '#ui/cluster/scene/panels/printed-pages.ts';
+import { printedSheetsOf } from '#features/printer/ui/printed-pages.ts';
 import { PrinterFixture } from '../printer-fixture.ts';
 import { r } from '../../../protocols/fixtures/ids.ts';
 

@@ -9,7 +9,7 @@ import { areRolesSecret, publicLessonRun } from '#features/workshop/lessons/role
 import { withoutPastScenes } from '#features/workshop/lessons/scenes/past-scenes.ts';
 import { sceneBeforeQuestion } from '#features/workshop/lessons/scenes/question-scene.ts';
 import { earlierPageView } from '#features/workshop/ui/lessons/view.ts';
-import { clusterSceneSchema } from '#runtime/hall/cluster-scene.ts';
+import { clusterSceneSchema } from '#features/workshop/lessons/scenes/scene-schema.ts';
 import { nonEmpty, present } from '../../../setup/present.ts';
 
 function faultsOf(lesson: Lesson, page: LessonPage): readonly (string | false | undefined)[] {

@@ -7,11 +7,13 @@ import { emptyLessonProgress } from '#features/workshop/lessons/runner/lesson-ru
 import { lessons } from '#features/workshop/lessons/content/index.ts';
 import { publicLessonViewSchema } from '#features/workshop/lessons/public-view.ts';
 import { lessonActionsOf } from '#features/workshop/lessons/lesson-run.ts';
-import type { ClusterScene, SceneReplay } from '#runtime/hall/cluster-scene.ts';
+import type { ClusterScene } from '#runtime/hall/cluster-scene.ts';
+import type { SceneReplay } from '#features/workshop/lessons/scenes/scene-schema.ts';
 import { publicLessonRun } from '#features/workshop/lessons/roles/secret-roles.ts';
 import type { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';
 import { publicLessonView, viewWithNames } from '#features/workshop/ui/lessons/view.ts';
 import Scene from '#ui/cluster/scene/Scene.svelte';
+import { allFeaturePanelUis } from '#features/workshop/ui/lessons/panel-uis.ts';
 import { claimsIn } from './claims/index.ts';
 import { falseImpressionsOf } from './false-impressions.ts';
 import { present } from '../../../setup/present.ts';
@@ -48,7 +50,7 @@ export function resultWithSceneOf({
 
 /** The markup of the picture itself, without its text for screen readers. */
 function drawn({ scene }: ResultWithScene): string {
-  const { body } = render(Scene, { props: { scene } });
+  const { body } = render(Scene, { props: { scene, featureUis: allFeaturePanelUis } });
   return body.slice(body.indexOf('<div class="parts')).replace(/<!--.*?-->/g, '');
 }
 

@@ -7,6 +7,7 @@ import type { LessonChoice } from '#features/workshop/ui/lessons/agendas/agenda-
 import type { LessonStartOptions } from '#features/workshop/in-room/workshop-controller.ts';
 import type { LessonView } from '#features/workshop/ui/lessons/view.ts';
 import { describeScene } from '#ui/cluster/scene/scene-text.ts';
+import { allFeaturePanelUis } from '#features/workshop/ui/lessons/panel-uis.ts';
 import { present } from '../../../setup/present.ts';
 import type { SimulatedRoom } from '../../simulated-room.ts';
 import type { Person } from '../../person.ts';
@@ -27,7 +28,7 @@ export const questionOn = (person: Person) => slideOn(person)?.question?.text;
 /** The picture of the slide, live or held, in the words that a screen reader gets. Empty without one. */
 export function resultPictureTextOn(person: Person): string {
   const scene = slideOn(person)?.scene;
-  return scene ? describeScene(scene).join(' ') : '';
+  return scene ? describeScene(scene, allFeaturePanelUis).join(' ') : '';
 }
 
 /** `1 of 2`: how many have answered. A slide says it, and so does a remote. */

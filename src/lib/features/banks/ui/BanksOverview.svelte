@@ -2,6 +2,7 @@
   import Scene from '#ui/cluster/scene/Scene.svelte';
   import { openingBalance } from '#features/banks/program/account-encoding.ts';
   import { emptyScene, type ScenePanel } from '#runtime/hall/cluster-scene.ts';
+  import { banksPanelUi } from './panel-ui.ts';
   import { banksPanel, paymentOrderPanel } from './panels.ts';
   import type { BanksView } from './view.ts';
 
@@ -15,7 +16,10 @@
 </script>
 
 <div class="surface stack">
-  <Scene scene={sceneOf(banksPanel(customers, { notes: protocols, count, total }))} />
+  <Scene
+    scene={sceneOf(banksPanel(customers, { notes: protocols, count, total }))}
+    featureUis={{ banks: banksPanelUi }}
+  />
   {#if customers.some(({ bankClient }) => bankClient?.transfer?.state === 'paid')}
     <Scene scene={sceneOf(paymentOrderPanel(customers))} />
   {/if}

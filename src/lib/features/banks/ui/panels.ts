@@ -11,12 +11,8 @@ import {
   paymentAmount,
   sumBalances,
 } from '#features/banks/program/account-encoding.ts';
-import type {
-  SceneBanks,
-  SceneCell,
-  SceneTally,
-  SceneTimeline,
-} from '#runtime/hall/cluster-scene.ts';
+import type { SceneBanks } from '#features/banks/panel-schema.ts';
+import type { SceneCell, SceneTally, SceneTimeline } from '#runtime/hall/cluster-scene.ts';
 
 /** The owner of the account with its place in a list. */
 export interface BankCustomer {

@@ -1,11 +1,10 @@
 /** Lines, pages and the paper as data. Messages need these without the programs. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { sceneLimits } from '#runtime/hall/cluster-scene.ts';
 
-export const { linesPerPage } = sceneLimits;
+export const linesPerPage = 5;
 
-/** The paper keeps as many lines as a scene can show. */
-export const { paperLinesMax } = sceneLimits;
+/** The paper keeps only this many of its newest lines. */
+export const paperLinesMax = 24;
 
 export interface PageLine {
   /** Its place on its page, from 1 to {@link linesPerPage}. */

@@ -3,6 +3,7 @@
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import type { StartButtonProps } from '#ui/screens/room/activity-controller.svelte.ts';
   import { openPrinter } from './controller.ts';
+  import { printerIcon } from './icon.ts';
   import type { RoomPrinterModel } from './room-model.svelte.ts';
 
   /** Opens a printer in a running room that has none. */
@@ -16,6 +17,6 @@
 
 {#if !controller.config}
   <button type="button" onclick={start}>
-    <Icon name="printer" />Printer
+    <Icon path={printerIcon} />Printer
   </button>
 {/if}

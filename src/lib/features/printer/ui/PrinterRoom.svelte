@@ -16,6 +16,7 @@
   import PrinterSwitches from './PrinterSwitches.svelte';
   import { printerRoomView } from './room-view.ts';
   import { openPrinter } from './controller.ts';
+  import { printerIcon } from './icon.ts';
   import type { RoomPrinterModel } from './room-model.svelte.ts';
   import {
     printerGuardLabels,
@@ -63,7 +64,7 @@
 
 {#snippet menuItems()}
   <button type="button" aria-haspopup="dialog" onclick={() => (isSetting = true)}>
-    <Icon name="printer" />Printer
+    <Icon path={printerIcon} />Printer
   </button>
 {/snippet}
 

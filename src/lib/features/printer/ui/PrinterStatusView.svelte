@@ -2,7 +2,7 @@
   import type { PrinterStatusBoard } from '#features/printer/device/messages.ts';
   import { fitToHeight } from '#ui/base/kit/layout/fit-to-height.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import PrintedPages from '#ui/cluster/scene/panels/PrintedPages.svelte';
+  import PrintedPages from './PrintedPages.svelte';
   import LockBeliefBars from './LockBeliefBars.svelte';
   import SessionList from './SessionList.svelte';
   import {
@@ -26,7 +26,7 @@
 
 <div class="printer" class:wall={isWall} {@attach isWall && fitToHeight}>
   {#if ignored}<p class="tone-fail" role="alert"><Text value={ignored} /></p>{/if}
-  <PrintedPages {paper} />
+  <PrintedPages panel={paper} />
   <p class="waiting number"><Text value={waiting} /></p>
   <div class="below">
     <LockBeliefBars beliefs={board.beliefs} {people} />

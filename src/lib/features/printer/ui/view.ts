@@ -10,7 +10,7 @@ import {
   sessionKey,
 } from '#features/printer/program/lock-encoding.ts';
 import type { WatchEvent } from '#protocols/shared/programs/watch.ts';
-import type { ScenePrintout } from '#runtime/hall/cluster-scene.ts';
+import type { ScenePrintout } from '#features/printer/panel-schema.ts';
 import type { PrintClientView } from '#features/printer/device/print-client.ts';
 import type {
   PrintClientCommand,

@@ -111,7 +111,7 @@
   }
 
   ol li:nth-child(even) {
-    background: color-mix(in srgb, var(--paper) 60%, transparent);
+    background: color-mix(in srgb, var(--page) 60%, transparent);
   }
 
   svg {

@@ -73,7 +73,7 @@
   }
 
   .compare {
-    background: var(--paper);
+    background: var(--page);
   }
 
   a:hover {

@@ -16,7 +16,7 @@ import { agendaSchema, agendaPositionSchema, slideItemSchema } from './agenda/ag
 import { lessonCommandMessages } from './runner/commands.ts';
 import { messageRecordingSchema } from './walk-throughs/recorded-message.ts';
 import { voteAnswersMax } from '#runtime/hall/content.ts';
-import { sceneReplaySchema, clusterSceneSchema } from '#runtime/hall/cluster-scene.ts';
+import { sceneReplaySchema, clusterSceneSchema } from './scenes/scene-schema.ts';
 
 /** The seats in the order of the ring, and the newcomer. */
 export const lessonRoles = ['L', 'A', 'B', 'C', 'D', 'E', 'F', 'G', 'H', 'Z'] as const;

@@ -18,7 +18,7 @@ import {
 } from './messages.ts';
 import { realWorldCaseSchema } from './real-world-case.ts';
 import type { HallContentSchemas, OwnAudienceVotes } from '#runtime/hall/content.ts';
-import { sceneReplaySchema, clusterSceneSchema } from '#runtime/hall/cluster-scene.ts';
+import { sceneReplaySchema, clusterSceneSchema } from './scenes/scene-schema.ts';
 
 const list = <S extends v.GenericSchema>(item: S, lengthMax: number) =>
   v.pipe(v.array(item), v.maxLength(lengthMax));
@@ -122,6 +122,7 @@ export type HallView = Frozen<v.InferOutput<typeof hallViewSchema>>;
 export const hallContentSchemas: HallContentSchemas<HallView> = {
   view: hallViewSchema,
   progress: lessonProgressSchema,
+  scene: clusterSceneSchema,
 };
 
 /** So that the verdicts of a full agenda, in any script, fit into one frame to the hall. */

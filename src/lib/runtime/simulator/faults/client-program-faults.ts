@@ -1,4 +1,4 @@
-/** The faults of a cluster under programs of clients, such as the lock or a bank. */
+/** The faults of a cluster whose clients run programs. */
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import { SeededRandom } from '../random.ts';
 import type { SeedRunOptions } from '../run.ts';

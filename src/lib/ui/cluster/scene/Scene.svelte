@@ -4,6 +4,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import Fitted from './Fitted.svelte';
   import { layoutRing, type PlacedSeat } from './layout.ts';
+  import type { FeaturePanelUis } from './panels/feature-panels.ts';
   import Panel from './panels/Panel.svelte';
   import { arePanelsStacked, panelSizeOf, type PanelContext } from './panels/panel-sizes.ts';
   import { messageFlowIn } from './replica-view.ts';
@@ -15,12 +16,14 @@
   interface Props {
     /** With names. */
     readonly scene: ClusterScene;
+    /** They draw the panels of `scene` that are not built in. */
+    readonly featureUis?: FeaturePanelUis;
     /** For half of a wall: a scene with panels leaves out its ring. */
     readonly isBrief?: boolean;
     /** Drawn over the ring, in the box of its seats. */
     readonly overlay?: Snippet<[seats: readonly PlacedSeat[]]> | undefined;
   }
-  const { scene, isBrief = false, overlay }: Props = $props();
+  const { scene, featureUis = {}, isBrief = false, overlay }: Props = $props();
   /** Beside a ring, the panels get larger type: they have the result. */
   const panelWeight = 1.3;
   const { seats, panels, headline } = $derived(scene);
@@ -30,7 +33,7 @@
   const ring = $derived(hasRing ? layoutRing(scene, factsAt < 0) : null);
   const sizedFor = (room: PanelContext['room']) =>
     panels.map((panel, i) => {
-      const context = { scene, hasFacts: i === factsAt, hasStatuses: !hasRing, room };
+      const context = { scene, hasFacts: i === factsAt, hasStatuses: !hasRing, room, featureUis };
       return { panel, context, size: panelSizeOf(panel, context) };
     });
   const sized = $derived(sizedFor(isBrief ? 'half' : 'wide'));
@@ -45,7 +48,7 @@
   });
 </script>
 
-<div class="scene" role="img" aria-label={describeScene(scene).join(' ')}>
+<div class="scene" role="img" aria-label={describeScene(scene, featureUis).join(' ')}>
   {#if headline}<p><Text value={headline} /></p>{/if}
   <div class="parts" class:detailed={hasFlow}>
     {#if ring}

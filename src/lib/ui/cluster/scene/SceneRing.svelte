@@ -98,7 +98,7 @@
   }
 
   .split {
-    --ground: var(--paper);
+    --ground: var(--page);
   }
 
   .side,

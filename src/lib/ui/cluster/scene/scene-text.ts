@@ -2,14 +2,13 @@
 import { seconds } from '#protocols/shared/contract/display/words.ts';
 import type {
   ClusterScene,
-  SceneBanks,
   SceneCell,
   SceneFlow,
   ScenePanel,
   SceneSeat,
 } from '#runtime/hall/cluster-scene.ts';
 import { describeFlowPhases } from './panels/flow-text.ts';
-import { describePrintedPages } from './panels/printed-pages.ts';
+import { featurePanelUiOf, type FeaturePanelUis } from './panels/feature-panels.ts';
 
 const conditionLabels = {
   running: '',
@@ -37,12 +36,15 @@ const stateLabels = {
   planned: 'planned',
 } as const;
 
-const joined = (parts: readonly (string | false | null | undefined)[], separator = ', '): string =>
-  parts.filter(Boolean).join(separator);
+/** Joins the parts that are not empty. */
+export const joinParts = (
+  parts: readonly (string | false | null | undefined)[],
+  separator = ', ',
+): string => parts.filter(Boolean).join(separator);
 
 /** `leads, cannot send`. Empty for a seat that simply runs. */
 export const sceneSeatStatusText = ({ condition, lead, liar, links, remarks }: SceneSeat): string =>
-  joined([
+  joinParts([
     conditionLabels[condition],
     lead && leadLabels[lead],
     liar && liarLabels[liar],
@@ -51,80 +53,67 @@ export const sceneSeatStatusText = ({ condition, lead, liar, links, remarks }: S
   ]);
 
 /** @param key gives some states their words */
-function cellText(
+export function sceneCellText(
   { text, state, isWrong, was, note }: SceneCell,
   key: readonly SceneCell[] = [],
 ): string {
   const meaning = key.find((one) => one.state === state)?.text ?? stateLabels[state];
-  const details = joined([
+  const details = joinParts([
     meaning,
     isWrong && 'in conflict',
     note !== meaning && note,
     was && `${was} is lost`,
   ]);
-  return joined([text, details && `(${details})`], ' ');
-}
-
-function describeBanks({ banks, count }: SceneBanks): readonly string[] {
-  const sentences = banks.map(({ name, note, accounts, records }) => {
-    const parts = accounts.map(({ name, balance, isHeld, freedBy, transfer, read }) =>
-      joined([
-        `${name} has ${balance ?? 'an unknown balance'}`,
-        isHeld && 'blocked',
-        freedBy && `freed by ${freedBy}`,
-        transfer && joined([transfer.text, transfer.note], ': '),
-        read !== null && `read as ${read}`,
-      ]),
-    );
-    return `${name} (${note}): ${[...parts, ...records.map(({ text, note }) => joined([text, note]))].join('; ')}.`;
-  });
-  return count ? [...sentences, `${count.label}: ${cellText(count.sum)}.`] : sentences;
+  return joinParts([text, details && `(${details})`], ' ');
 }
 
 function describeFlow(flow: SceneFlow, seats: readonly SceneSeat[]): readonly string[] {
   const { carrier, carries, roles, rows } = flow;
   const states = seats.flatMap(({ name }, place) => {
     const cells = rows.map(
-      ({ label, cells }) => cells[place] && `${label}, ${cellText(cells[place])}`,
+      ({ label, cells }) => cells[place] && `${label}, ${sceneCellText(cells[place])}`,
     );
-    const state = joined([roles[place], ...cells], '; ');
+    const state = joinParts([roles[place], ...cells], '; ');
     return state ? `${name}: ${state}.` : [];
   });
-  const content = joined(
+  const content = joinParts(
     carries.map(({ text }) => text),
     '; ',
   );
   return [...describeFlowPhases(flow, seats), `${carrier} carries: ${content}.`, ...states];
 }
 
-function describePanel(panel: ScenePanel, seats: readonly SceneSeat[]): readonly string[] {
-  if (panel.type === 'paper') return describePrintedPages(panel);
-  if (panel.type === 'banks') return describeBanks(panel);
-  if (panel.type === 'flow') return describeFlow(panel, seats);
-  if (panel.type === 'chain')
-    return panel.blocks.map(
-      ({ label, cell, link }) => `${joined([label, link])}: ${cellText(cell)}.`,
-    );
+function describePanel(
+  panel: ScenePanel,
+  seats: readonly SceneSeat[],
+  featureUis: FeaturePanelUis,
+): readonly string[] {
   const sentence = (label: string, parts: readonly string[]): string =>
-    `${joined([panel.title, label])}: ${parts.join('; ') || 'nothing'}.`;
+    `${joinParts(['title' in panel && panel.title, label])}: ${parts.join('; ') || 'nothing'}.`;
   switch (panel.type) {
+    case 'flow':
+      return describeFlow(panel, seats);
+    case 'chain':
+      return panel.blocks.map(
+        ({ label, cell, link }) => `${joinParts([label, link])}: ${sceneCellText(cell)}.`,
+      );
     case 'table':
       return panel.rows.map(({ label, cells, isConflict }) =>
         sentence(
-          joined([label, isConflict && 'in conflict']),
+          joinParts([label, isConflict && 'in conflict']),
           cells.flatMap((cell, i) =>
-            cell ? `${seats[i]?.name} ${cellText(cell, panel.key)}` : [],
+            cell ? `${seats[i]?.name} ${sceneCellText(cell, panel.key)}` : [],
           ),
         ),
       );
     case 'tally':
       return panel.rows.map(({ label, cells, quorum }) => {
-        const texts = cells.map((cell) => cellText(cell));
+        const texts = cells.map((cell) => sceneCellText(cell));
         const counted = [...new Set(texts)].map((text) => {
           const count = texts.filter((one) => one === text).length;
           return count > 1 ? `${count} × ${text}` : text;
         });
-        return sentence(joined([label, quorum?.label]), counted);
+        return sentence(joinParts([label, quorum?.label]), counted);
       });
     case 'timeline':
       return panel.lanes.map(({ label, spans }) =>
@@ -132,12 +121,14 @@ function describePanel(panel: ScenePanel, seats: readonly SceneSeat[]): readonly
           label,
           spans.map(
             ({ fromMs, toMs, cell, isOngoing }) =>
-              `${cellText(cell, panel.key)} from ${seconds(fromMs)} to ${seconds(toMs)}${isOngoing ? ', and it goes on' : ''}`,
+              `${sceneCellText(cell, panel.key)} from ${seconds(fromMs)} to ${seconds(toMs)}${isOngoing ? ', and it goes on' : ''}`,
           ),
         ),
       );
     case 'bars':
       return panel.bars.map(({ label, amount }) => sentence(label, [amount]));
+    default:
+      return featurePanelUiOf(panel, featureUis).describe(panel);
   }
 }
 
@@ -145,15 +136,15 @@ function seatSentence(seat: SceneSeat, { eraLabel }: ClusterScene): string {
   const parts = [
     sceneSeatStatusText(seat) || 'runs',
     seat.era !== null && `${eraLabel} ${seat.era}`,
-    ...seat.facts.map(({ text, note }) => joined([text, note])),
+    ...seat.facts.map(({ text, note }) => joinParts([text, note])),
   ];
-  return `${seat.name}: ${joined(parts, '; ')}.`;
+  return `${seat.name}: ${joinParts(parts, '; ')}.`;
 }
 
 function sidesSentence({ seats, distance, areSidesPlanned }: ClusterScene): string {
   const sides = [...new Set(seats.map(({ side }) => side))].map((side) => {
     const names = seats.filter((seat) => seat.side === side).map(({ name }) => name);
-    return joined([distance?.sites[side], names.join(', ')], ': ');
+    return joinParts([distance?.sites[side], names.join(', ')], ': ');
   });
   if (sides.length < 2) return '';
   const relation = distance ? `are ${distance.label} apart` : 'cannot reach each other';
@@ -162,7 +153,10 @@ function sidesSentence({ seats, distance, areSidesPlanned }: ClusterScene): stri
 }
 
 /** All that the picture shows. The seats that the result names come first. */
-export function describeScene(scene: ClusterScene): readonly string[] {
+export function describeScene(
+  scene: ClusterScene,
+  featureUis: FeaturePanelUis = {},
+): readonly string[] {
   const { seats, cuts, arrows, headline, panels } = scene;
   const name = (place: number): string => seats[place]?.name ?? '';
   return [
@@ -172,7 +166,9 @@ export function describeScene(scene: ClusterScene): readonly string[] {
     ...seats
       .toSorted((a, b) => Number(b.isMarked) - Number(a.isMarked))
       .map((seat) => seatSentence(seat, scene)),
-    ...arrows.map(({ from, to, cell }) => `From ${name(from)} to ${name(to)}: ${cellText(cell)}.`),
-    ...panels.flatMap((panel) => describePanel(panel, seats)),
+    ...arrows.map(
+      ({ from, to, cell }) => `From ${name(from)} to ${name(to)}: ${sceneCellText(cell)}.`,
+    ),
+    ...panels.flatMap((panel) => describePanel(panel, seats, featureUis)),
   ].filter(Boolean);
 }

@@ -87,7 +87,7 @@
   section {
     display: grid;
     padding: 0.8em var(--edge);
-    background: var(--paper);
+    background: var(--page);
     border-top: 1px solid var(--line);
   }
 
@@ -119,7 +119,7 @@
     z-index: 5;
     padding-block: var(--s1) max(var(--s1), env(safe-area-inset-bottom));
     font-size: max(1rem, 0.6em);
-    background: var(--paper);
+    background: var(--page);
     border-top: 1px solid var(--line);
   }
 

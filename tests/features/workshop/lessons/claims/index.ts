@@ -10,7 +10,7 @@ import { messageClaims } from './messages.ts';
 import { orderClaims } from './orders.ts';
 import { outageClaims } from './outages.ts';
 import { operationClaims } from './operations.ts';
-import { paperClaims } from './paper.ts';
+import { printerClaims } from './printer.ts';
 import { seatClaims } from './seats.ts';
 import { storeClaims } from './stores.ts';
 import { voteClaims } from './votes.ts';
@@ -26,7 +26,7 @@ const claims = [
   ...bankClaims,
   ...voteClaims,
   ...operationClaims,
-  ...paperClaims,
+  ...printerClaims,
   ...ballotClaims,
   ...coinClaims,
   ...recoveryClaims,

@@ -10,7 +10,8 @@ import {
 import { openingBalance, sumBalances } from '#features/banks/program/account-encoding.ts';
 import type { BankSwitches } from '#features/banks/program/ledger.ts';
 import { banksPanel, type BanksPanelOptions } from '#features/banks/ui/panels.ts';
-import type { SceneBanks, SceneSeat } from '#runtime/hall/cluster-scene.ts';
+import type { SceneBanks } from '#features/banks/panel-schema.ts';
+import type { SceneSeat } from '#runtime/hall/cluster-scene.ts';
 import type { LessonAction, LessonCluster, ObservedCluster, ReportedReplica } from '../lesson.ts';
 import type { RealWorldCase } from '../real-world-case.ts';
 import type { StepPicture } from '../scenes/step-picture.ts';

@@ -1,7 +1,7 @@
 /** Helpers for the lessons about the printer: actions of print clients, and queries of the printer's board. */
 import type { PrintClientCommand } from '#features/printer/device/messages.ts';
 import type { LessonAction, ReportedReplica, ObservedCluster } from '../lesson.ts';
-import type { ScenePrintout } from '#runtime/hall/cluster-scene.ts';
+import type { ScenePrintout } from '#features/printer/panel-schema.ts';
 import { memberMentionOf } from '../lesson-run.ts';
 
 export const printClientAction = (printClient: PrintClientCommand): LessonAction => ({

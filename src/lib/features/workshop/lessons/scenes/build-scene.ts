@@ -15,8 +15,8 @@ import {
   lessonPlayersOf,
   lessonStepOf,
 } from '../lesson-run.ts';
+import { clusterSceneSchema } from './scene-schema.ts';
 import {
-  clusterSceneSchema,
   emptyScene,
   sceneLimits,
   type ClusterScene,

@@ -1,6 +1,7 @@
 /** Records the scenes of the running step, so that screens can show it again. */
 import { isSame } from '#protocols/shared/kit/same.ts';
-import { sceneLimits, type ClusterScene, type SceneReplay } from '#runtime/hall/cluster-scene.ts';
+import { sceneLimits, type ClusterScene } from '#runtime/hall/cluster-scene.ts';
+import type { SceneReplay } from './scene-schema.ts';
 
 /** With more scenes than this, every second one is dropped. */
 const recordedMax = 64;

@@ -2,6 +2,7 @@
   import type { HallCluster } from '#runtime/hall/messages.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import Scene from '#ui/cluster/scene/Scene.svelte';
+  import { allFeaturePanelUis } from '#features/workshop/ui/lessons/panel-uis.ts';
 
   /** A cluster outside lessons, as the lecturer's tab sees it: its seats and its newest entries, or its printer. */
   const { cluster }: { readonly cluster: HallCluster } = $props();
@@ -9,7 +10,7 @@
 </script>
 
 <div class="cluster">
-  {#if scene}<Scene {scene} />{/if}
+  {#if scene}<Scene {scene} featureUis={allFeaturePanelUis} />{/if}
   {#if scene?.panels.some(({ type }) => type === 'paper')}
     <p>
       People share one printer, and a lock in the cluster says whose turn it is. A phone in the hall

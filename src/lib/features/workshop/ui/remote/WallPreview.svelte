@@ -1,6 +1,7 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
   import Scene from '#ui/cluster/scene/Scene.svelte';
+  import { allFeaturePanelUis } from '#features/workshop/ui/lessons/panel-uis.ts';
   import type { PublicLessonView } from '#features/workshop/lessons/public-view.ts';
   import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
   import Predictions from '#features/workshop/ui/lessons/slide/Predictions.svelte';
@@ -50,7 +51,7 @@
 {/if}
 {#if view.warning !== ''}<p class="tone-unknown"><Text value={view.warning} /></p>{/if}
 {#if details !== ''}<p class="small soft"><Text value={details} /></p>{/if}
-{#if view.scene}<Scene scene={view.scene} />
+{#if view.scene}<Scene scene={view.scene} featureUis={allFeaturePanelUis} />
 {:else if view.phase === 'setup'}<p class="small soft">The replicas are starting…</p>{/if}
 
 <style>

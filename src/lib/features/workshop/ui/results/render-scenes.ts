@@ -2,6 +2,7 @@
 import { flushSync, mount, unmount } from 'svelte';
 import type { ClusterScene } from '#runtime/hall/cluster-scene.ts';
 import SceneDrawing from '#ui/cluster/scene/Scene.svelte';
+import { allFeaturePanelUis } from '#features/workshop/ui/lessons/panel-uis.ts';
 import type { RenderedScenes } from './workshop-page.ts';
 
 /** `element.matches` never finds these, and the element that they belong to is enough. */
@@ -31,7 +32,11 @@ export function renderScenes(scenes: readonly ClusterScene[]): RenderedScenes {
   const drawn = document.createElement('div');
   const mounted = scenes.map((scene) => {
     const target = drawn.appendChild(document.createElement('figure'));
-    return { scene, target, component: mount(SceneDrawing, { target, props: { scene } }) };
+    return {
+      scene,
+      target,
+      component: mount(SceneDrawing, { target, props: { scene, featureUis: allFeaturePanelUis } }),
+    };
   });
   flushSync();
   const html = new Map(mounted.map(({ scene, target }) => [scene, target.outerHTML]));

@@ -2,12 +2,11 @@
   import type { ScenePanel } from '#runtime/hall/cluster-scene.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import Cell from '../Cell.svelte';
-  import Banks from './Banks.svelte';
   import Bars from './Bars.svelte';
   import Chain from './Chain.svelte';
+  import { featurePanelUiOf } from './feature-panels.ts';
   import Flow from './Flow.svelte';
-  import { areBanksStacked, withShortNames, type PanelContext } from './panel-sizes.ts';
-  import PrintedPages from './PrintedPages.svelte';
+  import { withShortNames, type PanelContext } from './panel-sizes.ts';
   import SeatTable from './SeatTable.svelte';
   import Tally from './Tally.svelte';
   import Timeline from './Timeline.svelte';
@@ -28,11 +27,13 @@
 {#if panel.type === 'table'}<SeatTable table={panel} {context} />
 {:else if panel.type === 'tally'}<Tally tally={withShortNames(panel, context.scene)} />
 {:else if panel.type === 'timeline'}<Timeline timeline={panel} />
-{:else if panel.type === 'banks'}<Banks {panel} isStacked={areBanksStacked(panel, context)} />
 {:else if panel.type === 'flow'}<Flow flow={panel} {context} />
 {:else if panel.type === 'chain'}<Chain chain={panel} />
 {:else if panel.type === 'bars'}<Bars chart={panel} />
-{:else}<PrintedPages paper={panel} />{/if}
+{:else}
+  {@const { Drawing } = featurePanelUiOf(panel, context.featureUis)}
+  <Drawing {panel} {context} />
+{/if}
 
 <style>
   .heading {

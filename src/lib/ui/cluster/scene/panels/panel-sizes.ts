@@ -1,12 +1,10 @@
 /** The measures of each kind of panel, in em. Its component draws by them. */
 import type {
   ClusterScene,
-  SceneBanks,
   SceneBars,
   SceneCell,
   SceneFlow,
   ScenePanel,
-  ScenePrintout,
   SceneTable,
   SceneTally,
   SceneTimeline,
@@ -27,8 +25,8 @@ import {
   type FittedSize,
 } from '../sizes.ts';
 import type { Size } from '#ui/cluster/stage/ring/geometry.ts';
+import { featurePanelUiOf, type FeaturePanelUis } from './feature-panels.ts';
 import { chainSizeOf, layoutFlow, type FlowLayout } from './flow-layout.ts';
-import { layoutPaper } from './printed-pages.ts';
 
 /** What a panel needs to know of the scene around it. */
 export interface PanelContext {
@@ -39,6 +37,7 @@ export interface PanelContext {
   readonly hasStatuses: boolean;
   /** What it has to fit: a wide screen, half of a wall, or an upright phone. */
   readonly room: 'wide' | 'half' | 'phone';
+  readonly featureUis: FeaturePanelUis;
 }
 
 /** Between two cells; a mark needs that room. */
@@ -220,30 +219,6 @@ function barsSizeOf({ title, bars }: SceneBars): Size {
   };
 }
 
-/** Its columns stand side by side, or on a phone two in a line. */
-function paperSizeOf(paper: ScenePrintout): FittedSize {
-  const { sheets, refused, columnWidth, rows } = layoutPaper(paper);
-  const columns = Math.max(1, sheets.length + Number(refused.length > 0));
-  const sizeWith = (across: number): Size => ({
-    width: across * (columnWidth + 0.5),
-    height: Math.ceil(columns / across) * (1.5 * (rows + 1) + 1.1),
-  });
-  return { ...sizeWith(columns), wrapped: sizeWith(Math.ceil(columns / 2)) };
-}
-
-/** On a phone, one bank stands above the other. With a count below them, that would be too high to gain anything. */
-export const areBanksStacked = ({ count }: SceneBanks, { room }: PanelContext): boolean =>
-  room === 'phone' && !count;
-
-/** There is always room for a payment, so that the picture keeps its size when one begins. */
-function banksSizeOf(panel: SceneBanks, context: PanelContext): Size {
-  const heights = panel.banks.map(
-    ({ records }) => 11.3 + sum(records.map((cell) => cellSizeOf(cell).height + 0.3)),
-  );
-  if (areBanksStacked(panel, context)) return { width: 17, height: sum(heights) };
-  return { width: 30, height: largest(heights) + (panel.count ? 4.6 : 0) };
-}
-
 /** Whether panels without a ring get larger type above each other than side by side, on a wall. */
 export function arePanelsStacked(sizes: readonly Size[]): boolean {
   const wallAspect = 2.7;
@@ -266,15 +241,13 @@ export function panelSizeOf(panel: ScenePanel, context: PanelContext): FittedSiz
       return tallySizeOf(withShortNames(panel, context.scene));
     case 'timeline':
       return timelineSizeOf(panel);
-    case 'banks':
-      return banksSizeOf(panel, context);
     case 'flow':
       return flowLayoutIn(panel, context);
     case 'chain':
       return chainSizeOf(panel);
     case 'bars':
       return barsSizeOf(panel);
-    case 'paper':
-      return paperSizeOf(panel);
+    default:
+      return featurePanelUiOf(panel, context.featureUis).sizeOf(panel, context);
   }
 }

@@ -256,7 +256,7 @@
   }
 
   .divided {
-    --ground: var(--paper);
+    --ground: var(--page);
   }
 
   .gliding {

@@ -56,7 +56,7 @@
   }
 
   .panel {
-    background: var(--paper);
+    background: var(--page);
     border-radius: 0.8em;
   }
 

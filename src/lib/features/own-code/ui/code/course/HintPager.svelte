@@ -43,7 +43,7 @@
   div {
     grid-column: 1 / -1;
     padding: var(--s1) var(--s1) var(--s1) var(--s3);
-    background: var(--paper);
+    background: var(--page);
     border-radius: var(--radius);
   }
 

@@ -6,6 +6,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { messageFlowIn, sceneAsSeenBy } from '#ui/cluster/scene/replica-view.ts';
   import Scene from '#ui/cluster/scene/Scene.svelte';
+  import { allFeaturePanelUis } from '../panel-uis.ts';
 
   /**
    * The one picture of a lesson: live while a step runs, and held at its result. The line above it keeps its height, so
@@ -104,7 +105,11 @@
     {/if}
   </div>
   {#if shown}
-    <Scene scene={own && isOwnShown ? sceneAsSeenBy(shown, own) : shown} {overlay} />
+    <Scene
+      scene={own && isOwnShown ? sceneAsSeenBy(shown, own) : shown}
+      {overlay}
+      featureUis={allFeaturePanelUis}
+    />
   {:else}
     <p class="starting soft" role="status">The replicas are starting…</p>
   {/if}

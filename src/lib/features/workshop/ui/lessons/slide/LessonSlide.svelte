@@ -9,6 +9,7 @@
   import { printerDictionary } from '#features/printer/ui/glossary.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import Scene from '#ui/cluster/scene/Scene.svelte';
+  import { allFeaturePanelUis } from '../panel-uis.ts';
   import SlideLayout from '#ui/cluster/stage/SlideLayout.svelte';
   import AgendaItemBody from './AgendaItemBody.svelte';
   import AgendaItemCaption from './AgendaItemCaption.svelte';
@@ -115,7 +116,7 @@
       {#if question}
         {#if view.scene}
           <section class="situation" aria-label="Picture of the question">
-            <Scene scene={view.scene} />
+            <Scene scene={view.scene} featureUis={allFeaturePanelUis} />
           </section>
         {/if}
         <p class="given"><Explained text={question.given} /></p>

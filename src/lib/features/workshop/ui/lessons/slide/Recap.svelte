@@ -2,6 +2,7 @@
   import type { PublicLessonView } from '#features/workshop/lessons/public-view.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import Scene from '#ui/cluster/scene/Scene.svelte';
+  import { allFeaturePanelUis } from '../panel-uis.ts';
 
   /** The one or two pictures of a verdict, each under its label. */
   const { recap, isWall }: { recap: PublicLessonView['recap']; isWall: boolean } = $props();
@@ -11,7 +12,7 @@
   {#each recap as { label, scene }, i (i)}
     <div>
       {#if label !== ''}<h2><Text value={label} /></h2>{/if}
-      <Scene {scene} isBrief={recap.length > 1} />
+      <Scene {scene} isBrief={recap.length > 1} featureUis={allFeaturePanelUis} />
     </div>
   {/each}
 </div>

@@ -66,7 +66,7 @@
     min-height: 2.6em;
     padding: 0.2em 0.6em;
     text-align: center;
-    background: var(--paper);
+    background: var(--page);
     border-radius: 0.3em;
   }
 

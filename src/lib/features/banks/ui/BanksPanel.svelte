@@ -1,21 +1,24 @@
 <script lang="ts">
-  import type { SceneBanks } from '#runtime/hall/cluster-scene.ts';
+  import type { SceneBanks } from '#features/banks/panel-schema.ts';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import Cell from '../Cell.svelte';
+  import Cell from '#ui/cluster/scene/Cell.svelte';
+  import type { PanelContext } from '#ui/cluster/scene/panels/panel-sizes.ts';
+  import { areBanksStacked } from './panel-layout.ts';
 
   /** Two banks. An account is a stack of coins, and a lock stands on one that is held. Below, a count adds them up. */
-  const { panel, isStacked }: { readonly panel: SceneBanks; readonly isStacked: boolean } =
+  const { panel, context }: { readonly panel: SceneBanks; readonly context: PanelContext } =
     $props();
   const { banks, count } = $derived(panel);
 
+  const openLockIcon = 'M4 11h12v9H4zM13 11V7a3.5 3.5 0 0 1 7 0v2';
   const coinValue = 10;
   const coinsMax = 20;
   const coinsOf = (balance: number | null): number =>
     Math.max(0, Math.min(coinsMax, Math.round((balance ?? 0) / coinValue)));
 </script>
 
-<div class="banks" class:stacked={isStacked}>
+<div class="banks" class:stacked={areBanksStacked(panel, context)}>
   {#each banks as { name, note, accounts, records }, b (b)}
     <div class="bank">
       <b class="across"><Text value={name} /></b>
@@ -28,7 +31,9 @@
           </span>
           {#if isHeld}<span class="lock"><Icon name="lock" /><Text value="blocked" /></span>
           {:else if freedBy}
-            <span class="lock"><Icon name="unlock" /><Text value="freed by {freedBy}" /></span>
+            <span class="lock">
+              <Icon path={openLockIcon} /><Text value="freed by {freedBy}" />
+            </span>
           {/if}
           <b class="balance"><Text value={balance ?? '?'} /></b>
         </div>

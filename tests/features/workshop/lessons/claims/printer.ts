@@ -1,6 +1,6 @@
 /** Claims about the printer's paper, and about sessions. */
 import type { ClusterScene } from '#runtime/hall/cluster-scene.ts';
-import { layoutPaper } from '#ui/cluster/scene/panels/printed-pages.ts';
+import { layoutPaper } from '#features/printer/ui/printed-pages.ts';
 import { present } from '../../../../setup/present.ts';
 import { panelsOf, type Claim } from './claim.ts';
 
@@ -23,7 +23,7 @@ const namesOf = (who: ClusterScene['seats']): string =>
     .sort()
     .join();
 
-export const paperClaims: readonly Claim[] = [
+export const printerClaims: readonly Claim[] = [
   [
     /nobody got a whole page/,
     ({ scene }) => statesOf(scene).includes('mixed') && !statesOf(scene).includes('clean'),

@@ -1,7 +1,8 @@
 /** The printer's paper, cut into sheets that stand side by side. A line that the printer has refused is on none of them. */
-import { sceneLimits, type ScenePrintout } from '#runtime/hall/cluster-scene.ts';
+import { linesPerPage } from '#features/printer/program/paper.ts';
+import type { ScenePrintout } from '#features/printer/panel-schema.ts';
 import { textWidthOf } from '#ui/base/kit/text/text-width.ts';
-import { largest, nameWidthOf } from '../sizes.ts';
+import { largest, nameWidthOf } from '#ui/cluster/scene/sizes.ts';
 
 export type PrintedLine = ScenePrintout['lines'][number];
 
@@ -15,7 +16,6 @@ export interface PrintedSheet {
   readonly lines: readonly PrintedLine[];
 }
 
-const { linesPerPage } = sceneLimits;
 /** Room for a page and two lines of somebody else. */
 const sheetLinesMax = linesPerPage + 2;
 /** In em: a sheet without tickets still needs room for its heading. */

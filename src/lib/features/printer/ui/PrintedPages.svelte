@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ScenePrintout } from '#runtime/hall/cluster-scene.ts';
+  import type { ScenePrintout } from '#features/printer/panel-schema.ts';
   import { personColour } from '#ui/base/kit/graphics/colours.ts';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
@@ -9,8 +9,8 @@
    * The newest pages of the printer, and beside them the lines that it has refused. Each line has its sender's colour
    * and its ticket. It needs no script.
    */
-  const { paper }: { readonly paper: ScenePrintout } = $props();
-  const { sheets, refused, rows, columnWidth } = $derived(layoutPaper(paper));
+  const { panel }: { readonly panel: ScenePrintout } = $props();
+  const { sheets, refused, rows, columnWidth } = $derived(layoutPaper(panel));
 </script>
 
 {#snippet printedLine({ name, colour, number, token, fate }: PrintedLine)}

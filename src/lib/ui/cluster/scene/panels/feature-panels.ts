@@ -1,0 +1,29 @@
+/** How a feature draws a panel of its own in a scene. src/lib/features/README.md has the steps. */
+import type { Component } from 'svelte';
+import type { FeaturePanels } from '#runtime/hall/cluster-scene.ts';
+import type { FittedSize } from '../sizes.ts';
+import type { PanelContext } from './panel-sizes.ts';
+
+export interface FeaturePanelUi<Panel> {
+  /** Its markup must work without a script, because it also goes into a saved file. */
+  readonly Drawing: Component<{ panel: Panel; context: PanelContext }>;
+  /** In em. */
+  sizeOf(panel: Panel, context: PanelContext): FittedSize;
+  /** Sentences for screen readers. */
+  describe(panel: Panel): readonly string[];
+}
+
+/** By the `type` of their panels. */
+export type FeaturePanelUis = {
+  readonly [Type in keyof FeaturePanels]?: FeaturePanelUi<FeaturePanels[Type]>;
+};
+
+/** @throws if `uis` lacks it. Only a bug causes this, because the schema of a scene refuses unknown panels. */
+export function featurePanelUiOf<Type extends keyof FeaturePanels>(
+  { type }: { readonly type: Type },
+  uis: FeaturePanelUis,
+): FeaturePanelUi<FeaturePanels[Type]> {
+  const ui = uis[type];
+  if (!ui) throw new Error(`This scene got no UI for a panel of the type “${type}”.`);
+  return ui;
+}

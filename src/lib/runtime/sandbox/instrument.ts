@@ -5,6 +5,7 @@
 import type { AnyNode } from 'acorn';
 import { FileError, type FileProbe } from '#protocols/shared/contract/sandbox.ts';
 import { type ParsedSourceFile, nestedTooDeeplyText } from './parse.ts';
+import { ScriptEditor } from './script-editor.ts';
 
 /** In the script, item 0 of this array is the current line, and item n is 1 once the nth probe has run. */
 export const lineMarksVariable = '$synodLines';
@@ -122,16 +123,10 @@ export function childrenOf(node: AnyNode): { readonly field: string; readonly ch
 class Writer {
   readonly writers = new Map<string, Set<number>>();
   readonly probes: { -readonly [Key in keyof FileProbe]: FileProbe[Key] }[] = [];
-  readonly #script: string;
-  readonly #parts: string[] = [];
-  #copied = 0;
+  readonly editor: ScriptEditor;
 
   constructor(script: string) {
-    this.#script = script;
-  }
-
-  finish(): string {
-    return this.#parts.join('') + this.#script.slice(this.#copied);
+    this.editor = new ScriptEditor(script);
   }
 
   /** @param around the line of the nearest statement around `node`, and the index of the nearest probe */
@@ -145,8 +140,7 @@ class Writer {
       this.writers.set(name, (this.writers.get(name) ?? new Set<number>()).add(line));
     }
     if (node.type === 'ExportNamedDeclaration' || node.type === 'ExportDefaultDeclaration') {
-      this.#insert(node.start, ';');
-      this.#copied = node.declaration?.start ?? node.end;
+      this.editor.replace(node.start, node.declaration?.start ?? node.end, ';');
     }
     for (const { field, child } of childrenOf(node)) {
       const wrapper = wrapperOf(child, node, field);
@@ -156,9 +150,9 @@ class Writer {
       // A call moves the current line into another function, so it is set again afterwards. But brackets would end an
       // optional chain.
       const isCall = child.type === 'CallExpression' && !isInChain(child);
-      this.#insert(child.start, isCall ? `${before}(${callResultVariable}=` : before);
+      this.editor.insert(child.start, isCall ? `${before}(${callResultVariable}=` : before);
       this.visit(child, depth + 1, { line: childLine, probe: childProbe });
-      this.#insert(
+      this.editor.insert(
         child.end,
         isCall ? `,${lineMarksVariable}[0]=${childLine},${callResultVariable})${after}` : after,
       );
@@ -171,12 +165,6 @@ class Writer {
     const mark = `${lineMarksVariable}[${this.probes.push({ line, kind, isWriting: false })}]=1`;
     const code = kind === 'statement' ? `${lineMarksVariable}[0]=${line},${mark}` : mark;
     return [before + code + between, after];
-  }
-
-  #insert(at: number, text: string): void {
-    if (text === '') return;
-    this.#parts.push(this.#script.slice(this.#copied, at), text);
-    this.#copied = at;
   }
 }
 
@@ -195,7 +183,7 @@ export function instrumentFile({ script, tree }: ParsedSourceFile): Instrumented
   const writer = new Writer(script);
   writer.visit(tree, 0, { line: 1, probe: -1 });
   return {
-    script: writer.finish(),
+    script: writer.editor.finish(),
     lineCount: script.split('\n').length,
     probes: writer.probes,
     writers: writer.writers,

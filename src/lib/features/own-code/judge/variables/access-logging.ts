@@ -5,6 +5,7 @@
 import type { AnyNode, ClassBody, MemberExpression } from 'acorn';
 import { childrenOf, isChangingMethod, isInChain } from '#runtime/sandbox/instrument.ts';
 import type { ParsedSourceFile } from '#runtime/sandbox/parse.ts';
+import { ScriptEditor } from '#runtime/sandbox/script-editor.ts';
 import { type Binding, bindingsOf, isFunctionNode, namesInPattern, nodesWithin } from './scopes.ts';
 
 /** The globals that the rewritten file calls. `inspecting-runtime.ts` has them. */
@@ -129,16 +130,10 @@ function resolve(names: readonly string[], { scopes }: Context): Binding[] {
 
 class Rewriter {
   readonly sites: LoggingSite[] = [];
-  readonly #script: string;
-  readonly #parts: string[] = [];
-  #copied = 0;
+  readonly editor: ScriptEditor;
 
   constructor(script: string) {
-    this.#script = script;
-  }
-
-  finish(): string {
-    return this.#parts.join('') + this.#script.slice(this.#copied);
+    this.editor = new ScriptEditor(script);
   }
 
   /** @returns the guard of the statement after `node` */
@@ -171,16 +166,17 @@ class Rewriter {
       const start = this.#add(expression);
       const end = this.#add({ type: 'end', of: expression });
       const isShorthand = parent.type === 'Property' && parent.shorthand;
-      this.#insert(node.start, isShorthand ? `${expression.key}:` : '');
-      this.#insert(node.start, ` ${log}(${end},(${log}(${start}),`);
+      this.editor.insert(node.start, isShorthand ? `${expression.key}:` : '');
+      this.editor.insert(node.start, ` ${log}(${end},(${log}(${start}),`);
     }
     const [open, close] = node.type === 'SequenceExpression' ? ['(', ')'] : ['', ''];
-    for (const site of accesses) this.#insert(node.start, ` ${log}(${this.#add(site)},${open}`);
+    for (const site of accesses)
+      this.editor.insert(node.start, ` ${log}(${this.#add(site)},${open}`);
     const guard =
       node.type === 'MemberExpression'
         ? this.#visitMember(node, context)
         : this.visit(node, context);
-    this.#insert(node.end, `${close})`.repeat(accesses.length) + (expression ? '))' : ''));
+    this.editor.insert(node.end, `${close})`.repeat(accesses.length) + (expression ? '))' : ''));
     return expression?.kind === 'condition' || expression?.kind === 'loop' ? expression : guard;
   }
 
@@ -197,9 +193,9 @@ class Rewriter {
       binding: resolve(namesInPattern(object), context)[0] ?? null,
     };
     const inner: Context = { ...context, role: 'value' };
-    if (isLogged) this.#insert(object.start, ` ${loggingGlobals.log}(${this.#add(site)},(`);
+    if (isLogged) this.editor.insert(object.start, ` ${loggingGlobals.log}(${this.#add(site)},(`);
     this.#visitChild(object, node, 'object', inner);
-    if (isLogged) this.#insert(object.end, '))');
+    if (isLogged) this.editor.insert(object.end, '))');
     if (computed) this.#visitChild(property, node, 'property', inner);
     return context.guard;
   }
@@ -214,17 +210,11 @@ class Rewriter {
     if (names.length === 0) return;
     const pairs = names.map((name) => `['${name}',o.${name}]`);
     const read = `(o)=>${names.map((name) => `${name} in o`).join('&&')}?[${pairs.join()}]:[]`;
-    this.#insert(end - 1, `;static{${loggingGlobals.declarePrivate}(${read})}`);
+    this.editor.insert(end - 1, `;static{${loggingGlobals.declarePrivate}(${read})}`);
   }
 
   #add(site: LoggingSite): number {
     return this.sites.push(site) - 1;
-  }
-
-  #insert(at: number, text: string): void {
-    if (text === '') return;
-    this.#parts.push(this.#script.slice(this.#copied, at), text);
-    this.#copied = at;
   }
 }
 
@@ -275,7 +265,7 @@ export function addAccessLogging({ script, tree }: ParsedSourceFile): LoggingFil
   const variables = bindingsOf(tree).filter(({ kind }) => kind !== 'function');
   const readers = [...new Set(variables.map(({ name }) => `['${name}',()=>${name}]`))];
   return {
-    script: `${loggingGlobals.declare}([${readers.join()}]);${rewriter.finish()}`,
+    script: `${loggingGlobals.declare}([${readers.join()}]);${rewriter.editor.finish()}`,
     sites: rewriter.sites,
     constants: new Set(variables.flatMap(({ name, kind }) => (kind === 'constant' ? name : []))),
   };

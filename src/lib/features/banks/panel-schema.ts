@@ -19,7 +19,7 @@ export const banksPanelSchema = v.strictObject({
           /** `null`: it is not known. */
           balance: v.nullable(money),
           isHeld: v.boolean(),
-          /** Who has just ended a hold on it. */
+          /** The decision that has just ended a hold on it. */
           freedBy: v.exactOptional(text),
           /** Its owner's payment. */
           transfer: v.nullable(cellSchema),

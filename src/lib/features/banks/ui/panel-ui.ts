@@ -16,7 +16,7 @@ function describeBanks({ banks, count }: SceneBanks): readonly string[] {
         read !== null && `read as ${read}`,
       ]),
     );
-    return `${name} (${note}): ${[...parts, ...records.map(({ text, note }) => joinParts([text, note]))].join('; ')}.`;
+    return `${name} (${note}): ${[...parts, ...records.map(({ text }) => text)].join('; ')}.`;
   });
   return count ? [...sentences, `${count.label}: ${sceneCellText(count.sum)}.`] : sentences;
 }

@@ -42,13 +42,12 @@ function transferCell(
 const recordStates = { open: 'open', commit: 'done', abort: 'plain' } as const;
 
 /** Only the records of tellers that are gone: the others tell nothing new. */
-function recordCells({ name, bankClient }: BankCustomer, note?: string): readonly SceneCell[] {
+function recordCells({ name, bankClient }: BankCustomer): readonly SceneCell[] {
   if (!bankClient?.record || bankClient.transfer?.state !== 'left') return [];
   const { record } = bankClient;
   return [
     {
       text: `${name}’s record: ${record}`,
-      ...(note && { note }),
       state: recordStates[record],
       isMarked: record !== 'open',
     },
@@ -64,16 +63,14 @@ export interface BanksPanelOptions {
     | undefined;
   /** What all accounts have together. */
   readonly total: number;
-  /** Somebody has just ended the holds on these accounts. */
-  readonly freed?: { readonly by: string; readonly accounts: readonly number[] };
-  /** Stands under the record of a teller that is gone. */
-  readonly recordNote?: string;
+  /** The decision `by` has just ended the holds on these accounts. */
+  readonly freed?: { readonly by: string; readonly accounts: readonly number[] } | undefined;
 }
 
 /** Both banks with their accounts, holds and tellers, and below them a sum that somebody has counted. */
 export function banksPanel(
   all: readonly BankCustomer[],
-  { notes, count, total, freed, recordNote }: BanksPanelOptions,
+  { notes, count, total, freed }: BanksPanelOptions,
 ): SceneBanks {
   const accounts = all.map(({ name, bankClient }, number) => {
     const read = count?.balances[number] ?? null;
@@ -100,7 +97,7 @@ export function banksPanel(
       name: bankNames[bank],
       note: notes[bank],
       accounts: accounts.filter(inBank(bank)),
-      records: all.filter(inBank(bank)).flatMap((one) => recordCells(one, recordNote)),
+      records: all.filter(inBank(bank)).flatMap(recordCells),
     })),
     count: count
       ? { label: count.label, sum: isCounted ? sumCell : { text: '?', state: 'missing' } }

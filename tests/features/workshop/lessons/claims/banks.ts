@@ -41,7 +41,7 @@ export const bankClaims: readonly Claim[] = [
   [
     /freed the account of WHO/,
     ({ scene, who }) =>
-      eachAccount(scene, who, ({ isHeld, freedBy }) => !isHeld && freedBy !== undefined),
+      eachAccount(scene, who, ({ isHeld, freedBy }) => !isHeld && freedBy === '“abort”'),
   ],
   [
     /nothing is blocked/,
@@ -52,12 +52,10 @@ export const bankClaims: readonly Claim[] = [
     ({ scene, who }) => eachAccount(scene, who, ({ transfer }) => transfer?.state === 'waits'),
   ],
   [
-    /WHO (wrote|read) (?:the )?“(abort)”/,
-    ({ scene, who: [one], words: [verb, word] }) =>
+    /the record says “(abort)”/,
+    ({ scene, words: [word] }) =>
       hasCell(
-        banksIn(scene)
-          .flatMap(({ records }) => records)
-          .filter(({ note }) => note === `${verb === 'read' ? verb : 'written'} by ${one?.name}`),
+        banksIn(scene).flatMap(({ records }) => records),
         word,
       ),
   ],

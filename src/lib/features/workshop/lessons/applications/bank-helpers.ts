@@ -100,14 +100,14 @@ export function openingBanksPanel(customers: readonly SceneSeat[]): SceneBanks {
 export function banksPicture(
   observed: ObservedCluster,
   countLabel?: string,
-  remarks: Pick<BanksPanelOptions, 'freed' | 'recordNote'> = {},
+  freed?: BanksPanelOptions['freed'],
 ): StepPicture {
   const balances = observed.C.bankClient?.counted ?? [];
   const panel = banksPanel(customersOf(observed), {
     notes: bankNotes,
     count: countLabel === undefined ? undefined : { label: countLabel, balances },
     total: moneyInBanks,
-    ...remarks,
+    freed,
   });
   return { hasRing: false, panels: [panel] };
 }

@@ -22,7 +22,6 @@ import {
   type Lesson,
   type LessonStep,
   type ObservedCluster,
-  type ReportedReplica,
 } from '../../lesson.ts';
 import { beforeStep } from '../../scenes/recovery.ts';
 import type { StepPicture } from '../../scenes/step-picture.ts';
@@ -33,18 +32,13 @@ const blockedSeconds = 15;
 const waitedSeconds = ({ B }: ObservedCluster): number =>
   Math.floor((B.bankClient?.transfer?.tookMs ?? 0) / 1_000);
 
-/** What this step has done about the payment of L. Only `helper` acts in it. */
-function cleanUpBy(observed: ObservedCluster, helper: ReportedReplica): StepPicture {
-  const { L } = observed;
+/** Marks the accounts that this step has freed. Reports have the record's decision, but not who wrote or applied it. */
+function freedAccountsPicture(observed: ObservedCluster): StepPicture {
+  if (observed.L.bankClient?.record !== 'abort') return banksPicture(observed);
   const accounts = customersOf(observed).flatMap((one, account) =>
     isHeld(beforeStep(observed, one)) && one.bankClient && !isHeld(one) ? account : [],
   );
-  const hasRecordChanged = L.bankClient?.record !== beforeStep(observed, L).bankClient?.record;
-  const verb = hasRecordChanged ? 'written' : accounts.length > 0 && 'read';
-  return banksPicture(observed, undefined, {
-    freed: { by: helper.name, accounts },
-    ...(verb && { recordNote: `${verb} by ${helper.name}` }),
-  });
+  return banksPicture(observed, undefined, { by: '“abort”', accounts });
 }
 
 const walkAway: Omit<LessonStep, 'cluster'> = {
@@ -129,12 +123,12 @@ export const twoBanksTellerLesson: Lesson = {
     },
     {
       ...payToo,
-      show: (observed) => cleanUpBy(observed, observed.B),
+      show: freedAccountsPicture,
       until: (observed) =>
         isPaymentOver(observed, observed.B) && observed.L.bankClient?.record !== 'open',
       result: ({ L, B }) =>
         hasPaid(B) && L.bankClient?.record === 'abort'
-          ? 'The teller of {B} wrote “abort” into the record, freed the account of {A}, and paid. {L} is still blocked.'
+          ? 'Now the record says “abort”. That freed the account of {A}, and {B} has paid. {L} is still blocked.'
           : unexpectedOutcome('{B} did not pay after an abort.'),
     },
     {
@@ -146,10 +140,10 @@ export const twoBanksTellerLesson: Lesson = {
         readCountOf(observed.C) === 4 &&
         areAccountsKnown(observed) &&
         !customersOf(observed).some(isHeld),
-      show: (observed) => cleanUpBy(observed, observed.C),
+      show: freedAccountsPicture,
       result: ({ C }) =>
         countedSumOf(C) === moneyInBanks
-          ? '{C} read the “abort” in the record, and freed the account of {L}. Nothing is blocked any more.'
+          ? 'During the audit, the same “abort” freed the account of {L}. Nothing is blocked any more.'
           : unexpectedOutcome(`The audit of {C} found ${countedSumOf(C)}.`),
     },
   ],

@@ -215,10 +215,14 @@ describe('[T5] a step that cannot handle its reports stops neither the lesson no
     ['is too long for a verdict', () => 'Yes. '.repeat(195)],
   ])('a result that %s is an unexpected one', async (_, result) => {
     expect(await resultWith({ result })).toMatchObject(senselessOutcome);
+    expect(logged.mock.calls).toEqual([[expect.stringContaining('“result”'), expect.any(Error)]]);
   });
 
   test('a condition that throws has not come true', async () => {
-    expect((await resultWith({ until: fail })).text).toMatch(/^The step was skipped/);
+    expect((await resultWith({ until: () => fail() })).text).toMatch(/^The step was skipped/);
+    expect(logged.mock.calls).toEqual([
+      [expect.stringContaining('“until”'), expect.any(TypeError)],
+    ]);
   });
 });
 

@@ -31,11 +31,23 @@ const outcomeCharactersMax = 900;
 /** Stands for a result that its step cannot make of the reports. */
 export const senselessOutcome = unexpectedOutcome('The reports make no sense together.');
 
+/** The runner calls a step's functions many times a second, so each is logged only at its first failure. */
+const loggedFunctions = new WeakSet<object>();
+
+/** False reports can cause this, so the lesson goes on. The console shows the error, in case it is a bug of the lesson. */
+function logFailure(step: LessonStep, name: 'until' | 'result', error: unknown): void {
+  const failed = step[name];
+  if (!failed || loggedFunctions.has(failed)) return;
+  loggedFunctions.add(failed);
+  console.error(`“${name}” of the step “${step.title}” cannot handle these reports.`, error);
+}
+
 /** Whether what `step` waits for has happened. It has not if `until` throws. */
-export function hasEffect({ until }: LessonStep, observed: ObservedCluster): boolean {
+export function hasEffect(step: LessonStep, observed: ObservedCluster): boolean {
   try {
-    return until(observed);
-  } catch {
+    return step.until(observed);
+  } catch (error) {
+    logFailure(step, 'until', error);
     return false;
   }
 }
@@ -54,7 +66,8 @@ export function stepOutcomeOf(
     const outcome = { ...written, text: substituteRoles(collected.run, written.text) };
     assertSendable(outcomeSchema, outcome, outcomeCharactersMax);
     return outcome;
-  } catch {
+  } catch (error) {
+    logFailure(step, 'result', error);
     return senselessOutcome;
   }
 }

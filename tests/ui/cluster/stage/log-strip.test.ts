@@ -10,6 +10,7 @@ import {
   stripLogsOf,
   type StripCard,
 } from '#ui/cluster/stage/log/log-strip.ts';
+import { replicaLookOf } from '#ui/cluster/stage/ring/seat-look.ts';
 import { clusterSetup } from '#ui/screens/alone/scenarios.ts';
 import { machineViewsOf } from '#ui/screens/alone/simulated-picture.ts';
 import { present } from '../../../setup/present.ts';
@@ -46,6 +47,18 @@ describe('with a log', () => {
   test('has the newest entries that fit, with a dot for each copy', () => {
     const seats = [replica(0, 'a b! c'), replica(1, 'a b!'), replica(2, 'a!')];
     expect(strip(seats, 2)).toEqual({ 'The log': ['2 x = b ●●○ committed', '3 x = c ●○○ waits'] });
+  });
+
+  test.each<Partial<SeatView>>([
+    { stale: true },
+    { condition: 'unknown' },
+    { condition: 'starting', summary: null },
+  ])('agrees with the ring that it has no news of a replica with %o', (change) => {
+    const silent = replica(1, '', change);
+    expect(strip([replica(0, 'a'), silent])).toEqual({ 'The log': ['1 x = a ●? waits'] });
+    expect(replicaLookOf(silent, { screen: protocolUiOf('raft'), radius: 3 }).state).toBe(
+      'unknown',
+    );
   });
 
   test('shows both versions of an entry, and says in words who has which', () => {

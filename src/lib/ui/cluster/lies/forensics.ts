@@ -23,8 +23,13 @@ import {
 } from '#ui/cluster/model/events/evidence-views.ts';
 import { type Behaviour, ownLieId } from '#protocols/shared/checking/behaviour.ts';
 import { liarsTolerated } from './fault-budget.ts';
-import { reachedIds } from '#ui/cluster/model/partition.ts';
-import { isLeading, isVotingSeat, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import { partitionSideWith } from '#ui/cluster/model/partition.ts';
+import {
+  isLeading,
+  isVotingNow,
+  isVotingSeat,
+  type SeatView,
+} from '#ui/cluster/model/seat-view.ts';
 import { type LieDescription, lieInPresentTense, lieWaitText } from './lie-text.ts';
 import { type LieVersion, reportedVersionsOf } from './lie-versions.ts';
 
@@ -187,7 +192,7 @@ function liarOf(input: ForensicsInput): LiarView | null {
       const text = descriptionText(description);
       return { with: list(members.map(name)), message: text === '' ? kind : `${kind}: ${text}` };
     });
-  const present = reachedIds(input.seats);
+  const ownSide = partitionSideWith(self, input.seats) ?? input.seats;
   const lying = input.secrets?.lying ?? declarationOf(self).behaviours;
   return {
     refusedBecause: whyNotLie(input),
@@ -218,7 +223,7 @@ function liarOf(input: ForensicsInput): LiarView | null {
       name: name(id),
       lies: lies(id),
       leads: input.seats.some((seat) => seat.id === id && isLeading(seat)),
-      isAway: !present.includes(id),
+      isAway: !ownSide.some((seat) => seat.id === id && isVotingNow(seat)),
     })),
     n: voters.length,
     f: liarsTolerated(genesis, input.voters.length),

@@ -1,7 +1,7 @@
 /** Words for a lie that is in force: what the liar does, and what the lie still waits for. */
 import type { BehaviourKind, LieOccasion } from '#protocols/shared/checking/behaviour.ts';
 import type { AnyOutline } from '#protocols/registry.ts';
-import { partitionSidesOf } from '#ui/cluster/model/partition.ts';
+import { partitionSideWith } from '#ui/cluster/model/partition.ts';
 import { isLeading, isVotingNow, type SeatView } from '#ui/cluster/model/seat-view.ts';
 
 /** What screens need to know of a lie on a protocol's menu. */
@@ -40,7 +40,7 @@ export function lieWaitText(lie: LieDescription, situation: LiarSituation): stri
 
 /** The seats that the liar reaches, with its own. */
 const sideOf = ({ seat, seats }: LiarSituation): readonly SeatView[] =>
-  partitionSidesOf(seats).find((side) => side.includes(seat)) ?? seats;
+  partitionSideWith(seat.id, seats) ?? seats;
 
 /** What the liar's replica needs before it can use any occasion; `null` if it takes part. */
 function obstacleText({ needsOwnVote }: LieDescription, situation: LiarSituation): string | null {

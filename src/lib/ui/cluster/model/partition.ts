@@ -3,14 +3,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import { faultyLinksOf } from './link-faults.ts';
-import {
-  isVotingNow,
-  isLeading,
-  isReplicaDown,
-  isSeatAlive,
-  isVotingSeat,
-  type SeatView,
-} from './seat-view.ts';
+import { isLeading, isReplicaDown, isSeatAlive, isVotingSeat, type SeatView } from './seat-view.ts';
 
 /** The groups of seats that can reach each other, whoever has cut the links. A seat that is down connects nobody. */
 export function partitionSidesOf(seats: readonly SeatView[]): readonly (readonly SeatView[])[] {
@@ -28,11 +21,12 @@ export function partitionSidesOf(seats: readonly SeatView[]): readonly (readonly
   return inOrder.sort(([a], [b]) => (a?.index ?? 0) - (b?.index ?? 0));
 }
 
-/** The replicas that take part on the side of this screen's own replica. */
-export function reachedIds(seats: readonly SeatView[]): readonly ReplicaId[] {
-  const own = partitionSidesOf(seats).find((side) => side.some(({ mine }) => mine)) ?? seats;
-  return own.filter(isVotingNow).map(({ id }) => id);
-}
+/** The seats that `id` can reach, with its own; `undefined` if it has no seat. */
+export const partitionSideWith = (
+  id: ReplicaId,
+  seats: readonly SeatView[],
+): readonly SeatView[] | undefined =>
+  partitionSidesOf(seats).find((side) => side.some((seat) => seat.id === id));
 
 /** A side is named after its leader. If leaders take turns, or it has none, after its first replica. */
 export function sideNameOf(side: readonly SeatView[], { stillLeads }: Terms): string {

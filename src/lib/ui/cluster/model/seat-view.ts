@@ -129,6 +129,10 @@ export function liarStatusOf(
 export const isSeatAlive = (seat: SeatView): boolean =>
   !seat.stale && (seat.condition === 'running' || seat.condition === 'frozen');
 
+/** Whether this screen lacks a current report of the replica's state. */
+export const hasNoNews = ({ stale, summary, condition }: SeatView): boolean =>
+  stale || summary === null || condition === 'unknown';
+
 /** Whether this screen knows nothing of the seat yet. This is normal at every start, until the seat is stale. */
 export const isAwaitingFirstReport = ({ summary, condition, stale }: SeatView): boolean =>
   !stale && summary === null && (condition === 'unknown' || condition === 'starting');

@@ -15,7 +15,7 @@ import {
   isVotingSeat,
   type SeatView,
 } from '#ui/cluster/model/seat-view.ts';
-import { partitionSidesOf, sideNameOf } from '#ui/cluster/model/partition.ts';
+import { partitionSidesOf, partitionSideWith, sideNameOf } from '#ui/cluster/model/partition.ts';
 
 /** What is left of the cluster if one replica goes away. */
 export interface OutageRemainder {
@@ -48,9 +48,10 @@ export function outageOf(
   { self, summary }: Pick<OutageContext, 'self' | 'summary'>,
   genesis: Rules,
 ): OutageRemainder {
-  const sides = partitionSidesOf(seats);
-  const own = sides.find((side) => side.some(({ id }) => id === self)) ?? [];
-  const [far] = largestFirst(sides.filter((side) => side !== own));
+  const own = partitionSideWith(self, seats) ?? [];
+  const [far] = largestFirst(
+    partitionSidesOf(seats).filter((side) => side.every(({ id }) => id !== self)),
+  );
   const voters = seats.filter(isVotingSeat).map(({ id }) => id);
   // Its side falls apart if it alone connects the others.
   const [peers = []] = largestFirst(partitionSidesOf(own.filter(({ id }) => id !== self)));

@@ -16,7 +16,12 @@ import { eraColour } from '#ui/base/kit/graphics/colours.ts';
 import type { DisputedEntry } from '#ui/cluster/headline/dispute.ts';
 import { batchText, noCommandLabel } from '#ui/cluster/model/batch-text.ts';
 import { instanceRows, startedInstancesOf } from '#ui/cluster/model/consensus-instances.ts';
-import { isReplicaDown, isSeatAlive, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import {
+  hasNoNews,
+  isReplicaDown,
+  isSeatAlive,
+  type SeatView,
+} from '#ui/cluster/model/seat-view.ts';
 import { filteredValueColour, valueLabelsOf } from '#ui/cluster/model/value-labels.ts';
 import type { ProtocolUi } from '#ui/cluster/protocols/protocol-ui.ts';
 import { partitionSidesOf, sideNameOf } from '#ui/cluster/model/partition.ts';
@@ -106,7 +111,7 @@ export function stripLogsOf(
   };
   return sides.map((side) => ({
     title: `${sides.length > 1 ? `${sideNameOf(side, ui.terms)}’s` : 'The'} ${noun}`,
-    isOutdated: sides.length > 1 && side.every(isSilent),
+    isOutdated: sides.length > 1 && side.every(hasNoNews),
     cards: cardsFor(side),
   }));
 }
@@ -140,11 +145,9 @@ export function copyCountText({ versions, copies }: StripCard): string {
 
 // What all cards share
 
-const isSilent = ({ stale, summary }: SeatView): boolean => stale || summary === null;
-
 /** For a replica whose last report lacks a copy. It may have got one since. */
 const missingAt = (seat: SeatView): StripCopy =>
-  isSilent(seat) && seat.condition !== 'wiped' ? 'unknown' : 'none';
+  hasNoNews(seat) && seat.condition !== 'wiped' ? 'unknown' : 'none';
 
 /** Even the tab of a liar does not take the word of its own replica alone. */
 const isBelieved = (supporters: readonly SeatView[]): boolean =>
@@ -158,7 +161,7 @@ function outcomeOf(
   side: readonly SeatView[],
 ): Pick<StripCard, 'versions' | 'state'> {
   const { length } = isDone.filter(Boolean);
-  if (length === 0) return { versions, state: side.every(isSilent) ? 'no news' : 'waits' };
+  if (length === 0) return { versions, state: side.every(hasNoNews) ? 'no news' : 'waits' };
   return {
     versions: versions.map((version, i) => (isDone[i] ? version : { ...version, hasLost: true })),
     state: length > 1 ? 'fork' : done,

@@ -4,6 +4,7 @@ import { textWidthOf } from '#ui/base/kit/text/text-width.ts';
 import { eraOf } from '#ui/cluster/model/consensus-instances.ts';
 import { deviceFaults, liarLabels, seatStatusText } from '#ui/cluster/model/seat-text.ts';
 import {
+  hasNoNews,
   isCountingVotes,
   isLeading,
   isReplicaDown,
@@ -41,8 +42,6 @@ export interface LookContext {
 const eraDigitsMax = 5;
 /** A smaller circle has no room for a word above the number, in em. */
 const captionRadiusMin = 2.1;
-
-const hasNoNews = ({ stale, condition }: SeatView): boolean => stale || condition === 'unknown';
 
 function conditionSymbolOf(seat: SeatView): SignSymbol | undefined {
   const { condition } = seat;

@@ -302,6 +302,14 @@ test('[PB1] a lie says what it waits for, and waits again when it begins again',
     await expectOnScreens(room, [ben], waitsFor, 'the next command');
   }));
 
+test('[PB1] a deposed primary is no longer told that it equivocates', () =>
+  inOrderedRoom({ protocol: 'pbft' }, async (room, [ana, ben]) => {
+    const doing = (liar: Person) => ownLiarViewOn(liar).doing;
+    await startLying(room, ana, { what: 'PB1' });
+    await writeKey(room, ben, 'first', 15_000);
+    await expectOnScreens(room, [ana], doing, 'Your lie waits until you lead again.');
+  }));
+
 /** Every screen soon shows two replicas that have committed different commands, and convicts nobody. */
 async function expectHarm(room: SimulatedRoom, liar: Person): Promise<void> {
   await writeKey(room, room.founder, 'first', 15_000);

@@ -30,7 +30,12 @@ import {
   isVotingSeat,
   type SeatView,
 } from '#ui/cluster/model/seat-view.ts';
-import { type LieDescription, lieInPresentTense, lieWaitText } from './lie-text.ts';
+import {
+  type LieDescription,
+  lieInPresentTense,
+  lieWaitText,
+  suspendedLieText,
+} from './lie-text.ts';
 import { type LieVersion, reportedVersionsOf } from './lie-versions.ts';
 
 /** How many replicas may lie, how many may be away, and which have declared a fault. */
@@ -80,7 +85,7 @@ export interface LiarView {
   readonly isLoading: boolean;
   /** Of the lies in `lying`; a title is empty while the menu of lies is being loaded. */
   readonly titles: readonly string[];
-  /** Its newest lie as one sentence: `You sign two different votes.` Empty if it does not lie. */
+  /** Its newest lie as a sentence (`You sign two different votes.`), or why that is suspended. Empty if it does not lie. */
   readonly doing: string;
   /**
    * What its newest lie needs before it can be told, after "It waits for": `the next command`, `your turn to lead`.
@@ -253,10 +258,13 @@ function describeLying(
   const newest = kinds.at(-1);
   if (!newest) return { titles, doing: lying.length > 0 ? 'You lie.' : '', waitsFor: null };
   const doing = lieInPresentTense(newest.title);
-  if (firstLies.some(({ what }) => what === newest.id)) return { titles, doing, waitsFor: null };
   const seat = seats.find(({ id }) => id === self);
-  if (!seat) return { titles, doing, waitsFor: 'a seat in the cluster' };
   const protocol = protocolNamed(genesis.protocol);
+  if (firstLies.some(({ what }) => what === newest.id)) {
+    const suspended = seat && suspendedLieText(newest, seat, protocol);
+    return { titles, doing: suspended ?? doing, waitsFor: null };
+  }
+  if (!seat) return { titles, doing, waitsFor: 'a seat in the cluster' };
   const places = lying.at(-1)?.to;
   const aimedAt = genesis.roster.filter((_, place) => places?.includes(place) ?? true);
   const victims = seats.filter((one) => one !== seat && aimedAt.some(({ id }) => id === one.id));

@@ -38,6 +38,23 @@ export function lieWaitText(lie: LieDescription, situation: LiarSituation): stri
   return hasQuorum ? occasion : `${occasion}, and may need a quorum`;
 }
 
+/**
+ * For a lie that has been told: a sentence if its replica has lost the role that the lie needs, and else `null`. Where
+ * leaders take turns, that role comes back at once, so the lie counts as going on.
+ */
+export function suspendedLieText(
+  { waitsFor }: LieDescription,
+  { summary }: SeatView,
+  { terms }: AnyOutline,
+): string | null {
+  if (!summary || !terms.stillLeads) return null;
+  if (summary.role === 'leader')
+    return waitsFor === 'following' ? 'Your lie waits while you lead.' : null;
+  return waitsFor === 'leading' || waitsFor === 'taking over'
+    ? 'Your lie waits until you lead again.'
+    : null;
+}
+
 /** The seats that the liar reaches, with its own. */
 const sideOf = ({ seat, seats }: LiarSituation): readonly SeatView[] =>
   partitionSideWith(seat.id, seats) ?? seats;

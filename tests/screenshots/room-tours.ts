@@ -64,7 +64,7 @@ const raftRoom: ScreenshotTour = async (context, screenshotter) => {
   await screenshotter.screen(ana, 'live-room-menu');
   await ana.keyboard.press('Escape');
   await screenshotter.sheet(ana.getByRole('button', { name: /show code and QR/ }), 'live-invite');
-  await press(buttonNamed(ana, 'Hand time over'));
+  await pressInRoomMenu(ana, 'Hand time over');
   await screenshotter.screen(ben, 'live-room-by-hand');
   await pressInRoomMenu(ana, 'Wall screen');
   await screenshotter.screen(ana, 'live-wall');

@@ -38,7 +38,7 @@ test('a lone person runs PBFT with three bots, sees their screens, steps them by
   const screens = page.getByRole('radiogroup', { name: 'Whose screen' }).getByRole('radio');
   await expect(screens).toHaveCount(4);
   await freezeRoom(page);
-  await press(buttonNamed(page, 'Hand time over'));
+  await pressInRoomMenu(page, 'Hand time over');
   await sendCommand(page, 'put one = person');
   await press(pendingMessageButton(page, 'A command of Leo'));
   await showScreenOf(page, 'Bot 1');

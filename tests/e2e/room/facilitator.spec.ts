@@ -106,7 +106,7 @@ test('a person takes steps by hand, and the saved run plays the same', async ({ 
   await startWithBots(page, 3);
   await writeKey(page, 'before', 'freeze');
   await freezeRoom(page);
-  await press(buttonNamed(page, 'Hand time over'));
+  await pressInRoomMenu(page, 'Hand time over');
   await sendCommand(page, 'put by = hand');
   await expect(buttonNamed(page, 'Let it expire: Send commands again')).toBeVisible();
   // Of two replicas, at least one does not lead.

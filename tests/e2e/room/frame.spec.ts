@@ -84,7 +84,8 @@ test('in every state, a facilitator has few controls, which keep their places', 
   await press(buttonNamed(page, 'Heal'));
   await expect(buttonNamed(page, 'Find out')).toBeVisible();
   await press(buttonNamed(page, 'Freeze'));
-  await expect(buttonNamed(page, 'Hand time over')).toBeVisible();
+  await expect(buttonNamed(page, 'Unfreeze')).toBeVisible();
+  await expect(page.locator('.headline .why')).toBeVisible();
   expect(await checkWindows(page, 'frozen, with an offer')).toEqual(places);
 
   await openDetails(page, 'Lies');

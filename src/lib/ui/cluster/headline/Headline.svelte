@@ -83,12 +83,7 @@
   const remedies = $derived((!isLookingBack && shown.blamed && remediesFor?.(shown.blamed)) || []);
 </script>
 
-<div
-  class="headline"
-  class:wall={isWall}
-  class:frozen={shown.topic === 'frozen'}
-  {@attach !isWall && fitToHeight}
->
+<div class="headline" class:wall={isWall} {@attach !isWall && fitToHeight}>
   <div role="status" data-headline={shown.topic}>
     <p class="title">
       <span class={shown.tone}><Text value={shown.title[0]} /></span>
@@ -162,11 +157,6 @@
     text-decoration: underline;
     text-underline-offset: 0.2em;
     white-space: nowrap;
-  }
-
-  /* The bar of a frozen room has one more button. */
-  .frozen .offer + .why {
-    display: none;
   }
 
   @media (--phone) {

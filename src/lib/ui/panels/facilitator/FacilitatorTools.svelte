@@ -1,7 +1,5 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import Icon from '#ui/base/kit/graphics/Icon.svelte';
-  import Text from '#ui/base/translation/Text.svelte';
   import type { SeatView } from '#ui/cluster/model/seat-view.ts';
   import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
   import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
@@ -19,7 +17,6 @@
     readonly lessons: Snippet;
   }
   const { header, seats, actions, lessons }: Props = $props();
-  const { isByHand } = $derived(header.facilitation);
   const timeTravel = getTimeTravel();
 </script>
 
@@ -30,18 +27,6 @@
     partition={header.partition}
     onPartition={actions.partition}
   />
-  <!-- Before Freeze, which then keeps its place in the bar. -->
-  {#if header.frozen}
-    <button
-      class="quiet"
-      type="button"
-      title="Everybody lets the messages and timers of their own replica happen, one by one"
-      onclick={() => (isByHand ? actions.freeze(true) : actions.playByHand())}
-    >
-      <Icon name={isByHand ? 'snow' : 'hand'} />
-      <Text value={isByHand ? 'Take time back' : 'Hand time over'} />
-    </button>
-  {/if}
   <FreezeButton isFrozen={header.frozen} onFreeze={actions.freeze} />
   {@render lessons()}
 </fieldset>

@@ -27,6 +27,7 @@
   }
   const { view, actions, tools, offersInvite, menuItems, onSheet }: Props = $props();
   const { header, seatTransfers } = $derived(view);
+  const { isByHand } = $derived(header.facilitation);
   const timeTravel = getTimeTravel();
   const isPast = $derived(timeTravel().picture !== null);
   const people = getPeopleSheetOpener();
@@ -65,6 +66,16 @@
       <fieldset disabled={isPast}>
         {#if seatTransfers.length > 0}
           <SeatTransfers {seatTransfers} onTransfer={actions.giveSeat} />
+        {/if}
+        {#if header.frozen}
+          <button
+            type="button"
+            title="Everybody lets the messages and timers of their own replica happen, one by one"
+            onclick={() => (isByHand ? actions.freeze(true) : actions.playByHand())}
+          >
+            <Icon name={isByHand ? 'snow' : 'hand'} />
+            <Text value={isByHand ? 'Take time back' : 'Hand time over'} />
+          </button>
         {/if}
         {@render opens('epoch', 'epoch', 'Change the cluster…')}
         <button type="button" onclick={actions.healAll}>

@@ -4,12 +4,13 @@
   import Text from '#ui/base/translation/Text.svelte';
   import Cell from '#ui/cluster/scene/Cell.svelte';
   import type { PanelContext } from '#ui/cluster/scene/panels/panel-sizes.ts';
-  import { areBanksStacked } from './panel-layout.ts';
+  import { banksFormOf } from './panel-layout.ts';
 
   /** Two banks. An account is a stack of coins, and a lock stands on one that is held. Below, a count adds them up. */
   const { panel, context }: { readonly panel: SceneBanks; readonly context: PanelContext } =
     $props();
   const { banks, count } = $derived(panel);
+  const form = $derived(banksFormOf(panel, context));
 
   const openLockIcon = 'M4 11h12v9H4zM13 11V7a3.5 3.5 0 0 1 7 0v2';
   const coinValue = 10;
@@ -18,7 +19,7 @@
     Math.max(0, Math.min(coinsMax, Math.round((balance ?? 0) / coinValue)));
 </script>
 
-<div class="banks" class:stacked={areBanksStacked(panel, context)}>
+<div class="banks {form}">
   {#each banks as { name, note, accounts, records }, b (b)}
     <div class="bank">
       <b class="across"><Text value={name} /></b>
@@ -32,7 +33,9 @@
           {#if isHeld}<span class="lock"><Icon name="lock" /><Text value="blocked" /></span>
           {:else if freedBy}
             <span class="lock">
-              <Icon path={openLockIcon} /><Text value="freed by {freedBy}" />
+              <Icon path={openLockIcon} /><Text
+                value={form === 'lines' ? 'freed' : `freed by ${freedBy}`}
+              />
             </span>
           {/if}
           <b class="balance"><Text value={balance ?? '?'} /></b>
@@ -40,7 +43,7 @@
       {/each}
       {#each accounts as { transfer }, i (i)}
         <div class="transfer">
-          {#if transfer}<Cell cell={transfer} />{/if}
+          {#if transfer}<Cell cell={form === 'lines' ? { ...transfer, note: '' } : transfer} />{/if}
         </div>
       {/each}
       {#each records as cell, i (i)}<div class="across"><Cell {cell} /></div>{/each}
@@ -82,7 +85,8 @@
     column-gap: 0.8em;
   }
 
-  .stacked {
+  .stacked,
+  .lines {
     grid-template-columns: minmax(0, 1fr);
   }
 
@@ -175,6 +179,39 @@
 
   .balance {
     font-size: 1.3em;
+  }
+
+  .lines {
+    .bank {
+      grid-template-columns: minmax(0, 2fr) minmax(0, 1fr);
+      grid-auto-flow: dense;
+    }
+
+    .account {
+      display: flex;
+      grid-column: 1;
+      justify-content: space-between;
+      padding-inline: 0.3em;
+    }
+
+    .lock {
+      flex: none;
+      height: 1.15em;
+    }
+
+    .balance {
+      font-size: 1em;
+    }
+
+    .transfer {
+      min-height: 0;
+    }
+
+    small,
+    .coins,
+    .lock + .balance {
+      display: none;
+    }
   }
 
   .reads {

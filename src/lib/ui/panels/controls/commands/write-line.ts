@@ -13,7 +13,7 @@ import type { PeopleDirectory } from '#ui/cluster/model/people-context.ts';
 import { isVotingNow, isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
 import type { LostWrite, LostWritesFinder } from '#ui/cluster/protocols/protocol-ui.ts';
 import type { StageHistory } from '#ui/cluster/time/stage-history.ts';
-import { partitionSidesOf } from '#ui/cluster/model/partition.ts';
+import { partitionSideWith } from '#ui/cluster/model/partition.ts';
 import type { ControlsView } from '../controls-view.ts';
 import type { DockLine } from '../dock-line.ts';
 
@@ -74,7 +74,8 @@ const mayCount = 'It may be committed, or not.';
 function whyWaiting({ header, seats }: WriteView): string {
   if (seats.some(({ condition }) => condition === 'frozen')) return 'the room is frozen.';
   const { quorum, terms } = protocolNamed(header.protocol);
-  const side = partitionSidesOf(seats).find((one) => one.some(({ mine }) => mine)) ?? seats;
+  const own = seats.find(({ mine }) => mine);
+  const side = (own && partitionSideWith(own.id, seats)) ?? seats;
   const isApart = side.length < seats.length;
   const present = side.filter(isVotingNow);
   if (present.length < quorum(header.voters, header.switches)) {

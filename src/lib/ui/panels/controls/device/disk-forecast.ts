@@ -9,7 +9,7 @@ import {
   isLeading,
   type SeatView,
 } from '#ui/cluster/model/seat-view.ts';
-import { partitionSidesOf } from '#ui/cluster/model/partition.ts';
+import { partitionSideWith } from '#ui/cluster/model/partition.ts';
 import { formatDiskWriteTime } from '#ui/cluster/model/seat-text.ts';
 import type { ControlsView } from '../controls-view.ts';
 
@@ -53,7 +53,7 @@ function slowForecast(writeMs: number, { header, seats }: Room, seat: SeatView):
     return { effect, outcome, isSafe: false };
   }
   const quorum = protocol.quorum(header.voters, header.switches);
-  const side = partitionSidesOf(seats).find((one) => one.some(({ id }) => id === seat.id)) ?? seats;
+  const side = partitionSideWith(seat.id, seats) ?? seats;
   const fast = side.filter((other) => other.id !== seat.id && votesAtOnce(other, seats)).length;
   const tally = `${pluralize(fast, 'other fast disk')}, ${quorum} needed`;
   if (fast < quorum) {

@@ -183,7 +183,7 @@
 
   .lines {
     .bank {
-      grid-template-columns: minmax(0, 2fr) minmax(0, 1fr);
+      grid-template-columns: minmax(0, 1fr) 6.3em;
       grid-auto-flow: dense;
     }
 

@@ -23,6 +23,6 @@ export function banksSizeOf(panel: SceneBanks, context: PanelContext): Size {
     case 'stacked':
       return { width: 17, height: sum(heightsFrom(11.3)) };
     case 'lines':
-      return { width: 18, height: sum(heightsFrom(6.2)) };
+      return { width: 19, height: sum(heightsFrom(6.2)) };
   }
 }

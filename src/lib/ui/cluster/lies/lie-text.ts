@@ -1,7 +1,7 @@
 /** Words for a lie that is in force: what the liar does, and what the lie still waits for. */
 import type { BehaviourKind, LieTrigger } from '#protocols/shared/checking/behaviour.ts';
 import type { AnyOutline } from '#protocols/registry.ts';
-import { partitionSidesOf } from '#ui/cluster/model/partition.ts';
+import { partitionSideWith } from '#ui/cluster/model/partition.ts';
 import { isLeading, isVotingNow, type SeatView } from '#ui/cluster/model/seat-view.ts';
 
 /** What screens need to know of a lie on a protocol's menu. */
@@ -38,9 +38,26 @@ export function lieWaitText(lie: LieDescription, situation: LiarSituation): stri
   return hasQuorum ? occasion : `${occasion}, and may need a quorum`;
 }
 
+/**
+ * For a lie that has been told: a sentence if its replica has lost the role that the lie needs, and else `null`. Where
+ * leaders take turns, that role comes back at once, so the lie counts as going on.
+ */
+export function suspendedLieText(
+  { waitsFor }: LieDescription,
+  { summary }: SeatView,
+  { terms }: AnyOutline,
+): string | null {
+  if (!summary || !terms.stillLeads) return null;
+  if (summary.role === 'leader')
+    return waitsFor === 'following' ? 'Your lie waits while you lead.' : null;
+  return waitsFor === 'leading' || waitsFor === 'taking over'
+    ? 'Your lie waits until you lead again.'
+    : null;
+}
+
 /** The seats that the liar reaches, with its own. */
 const sideOf = ({ seat, seats }: LiarSituation): readonly SeatView[] =>
-  partitionSidesOf(seats).find((side) => side.includes(seat)) ?? seats;
+  partitionSideWith(seat.id, seats) ?? seats;
 
 /** What the liar's replica needs before it can use any occasion; `null` if it takes part. */
 function obstacleText({ needsOwnVote }: LieDescription, situation: LiarSituation): string | null {

@@ -1,4 +1,4 @@
-/** The prose of the page of the agreement with a common coin. */
+/** The text of the page of the agreement with a common coin. */
 import type { Guide } from '#protocols/shared/contract/display/guide.ts';
 
 export const commonCoinGuide: Guide = {

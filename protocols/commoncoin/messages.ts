@@ -6,7 +6,7 @@ import {
   type AgreementMessage,
 } from '#protocols/shared/kit/agreement/messages.ts';
 
-/** CC12: asks for everything that the receiver has said from this instance on. It changes nothing, so it is not signed. */
+/** Asks the receiver to resend all its statements from this instance on. It is no vote, so it is unsigned (CC12). */
 interface Again {
   readonly type: 'AGAIN';
   readonly instance: number;

@@ -1,4 +1,4 @@
-/** The agreement with a common coin as the registry knows it. */
+/** The entry of the common-coin agreement in the protocol registry. */
 import { signedRequestSchema } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';

@@ -47,7 +47,7 @@ interface Core extends Party {
   effects: CoinEffect[];
 }
 
-/** Replace `rules` only to see what happens without one of them. */
+/** Creates a replica. Planted bugs and tests pass other `rules`, to show what breaks without one. */
 export function createReplica(context: ReplicaContext, rules: Rules = honestRules): CoinReplica {
   const state = initialState(context);
   const core: Core = {
@@ -105,8 +105,8 @@ function handle(core: Core, event: Event<CoinMessage>): void {
 }
 
 /**
- * Loads its agreements from the disk, repeats what it said, and asks for what it has forgotten. Our addition: the
- * paper's replicas never restart (CC12).
+ * Loads the agreements from disk, resends this replica's statements, and asks the peers to resend theirs. Our addition:
+ * the paper's replicas never restart (CC12).
  */
 function onStart(core: Core, durable: DurableState): void {
   const { state } = core;
@@ -124,9 +124,7 @@ function onStart(core: Core, durable: DurableState): void {
   else setAgainTimer(core);
 }
 
-/**
- * Starts an agreement with the person's input (Figure 2 of the paper; CC1), or gives the share that waited for them.
- */
+/** Starts an agreement with the user's input (Figure 2 of the paper; CC1), or releases a coin share that was held back. */
 function onOperate(core: Core, operation: OperatorRequest): void {
   const { state, effects } = core;
   if (operation.type === 'toss') return giveShare(core);
@@ -142,7 +140,7 @@ function giveShare(core: Core): void {
   core.effects.push({ type: 'send', to: core.voters, message: messageOf(core.self, body) });
 }
 
-/** Whether this message is a share that must wait for the replica's person. */
+/** Whether this message is a coin share that must wait until the user releases it. */
 function isHeld(state: CoinState, message: AgreementMessage): boolean {
   const { body } = message.statement;
   if (body.kind !== 'COIN') return false;
@@ -151,8 +149,8 @@ function isHeld(state: CoinState, message: AgreementMessage): boolean {
 }
 
 /**
- * Hands a statement to the agreement of its instance. A replica that is too far behind for that skips to an instance
- * that f + 1 have decided. Our addition: the paper has one instance (CC13).
+ * Dispatches a statement to the agreement of its instance. A replica that is too far behind for that skips to an
+ * instance that f + 1 have decided. Our addition: the paper has one instance (CC13).
  */
 function onStatement(core: Core, message: AgreementMessage): void {
   const { state, rules, voters } = core;
@@ -214,7 +212,7 @@ function leaveFor(core: Core, next: number): void {
 }
 
 /**
- * Asks for lost messages if the replica has said nothing new since the last timeout. An idle replica asks too, because
+ * Asks for lost messages if the replica has signed nothing new since the last timeout. An idle replica asks too, because
  * it may have missed a whole instance. Our addition (CC12).
  */
 function onTimeout(core: Core): void {

@@ -4,7 +4,7 @@ export * from '#protocols/shared/kit/agreement/rules.ts';
 
 export type Rules = typeof import('./rules.ts');
 
-/** Whether rounds have the CONF phase (CC6). The paper of 2014 has none, and the attack uses that. */
+/** Whether rounds have the CONF phase (CC6). The paper of 2014 has none, which allows an attack on liveness. */
 export function confirms(switches: readonly string[]): boolean {
   return !switches.includes(withoutConf.name);
 }

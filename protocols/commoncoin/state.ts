@@ -10,17 +10,17 @@ export const timers = { again: 'again' } as const;
 
 export interface CoinState extends Series {
   readonly switches: readonly string[];
-  /** By instance: at most `limits.instancesKept` before and after the open one. */
+  /** The agreements by instance: at most `limits.instancesKept` before and after the open one. */
   readonly agreements: Map<number, Agreement>;
-  /** Whether it has said something new since its timer last expired. */
+  /** Whether this replica has signed a new statement since its retransmission timer last expired. */
   hasSpoken: boolean;
-  /** How often it has answered the AGAIN of each replica in that time. */
+  /** How often it has answered each peer's AGAIN since that timer last expired, for the rate limit. */
   readonly answered: Map<ReplicaId, number>;
-  /** The coin whose share its person has given by hand. */
+  /** The last coin whose share the user has released by hand. */
   given: CoinName | null;
-  /** The rounds that it has ended since it started, for the count of messages. */
+  /** The rounds completed since the start, for the count of messages per round. */
   roundsEnded: number;
-  /** Why it takes part in nothing. */
+  /** Why this replica has stopped; `null` while it runs. */
   stopped: string | null;
 }
 
@@ -41,11 +41,11 @@ export function initialState(context: ReplicaContext): CoinState {
 export function roundIn(agreement: Agreement): number {
   if (agreement.round > 1) return agreement.round;
   if (agreement.said.some(({ kind }) => kind === 'BVAL')) return agreement.round;
-  // The DECIDEDs of others can stand for a whole round.
+  // The DECIDED messages of peers can complete a round in which this replica has not voted.
   return agreement.rounds.get(1)?.union ? agreement.round : 0;
 }
 
-/** The coin whose share is ready, and waits for the replica's person. */
+/** The coin whose share is ready, and waits for the user to release it. */
 export function heldShare(state: CoinState): CoinName | null {
   if (!state.switches.includes(sharesByHand.name)) return null;
   const agreement = state.agreements.get(state.open.instance);

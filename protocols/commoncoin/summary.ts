@@ -22,9 +22,9 @@ const values = v.pipe(v.array(bitSchema), v.maxLength(2));
 
 const roundSchema = v.strictObject({
   round: integerSchema,
-  /** U of CC6; empty before it is fixed. */
+  /** The values that remain: the union U of n − f CONF messages; empty until that is fixed (CC6). */
   left: values,
-  /** The values of U that stood alone in a CONF; `null` before it has counted n − f of them. */
+  /** The remaining values that some CONF named as its only value; `null` until n − f CONFs have arrived. */
   alone: v.nullable(values),
   shares: idsSchema,
   falseShares: idsSchema,

@@ -10,8 +10,8 @@ import { commander, isOpen, isOvertaken, newestDecided, type Order, type Path } 
 import type { Instance, Context, Waiting } from './state.ts';
 
 /**
- * The commander gives an order: step 1 of OM(m) in §3, and of SM(m) in §4. It keeps the rounds too, so that its next
- * order comes after them.
+ * The commander gives an order: step 1 of OM(m) in §3, and of SM(m) in §4. It runs the round timers too, so that it
+ * gives its next order only after this one has ended.
  */
 export function giveOrder(context: Context, number: number, order: Order): void {
   const instance = beginInstance(context, number);
@@ -43,7 +43,7 @@ export function onOrder(context: Context, sender: number, message: OrderMessage)
   forgetLowest(context);
 }
 
-/** BG5: each general on the path has signed this order, and the path before it. The host has checked the signatures. */
+/** Each general on the path has signed this order, and the path before it (BG5). The host has checked the signatures. */
 function isChain({ state }: Context, message: OrderMessage): boolean {
   const { instance, order, path, chain } = message;
   if (!state.isSigned) return chain.length === 0;
@@ -58,8 +58,8 @@ function isChain({ state }: Context, message: OrderMessage): boolean {
 }
 
 /**
- * Begins an instance with its first signed order. One of m + 1 signers is loyal, and has begun it. Fewer may all be
- * liars, so they can begin only a few. Our addition: the paper has one order and a common clock (BG7, BG9).
+ * Begins an instance with its first signed order. If that has m + 1 signers, one is loyal and has begun it. Fewer
+ * signers may all be traitors, so a quota applies. Our addition: the paper has one order and a common clock (BG9).
  */
 function onNewSignedOrder(context: Context, message: OrderMessage): void {
   const path = message.path.join('');
@@ -72,8 +72,8 @@ function onNewSignedOrder(context: Context, message: OrderMessage): void {
 }
 
 /**
- * Begins an instance on the commander's word, or on that of m + 1 witnesses, of whom one is loyal. The word of fewer
- * lieutenants waits. Our addition: the paper has one order and a common clock (BG7, BG9).
+ * Begins an instance on a message from the commander, or from m + 1 generals, of whom one is loyal. Until then it
+ * buffers the messages. Our addition: the paper has one order and a common clock (BG7, BG9).
  */
 function onNewOralOrder(context: Context, sender: number, message: OrderMessage): void {
   const { state, rules } = context;
@@ -95,7 +95,7 @@ function onNewOralOrder(context: Context, sender: number, message: OrderMessage)
   }
 }
 
-/** K11: keeps the first message on each path, for the highest instances of which the sender has spoken. */
+/** Buffers the first message on each path. To bound memory, it keeps only the sender's highest instances (K11). */
 function keepWaiting({ state, rules }: Context, sender: number, message: OrderMessage): void {
   const waiting = state.waiting[sender] as Waiting;
   const before = waiting.get(message.instance) ?? [];
@@ -113,7 +113,7 @@ function isTooOld(context: Context, number: number, path: Path): boolean {
   return true;
 }
 
-/** BG9: counts the instance towards the share of `path`, unless that is used up. Returns whether it may begin. */
+/** Counts the instance against the quota of `path`. Returns `false` if that quota is used up (BG9). */
 function takeShare(context: Context, number: number, path: Path): boolean {
   const { state, rules } = context;
   const decided = newestDecided(state.instances);
@@ -135,7 +135,7 @@ function beginInstance({ state }: Context, number: number): Instance {
   return instance;
 }
 
-/** Deletes the lowest instance if the general keeps too many. By BG9, that one has ended (BG10). */
+/** Deletes the lowest instance if the general keeps too many. The quotas ensure that it has ended (BG9, BG10). */
 function forgetLowest({ state, rules, effects }: Context): void {
   if (state.instances.length <= rules.instancesKept(state.place.n)) return;
   const { number, timer } = state.instances.shift() as Instance;

@@ -5,7 +5,7 @@ import { wordFor } from './events.ts';
 import { statementSchema, type OrderStatement } from './messages.ts';
 import { detailOf } from './summary.ts';
 
-/** E1. A lieutenant may sign both orders: it only confirms that it got them. */
+/** Only the commander can equivocate. A lieutenant may sign both orders: it only confirms that it got them. */
 const twoOrders: EvidenceKind<OrderStatement> = {
   id: 'E1',
   title: 'two different orders',

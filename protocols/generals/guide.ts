@@ -1,4 +1,4 @@
-/** The prose of the page of the Byzantine generals. */
+/** The text of the page of the Byzantine generals. */
 import type { Guide } from '#protocols/shared/contract/display/guide.ts';
 
 export const generalsGuide: Guide = {

@@ -6,7 +6,7 @@ import { signedSchema, type Signed } from '#protocols/shared/kit/signatures/sign
 import type { Order } from './rules.ts';
 import { generalsMax } from './setting.ts';
 
-/** BG8: m is at most 2. */
+/** The algorithms take m + 1 rounds, and m is at most 2 (BG8). */
 export const roundsMax = 3;
 
 const instance = v.pipe(integerSchema, v.minValue(1));
@@ -15,7 +15,7 @@ const places = v.pipe(
   v.maxLength(roundsMax),
 );
 
-/** What a general signs. `before`: the places of those who signed before it; empty for the commander. */
+/** What a general signs. `before` has the indices of the earlier signers; it is empty for the commander. */
 export interface OrderStatement {
   readonly kind: 'ORDER';
   readonly instance: number;

@@ -1,4 +1,4 @@
-/** The Byzantine generals as the registry knows them. */
+/** The entry of the Byzantine generals in the protocol registry. */
 import { signedRequestSchema } from '#protocols/shared/contract/service/client.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';
 import type { SizeView, Terms } from '#protocols/shared/contract/display/terms.ts';
@@ -65,10 +65,10 @@ export const generals: Protocol<OrderMessage, GeneralsState, GeneralsNote> = {
   counts,
   clientMessage: signedRequestSchema,
   events: generalsEvents,
-  // Oral orders contain no statements, so nothing of them is signed.
+  // This affects only SM(m): oral orders contain no statements, so the host signs nothing in them.
   signed: true,
   accountability,
-  // Three are too few for oral orders. That is what they show.
+  // Three generals are too few for oral orders. They are allowed in order to show this impossibility.
   votersMin: 3,
   votersMax: generalsMax,
   quorum: (n, on) => n - tolerated(n, on),

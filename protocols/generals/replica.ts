@@ -67,8 +67,8 @@ function handle(context: Context, event: Event<OrderMessage>): void {
 }
 
 /**
- * Loads its instances, and passes on again what it heard, since a crash may have stopped its messages. Our addition:
- * the paper's generals never restart (K2).
+ * Loads its instances, and relays again what it received, since a crash may have stopped its messages. Our addition: the
+ * paper's generals never restart (K2).
  */
 function onStart(context: Context, durable: DurableState): void {
   recover(context.state, durable);
@@ -78,14 +78,14 @@ function onStart(context: Context, durable: DurableState): void {
   restartRounds(context);
 }
 
-/** K13: a general who was away has broken the bound on delay, and counts as faulty. It begins its rounds again. */
+/** Restarts the round timers after a crash or a sleep. The general has broken the delay bound, so it counts as faulty. */
 function restartRounds(context: Context): void {
   for (const instance of context.state.instances) {
     if (instance.timer !== null) setRoundTimer(context, instance);
   }
 }
 
-/** Gives the person's order if this general is the commander and its last order has ended (§3 and §4, step 1). */
+/** Gives the user's order if this general is the commander and its last order has ended (§3 and §4, step 1). */
 function onOperation(context: Context, operation: OperatorRequest): void {
   if (operation.type !== 'propose') return;
   const { instance, value } = operation;

@@ -1,4 +1,4 @@
-/** The rounds of one instance: what a general hears, passes on and decides. */
+/** The rounds of one instance: how a general receives orders, relays them, and decides. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { delayBoundOf } from '#protocols/shared/contract/timing.ts';
 import { toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
@@ -23,9 +23,7 @@ export function note(context: Context, told: GeneralsNote): void {
 const idsOf = ({ state }: Context, places: readonly number[]): ReplicaId[] =>
   places.map((place) => state.voters[place] as ReplicaId);
 
-/**
- * Keeps an order that is new and in time, and passes it on: step 2 of OM(m) in §3, and of SM(m) in §4 (BG2, BG3, BG5).
- */
+/** Keeps an order that is new and in time, and relays it: step 2 of OM(m) in §3, and of SM(m) in §4 (BG2, BG3, BG5). */
 export function hearOrder(context: Context, instance: Instance, message: OrderMessage): void {
   const { order, chain } = message;
   const path = message.path.join('');
@@ -47,7 +45,7 @@ function isKnown(context: Context, instance: Instance, path: Path, order: Order)
   return instance.heard.some((one) => one.path === path && one.order !== null);
 }
 
-/** Whether the round of `path` is over (BG3, BG5). An oral path then has the entry that stands for silence. */
+/** Whether the round of `path` is over. An oral path then already has a `null` entry for its missing order (BG3, BG5). */
 function isLate(context: Context, instance: Instance, path: Path): boolean {
   if (instance.decision !== null) return true;
   if (context.state.isSigned) return !context.rules.isInTime(path, instance.round);
@@ -63,7 +61,7 @@ function tellers(context: Context, path: Path): { from: ReplicaId; about: Replic
 /**
  * Ends a round: an oral order that has not come counts as retreat (§3; BG3). After round m + 1, the general decides.
  *
- * @param first the first of `heard` that is not passed on yet
+ * @param first the first of `heard` that is not relayed yet
  */
 export function endRound(
   context: Context,
@@ -99,14 +97,14 @@ function decide(context: Context, instance: Instance): void {
   note(context, { note: 'instanceDecided', instance: number, value: order, phase: instance.round });
 }
 
-/** K2: writes the instance, and then passes on what it has heard from `first` on. */
+/** Persists the instance, and then relays its orders from index `first` on (K2). */
 export function persistAndPassOn(context: Context, instance: Instance, first: number): void {
   if (instance.timer === null && mayStartClock(context, instance)) setRoundTimer(context, instance);
   context.effects.push({ type: 'persist', writes: [instanceWrite(instance)] });
   passOn(context, instance, first);
 }
 
-/** Whether the clock of the present round may run. Oral round 2 first waits until n − m generals have spoken (BG7). */
+/** Whether the round's timer may start. Oral round 2 first waits for messages from n − m generals (BG7). */
 function mayStartClock(context: Context, instance: Instance): boolean {
   const { state, rules } = context;
   if (instance.decision !== null) return false;
@@ -118,7 +116,7 @@ function mayStartClock(context: Context, instance: Instance): boolean {
 
 /**
  * Sends the orders from `heard[first]` on to all who are not on their paths (§3 and §4, step 2; BG2, BG5). An order is
- * passed on as soon as it is known, since it cannot change any more.
+ * relayed as soon as it is known, since it cannot change any more.
  */
 export function passOn(context: Context, instance: Instance, first: number): void {
   const { state, rules, effects } = context;

@@ -1,25 +1,25 @@
 /**
- * The rules of OM(m) and SM(m) (Lamport, Shostak and Pease 1982, §3 and §4), as pure functions. Generals are their
- * places on the roster; the commander has place 0.
+ * The rules of OM(m) and SM(m) (Lamport, Shostak and Pease 1982, §3 and §4), as pure functions. A general is identified
+ * by its index in the roster; the commander has index 0.
  */
 
 export const retreat = 0;
 export const attack = 1;
 export type Order = typeof retreat | typeof attack;
 
-/** Who told whom, one digit for each general. `02`: general 2 says that the commander said it. */
+/** The route of an order, one digit for each general. `02`: general 2 relays the commander's order. */
 export type Path = string;
 
 export const commander = 0;
 
-/** What a general heard on one path. */
+/** The order that a general received on one path. */
 export interface Heard {
   readonly path: Path;
   /** `null`: nothing came in time. */
   readonly order: Order | null;
 }
 
-/** One general among `n`, in an algorithm for `m` liars. */
+/** One general among `n`, in an algorithm for `m` traitors. */
 export interface General {
   readonly self: number;
   readonly n: number;
@@ -28,10 +28,10 @@ export interface General {
 
 export const generalsOn = (path: Path): number[] => [...path].map(Number);
 
-/** BG8: how often an order is passed on. That is the number of liars that the generals expect. */
+/** How often an order is relayed: once for each traitor that the generals must tolerate (BG8). */
 export const depthFor = (liars: number): number => liars;
 
-/** BG1: the commander comes first and the sender last, nobody comes twice, and the receiver not at all. */
+/** A valid path starts with the commander and ends with the sender. It has nobody twice, and not the receiver (BG1). */
 export function isPath(path: Path, sender: number, { self, n, m }: General): boolean {
   const generals = generalsOn(path);
   return (
@@ -42,13 +42,13 @@ export function isPath(path: Path, sender: number, { self, n, m }: General): boo
   );
 }
 
-/** The generals to whom an order is passed on: everybody else who is not on its path (BG2, BG5). */
+/** The generals to whom an order is relayed: everybody else who is not on its path (BG2, BG5). */
 export function othersThan(path: Path, { self, n }: General): number[] {
   const all = Array.from({ length: n }, (_, i) => i);
   return all.filter((one) => one !== self && !path.includes(`${one}`));
 }
 
-/** BG1: the paths on which a lieutenant expects an oral order in this round. */
+/** The paths on which a lieutenant expects an oral order in this round (BG1). */
 export function pathsOf(round: number, place: General): Path[] {
   if (round === 1) return [`${commander}`];
   return pathsOf(round - 1, place).flatMap((path) =>
@@ -56,19 +56,17 @@ export function pathsOf(round: number, place: General): Path[] {
   );
 }
 
-/** BG3: what did not come counts as retreat. */
+/** The order received on `path`. A missing order counts as retreat (BG3). */
 export const orderOn = (path: Path, heard: readonly Heard[]): Order =>
   heard.find((one) => one.path === path)?.order ?? retreat;
 
-/**
- * The order that more than half of the votes name; a tie is retreat (§3; BG4). `own` is what the general heard itself.
- */
+/** The order that more than half of the votes name; a tie is retreat (§3; BG4). `own` is what the general received itself. */
 export function majority(own: Order, others: readonly Order[], _place: General): Order {
   const votes = [own, ...others];
   return 2 * votes.filter((vote) => vote === attack).length > votes.length ? attack : retreat;
 }
 
-/** BG4: what the last general on `path` said, by the majority of all that was heard about it. */
+/** The recursion of OM(m): the majority of the order on `path` and the values of all paths that extend it (BG4). */
 export function valueOf(
   path: Path,
   heard: readonly Heard[],
@@ -81,41 +79,41 @@ export function valueOf(
   return rules.majority(own, others, place);
 }
 
-/** BG5: an order with k signatures counts until round k ends. Then there is time to pass it on. */
+/** An order with k signatures counts until round k ends, which leaves a round to relay it (BG5). */
 export const isInTime = (path: Path, round: number): boolean => path.length >= round;
 
-/** BG5: only an order that the general does not know yet is passed on. */
+/** Only an order that the general does not know yet is relayed (BG5). */
 export const isNews = (order: Order, heard: readonly Heard[]): boolean =>
   heard.every((one) => one.order !== order);
 
-/** BG6: obey the only signed order. With none, or with both, retreat. */
+/** Obey the only signed order (BG6). With none, or with both, retreat. */
 export function choice(heard: readonly Heard[]): Order {
   return heard.length > 0 && heard.every(({ order }) => order === attack) ? attack : retreat;
 }
 
 /**
- * BG7, oral: so many generals must speak of an order before a lieutenant believes that there is one. One of m + 1 is
- * honest. With too few generals, all other lieutenants must do.
+ * How many generals must report an oral order before a lieutenant begins its instance: m + 1, so that one is loyal. If
+ * there are too few generals for that, all other lieutenants are enough (BG7).
  */
 export const witnessesNeeded = ({ n, m }: General): number => Math.min(m + 1, n - 2);
 
 /**
- * BG7, oral: round 2 is timed from the moment at which so many generals have spoken, this one included. Then m + 1
- * honest ones have spoken to everybody, so all honest lieutenants follow within 3Δ.
+ * The timer of oral round 2 starts once this many generals have sent their message, this one included. Then m + 1 loyal
+ * ones have sent to everybody, so all loyal lieutenants start their timers within 3Δ (BG7).
  */
 export const speakersNeeded = ({ n, m }: General): number => n - m;
 
 /** How far a general is in one instance. */
 export interface Progress {
   readonly number: number;
-  /** `null` while no clock runs. */
+  /** The round timer; `null` while none runs. */
   readonly timer: string | null;
   readonly decision: Order | null;
 }
 
 /**
- * BG9: so many open instances may begin on the word of the generals on `path`, who may all be liars. A loyal commander
- * has at most two open. A loyal lieutenant passes on what its own share allows, and delays can double that.
+ * How many open instances the generals on `path` may begin by themselves; they may all be traitors (BG9). A loyal
+ * commander has at most two open. A loyal lieutenant relays what its own quota allows, and delays can double that.
  */
 export const shareOf = (path: Path): number => 4 * path.length;
 
@@ -123,13 +121,13 @@ export const shareOf = (path: Path): number => 4 * path.length;
 export const newestDecided = (all: readonly Progress[]): number =>
   all.findLast(({ decision }) => decision !== null)?.number ?? 0;
 
-/** BG9: an instance that never got enough speakers stops counting when a higher one is `decided`. */
+/** Whether an instance counts against a quota. One without a running timer counts until a higher one is decided (BG9). */
 export const isOpen = ({ number, timer }: Progress, decided: number): boolean =>
   timer !== null || number > decided;
 
 /**
- * BG9: a loyal commander's order comes before the clock of any higher one starts. A loyal lieutenant has passed it on
- * before any higher one is decided.
+ * Whether an order is too old to come from a loyal general (BG9). A loyal commander's order arrives before the timer of
+ * any higher instance starts. A loyal lieutenant's relay arrives before any higher instance is decided.
  */
 export function isOvertaken(number: number, path: Path, all: readonly Progress[]): boolean {
   const higher = all.filter((one) => one.number > number);
@@ -137,7 +135,7 @@ export function isOvertaken(number: number, path: Path, all: readonly Progress[]
   return higher.some(({ timer, decision }) => decision !== null || (isDirect && timer !== null));
 }
 
-/** How many instances a general keeps (BG10). By BG9, fewer higher ones can begin before an instance ends. */
+/** How many instances a general keeps. The quotas let fewer than this begin before an instance ends (BG9, BG10). */
 export const instancesKept = (n: number): number => 32 * n;
 
 /** The rules that a planted bug or the page *Three generals* may replace. */

@@ -4,10 +4,10 @@ import type { Switch } from '#protocols/shared/contract/switches.ts';
 import { delayBoundOf, type Timing } from '#protocols/shared/contract/timing.ts';
 import { instancesKept } from './rules.ts';
 
-/** BG8: one digit names a general, and OM(2) has 65 paths for each of so many. */
+/** A path has one digit for each general. With ten generals, a lieutenant of OM(2) keeps 65 paths (BG8). */
 export const generalsMax = 10;
 
-/** A round takes the first of these timers that is free. A general begins an instance before it forgets one. */
+/** One timer name for each kept instance, and one spare: a general begins an instance before it deletes the oldest. */
 export const timers = Array.from({ length: instancesKept(generalsMax) + 1 }, (_, i) =>
   i === 0 ? 'round' : `round-${i + 1}`,
 );
@@ -42,7 +42,7 @@ export function tolerated(n: number, on: readonly string[] = []): number {
   return isSigned || n > 3 * m ? m : 0;
 }
 
-/** BG7: clocks are Δ apart with signed orders, and 3Δ with oral ones. A round is one Δ longer. */
+/** A round lasts Δ plus the clock skew, which is Δ with signed orders and 3Δ with oral ones (BG7). */
 export const roundTicks = ({ timing, isSigned }: { timing: Timing; isSigned: boolean }): Ticks =>
   (isSigned ? 2 : 4) * delayBoundOf(timing);
 

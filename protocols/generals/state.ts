@@ -6,15 +6,15 @@ import type { GeneralsNote } from './events.ts';
 import type { OrderMessage } from './messages.ts';
 import { commander, type General, type Heard, type Order, type Path, type Rules } from './rules.ts';
 
-/** One order of the commander, and all talk about it. It is durable as a whole. */
+/** One run of the algorithm, for one order of the commander. It is stored as one record. */
 export interface Instance {
-  /** From 1; the commander counts. */
+  /** The commander numbers its orders from 1. */
   readonly number: number;
-  /** 1 to m + 1. */
+  /** The current round, from 1 to m + 1. */
   round: number;
-  /** The timer that ends the round; `null` after the decision, and while oral round 2 lacks speakers (BG7). */
+  /** The timer that ends the round; `null` after the decision, and while oral round 2 waits for n − m senders (BG7). */
   timer: string | null;
-  /** Oral: at most one for each path. Signed: at most one for each order. The commander has its own on the empty path. */
+  /** The received orders: one for each path if oral, one for each value if signed. The commander's own has no path. */
   readonly heard: (Heard & Pick<OrderMessage, 'chain'>)[];
   /** `null` until round m + 1 has ended. It never changes afterwards. */
   decision: Order | null;
@@ -29,17 +29,17 @@ export interface GeneralsState {
   readonly place: General;
   readonly isSigned: boolean;
   readonly timing: Timing;
-  /** By rising number, at most `instancesKept`. */
+  /** The instances in ascending order, at most `instancesKept` of them. */
   readonly instances: Instance[];
   /** The instances up to this one are forgotten, and their messages ignored. */
   forgotten: number;
-  /** By the sender's place: oral messages about instances that this general has not begun (BG7). */
+  /** Buffered oral messages for instances that this general has not begun, by the sender's index (BG7). */
   readonly waiting: readonly Waiting[];
-  /** By instance: the path whose share it took (BG9). Not durable, so a restart frees all shares. */
+  /** For each instance, the path whose quota it counts against. A restart resets all quotas (BG9). */
   readonly begunOn: Map<number, Path>;
 }
 
-/** What a handler works with. */
+/** What the handlers of one general share. */
 export interface Context {
   readonly state: GeneralsState;
   readonly rules: Rules;

@@ -20,9 +20,9 @@ import { nextInstance, type GeneralsState, type Instance } from './state.ts';
 const pathSchema = v.pipe(textSchema(roundsMax), v.regex(/^[0-9]*$/));
 const heardSchema = v.strictObject({ path: pathSchema, order: v.nullable(bitSchema) });
 
-/** The newest instance of a general, and all that it heard there. */
+/** The newest instance of a general, and all that it received there. */
 export const detailSchema = v.strictObject({
-  /** Δ, as this epoch assumes it. */
+  /** Δ: the bound on message delay that this epoch assumes. */
   delayTicks: integerSchema,
   instance: integerSchema,
   heard: v.pipe(v.array(heardSchema), v.maxLength(generalsMax ** 2)),

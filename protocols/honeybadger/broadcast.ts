@@ -97,8 +97,8 @@ export function advanceBroadcast(badger: Badger, proposal: Proposal): void {
 }
 
 /**
- * HBR3: f + 1 honest replicas have echoed the batch that is `wanted`, so one of them will send it. A replica also asks
- * for any batch that differs from its own copy: two VALs convict their proposer.
+ * Fetches the batch with the digest `wanted` from those that echoed it; f + 1 of them are honest (HBR3). It also fetches
+ * any batch that differs from its own copy, because two signed VALs prove that the proposer equivocated.
  */
 function askForBatches(badger: Badger, proposal: Proposal, wanted: string | null): void {
   const { n, proposer, echoed, echoes, asked } = proposal;
@@ -122,9 +122,7 @@ export function onFetchBatch(badger: Badger, from: ReplicaId, asked: FetchBatch)
   if (proposal?.echoed?.digest === asked.digest) giveBatch(badger, proposal, from);
 }
 
-/**
- * Sends the echoed batch. In one period, an honest replica may ask once to compare it, and once to deliver it (K11).
- */
+/** Sends the echoed batch. The rate limit allows two requests in a period: one to compare, and one to deliver (K11). */
 export function giveBatch(badger: Badger, proposal: Proposal, to: ReplicaId): void {
   if (!proposal.echoed) return;
   if (!mayAnswer(badger, to, `batch ${instanceOf(proposal)}`, 2)) return;

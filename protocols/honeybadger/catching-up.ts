@@ -1,6 +1,6 @@
 /**
- * HBR14: a replica that is behind cannot run the missed slots faster than the others run new ones. So the others tell it
- * what they have executed, many slots at a time. A slot has no certificate, so it needs the same word from f + 1.
+ * Catching up (HBR14). A lagging replica cannot rerun missed slots faster than the others run new ones. So they report
+ * what they have executed, many slots at a time. A slot has no certificate, so it takes f + 1 equal reports.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
@@ -10,7 +10,7 @@ import { sendDecision } from '#protocols/shared/slots/helping.ts';
 import type { Executed } from './messages.ts';
 import type { Badger, BadgerState, ToldPart } from './state.ts';
 
-/** A replica that is behind asks once in each period of `mayAnswer`, and the present period may be almost over. */
+/** A lagging replica asks once in each period of the rate limit. It is served for two, as the first may be nearly over. */
 const periodsFollowed = 2;
 
 /**
@@ -36,7 +36,7 @@ export function onPeriodEnd(state: BadgerState): void {
   }
 }
 
-/** Each batch of a slot fits one message, but all of them together may not. All replicas cut a slot alike. */
+/** Splits a slot's requests into parts that each fit one message. All replicas split a slot in the same way. */
 export function inParts(n: number, batch: Batch): Executed[] {
   const parts: Executed[] = [];
   let rest = batch;
@@ -82,7 +82,7 @@ function joinParts(parts: readonly (ToldPart | undefined)[]): Batch | null {
   return null;
 }
 
-/** Deletes what others have told about slots that are executed by now. */
+/** Deletes the peers' reports about slots that have executed by now. */
 export function forgetExecuted({ told, learned, executed }: BadgerState): void {
   for (const bySlot of [told, learned]) {
     for (const n of bySlot.keys()) if (n <= executed) bySlot.delete(n);

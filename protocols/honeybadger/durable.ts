@@ -1,8 +1,7 @@
 /**
- * What a replica keeps on its disk, beside the records of the slot layer and of its agreements: by slot and proposer,
- * the batch that it has `echoed` and the digest that it has `readied`. So it says the same after a restart (HBR13). And
- * by slot, the requests that it has `executed`, so that it can still tell them to others (HBR14). What it has heard is
- * lost; the others repeat that.
+ * HoneyBadger's records on disk, beside those of the slot layer and of the agreements. For each broadcast, a replica
+ * stores the batch that it echoed and the digest of its READY, so that it cannot equivocate after a restart (HBR13). For
+ * each slot, it stores the executed requests, for lagging peers (HBR14). Received votes are not stored.
  */
 import * as v from 'valibot';
 import { signedRequestSchema } from '#protocols/shared/contract/service/client.ts';

@@ -14,7 +14,7 @@ import { slotEvents } from '#protocols/shared/slots/events.ts';
 import { reasons } from './reasons.ts';
 
 const events = {
-  /** An empty batch is not worth a line. */
+  /** Screens show no text for an empty batch. */
   proposed: event(
     'plain',
     { n: number, batch: commandsField(null) },

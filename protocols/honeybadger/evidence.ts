@@ -23,7 +23,7 @@ const isOfBroadcast = (body: BadgerStatement): body is BroadcastStatement =>
 
 const placeOf = ({ n, proposer }: Position): string => `batch ${proposer + 1} of slot ${n}`;
 
-/** An honest replica makes only one statement on each topic. */
+/** A key for detecting equivocation: an honest replica signs only one statement for each key. */
 export function topicOf(body: BadgerStatement): string {
   if (isOfBroadcast(body)) return `${body.kind} ${body.n} ${body.proposer}`;
   if (body.kind === 'DECRYPT') return `${body.kind} ${body.instance} ${body.proposer}`;
@@ -40,7 +40,7 @@ function twoDigests(parts: readonly Signed<BadgerStatement>[]) {
   return { ...a, both: `${shortDigest(a.digest)} and ${shortDigest(b.digest)}` };
 }
 
-/** HBR13: a replica's own batch is durable before it leaves. */
+/** An honest replica stores its batch before it sends it, so it never proposes a second one (HBR13). */
 const twoBatches: EvidenceKind<BadgerStatement> = {
   id: 'E1',
   title: 'two batches for one slot',
@@ -50,7 +50,7 @@ const twoBatches: EvidenceKind<BadgerStatement> = {
   },
 };
 
-/** HBR2, HBR13: one ECHO and one READY. They may differ from each other. */
+/** An honest replica sends one ECHO and one READY in each broadcast. These two may name different batches (HBR2). */
 const doubleVote: EvidenceKind<BadgerStatement> = {
   ...agreement.doubleVote,
   convicts(parts, verification) {

@@ -1,4 +1,4 @@
-/** The prose of HoneyBadger’s page. */
+/** The text of HoneyBadger’s page. */
 import type { Guide } from '#protocols/shared/contract/display/guide.ts';
 
 export const honeyBadgerGuide: Guide = {

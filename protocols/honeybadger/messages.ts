@@ -24,7 +24,7 @@ import {
   type SlotMessage,
 } from '#protocols/shared/slots/messages.ts';
 
-/** A batch as it travels: its ciphertext. An empty batch hides nothing, so it travels as it is. */
+/** A batch on the wire: its ciphertext, or the batch itself if it is empty or encryption is off. */
 export type Payload = string | Batch;
 
 export const isSealed = (payload: Payload): payload is string => typeof payload === 'string';
@@ -35,11 +35,11 @@ export const digestOfPayload = (payload: Payload): string =>
 /** Names one reliable broadcast, and the agreement about it. */
 export interface Position {
   readonly n: number;
-  /** A place in the roster. */
+  /** The proposer's index in the roster. */
   readonly proposer: number;
 }
 
-/** Agreement 302 is about the batch of place 2 in slot 3. */
+/** Agreements are numbered by slot and proposer: 302 is about the batch of proposer 2 in slot 3. */
 const instancesPerSlot = 100;
 export const instanceOf = ({ n, proposer }: Position): number => n * instancesPerSlot + proposer;
 export const positionOf = (instance: number): Position => ({
@@ -47,7 +47,7 @@ export const positionOf = (instance: number): Position => ({
   proposer: instance % instancesPerSlot,
 });
 
-/** HBR2. VAL: the proposer sends this batch. ECHO: the signer has it. READY: no other one can be delivered. */
+/** A step of the broadcast. VAL proposes a batch, ECHO confirms its receipt, and READY votes to deliver it (HBR2). */
 export interface BroadcastStatement extends Position {
   readonly kind: 'VAL' | 'ECHO' | 'READY';
   readonly digest: string;
@@ -68,27 +68,27 @@ export type BroadcastMessage =
     }
   | { readonly type: 'ECHO' | 'READY'; readonly statement: Signed<BroadcastStatement> };
 
-/** HBR3. The answer is the VAL with this digest, as its proposer signed it. */
+/** Requests a missing batch. The response is the VAL with this digest, as its proposer signed it (HBR3). */
 export type FetchBatch = Position & { readonly type: 'FETCH-BATCH'; readonly digest: string };
 
-/** HBR14: a part of what the sender has executed in slot `n`. It counts for the sender, so it is not signed. */
+/** Reports a part of the requests that the sender executed in slot `n`. It is never relayed, so it is unsigned (HBR14). */
 export interface Executed {
   readonly type: 'EXECUTED';
   readonly n: number;
-  /** From 0. A slot has at most as many parts as batches. */
+  /** The index of this part, from 0. A slot has at most as many parts as batches. */
   readonly part: number;
   readonly isLast: boolean;
   readonly requests: Batch;
 }
 
-/** HBR12: says what the sender waits for, so that the others repeat it. It is not signed, and counts for nothing. */
+/** Lists what the sender waits for, so that its peers retransmit it. It is unsigned, and is no vote (HBR12). */
 export interface Status {
   readonly type: 'STATUS';
   readonly stable: number;
   readonly executed: number;
-  /** The batches that it may need and has not delivered, up to the slot after `executed`; numbered like agreements. */
+  /** The broadcasts up to slot `executed + 1` that the sender still waits for, by the numbers of their agreements. */
   readonly undelivered: readonly number[];
-  /** The agreements up to that slot in which it has not halted. */
+  /** The agreements up to slot `executed + 1` in which the sender has not halted. */
   readonly running: readonly number[];
   /** Whether requests wait at the sender. It may have proposed an empty batch before they came (HBR10). */
   readonly hasRequests: boolean;
@@ -99,7 +99,7 @@ export interface Status {
 export type BadgerMessage =
   | BroadcastMessage
   | AgreementMessage
-  /** HBR7: a share for each encrypted batch of the common subset. */
+  /** A share for each encrypted batch of the common subset (HBR7). */
   | { readonly type: 'SHARES'; readonly shares: readonly Signed<CiphertextLabel>[] }
   | FetchBatch
   | Executed

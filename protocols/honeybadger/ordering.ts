@@ -50,7 +50,7 @@ export function beginSlot(badger: Badger): void {
   const n = state.executed + 1;
   if (!rules.hasWork(state)) return;
   if (!rules.isInWindow(n, state)) return;
-  // An honest replica that speaks in slot n + 2 has executed slot n (HBR10), so a batch would come too late.
+  // An honest replica that sends messages for slot n + 2 has executed slot n, so a batch would come too late (HBR10).
   if (hasMissed(state, n + 2)) return;
   const slot = slotAt(state, n);
   if (slot.own !== null) return;
@@ -98,7 +98,7 @@ export function advanceSlot(badger: Badger, slot: Slot): void {
   for (const proposal of slot.subset ?? []) decryptBatch(badger, proposal);
 }
 
-/** Votes 1 for each delivered batch, and 0 for the rest once n − f are taken (Figure 4; HBR4 to HBR6). */
+/** Inputs 1 for each delivered batch, and 0 for the rest once n − f agreements output 1 (Figure 4; HBR4 to HBR6). */
 function agreeOnSubset(badger: Badger, slot: Slot): void {
   const { rules, party } = badger;
   for (const { agreement } of slot.delivered) giveInput(party, agreement, 1);
@@ -167,7 +167,7 @@ function decryptBatch({ state, effects }: Badger, proposal: Proposal): void {
 
 /**
  * Keeps the requests of a decrypted batch (Figure 1, step 3; HBR7). An honest replica encrypts no empty batch. So an
- * empty one did not open, or had a request that nobody made.
+ * empty result means that the ciphertext was invalid, or held a forged request.
  */
 export function onDecrypted(badger: Badger, proposal: Proposal, batch: Batch): void {
   proposal.opened = batch;
@@ -192,9 +192,9 @@ export function executeReady(badger: Badger): void {
     const slot = slotAt(state, n);
     slot.executed = batch;
     executeSlot(badger, digestOf(batch), batch);
-    // A request that its client has given up gets an outcome without executing. It must not begin slot after slot.
+    // A request that its client has abandoned never executes. It is dropped here, or it would begin slots for ever.
     state.requests.deleteAnswered(context.service);
-    // HBR13: its checkpoint promises that it can tell others this slot, also after a restart.
+    // A replica that signs a checkpoint must be able to report this slot to peers, even after a restart (HBR13).
     effects.push({ type: 'persist', writes: [executedWrite(n, batch)] });
     forgetExecuted(state);
     updatePauses(badger, slot);
@@ -204,7 +204,7 @@ export function executeReady(badger: Badger): void {
   }
 }
 
-/** HBR8: what slot `n` executes, once all its batches are open. */
+/** The requests that slot `n` executes; `null` until all batches of its subset are decrypted (HBR8). */
 function requestsOf(badger: Badger, n: number): Batch | null {
   const slot = badger.state.slots.get(n);
   if (!slot?.subset) return null;
@@ -227,7 +227,7 @@ function forwardLeftOut(badger: Badger, slot: Slot): void {
   forwardTo(badger, othersThan(state), due);
 }
 
-/** HBR8: each request once, and none that an earlier slot had. The client table is the same on all replicas. */
+/** Removes duplicates and requests that earlier slots executed. All replicas have the same client table (HBR8). */
 function newAmong({ context }: Badger, requests: Batch): Batch {
   const first = new Map<string, SignedRequest>();
   for (const request of requests) {

@@ -1,6 +1,6 @@
 /**
- * HBR15, K11: one replica can make all others run a slot, and nobody can check beforehand that it has a command. So a
- * replica whose slots stay empty must pause before the others begin another one for it. A pause delays only these slots.
+ * A rate limit on empty slots (HBR15). One replica can make all others run a slot, and nobody can check beforehand that
+ * it has a command. So if its slots stay empty, the others pause before they begin another one at its request.
  */
 import { periodOf } from '#protocols/shared/kit/answers.ts';
 import { requestKey } from '#protocols/shared/kit/requests/signed-batch.ts';

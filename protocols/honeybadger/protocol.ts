@@ -1,4 +1,4 @@
-/** HoneyBadgerBFT as the registry knows it. */
+/** HoneyBadgerBFT's entry in the protocol registry. */
 import { signedRequestSchema } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';
@@ -21,7 +21,7 @@ import { inClear, realCoins } from './setting.ts';
 import type { BadgerState } from './state.ts';
 import { counts, detailSchema, summarize, summarizeMessage } from './summary.ts';
 
-/** By message: its letters, and what its sender does. */
+/** For each message type: its abbreviation in diagrams, and what its sender does. */
 const meanings: Readonly<Record<string, readonly [string, string]>> = {
   VAL: ['V', 'proposes its batch'],
   ECHO: ['E', 'has got a batch'],
@@ -100,11 +100,11 @@ export const honeyBadger: Protocol<BadgerMessage, BadgerState, BadgerNote> = {
   signed: true,
   isDealt: true,
   accountability,
-  // Fewer than four tolerate no liar.
+  // n = 3f + 1, so it takes four replicas to tolerate one Byzantine fault.
   votersMin: 4,
   votersMax: limits.votersMax,
   quorum: (n) => n - faultsTolerated(n),
-  // A command waits for the batch before its own. Each waits for the last of n agreements, whose rounds end by a coin.
+  // A command may wait for two slots. Each waits for the slowest of n agreements, whose number of rounds is random.
   unluckyTicks: ({ flightTicks }) => 100 * flightTicks,
   switches: [realCoins, inClear],
   repliesNeeded: (n) => faultsTolerated(n) + 1,

@@ -1,7 +1,6 @@
 /**
- * HBR12: the paper assumes that every message arrives in the end, and our links lose some. So a replica that makes no
- * progress asks the others to repeat what they have said. That is all that its timer does: no vote and no decision
- * depends on when it ends.
+ * Retransmission (HBR12). The paper assumes reliable links, but ours lose messages. So a stalled replica asks its peers
+ * to resend theirs. The protocol stays asynchronous: no vote and no decision depends on when this timer expires.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
@@ -32,7 +31,7 @@ export const repeatTimer = 'repeat';
 
 /** How often the timer doubles at most while there is no progress. */
 const doublingsMax = 3;
-/** In one period of `mayAnswer`, an honest replica asks once when it falls behind, and once by its timer. */
+/** In one period of the rate limit, an honest replica asks twice at most: when it falls behind, and on its timeout. */
 const repeatsMax = 2;
 
 /** Called after every step: starts the timer if this replica or another one may lack a message. */
@@ -48,15 +47,15 @@ export function updateTimer(badger: Badger): void {
   effects.push({ type: 'setTimer', timer: repeatTimer, ticksMin: ticks, ticksMax: ticks });
 }
 
-/** {@link updateTimer} then starts it again, with its shortest time. */
+/** Resets the backoff. {@link updateTimer} then restarts the timer with its shortest duration. */
 function shortenTimer(state: BadgerState): void {
   state.idleTimeouts = 0;
   state.progressAtTimer = null;
 }
 
 /**
- * Asks the others to repeat their messages if nothing has moved since the timer was set, or one of them if too little
- * has moved (K23). Our addition (HBR12).
+ * Asks all peers to retransmit if this replica has stalled since the timer was set. If it advances but stays behind, it
+ * asks one peer (K23). Our addition (HBR12).
  */
 export function onRepeatTimeout(badger: Badger): void {
   const { state } = badger;
@@ -81,7 +80,7 @@ export function onRepeatTimeout(badger: Badger): void {
   catchUp(badger);
 }
 
-/** Called after every step. HBR14: a replica that is behind asks at once, and again halfway through a long answer. */
+/** A lagging replica sends STATUS at once, and again halfway through a long response (HBR14). Called after every step. */
 export function askIfBehind(badger: Badger): void {
   const { state } = badger;
   const { askedAt, executed } = state;
@@ -100,7 +99,7 @@ export function sendStatus(
 ): void {
   const { state } = badger;
   const { stable, executed, requests, transfer, setting } = state;
-  // K24: f + 1 honest replicas are telling it what they have executed. It asks for their votes after that.
+  // While a quorum is sending it executed slots, this replica asks for no votes, to save bandwidth (K24).
   const isFetching = (transfer?.ahead.size ?? 0) >= quorumOf(setting);
   send(badger, to, {
     type: 'STATUS',
@@ -131,7 +130,7 @@ export function onStatus(badger: Badger, from: ReplicaId, status: Status): void 
   repeatUnlessArriving(badger, from, () => repeatMissing(badger, from, status));
 }
 
-/** Repeats its own messages that a STATUS asks for: each at most twice in a period, however it is asked for (K11). */
+/** Resends this replica's messages that a STATUS asks for, each at most twice in a period of the rate limit (K11). */
 function repeatMissing(badger: Badger, to: ReplicaId, status: Status): void {
   const { state, party } = badger;
   const mayRepeat = (what: string): boolean => mayAnswer(badger, to, what, repeatsMax);
@@ -154,7 +153,7 @@ export function raiseSlot(slots: Map<ReplicaId, number>, id: ReplicaId, n: numbe
   slots.set(id, Math.max(n, slots.get(id) ?? 0));
 }
 
-/** Up to the stable checkpoint, f + 1 honest replicas can tell what was executed. After it, the others need this one. */
+/** All proposals after the stable checkpoint, up to slot `last`. Peers may still need this replica's votes on them. */
 function positionsUpTo(last: number, { stable, setting }: BadgerState): Position[] {
   const positions: Position[] = [];
   for (let n = stable.n + 1; n <= last; n++) {
@@ -163,7 +162,7 @@ function positionsUpTo(last: number, { stable, setting }: BadgerState): Position
   return positions;
 }
 
-/** A replica that was only told what a slot executed still owes the others its READY for each batch that is taken. */
+/** The undelivered broadcasts, also of slots learned from reports: peers may still need this replica's READY there. */
 function undeliveredUpTo(last: number, state: BadgerState): Position[] {
   return positionsUpTo(last, state).filter((position) => {
     const proposal = proposalAt(state, position);
@@ -171,7 +170,7 @@ function undeliveredUpTo(last: number, state: BadgerState): Position[] {
   });
 }
 
-/** An agreement that has decided may still have to pass a value on for slower replicas, until it halts (CC2, CC9). */
+/** An agreement that has decided may still have to relay a value for slower replicas, until it halts (CC2, CC9). */
 function runningUpTo(last: number, state: BadgerState): Position[] {
   return positionsUpTo(last, state).filter((at) => !proposalAt(state, at)?.agreement.isHalted);
 }
@@ -184,12 +183,12 @@ function needsHelp(state: BadgerState): boolean {
   return runningUpTo(executed, state).length > 0 || undeliveredUpTo(executed, state).length > 0;
 }
 
-/** The replicas that may know nothing of the last slot. Those that know of it ask by themselves. */
+/** The peers that may know nothing of the last executed slot. All others ask for retransmission themselves. */
 function laggards(state: BadgerState): ReplicaId[] {
   return othersThan(state).filter((id) => (state.heard.get(id) ?? 0) < state.executed);
 }
 
-/** A text that changes with each step of this replica's own work. A liar's messages alone do not change it for long. */
+/** A text that changes whenever this replica makes progress. Byzantine messages alone cannot keep changing it. */
 function progressOf(state: BadgerState): string {
   const { executed, stable, requests, slots } = state;
   const steps = slots.get(executed + 1)?.proposals.map((proposal) => {

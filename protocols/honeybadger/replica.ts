@@ -62,7 +62,7 @@ import {
   type Proposal,
 } from './state.ts';
 
-/** `rules` are replaced only to show what happens without one of them. */
+/** Creates a replica. Planted bugs and tests pass other `rules`, to show what breaks without one. */
 export function createReplica(
   context: ReplicaContext,
   rules: honestRules.Rules = honestRules,
@@ -106,7 +106,7 @@ export function createReplica(
   };
 }
 
-/** What an empty slot takes in the memory, and in an answer. */
+/** The estimated size of an empty slot, in memory and in a response. */
 const slotBytes = 512;
 
 function orderingOf(badger: () => Badger): Ordering<Decision> {
@@ -136,7 +136,7 @@ function orderingOf(badger: () => Badger): Ordering<Decision> {
   };
 }
 
-/** The rounds of n agreements would flood the list of events. Screens hear only of false shares. */
+/** Forwards an agreement's effects. Of its notes it keeps only invalid shares: the rest would flood the event list. */
 function emitFromAgreement(badger: Badger, effect: Parameters<Party['emit']>[0]): void {
   if (effect.type !== 'note') {
     badger.effects.push(effect);
@@ -148,7 +148,7 @@ function emitFromAgreement(badger: Badger, effect: Parameters<Party['emit']>[0])
 }
 
 function handle(badger: Badger, event: Event<BadgerMessage>): void {
-  // A replica that has stopped still tells its clients so.
+  // A stopped replica still handles requests, in order to refuse them.
   if (badger.state.stopped !== null && event.type !== 'request') return;
   switch (event.type) {
     case 'start':
@@ -176,7 +176,7 @@ function handle(badger: Badger, event: Event<BadgerMessage>): void {
   }
 }
 
-/** Asks for news after a sleep: the timers are gone, and the others may have gone on. Our addition (K13). */
+/** After the tab has slept, resets the timers and asks the peers for missed messages. Our addition (K13). */
 function onWake(badger: Badger): void {
   const { state } = badger;
   state.progressAtTimer = null;
@@ -187,8 +187,8 @@ function onWake(badger: Badger): void {
 }
 
 /**
- * Hands a voter's message to its broadcast (Figure 2), its agreement (used in Figure 4), the decryption (Figure 1), or
- * our repair of lost messages.
+ * Dispatches a voter's message to its broadcast (Figure 2), its agreement (used in Figure 4), the decryption (Figure 1),
+ * or our repair of lost messages.
  */
 function onReceive(badger: Badger, from: ReplicaId, message: BadgerMessage): void {
   const { state, party } = badger;
@@ -247,7 +247,7 @@ function admitStatement(
   return slotAt(state, n).proposals[proposer];
 }
 
-/** Lets `act` change a proposal, and goes on in its slot. Up to h the disk has no records, so nothing changes there. */
+/** Applies `update` to a proposal, and advances its slot. Slots up to the stable checkpoint never change. */
 function updateProposal(
   badger: Badger,
   proposal: Proposal | undefined,

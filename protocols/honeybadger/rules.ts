@@ -26,18 +26,18 @@ export type Rules = typeof import('./rules.ts');
 /** A ciphertext takes two digits for each byte, and must fit one message. The largest request is smaller than this. */
 const batchBytesMax = limits.messageBytesMax / 4;
 
-/** HBR1: whether all waiting requests fit one batch, so that there is nothing to draw. */
+/** Whether all waiting requests fit one batch, so that there is nothing to draw (HBR1). */
 export function fitsOneBatch(waiting: Batch, { requestsPerSlot, voters }: Setting): boolean {
   const countMax = Math.ceil(requestsPerSlot / voters.length);
   return waiting.length <= countMax && bytesOfBatch(waiting) <= batchBytesMax;
 }
 
 /**
- * HBR1: ⌈B/n⌉ of the first B requests, in the order of `waiting`. Replicas that know the same requests draw different
- * ones, so the network cannot tell whose batch has a request. K11: the members keep their turns, and the lots decide
- * which request of a member takes its turn.
+ * Samples ⌈B/n⌉ of the first B requests (HBR1). Replicas that know the same requests draw different ones, so the network
+ * cannot tell whose batch has a request. For fairness, the members are served round robin, and chance only decides which
+ * request of a member is drawn (K11).
  *
- * @param waiting the requests of the members in turn
+ * @param waiting the pending requests, round robin over the members
  * @param seed a secret random number from the host
  */
 export function drawBatch(waiting: Batch, seed: number, setting: Setting): Batch {
@@ -56,12 +56,12 @@ export function drawBatch(waiting: Batch, seed: number, setting: Setting): Batch
   return first.filter((request) => drawn.includes(request));
 }
 
-/** HBR10: whether the proposer claims to have a command for this slot. Votes and empty batches claim nothing. */
+/** Whether the proposer claims to have a command for this slot (HBR10). Votes and empty batches claim nothing. */
 export function wantsSlot({ echoed, hasRequests }: Proposal): boolean {
   return hasRequests || (echoed !== null && echoed.payload.length > 0);
 }
 
-/** HBR10: a replica begins the next slot only for its own requests, or for a replica that wants it and has no pause. */
+/** A replica begins the next slot only for its own requests, or for a replica that wants it and has no pause (HBR10). */
 export function hasWork(state: BadgerState): boolean {
   if (state.requests.size > 0) return true;
   const proposals = state.slots.get(state.executed + 1)?.proposals ?? [];
@@ -72,12 +72,12 @@ export function hasWork(state: BadgerState): boolean {
 
 const pausePeriodsMax = 64;
 
-/** HBR15: the periods of a pause. The first empty slot is free, since an honest batch can be left out. */
+/** The length of a pause, in periods. The first empty slot costs none, since an honest batch can be left out (HBR15). */
 export function pauseAfter(emptySlots: number): number {
   return emptySlots < 2 ? 0 : Math.min(2 ** (emptySlots - 2), pausePeriodsMax);
 }
 
-/** HBR10, K11: the others may be one slot ahead. A replica that is further behind asks for what it missed (HBR14). */
+/** A replica accepts messages up to two slots after the last executed one. Further behind, it must catch up (HBR10). */
 export function keepsSlot(n: number, { slots, executed }: BadgerState): boolean {
   return n <= executed + 2 || slots.has(n);
 }
@@ -104,8 +104,8 @@ export function mayEcho({ echoed }: Proposal): boolean {
 }
 
 /**
- * The digest to send READY for (Figure 2; HBR2). One of f + 1 READY is honest, so some replica has seen the quorum of
- * ECHO. This second way lets all deliver, although a liar has echoed only to some.
+ * The digest to send READY for: after a quorum of ECHOs, or after f + 1 READYs, of which one is honest (Figure 2; HBR2).
+ * This amplification lets all deliver, even if a Byzantine replica has echoed only to some.
  */
 export function readyFor({ echoes, readies }: Proposal, n: number): string | null {
   return namedBy(byzantineQuorum(n), echoes) ?? namedBy(faultsTolerated(n) + 1, readies);
@@ -122,8 +122,8 @@ export function deliverable({ readies }: Proposal, n: number): string | null {
 // The common subset (Ben-Or, Kelmer and Rabin, 1994).
 
 /**
- * Whether to vote against all batches that are not delivered yet (Figure 4; HBR5). Delivered batches would not be
- * enough: each replica may have delivered other ones, and then too few agreements output 1.
+ * Once n − f agreements have output 1, a replica inputs 0 to the rest (Figure 4; HBR5). n − f deliveries would not be
+ * enough: each replica may have delivered different batches, and then too few agreements would output 1.
  */
 export function stopsWaiting({ proposals }: Slot): boolean {
   const taken = proposals.filter(({ agreement }) => agreement.decided?.value === 1);
@@ -148,12 +148,12 @@ export function releasable({ subset }: Slot): readonly Proposal[] {
   return subset.every(({ delivered }) => delivered !== null) ? subset : [];
 }
 
-/** HBR8: the batches of S execute in the order of their proposers' places, which is the same for all replicas. */
+/** The batches of the subset execute in the roster order of their proposers, which all replicas share (HBR8). */
 export function inOrder({ subset }: Slot): readonly Proposal[] {
   return subset ?? [];
 }
 
-/** HBR14: the digest of what was executed. One of f + 1 is honest, and all honest replicas execute the same. */
+/** The digest that f + 1 peers report. One of them is honest, and all honest replicas execute the same (HBR14). */
 export function confirmed({ digests }: ToldPart, n: number): string | null {
   return namedBy(faultsTolerated(n) + 1, digests);
 }

@@ -20,7 +20,7 @@ export const inClear: Switch = {
 };
 
 export interface Setting extends SlotSetting {
-  /** B of HBR1: a replica draws its batch from this many requests, taken from the members in turn. */
+  /** The paper's batch size B: a replica samples its batch from this many pending requests (HBR1). */
   readonly requestsPerSlot: number;
   readonly encrypts: boolean;
   /** Whether only every third round of an agreement has a real coin (CC11). */
@@ -29,7 +29,7 @@ export interface Setting extends SlotSetting {
 
 export type Options = Partial<Pick<Setting, 'checkpointEvery' | 'requestsPerSlot'>>;
 
-/** A replica that restarts repeats the slots after its stable checkpoint, so they are few. */
+/** Checkpoints are frequent, because a restarted replica replays all slots after its stable checkpoint. */
 const checkpointEveryMax = 8;
 
 export function settingOf(

@@ -26,19 +26,19 @@ import type { Setting } from './setting.ts';
 export interface Held {
   readonly digest: string;
   readonly payload: Payload;
-  /** The proposer's. A replica keeps its own batch without one, and its host signs each copy. */
+  /** The proposer's signature. A replica stores its own batch unsigned, and its host signs each copy that it sends. */
   readonly signature: string;
 }
 
 /** The batch of one proposer in one slot: its broadcast, the agreement about it, and its decryption. */
 export interface Proposal extends Position {
-  /** Durable. What this replica has echoed. For its own place: what it has proposed. */
+  /** Durable. The batch that this replica has echoed, or proposed if it is the proposer. */
   echoed: Held | null;
   /** Whether the proposer has said in a STATUS that requests wait for this slot (HBR10). */
   hasRequests: boolean;
   /** Durable. The digest of its READY. */
   readied: string | null;
-  /** The first digest of each signer. Its own count once they are durable (K4). */
+  /** The digest in each signer's first ECHO. This replica's own counts once it is durable (K4). */
   readonly echoes: Map<ReplicaId, string>;
   readonly readies: Map<ReplicaId, string>;
   /** The replicas that it has asked for their batch (HBR3), and why. */
@@ -49,51 +49,51 @@ export interface Proposal extends Position {
   agreement: Agreement;
   /** Whether this replica has released its decryption share. */
   isReleased: boolean;
-  /** The first share of each signer; `null`: it was false. */
+  /** Each signer's first decryption share; `null` if that share was invalid. */
   readonly shares: Map<ReplicaId, Signed<CiphertextLabel> | null>;
-  /** Its requests; `asked` while the host decrypts. */
+  /** The decrypted requests; `asked` while the host decrypts them. */
   opened: Batch | 'asked' | null;
 }
 
-/** An epoch of the paper. */
+/** One run of the common subset protocol. The paper calls it an epoch. */
 export interface Slot {
   readonly n: number;
-  /** By place. */
+  /** One proposal for each replica, in the order of the roster. */
   readonly proposals: readonly Proposal[];
-  /** Those that are delivered, in the order of their delivery here. */
+  /** The proposals whose broadcast has delivered, in the order of their delivery here. */
   readonly delivered: Proposal[];
   /** Its own batch; `drawing` while the host draws a random number for it. */
   own: Batch | 'drawing' | null;
-  /** S of HBR6, by place, once all agreements have an output. */
+  /** The common subset S, in the order of the roster; `null` until all agreements have an output (HBR6). */
   subset: readonly Proposal[] | null;
-  /** Durable. What was executed, in order. */
+  /** Durable. The requests that this slot executed, in order. */
   executed: Batch | null;
 }
 
-/** The messages that tell what a slot has executed. They prove nothing, so a replica needs them from f + 1 (HBR14). */
+/** The messages that report a slot's requests. They carry no proof, so f + 1 replicas must send the same (HBR14). */
 export type Decision = readonly Executed[];
 
-/** What others have said about one part of a slot that this replica has not executed (HBR14). */
+/** The peers' reports about one part of a slot that this replica has not executed (HBR14). */
 export interface ToldPart {
-  /** The first of each sender. */
+  /** The digest of each sender's first report. */
   readonly digests: Map<ReplicaId, string>;
   confirmed: Executed | null;
 }
 
 export interface BadgerState extends SlotState<Decision> {
   readonly setting: Setting;
-  /** From h up to two slots after `executed`, and those from the disk. Only those above h change. */
+  /** The slots from the stable checkpoint up to `executed + 2`, and any recovered from disk. */
   readonly slots: Map<number, Slot>;
-  /** For each other replica the last slot that it knows of, by its own word. A liar only loses help. */
+  /** The highest slot that each peer has reported. A false report harms only its sender. */
   readonly heard: Map<ReplicaId, number>;
-  /** For each other replica the last slot whose messages this replica has missed, by its word (HBR12). */
+  /** For each peer, the highest slot for which this replica has missed or dropped its messages (HBR12). */
   readonly missed: Map<ReplicaId, number>;
-  /** The progress when the timer of HBR12 was set; `null` if it does not run. */
+  /** The progress when the retransmission timer was set; `null` if it does not run (HBR12). */
   progressAtTimer: string | null;
-  /** How often in a row that timer ended without progress. */
+  /** How often in a row the retransmission timer expired without progress. */
   idleTimeouts: number;
 
-  /** By slot and part: at most `limits.slotsPerAnswerMax` slots after `executed`. */
+  /** The peers' reports of missed slots, by slot and part, up to `limits.slotsPerAnswerMax` slots after `executed`. */
   readonly told: Map<number, (ToldPart | undefined)[]>;
   /** The requests of slots after `executed`, from f + 1 others or from the disk. */
   readonly learned: Map<number, Batch>;
@@ -102,9 +102,9 @@ export interface BadgerState extends SlotState<Decision> {
   /** The replicas that are behind and get each new slot, and for how many more periods (HBR14). */
   readonly followers: Map<ReplicaId, number>;
 
-  /** For each other replica, the empty slots that it has wanted since its last command (HBR15). */
+  /** For each peer, how many slots it has requested that stayed empty, since its last command (HBR15). */
   readonly emptySlots: Map<ReplicaId, number>;
-  /** The replicas for which this one begins no slot, and for how many more periods. */
+  /** The rate-limited peers, with the periods that remain. This replica begins no slot at their request. */
   readonly pauses: Map<ReplicaId, number>;
   /** For the requests of its last batch that still wait: how often in a row they were left out (HBR16). */
   leftOut: ReadonlyMap<string, number>;
@@ -175,12 +175,12 @@ export const proposalAt = ({ slots }: BadgerState, at: Position): Proposal | und
 export const proposerOf = ({ setting }: BadgerState, { proposer }: Position): ReplicaId =>
   setting.voters[proposer] as ReplicaId;
 
-/** Whether the host has done its work on a batch. */
+/** Whether the value is a batch, and not a placeholder for one that the host still draws or decrypts. */
 export const isBatch = (batch: Batch | string | null): batch is Batch => Array.isArray(batch);
 
 export const placeOf = ({ self, setting }: BadgerState): number => setting.voters.indexOf(self);
 
-/** Whether f + 1 others, so an honest one, have sent messages for slot `n` or later that this replica has not got. */
+/** Whether this replica has missed messages for slot `n` or later from f + 1 peers, of which one is honest. */
 export function hasMissed({ missed, setting }: BadgerState, n: number): boolean {
   return [...missed.values()].filter((last) => last >= n).length >= weakQuorumOf(setting);
 }

@@ -28,7 +28,7 @@ import type { BadgerState, Proposal } from './state.ts';
 const bit = v.nullable(v.picklist([0, 1]));
 
 const proposalSchema = v.strictObject({
-  /** Of the batch that the replica holds; empty if it has none. */
+  /** The digest of the batch that the replica holds; empty if it has none. */
   digest: shortDigestSchema,
   /** Whether the proposer itself has sent that batch. */
   isReceived: v.boolean(),
@@ -85,7 +85,7 @@ export function summarize(state: Readonly<BadgerState>): ReplicaSummary {
   };
 }
 
-/** How many replicas name the digest that most of them name. */
+/** The number of votes for the most frequent digest. */
 function largestCount(votes: ReadonlyMap<ReplicaId, string>): number {
   const digests = [...votes.values()];
   const sizes = [...new Set(digests)].map((one) => digests.filter((other) => other === one).length);
@@ -172,7 +172,7 @@ export function messagesPerSlot(
 
 const kinds = Object.keys(messagesPerSlot(1, 1, 1));
 
-/** A replica says each statement once to all. It repeats one only on request. */
+/** Classifies messages for counting. A statement that answers a STATUS or a fetch counts as a retransmission. */
 function sorter(): CountSorter<BadgerMessage> {
   let isAsked = false;
   return {

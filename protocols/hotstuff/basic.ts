@@ -9,7 +9,7 @@ export * from './rules.ts';
 
 export const phases = ['prepare', 'pre-commit', 'commit'] as const;
 
-/** Algorithm 2, prepare phase: the block stands on the one that its certificate is for, and the lock allows it. */
+/** A replica votes in the prepare phase if safeNode holds for the block and its lock (Algorithm 2). */
 export function mayVote(
   node: Node,
   _tc: TimeoutCertificate | null,
@@ -18,7 +18,7 @@ export function mayVote(
   return safeNode(node, lock);
 }
 
-/** Commit phase: the pre-commit certificate locks. */
+/** A pre-commit certificate locks its block (Algorithm 2, commit phase). */
 export function lockedBy({ view, digest }: Node, phase: Phase): LockedBlock | null {
   return phase === 'pre-commit' ? { view, block: digest } : null;
 }

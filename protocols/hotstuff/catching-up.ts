@@ -55,7 +55,8 @@ import {
   othersThan,
 } from './state.ts';
 
-// If a replica's missing blocks are deleted or dearer, it fetches a state in pieces from all (C15; `kit/downloads.ts`).
+// State transfer: if the missing blocks are pruned or larger than the state, a replica fetches the state in chunks
+// (C15).
 
 /**
  * Offers a state instead of the blocks above height `above`. The state is kept long enough to be fetched:
@@ -75,7 +76,7 @@ function stateAbove({ state }: HotStuff, above: number): StableCheckpoint | null
 }
 
 /**
- * Asks for the list of pieces of the state that `from` offers, if a quorum voted for it and it is ahead of this replica.
+ * Asks for the list of chunks of the state that `from` offers, if a quorum voted for it and it is ahead of this replica.
  * Our addition: the paper deletes no blocks (C15).
  */
 export function onStable(
@@ -104,10 +105,7 @@ function askForPieces(hotStuff: HotStuff, questions: readonly PieceQuestion[]): 
   }
 }
 
-/**
- * Sends the list of pieces or the pieces that are asked for, or offers the state that it has instead. Our addition
- * (C15).
- */
+/** Sends the list of chunks or the chunks that are asked for, or offers the state that it has instead. Our addition (C15). */
 export function onFetchState(
   hotStuff: HotStuff,
   from: ReplicaId,
@@ -129,7 +127,7 @@ export function onFetchState(
 }
 
 /**
- * Fetches the state that `from` has offered, if this list of its pieces has the digest that a quorum vouched for. Our
+ * Fetches the state that `from` has offered, if this list of its chunks has the digest that a quorum vouched for. Our
  * addition (C15).
  */
 export function onStatePieces(
@@ -154,7 +152,7 @@ export function onStatePieces(
 }
 
 /**
- * Keeps a piece of a state, and asks for more or installs the whole. The digest shows whether the piece is right. Our
+ * Keeps a chunk of a state, and asks for more or installs the whole. The digest shows whether the chunk is right. Our
  * addition (C15).
  */
 export function onStateData(
@@ -202,7 +200,7 @@ function install(
   note(hotStuff, { note: 'stateInstalled', height, from });
 }
 
-/** Continues from `snapshot`, whose block becomes the lowest one kept. `false` if no replica can have written it. */
+/** Restores `snapshot`, whose block becomes the root of the tree. Returns `false` if the snapshot is malformed. */
 export function restoreState(hotStuff: HotStuff, snapshot: Snapshot): boolean {
   const { state, rules, context, effects } = hotStuff;
   const read = parseState(snapshot);
@@ -268,7 +266,7 @@ function beginTurn(hotStuff: HotStuff, fetching: Fetching, helper: ReplicaId): v
   startTurn(hotStuff, state.turns);
 }
 
-/** Also asks while a state is being fetched: perhaps only a liar has that state, and the others have the blocks. */
+/** Requests blocks even during a state transfer: perhaps only a Byzantine replica offers that state. */
 function askForBlocks(hotStuff: HotStuff, fetching: Fetching, above: number): void {
   const { state } = hotStuff;
   const missing = missingIn(state);
@@ -291,7 +289,7 @@ function askForBlocks(hotStuff: HotStuff, fetching: Fetching, above: number): vo
   awaitAnswer(hotStuff, state.turns, state.helper);
 }
 
-/** Ends the helper's turn, and asks silent sources of a state again. Our addition (C13, K23). */
+/** Moves on to the next peer, and requests outstanding chunks again. Our addition (C13, K23). */
 export function onFetchTimeout(hotStuff: HotStuff): void {
   const { fetching, turns } = hotStuff.state;
   if (!fetching) return;
@@ -301,7 +299,7 @@ export function onFetchTimeout(hotStuff: HotStuff): void {
   askNextHelper(hotStuff, fetching);
 }
 
-/** Asks the next helper at once if the answer is lost. While a state is fetched, the timer must run out. Our addition (K24). */
+/** Asks the next peer at once if a probe shows a lost response, except during a state transfer. Our addition (K24). */
 export function onProbe(hotStuff: HotStuff, from: ReplicaId, probe: Probe): void {
   const { fetching, turns } = hotStuff.state;
   const isLost = takeProbe(hotStuff, turns, from, probe);
@@ -322,8 +320,8 @@ function hasNewPieces({ state }: HotStuff, { downloads, piecesAtTurn }: Fetching
 }
 
 /**
- * Sends the requested blocks, lowest first, as many as fit the question and one message. Offers a state if the lowest
- * are deleted, or if it is cheaper. Our addition: the paper leaves out how missing blocks are fetched (C13).
+ * Sends the requested blocks, lowest first, as many as fit the request and one message. Offers a state if the lowest are
+ * deleted, or if it is cheaper. Our addition: the paper leaves out how missing blocks are fetched (C13).
  */
 export function onFetch(
   hotStuff: HotStuff,
@@ -357,7 +355,7 @@ export function onFetch(
   sendAnswer<HotStuffMessage>(hotStuff, from, { type: 'BLOCKS', blocks, lastQC });
 }
 
-/** An upper bound for its size in a message. */
+/** An upper bound for the size of a block in a message. */
 function bytesOfBlock({ batch, justify }: Block): number {
   return bytesOfBatch(batch) + saidIn(justify).length * statementBytesMax;
 }
@@ -373,8 +371,8 @@ function branchAbove(height: number, tip: Node | null): { digest: string; block:
 
 /**
  * Adds fetched blocks to the tree. Each is certified by the next one, and the last by `lastQC`, unless it is the
- * requested block. After a useless answer the replica waits for its timer: otherwise a liar could make it ask for ever.
- * Our addition (C13).
+ * requested block. After a useless answer the replica waits for its timer: otherwise a Byzantine replica could make it
+ * ask for ever. Our addition (C13).
  */
 export function onBlocks(
   hotStuff: HotStuff,
@@ -403,7 +401,7 @@ export function onBlocks(
     fetching.failures = 0;
     fetching.reached = last.height;
   }
-  // The answer to an earlier question brings no new one: two open questions would bring each block twice (K24).
+  // A response to an older request triggers no new one: two requests in flight would fetch each block twice (K24).
   const isAwaited = blocks[0]?.height === fetching.above + 1;
   if (!isAwaited || !missingIn(state)) return;
   countAnswer(state.turns, sizeOf(added));

@@ -35,12 +35,12 @@ export function isAggregated(votes: CertifyingVotes): votes is Aggregate<Vote> {
   return !Array.isArray(votes);
 }
 
-/** The bodies of its votes: all equal in an honest certificate, none in the genesis certificate. */
+/** The bodies of a certificate's votes: all equal in a valid certificate, none in the genesis certificate. */
 export function saidIn({ votes }: Pick<Certificate, 'votes'>): readonly Vote[] {
   return isAggregated(votes) ? [votes.body] : votes.map(({ body }) => body);
 }
 
-/** The vote that all its voters gave; `null` if the votes differ or there are none. */
+/** The body that all these votes share; `null` if they differ or there are none. */
 export function agreedIn(votes: CertifyingVotes): Vote | null {
   if (isAggregated(votes)) return votes.body;
   const first = votes[0]?.body;
@@ -54,7 +54,7 @@ export function isEmpty(votes: CertifyingVotes): boolean {
   return !isAggregated(votes) && votes.length === 0;
 }
 
-/** Who voted. */
+/** The replicas that signed a certificate. */
 export function signersOf(
   { votes }: Pick<Certificate, 'votes'>,
   { voters }: Pick<Setting, 'voters'>,
@@ -62,12 +62,12 @@ export function signersOf(
   return isAggregated(votes) ? namedBy(votes.signers, voters) : votes.map(({ signer }) => signer);
 }
 
-/** Who voted, as a bitmap: 2^i for the i-th voter. */
+/** The signers of these votes as a bitmap: bit i stands for the i-th voter. */
 export function signersIn(votes: CertifyingVotes, setting: Pick<Setting, 'places'>): number {
   return isAggregated(votes) ? votes.signers : signersAmong(votes, setting);
 }
 
-/** K10: the signers as a bitmap. 0 if any signer is not a voter or signed twice: then none of them counts. */
+/** The signers as a bitmap (K10). 0 if any signer is not a voter or signed twice: then none of them counts. */
 export function signersAmong(
   statements: readonly Signed[],
   { places }: Pick<Setting, 'places'>,
@@ -81,7 +81,7 @@ export function signersAmong(
   return signers;
 }
 
-/** Whether it has the form that the epoch chose. The host checks the signatures, but not the form. */
+/** Whether a certificate is a list or an aggregate, as the epoch demands. The host checks only its signatures. */
 export function isInForm(
   { votes }: Pick<Certificate, 'votes'>,
   { voters, certificates }: Forming,
@@ -90,12 +90,12 @@ export function isInForm(
   return certificates === 'list';
 }
 
-/** Whether it can become part of a certificate of the epoch. */
+/** Whether a vote has the right form: it must carry a BLS share exactly if certificates are aggregates. */
 export function isCountable({ share }: Signed<Vote>, { certificates }: Forming): boolean {
   return (share !== undefined) === (certificates === 'aggregate');
 }
 
-/** Signs `vote` so that it can become part of such a certificate. */
+/** Prepares `vote` for signing, with a BLS share if certificates are aggregates. */
 export function countableVote(
   self: ReplicaId,
   vote: Vote,
@@ -108,7 +108,7 @@ export function countableVote(
 
 export type Votes = Statements<HotStuffStatement>;
 
-/** What a chain of certificates commits. */
+/** The commit rule of one variant, in terms of votes alone. */
 export interface Chain {
   /**
    * How many certificates of consecutive views are needed to commit. 1 if views have phases: the last phase commits.
@@ -118,14 +118,14 @@ export interface Chain {
   committedView(vote: Vote): number | null;
 }
 
-/** C6: three certified blocks of consecutive views commit the lowest. */
+/** Three certified blocks of consecutive views commit the lowest (C6). */
 export const threeChain: Chain = {
   length: 3,
   committedView: ({ view, justifyView, lockView }) =>
     lockView > 0 && justifyView === view - 1 && lockView === view - 2 ? lockView : null,
 };
 
-/** C10: two certified blocks of consecutive views commit the lower one. */
+/** Two certified blocks of consecutive views commit the lower one (C10). */
 export const twoChain: Chain = {
   length: 2,
   committedView: ({ view, justifyView }) =>
@@ -138,7 +138,7 @@ export const phased: Chain = {
   committedView: ({ phase, view }) => (phase === 'commit' ? view : null),
 };
 
-/** H2, CI6: a quorum of distinct voters, and their votes are equal. */
+/** Checks that a certificate holds equal votes of a quorum of distinct voters. Returns the defect, or `null` (H2, CI6). */
 export function certificateProblem(votes: Votes, { voters }: VerificationContext): string | null {
   const [first] = votes;
   if (first?.body.kind !== 'VOTE') return 'it holds no VOTE';
@@ -154,8 +154,8 @@ export function certificateProblem(votes: Votes, { voters }: VerificationContext
 }
 
 /**
- * CI2, HI2: each view and phase certifies at most one block. CI7, HI3: later certified blocks extend the committed
- * ones.
+ * Two certificates conflict if they certify different blocks in one view and phase, or if the later one does not extend
+ * the block that the earlier one commits (CI2, CI7).
  */
 export function conflictOf(chain: Chain, first: Votes, second: Votes): string | null {
   const a = voteOf(first);
@@ -214,8 +214,8 @@ export function voteOf([first]: Votes): Vote | null {
 type Roster = Pick<Setting, 'places'>;
 
 /**
- * C1: covers everything in the block except the signatures of its requests and of its certificate. It covers who signed
- * the certificate, by their places in the roster, since leaders by reputation depend on that.
+ * Covers everything in the block except the signatures of its requests and of its certificate (C1). It covers who signed
+ * the certificate, by their roster indices, since leaders by reputation depend on that.
  */
 export function digestOf(block: Block, roster: Roster): string {
   const { checkpoint } = block;
@@ -251,7 +251,7 @@ function writeBlock(out: Writer, block: Block, roster: Roster): void {
 /** The block of view 0, which nobody proposed. */
 export const genesisDigest = sha256Hex('synod/hotstuff/genesis/1');
 
-/** H2: a constant, valid for genesis only. */
+/** The certificate of the genesis block. It is the only valid certificate without votes (H2). */
 export const genesisCertificate: Certificate = {
   phase: 'generic',
   view: 0,
@@ -259,7 +259,7 @@ export const genesisCertificate: Certificate = {
   votes: [],
 };
 
-// The block tree. It holds a block only if all its ancestors back to a committed block are known (C12).
+// A node of the block tree. The tree holds a block only with all its ancestors back to a committed block (C12).
 
 export interface Node {
   readonly digest: string;
@@ -267,7 +267,7 @@ export interface Node {
   readonly height: number;
   /** `null` for the genesis, and for a node that was restored from a snapshot. */
   readonly block: Block | null;
-  /** `null` for the lowest one that is kept. */
+  /** `null` for the root, the lowest block that is kept. */
   parent: Node | null;
   /** View of the block's certificate; 0 for genesis. */
   readonly justifyView: number;
@@ -275,7 +275,7 @@ export interface Node {
   readonly committedHeight: number;
   /** Height of the last block up to here that has commands; 0 for none. */
   readonly commandHeight: number;
-  /** For screens: it came with its signed proposal, and was not fetched. */
+  /** For screens: the block came with its signed proposal, and was not fetched. */
   heard?: true;
 }
 

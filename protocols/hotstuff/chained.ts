@@ -12,7 +12,7 @@ export * from './rules.ts';
 /** A vote counts in phase 1 of its block, phase 2 of its parent and phase 3 of its grandparent. */
 export const phases = ['generic'] as const;
 
-/** C3: the block extends the locked one, or its certificate is of a later view. */
+/** A replica votes if the block extends the locked one, or its certificate is newer than the lock (C3). */
 export function mayVote(
   node: Node,
   _tc: TimeoutCertificate | null,
@@ -21,14 +21,14 @@ export function mayVote(
   return safeNode(node, lock);
 }
 
-/** C5: b'' is certified and has a certificate for b'. This locks b': "b_lock ← b'". */
+/** b'' is certified and has a certificate for b' (C5). This locks b': "b_lock ← b'". */
 export function lockedBy(certified: Node): LockedBlock {
   const block = certified.block?.justify.block ?? certified.digest;
   return { view: certified.justifyView, block };
 }
 
 /**
- * C6: b'' is certified, b ← b' ← b'' are linked as parents, and their views are consecutive. Parents alone prove
+ * b'' is certified, b ← b' ← b'' are linked as parents, and their views are consecutive (C6). Parents alone prove
  * nothing, since the chain leaves out views that failed.
  */
 export function committedBy(certified: Node): Node | null {
@@ -49,7 +49,7 @@ export function provenCommittedHeight(head: Node): number {
   return Math.max(head.committedHeight, committedBy(head)?.height ?? 0);
 }
 
-/** C19: the branch has commands above the height that it proves committed. */
+/** An empty block is needed while the branch has commands that it does not prove committed yet (C19). */
 export function needsEmptyBlock({ commandHeight, committedHeight }: BranchHeights): boolean {
   return commandHeight > committedHeight;
 }

@@ -50,8 +50,8 @@ function enqueue(hotStuff: HotStuff, requests: readonly SignedRequest[]): Signed
 }
 
 /**
- * Queues the requests that another replica forwards, and those of a block, since the block may be abandoned (C18).
- * K11: old ones get no answer, since their clients did not ask.
+ * Queues forwarded requests, and those of a proposed block, since the block may be abandoned (C18). Requests that have
+ * executed get no reply here, since their clients did not ask this replica.
  */
 export function waitForBatch({ state, context }: HotStuff, batch: Batch): void {
   const { requests } = state;
@@ -86,8 +86,8 @@ export function batchUpon(parent: Node, { state, context }: HotStuff): Batch {
 }
 
 /**
- * H8: every replica answers, and the client believes f + 1 equal answers. No answer names a leader: a client
- * would send its next request there, and wait in vain if that one has crashed. Its own replica tells all.
+ * Replies to a client, which accepts f + 1 equal replies (H8). The reply names no leader, since that leader may crash
+ * before the next request. The client's own replica forwards requests to all.
  */
 export function answer(
   { effects }: HotStuff,

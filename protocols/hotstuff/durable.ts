@@ -37,7 +37,7 @@ function digits(n: number): string {
 
 const put = (key: string, value: unknown): Write => ({ type: 'put', key, value: value as Json });
 
-/** C3: one record, so that after a crash it is all old or all new. */
+/** Writes the vote, the lock and the highest certificates as one record, so that they change atomically (C3). */
 export function safetyWrite(state: HotStuffState): Write {
   const { lastVoted, vote, lock, timeout, highQC, decided, highTC } = state;
   return put('safety', { lastVoted, vote, lock, timeout, highQC, decided, highTC });
@@ -59,7 +59,7 @@ export function stableWrites(stable: StableCheckpoint): Write[] {
   return withBlocksFrom(stable, digits(stable.height + 1));
 }
 
-/** The same for a state from other replicas. Deletes all blocks: those above the state are fetched again. */
+/** The writes that install a transferred state. They delete all blocks: those above the state are fetched again. */
 export function installWrites(stable: StableCheckpoint): Write[] {
   return withBlocksFrom(stable, '~');
 }
@@ -74,7 +74,7 @@ function withBlocksFrom({ block, certificate, snapshot }: StableCheckpoint, from
   ];
 }
 
-/** A replica that saw its assumption broken must remember it after a restart. */
+/** A replica that saw the fault model violated must stay stopped after a restart. */
 export function stoppedWrite(reason: string): Write {
   return put('stopped', reason);
 }
@@ -100,10 +100,10 @@ const stableSchema = v.strictObject({
 export interface Recovered {
   readonly ok: true;
   readonly stable: StableCheckpoint | null;
-  /** `null` if it never voted and never gave up a view. */
+  /** `null` if the replica has never voted or timed out. */
   readonly safety: Safety | null;
   readonly proposal: Proposal | null;
-  /** By ascending height, with the digests they were written under. */
+  /** The stored blocks with their digests, by ascending height. */
   readonly blocks: readonly { readonly block: Block; readonly digest: string }[];
   /** Why it stopped before it crashed, or `null`. */
   readonly stopped: string | null;

@@ -62,7 +62,7 @@ const events = {
       view: number,
       reason: oneOfField({
         locked: 'it leaves out a block that may be committed',
-        // No sentence: the block only came late, which is nobody's fault.
+        // Screens show no text for this: the block only came late, which is nobody's fault.
         voted: null,
         'other-view': null,
         'other-state': 'it names a state that {who} does not have',
@@ -110,7 +110,7 @@ const events = {
     '{who} gives up view {view}[, which {leader} leads]: {reason}',
     { once: ['view'], rule: { late: 'C21', others: 'C22' } },
   ),
-  /** No sentence: the block's commands are reported when they execute. */
+  /** Screens show no text for this: the block's commands are reported when they execute. */
   committed: event('commit', { view: number, height: number }, null),
   certificateRefused: event(
     'warning',

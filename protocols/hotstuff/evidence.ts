@@ -60,7 +60,7 @@ function twoOfOneView<K extends HotStuffStatement['kind']>(
   return [first as Body<K>, second as Body<K>];
 }
 
-/** H1: a leader proposes once a view, and stores the proposal before it sends it. */
+/** A leader proposes once per view, and stores the proposal before it sends it (H1). */
 const doubleProposal: Kind = {
   id: 'E1',
   title: 'two proposals in one view',
@@ -72,8 +72,8 @@ const doubleProposal: Kind = {
 };
 
 /**
- * C3, C11, CI3: one vote a view, stored whole, and only repeated unchanged. With phases, one vote for each (HI5): a
- * replica that voted to prepare one block may vote to pre-commit another, if a quorum prepared that one.
+ * An honest replica signs one vote in each view and phase, and stores it first (C3, C11). Votes of different phases may
+ * differ: after voting to prepare one block, it may pre-commit another that a quorum prepared.
  */
 const doubleVote: Kind = {
   id: 'E2',
@@ -88,13 +88,13 @@ const doubleVote: Kind = {
 };
 
 /**
- * C3, C5: a voter is durably locked on a block of view `lockView` or a later one. Later it votes only for blocks that
- * extend the lock or stand on a certificate of a later view, so never on a certificate of a lower view. An equal view
+ * A voter is durably locked on a block of view `lockView` or a later one (C3, C5). Later it votes only for blocks that
+ * extend the lock or extend a certificate of a later view, so never on a certificate of a lower view. An equal view
  * proves nothing: if more than f lie, two blocks of one view may be certified, and an honest replica may be locked on
  * the other one. Not for two-chain rules, where a TC may release an honest replica from a lock that it alone knew.
  *
- * With phases, the vote to commit locks (HI8), and only the vote to prepare checks safeNode: an honest replica follows
- * a quorum that prepared against its lock.
+ * In basic HotStuff, the vote to commit locks (HI8), and only the vote to prepare checks safeNode: an honest replica
+ * follows a quorum that prepared against its lock.
  */
 function lockViolation({ length }: Chain): Kind {
   return {
@@ -110,16 +110,16 @@ function lockViolation({ length }: Chain): Kind {
   };
 }
 
-/** Whether the signer of `first` cannot have voted so in the later view of `second`. */
+/** Whether the later vote `second` violates the lock that its signer declared in `first`. */
 function isAgainstLock(first: Vote, second: Vote): boolean {
   const asksSafeNode = second.phase === 'generic' || second.phase === 'prepare';
   return asksSafeNode && first.view < second.view && second.justifyView < first.lockView;
 }
 
 /**
- * C4, C9, C21: a timeout names the highest certificate that its signer knows. The signer durably knows the certificate
- * of every block it voted for, and every certificate it named. It signs one timeout a view, and none for a view that it
- * knows has ended. With phases, a prepare certificate ends no view.
+ * A timeout names the highest certificate that its signer knows (C4, C9, C21). The signer durably knows the certificate
+ * of every block it voted for, and every certificate it named. It signs one timeout per view, and none for a view that
+ * it knows has ended. In basic HotStuff, a prepare certificate ends no view.
  */
 function lyingTimeout({ length }: Chain): Kind {
   return {
@@ -143,7 +143,7 @@ function lyingTimeout({ length }: Chain): Kind {
   };
 }
 
-/** View of a certificate that one statement proves known, and that the other, a timeout no earlier, hides. */
+/** If one statement is a timeout that hides a certificate which the other proves known: the view of that certificate. */
 function knownBy(a: HotStuffStatement, b: HotStuffStatement): number | null {
   return hiddenBy(a, b) ?? hiddenBy(b, a);
 }
@@ -154,13 +154,13 @@ function hiddenBy(shown: HotStuffStatement, timeout: HotStuffStatement): number 
   return shown.view <= timeout.view && timeout.highView < knew ? knew : null;
 }
 
-/** HI4: a replica that votes in a later phase has the certificate of the first. */
+/** The view of the highest certificate that the voter must know. A vote in a later phase implies the prepare QC (HI4). */
 function knownTo({ phase, view, justifyView }: Vote): number {
   return phase === 'generic' || phase === 'prepare' ? justifyView : view;
 }
 
 /**
- * C8: a leader shows timeouts only with a certificate as high as any that they name, and signs the views of both.
+ * A leader shows timeouts only with a certificate as high as any that they name, and signs the views of both (C8).
  * Everyone refuses a proposal whose signed views do not match what comes with the block (`reasonToRefuseProposal`).
  */
 const unjustifiedProposal: Kind = {
@@ -175,7 +175,7 @@ const unjustifiedProposal: Kind = {
   },
 };
 
-/** H1: where leaders take turns, the leader depends on the view alone. */
+/** Where leaders take turns, the leader depends on the view alone (H1). */
 const proposalByOther: Kind = {
   id: 'E13',
   title: 'a proposal in a view of another leader',
@@ -191,8 +191,8 @@ const proposalByOther: Kind = {
 };
 
 /**
- * E17: an honest host makes the share from the secret whose key is in the genesis, with a proof of possession and the
- * seat's own signature. The vote's signature covers the share, so nobody else can have added a false one. Where
+ * An honest host makes the share from the secret whose key is in the genesis, with a proof of possession and the seat's
+ * own signature (E17). The vote's signature covers the share, so nobody else can have added a false one. Where
  * certificates are lists, a share means nothing and convicts nobody.
  */
 const falseShare: Kind = {
@@ -207,7 +207,7 @@ const falseShare: Kind = {
   },
 };
 
-// The accountability of HotStuff for everyone who needs it: its watch, certificates and forensics.
+// Accountability: how the runtime detects equivocation, checks certificates, and finds the culprits of a fork.
 
 /** A vote may come alone, with or without a share, or from an aggregate. */
 const statementSchema: v.GenericSchema<unknown, Signed<HotStuffStatement>> = v.union([
@@ -216,7 +216,7 @@ const statementSchema: v.GenericSchema<unknown, Signed<HotStuffStatement>> = v.u
   shownSchema(voteSchema),
 ]);
 
-/** `chain`: how many certificates in a row commit in the rule set. */
+/** The accountability of the variant whose commit rule is `chain`. */
 export function accountabilityOf(chain: Chain): Accountability<HotStuffStatement> {
   const kinds = [
     doubleProposal,
@@ -228,7 +228,7 @@ export function accountabilityOf(chain: Chain): Accountability<HotStuffStatement
   ];
   return {
     statement: statementSchema,
-    // Checking a share is slow, so no watch does it: the replica that combines shares finds the false ones.
+    // Verifying a share is slow, so only the replica that aggregates shares looks for false ones.
     kinds: [...kinds, falseShare],
     statementsIn: (statement) => [statement],
     subjectOf(body) {
@@ -270,8 +270,8 @@ function areVotesAgainstLock(a: HotStuffStatement, b: HotStuffStatement): boolea
 type Statements = readonly Signed<HotStuffStatement>[];
 
 /**
- * The search for the liars after a fork: it compares the votes of two contradicting certificates, signer by signer,
- * with each other and with the timeouts at hand.
+ * The search for the culprits after a fork: it compares the votes of two contradicting certificates, signer by signer,
+ * with each other and with the timeouts in the transcript.
  */
 function whoLiedIn(
   chain: Chain,
@@ -295,7 +295,7 @@ function whoLiedIn(
   };
 }
 
-/** The given two, if their votes contradict each other; then all other pairs that do, the earliest first. */
+/** Yields conflicting pairs of certificates: first the given pair, then all others, the earliest first. */
 function* conflictsAmong(
   chain: Chain,
   all: readonly Votes[],
@@ -312,7 +312,7 @@ function* conflictsAmong(
   }
 }
 
-/** Quorums of equal votes. */
+/** The certificates that can be formed from the votes among these statements. */
 function certificatesAmong(statements: Statements, verification: VerificationContext): Votes[] {
   const equal = new Map<string, Map<string, Signed<HotStuffStatement>>>();
   for (const statement of statements) {
@@ -330,7 +330,7 @@ function isTimeout({ body }: Signed<HotStuffStatement>): boolean {
   return body.kind === 'TIMEOUT';
 }
 
-/** Evidence found so far, one piece against each member. */
+/** The evidence found so far, at most one proof for each accused member. */
 class FoundEvidence {
   readonly #kinds: readonly EvidenceKind<HotStuffStatement>[];
   readonly #verification: VerificationContext;
@@ -349,7 +349,7 @@ class FoundEvidence {
     return this.#byMember.size >= needed;
   }
 
-  /** Each of `first` against each of `second` by the same signer. */
+  /** Compares each statement of `first` with each statement of `second` by the same signer. */
   against(first: Statements, second: Statements): void {
     for (const a of first) {
       if (this.#byMember.has(a.signer)) continue;

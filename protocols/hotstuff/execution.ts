@@ -17,7 +17,7 @@ import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { answer } from './clients.ts';
 import { applyRequest } from '#protocols/shared/kit/requests/signed-requests.ts';
 
-// Executed blocks, as two replicas can compare them: a block's digest covers its parent's, and so all below it (C1).
+// A block's digest covers all its ancestors, so two replicas can compare their histories by one digest (C1).
 
 /** At most this many blocks are reported: the newest. */
 const reportedMax = 1_024;
@@ -35,9 +35,9 @@ export function executedAbove({ committed }: Readonly<HotStuffState>, n: number)
 
 // Checkpoints (C14, C15): taken every K blocks, stable once a certified block names them. Then old blocks are deleted.
 
-/** Own snapshots kept until they are stable. If a long branch commits at once, its older ones are dropped. */
+/** How many snapshots wait to become stable. If a long branch commits at once, the older ones are dropped. */
 const snapshotsHeld = 2;
-/** Digests of own checkpoints, to check proposals against. Honest leaders name none that is older. */
+/** How many of its own checkpoint digests a replica keeps to check proposals. Honest leaders name no older one. */
 const digestsHeld = 8;
 
 /** Takes a snapshot of the state after every K-th block. Called after `node` is executed. */
@@ -63,7 +63,7 @@ export function checkpointFor(parent: Node, { state, rules }: HotStuff): Checkpo
   return digest === undefined ? null : { height, digest };
 }
 
-/** C15: a quorum voted for `certified`, and so f + 1 honest replicas had executed what it names. */
+/** Makes the checkpoint in a certified block stable: the certificate shows that f + 1 honest replicas have it (C15). */
 export function stabilizeCheckpoint(
   hotStuff: HotStuff,
   certified: Node,
@@ -98,7 +98,7 @@ export function makeStable({ state }: HotStuff, stable: StableCheckpoint): void 
   }
 }
 
-/** C14: deletes all blocks except the lowest kept one and its descendants. */
+/** Deletes all blocks except the lowest kept one and its descendants (C14). */
 function prune({ state, rules }: HotStuff): void {
   const root = ancestorAt(state.committed, rules.keptFrom(state));
   if (!root || root === state.root) return;
@@ -136,7 +136,7 @@ export function commit(hotStuff: HotStuff, node: Node): void {
   if (state.head) stabilizeCheckpoint(hotStuff, state.head, state.highQC);
 }
 
-/** H7: two conflicting blocks are committed only if more than f replicas lied. */
+/** Two conflicting blocks are committed only if more than f replicas lied (H7). */
 function stopForConflict(hotStuff: HotStuff, { height }: Node): void {
   stopSigning(
     hotStuff,
@@ -156,7 +156,7 @@ function executeBatch(hotStuff: HotStuff, batch: Batch): void {
 
 // A replica that saw its fault model violated stops signing, but stays visible.
 
-/** From here on it signs and executes nothing, also after a restart. */
+/** Stops this replica for good: it signs and executes nothing more, even after a restart. */
 export function stopSigning(hotStuff: HotStuff, reason: string): void {
   hotStuff.state.stopped = reason;
   hotStuff.effects.push({ type: 'persist', writes: [stoppedWrite(reason)] });

@@ -1,4 +1,4 @@
-/** The prose of the pages of the three forms of HotStuff. */
+/** The text of the pages of the three variants of HotStuff. */
 import type { Guide, Paper, UseSource } from '#protocols/shared/contract/display/guide.ts';
 
 const paper: Paper = {

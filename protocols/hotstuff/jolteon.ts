@@ -11,20 +11,20 @@ export * from './rules.ts';
 export { mayPropose, needsEmptyBlock, phases } from './chained.ts';
 
 /**
- * C10: the block's certificate is of the view before, or timeouts ended that view and its certificate is as high as any
- * that they name. C8 has already checked that the timeouts are of the previous view.
+ * The block's certificate is of the view before, or timeouts ended that view and its certificate is as high as any that
+ * they name (C10). C8 has already checked that the timeouts are of the previous view.
  */
 export function mayVote(node: Node, tc: TimeoutCertificate | null, _state: HotStuffState): boolean {
   if (node.view === node.justifyView + 1) return true;
   return tc !== null && tc.every(({ body }) => node.justifyView >= body.highView);
 }
 
-/** C10: the one-chain. Voting does not check it: the highest certificate that a timeout names takes its place. */
+/** One certificate locks its block. Voting does not check this lock, but the highest certificate in the TC (C10). */
 export function lockedBy(certified: Node): LockedBlock {
   return { view: certified.view, block: certified.digest };
 }
 
-/** C10: two certified blocks, one on the other, of consecutive views. */
+/** The two-chain rule: a certified block commits its parent if their views are consecutive (C10). */
 export function committedBy(certified: Node): Node | null {
   const first = certified.parent;
   return first && certified.view === first.view + 1 ? first : null;

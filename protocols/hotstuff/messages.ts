@@ -24,7 +24,7 @@ export interface Proposal {
   readonly block: string;
   /** View of `block.justify`. */
   readonly justifyView: number;
-  /** The highest view that a timeout beside the block names; 0 if none comes with it. */
+  /** The view of the highest certificate that the accompanying TC names; 0 without a TC. */
   readonly highView: number;
 }
 
@@ -34,10 +34,7 @@ export interface Proposal {
  */
 export type Phase = 'generic' | 'prepare' | 'pre-commit' | 'commit';
 
-/**
- * ⟨VOTE, v, b⟩ with the view of b's certificate (H9) and the lowest view its voter may be locked on: two votes can
- * convict.
- */
+/** ⟨VOTE, v, b⟩. It also names the views of b's certificate and of the lock, so two votes can prove a violation (H9). */
 export interface Vote {
   readonly kind: 'VOTE';
   readonly phase: Phase;
@@ -67,23 +64,23 @@ export interface Certificate {
   readonly votes: CertifyingVotes;
 }
 
-/** A list or an aggregate, as the epoch chose for all. `certificates.ts` reads both. */
+/** The votes of a certificate: a list or a BLS aggregate, as the epoch has chosen. */
 export type CertifyingVotes = readonly Signed<Vote>[] | Aggregate<Vote>;
 
 /**
- * TC: a quorum gave up on one view. Always a list: its timeouts differ in the views that they name, and an aggregate
- * takes a pairing for each.
+ * TC: the timeouts of a quorum for one view. It is always a list, because the timeouts differ in `highView`, and
+ * verifying an aggregate would take one pairing for each value.
  */
 export type TimeoutCertificate = readonly Signed<Timeout>[];
 
 /** A node of the tree (C1). Its parent is the block that `justify` certifies. */
 export interface Block {
   readonly view: number;
-  /** Blocks from genesis to here, itself included. */
+  /** The block's distance from the genesis block. */
   readonly height: number;
   readonly proposer: ReplicaId;
   readonly justify: Certificate;
-  /** Of the state that its voters agree on; `null` before the first. */
+  /** The checkpoint that the block's voters vouch for; `null` before the first. */
   readonly checkpoint: Checkpoint | null;
   readonly batch: Batch;
 }
@@ -92,9 +89,9 @@ export interface Block {
 export interface SyncInfo {
   /** The highest certificate of the first phase: new blocks extend its block. */
   readonly highQC: Certificate;
-  /** The highest commit certificate, where there are phases; `null` before the first. */
+  /** The highest commit certificate, in basic HotStuff only; `null` before the first. */
   readonly decided: Certificate | null;
-  /** `null` if one of those certificates ended the same view or a later one. */
+  /** The highest timeout certificate; `null` if a QC ended the same view or a later one. */
   readonly highTC: TimeoutCertificate | null;
 }
 
@@ -104,9 +101,9 @@ export type HotStuffMessage =
       readonly type: 'PROPOSAL';
       readonly statement: Signed<Proposal>;
       readonly block: Block;
-      /** What ended the view before: one of these, unless the block's own certificate did (C8). */
+      /** Proves that the previous view has ended, unless `decided` or the block's own certificate does (C8). */
       readonly tc: TimeoutCertificate | null;
-      /** The highest commit certificate, where there are phases. */
+      /** The highest commit certificate, in basic HotStuff only. */
       readonly decided: Certificate | null;
     }
   /** Basic HotStuff: the leader shows the certificate of the phase before, and asks for the votes of the next. */
@@ -124,7 +121,7 @@ export type HotStuffMessage =
   | {
       readonly type: 'SYNC';
       readonly sync: SyncInfo;
-      /** The receiver always answers with its own sync info. Without this, it answers only if the sender is behind. */
+      /** If set, the receiver always responds with its sync info. Otherwise it responds only if the sender is behind. */
       readonly asks: boolean;
     }
   /** The proposal that the sender received, sent because somebody voted for another block of that view. */
@@ -142,34 +139,34 @@ export type HotStuffMessage =
       readonly takesState: boolean;
     }
   | Probe
-  /** Ascending, each the parent of the next. With the certificate of the last, all can be accepted (C13). */
+  /** Fetched blocks, each the parent of the next. Each block certifies its parent, and `lastQC` the last one (C13). */
   | {
       readonly type: 'BLOCKS';
       readonly blocks: readonly Block[];
       /** `null` if the last is the one that was asked for: the receiver already has its certificate. */
       readonly lastQC: Certificate | null;
     }
-  /** The requested blocks are deleted: instead, the state that `block` names, for which a quorum vouched (C15). */
+  /** Offers a state instead of pruned blocks: the checkpoint in `block`, which `certificate` vouches for (C15). */
   | { readonly type: 'STABLE'; readonly block: Block; readonly certificate: Certificate };
 
-// Messages that hand over a state when older blocks are deleted. They are unsigned: digests prove their content.
+// State transfer. These messages are unsigned, because the receiver checks their content against certified digests.
 
 /** The state after everything up to `height`, as a block names it. A vote for the block vouches for the state. */
 export interface Checkpoint {
-  /** A multiple of K. */
+  /** A multiple of the checkpoint interval. */
   readonly height: number;
-  /** Over the digests of the state's pieces. */
+  /** The hash of the digests of the state's chunks. */
   readonly digest: string;
 }
 
-/** Asks for pieces of the state at `height` by their place, or for the digests of all of them if none is named. */
+/** Requests chunks of the state at `height` by index. An empty list requests the digests of all chunks. */
 export interface FetchState {
   readonly type: 'FETCH-STATE';
   readonly height: number;
   readonly pieces: readonly number[];
 }
 
-/** The digests of all pieces: the checkpoint's digest is over them. */
+/** The digests of all chunks of a state. Their hash is the checkpoint's digest. */
 export interface StatePieces {
   readonly type: 'STATE';
   readonly height: number;
@@ -185,7 +182,7 @@ export interface StateData {
 
 type TransferMessage = FetchState | StatePieces | StateData;
 
-/** From 1: genesis needs no checkpoint. */
+/** Heights of checkpoints start at 1, because the genesis block needs none. */
 const heightSchema = v.pipe(integerSchema, v.minValue(1));
 
 const checkpointSchema: v.GenericSchema<unknown, Checkpoint> = v.strictObject({
@@ -212,9 +209,9 @@ const transferSchemas = [
   }),
 ] as const;
 
-// Their form on the wire.
+// The wire schemas of the consensus messages.
 
-/** Genesis is 0, and nobody votes there. */
+/** Views start at 1. View 0 belongs to the genesis block, and has no votes. */
 const viewSchema = v.pipe(integerSchema, v.minValue(1));
 
 const voters = <T>(of: v.GenericSchema<unknown, T>) =>
@@ -317,7 +314,7 @@ export const messageSchema: v.GenericSchema<unknown, HotStuffMessage> = v.varian
   ...transferSchemas,
 ]);
 
-/** The part of a proposal that its leader signs: enough to convict it of a block that its own timeouts forbid (E12). */
+/** The part of a proposal that its leader signs. Its two views prove it if the block ignores the TC's highest QC (E12). */
 export function proposalFor(
   { view, justify }: Block,
   block: string,

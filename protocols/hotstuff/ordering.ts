@@ -61,7 +61,7 @@ export function proposeIfDue(hotStuff: HotStuff): void {
   if (!parent || missingIn(state)) return;
   if (leaderOf(view, beginningOf(state), setting) !== self) return;
   if (!rules.mayPropose(state)) return;
-  // C8, E12: not on a lower certificate than its own timeouts name.
+  // A leader must not extend a lower certificate than its TC names. That would convict it (C8, E12).
   if (highestNamed(state.highTC) > state.highQC.view) return;
   const batch = batchUpon(parent, hotStuff);
   if (batch.length === 0 && !rules.needsEmptyBlock(parent, state)) return;
@@ -83,7 +83,7 @@ export function proposeIfDue(hotStuff: HotStuff): void {
   sendProposal(hotStuff, body, block);
 }
 
-/** Sends the proposal to all, itself included: its own comes back signed, and durable (K4). */
+/** Sends the proposal to all, including this replica, which handles it once it is signed and durable (K4). */
 export function sendProposal(hotStuff: HotStuff, body: Proposal, block: Block): void {
   const { self, setting, highTC: tc, decided } = hotStuff.state;
   const statement = toBeSigned(self, body);
@@ -123,7 +123,7 @@ function reasonToRefuse(hotStuff: HotStuff, message: ProposalMessage): ProposalR
 function processProposal(hotStuff: HotStuff, message: ProposalMessage): void {
   const { state, rules } = hotStuff;
   const { statement, block, tc } = message;
-  // The leader's string, not the equal one that this replica computed: a string compares fastest with itself.
+  // Reuses the leader's string instead of an equal copy, because identical strings compare fastest.
   const digest = statement.body.block;
   const { justify } = block;
   const parent = justify === state.highQC ? state.head : state.nodes.get(justify.block);
@@ -142,7 +142,7 @@ function processProposal(hotStuff: HotStuff, message: ProposalMessage): void {
   if (isCurrent) voteFor(hotStuff, node, tc);
 }
 
-/** C12: keeps the first proposal that may be from the view's leader, until its parent is here. */
+/** Keeps the first proposal that may be from the view's leader, until its parent is here (C12). */
 function suspendProposal({ state }: HotStuff, message: ProposalMessage): void {
   const { statement, block, tc, decided } = message;
   const { setting, view, suspended } = state;
@@ -210,7 +210,7 @@ export function onPhase(hotStuff: HotStuff, from: ReplicaId, message: PhaseMessa
   const nextPhase = rules.phases[rules.phases.indexOf(shownPhase) + 1];
   if (!nextPhase) return learnCertificate(hotStuff, certificate);
   if (view !== state.view) return;
-  // HI4: a replica that missed the prepare certificate cannot be locked on what follows it.
+  // A replica that missed the prepare certificate must not lock: its lock would be above its `highQC` (HI4).
   if (shownPhase !== 'prepare' && !isSameBlock(state.highQC, certificate)) return;
 
   learnCertificate(hotStuff, certificate);
@@ -223,7 +223,7 @@ const isSameBlock = (a: Certificate, b: Certificate): boolean =>
 
 /**
  * A leader collects the NEW-VIEWs of n − f replicas, with their highest certificates (Algorithm 2, prepare phase; H5).
- * Their links tell the senders apart (K9).
+ * They are unsigned, since the links authenticate their senders (K9).
  */
 export function onNewView(
   hotStuff: HotStuff,
@@ -236,7 +236,7 @@ export function onNewView(
   if (view > (state.newViews.get(from) ?? 0)) state.newViews.set(from, view);
 }
 
-// Votes: given once a view and phase, counted into certificates by a leader (C3, C11, C27).
+// Votes: given once per view and phase, counted into certificates by a leader (C3, C11, C27).
 
 /** Votes for a proposed block if all rules allow it, and otherwise tells the screens why not (Algorithm 4; C3). */
 function voteFor(hotStuff: HotStuff, node: Node, tc: TimeoutCertificate | null): void {
@@ -250,7 +250,7 @@ function voteFor(hotStuff: HotStuff, node: Node, tc: TimeoutCertificate | null):
   giveVote(hotStuff, node, rules.phases[0]);
 }
 
-/** C3: vote, lock and highest certificate are one write, before the vote leaves. */
+/** Persists the vote, the lock and the highest certificate in one write, and then sends the vote (C3). */
 function giveVote(hotStuff: HotStuff, node: Node, phase: Phase): void {
   const { state, effects } = hotStuff;
   const { block, view, digest, justifyView, parent } = node;
@@ -263,7 +263,7 @@ function giveVote(hotStuff: HotStuff, node: Node, phase: Phase): void {
   sendVote(hotStuff, vote, node);
 }
 
-/** View of what the certificate behind this vote locks: the block's own certificate, or that of the previous phase. */
+/** The view of the lock that a vote implies. It follows from the block's certificate, or that of the previous phase. */
 function lockViewOf({ rules }: HotStuff, node: Node, phase: Phase): number {
   const { phases } = rules;
   if (phase !== phases[0]) {
@@ -311,7 +311,7 @@ function certifyIfQuorum(hotStuff: HotStuff, vote: Signed<Vote>): void {
   const { state, rules, effects } = hotStuff;
   const votes = rules.votesWith(vote, state.votes, state.setting);
   if (!votes || isCounted(vote.body, state)) return;
-  // HI4: a leader that lost its prepare certificate in a crash cannot be locked on what follows it.
+  // A leader that lost its prepare certificate in a crash must not lock above its `highQC` (HI4).
   if (vote.body.phase === 'pre-commit' && state.highQC.view < vote.body.view) return;
   if (state.setting.certificates === 'list') return onCounted(hotStuff, vote.body, votes);
   if (state.asked && sayTheSame(state.asked, vote.body)) return;
@@ -324,7 +324,7 @@ export function onAnswer(hotStuff: HotStuff, answer: JobResult): void {
   const { state } = hotStuff;
   if (answer.type !== 'aggregate' && answer.type !== 'falseShares') return;
   if (state.stopped !== null) return;
-  // A core asks its host about votes only.
+  // The cast is safe: this core asks its host to aggregate only votes.
   const vote = (answer.type === 'aggregate' ? answer.aggregate.body : answer.body) as Vote;
   if (state.asked && sayTheSame(state.asked, vote)) state.asked = null;
   if (answer.type === 'falseShares') return onFalseShares(hotStuff, vote, answer.signers);
@@ -347,8 +347,8 @@ function onFalseShares(hotStuff: HotStuff, vote: Vote, signers: readonly Replica
 }
 
 /**
- * Makes the certificate from a quorum of votes, and learns it (Algorithm 4, onReceiveVote). With phases, the leader
- * also sends it to all (Algorithm 2).
+ * Makes the certificate from a quorum of votes, and learns it (Algorithm 4, onReceiveVote). In basic HotStuff, the
+ * leader also sends it to all (Algorithm 2).
  */
 function onCounted(hotStuff: HotStuff, { phase, view, block }: Vote, votes: CertifyingVotes): void {
   const certificate: Certificate = { phase, view, block, votes };
@@ -364,10 +364,10 @@ function isCounted({ phase, view }: Vote, { highQC, lock }: HotStuff['state']): 
   return highQC.view >= view;
 }
 
-// V1, E1: a lying leader sends different blocks to different replicas, and none of them has both signed proposals. A
-// replica that sees votes for another block than the one it received shows the others the proposal that it received.
+// An equivocating leader sends different blocks to different replicas, so none of them holds both signed proposals. A
+// replica that sees votes for another block therefore relays its own copy, which completes the evidence (E1).
 
-/** Shows the others its proposal if `voted`, a certificate or a vote, is for another block. At most once a view. */
+/** Relays the received proposal if a certificate or a vote is for another block. It does so at most once in a view. */
 function showProposalIfOther(
   hotStuff: HotStuff,
   voted: Readonly<Pick<Vote, 'view' | 'block'>>,
@@ -428,9 +428,9 @@ function knownCertificate(
  */
 export function learnCertificate(hotStuff: HotStuff, qc: Certificate): void {
   const { state, rules } = hotStuff;
-  // Also for a known certificate: the leader's other block may have arrived after it.
+  // This runs for a known certificate too, because the leader's conflicting block may have arrived after it.
   showProposalIfOther(hotStuff, qc);
-  // Its other effects happened when it was learned, or when its block arrived.
+  // This certificate was processed when it was learned, or when its block arrived.
   if (qc === state.highQC) return;
   const { phase, view } = qc;
   if (phase === rules.phases[0] && view > state.highQC.view) {
@@ -442,7 +442,7 @@ export function learnCertificate(hotStuff: HotStuff, qc: Certificate): void {
     if (state.highTC?.[0] && state.highTC[0].body.view <= view) state.highTC = null;
     if (view >= state.view) enterView(hotStuff, view + 1, 'certificate');
   }
-  // What a lower one would lock or commit, the branch of the highest will.
+  // Lower certificates can be skipped: the branch of the highest one locks and commits all that they would.
   const isHighest = qc === state.highQC || qc === state.decided || phase === 'pre-commit';
   const certified = qc === state.highQC ? state.head : state.nodes.get(qc.block);
   if (isHighest && certified) onCertified(hotStuff, certified, qc);
@@ -458,7 +458,7 @@ export function learnTimeouts(hotStuff: HotStuff, tc: TimeoutCertificate, view: 
   enterView(hotStuff, view + 1, 'timeouts');
 }
 
-/** C23: adopts the certificates of another replica. `false` if one is invalid. */
+/** Adopts the certificates of another replica (C23). `false` if one is invalid. */
 export function learnSync(hotStuff: HotStuff, { highQC, decided, highTC }: SyncInfo): boolean {
   const { rules, state } = hotStuff;
   if (!isOfPhase(hotStuff, highQC, rules.phases[0])) return false;

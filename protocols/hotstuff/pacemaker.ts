@@ -1,4 +1,4 @@
-/** When views begin and end. */
+/** The pacemaker: timers and view synchronisation. */
 import { answersTimer, mayAnswer } from '#protocols/shared/kit/answers.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { fetchTimer } from '#protocols/shared/kit/helper-turns.ts';
@@ -22,18 +22,18 @@ import {
   syncInfoOf,
 } from './state.ts';
 
-// When things happen: every timer of a replica, and how long it runs.
+// The timers of a replica.
 
 export const timers = {
   /** Runs while something is to be committed. When it expires, the view is given up (C21). */
   view: 'view',
   /** Runs while a block is missing. When it expires, the next replica is asked (C13, K23). */
   fetch: fetchTimer,
-  /** When it ends, the replica checks whether the helper's answer is lost (K24). */
+  /** When it expires, the replica checks whether the response to its fetch was lost (K24). */
   probe: probeTimer,
-  /** Runs while nothing is to be committed. Then replicas that may have missed commits are asked where they are. */
+  /** Runs while the chain is idle. When it expires, the replica polls peers that may have missed commits. */
   laggards: 'laggards',
-  /** Answers to others are counted until it expires (K11). */
+  /** Ends the period of the rate limit on responses to peers (K11). */
   answers: answersTimer,
 } as const;
 
@@ -59,9 +59,9 @@ export function updateViewTimer(hotStuff: HotStuff): void {
 }
 
 /**
- * The timeouts before a command is committed, if it comes in the worst view. The view of an absent leader times out. In a
- * chain, so does the view before it, whose votes that leader should count (C27). The timer does not double meanwhile
- * (C25). With leaders by reputation, this holds until the absent ones are skipped.
+ * The worst-case time that a command loses to timeouts during an outage. The view of an absent leader times out. In the
+ * chained variants the view before it does too, since that leader should count its votes (C27). There is no backoff
+ * meanwhile (C25). With leaders by reputation, this holds until the absent ones are skipped.
  */
 export function waitTicks({ voters, absent, timing, switches }: Outage, chain: Chain): Ticks {
   const rotation = rotationOf(switches);
@@ -87,9 +87,9 @@ function hasWork(hotStuff: HotStuff): boolean {
 }
 
 /**
- * C19: whether the highest certificate and its block do not prove that the last commands are committed. This replica
- * may know more, from a certificate that the branch left out, but one that does not must not wait alone. Of blocks
- * without a certificate only the waiting requests count: some replicas may not have seen the block.
+ * Whether `highQC` and its block fail to prove that the last commands are committed (C19). The timer then runs even if
+ * this replica knows of the commit from elsewhere, because a peer that does not must not time out alone. Uncertified
+ * blocks are ignored, since some replicas may not have seen them.
  */
 function isUnsettled({ state, rules }: HotStuff): boolean {
   const { head } = state;
@@ -113,7 +113,7 @@ export function updateLaggardTimer({ state, effects, context }: HotStuff): void 
   effects.push({ type: 'setTimer', timer: timers.laggards, ticksMin, ticksMax });
 }
 
-/** Voters that were last heard in a lower view than this replica. A liar that claims a higher view only loses help. */
+/** The voters that last reported a lower view than this replica. A false report harms only its sender. */
 function laggards({ self, setting, positions }: HotStuffState): ReplicaId[] {
   const heard = positions.get(self) ?? 0;
   return setting.voters.filter((id) => (positions.get(id) ?? 0) < heard);
@@ -198,7 +198,7 @@ export function updateTimeouts(hotStuff: HotStuff): void {
   }
 }
 
-/** C23: sends sync info to a replica that shows less than this one has, or that asks. */
+/** Sends sync info to a replica that is behind or asks for it (C23). */
 function answerSync(
   hotStuff: HotStuff,
   from: ReplicaId,
@@ -232,7 +232,7 @@ function sendSync(hotStuff: HotStuff, to: readonly ReplicaId[], asks = false): v
   send(hotStuff, to, { type: 'SYNC', sync: syncInfoOf(hotStuff.state), asks });
 }
 
-/** Records the view of a replica, by what it signed or said about itself. */
+/** Records the highest view that a replica has reported. */
 export function notePosition({ state }: HotStuff, id: ReplicaId, view: number): void {
   if (!state.setting.voters.includes(id) || view <= (state.positions.get(id) ?? 0)) return;
   state.positions.set(id, view);
@@ -246,11 +246,11 @@ export function onLaggardsTimeout(hotStuff: HotStuff): void {
   const { state } = hotStuff;
   state.awaitsLaggards = false;
   const late = laggards(state);
-  // If the chain is active again, its messages inform them.
+  // If the chain is active again, its normal messages bring these replicas up to date.
   if (state.timedView === null && late.length > 0) sendSync(hotStuff, late, true);
 }
 
-/** Tells the others where it is: after a restart or a sleep, it may have missed anything. */
+/** Sends sync info to all after a restart or a sleep. Peers that are ahead respond with theirs. */
 export function askForNews(hotStuff: HotStuff): void {
   sendSync(hotStuff, othersThan(hotStuff.state));
 }

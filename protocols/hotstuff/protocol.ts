@@ -1,4 +1,4 @@
-/** The three forms of HotStuff as the registry knows them. */
+/** The entries of HotStuff's three variants in the protocol registry. */
 import * as basicRules from './basic.ts';
 import * as chainedRules from './chained.ts';
 import * as jolteonRules from './jolteon.ts';
@@ -51,7 +51,7 @@ const heard = {
   means: 'its sender got a different block than others voted for',
 } as const;
 
-/** Where each block has one round of votes. */
+/** The abbreviations of messages in diagrams of chained HotStuff and Jolteon. */
 const chainLetters: readonly LetterMeaning[] = [
   block,
   {
@@ -65,7 +65,7 @@ const chainLetters: readonly LetterMeaning[] = [
   heard,
 ];
 
-/** Where each block has three. */
+/** The abbreviations of messages in diagrams of basic HotStuff. */
 const phaseLetters: readonly LetterMeaning[] = [
   block,
   { message: 'VOTE', letters: 'V', name: 'vote', means: 'of one phase, to the leader of the view' },
@@ -157,23 +157,23 @@ const shared: Omit<Terms, 'letters'> = {
   },
 };
 
-/** Where each block has one round of votes: chained, and Jolteon. */
+/** The words on screens for chained HotStuff and Jolteon. */
 const chainTerms: Terms = { ...shared, letters: chainLetters };
 
-/** Where each block has three. */
+/** The words on screens for basic HotStuff. */
 const phaseTerms: Terms = { ...shared, letters: phaseLetters };
 
 export type HotStuffProtocol = Protocol<HotStuffMessage, HotStuffState, HotStuffNote>;
 
-/** What differs between the three forms. */
+/** What differs between the three variants. */
 interface Form {
   readonly rules: Rules;
   /** How certificates commit, for forensics. */
   readonly chain: Chain;
-  /** Absent: those of a chain, with one round of votes for each block. */
+  /** Defaults to the message counts of the chained variants. */
   readonly counts?: Counts<HotStuffMessage>;
   readonly terms?: Terms;
-  /** How people choose it among the three. */
+  /** The variant's title and description in the protocol chooser. */
   readonly form: readonly [title: string, why: string];
   readonly guide: 'hotStuffGuide' | 'basicHotStuffGuide' | 'jolteonGuide';
   readonly harness: 'hotStuffHarness' | 'basicHotStuffHarness' | 'jolteonHarness';
@@ -196,14 +196,14 @@ function protocolOf(name: string, title: string, options: Form): HotStuffProtoco
     events: hotStuffEvents,
     signed: true,
     accountability: accountabilityOf(chain),
-    // Fewer would tolerate no liar at all.
+    // n = 3f + 1, so it takes four replicas to tolerate one Byzantine fault.
     votersMin: 4,
     votersMax: limits.votersMax,
     quorum: byzantineQuorum,
     waitTicks: (outage) => waitTicks(outage, chain),
     switches,
     sharing: (on) => certificatesOf(on) === 'aggregate',
-    // One of f + 1 is honest (H8).
+    // Among f + 1 equal replies, at least one is from an honest replica (H8).
     repliesNeeded: (n) => faultsTolerated(n) + 1,
     reads: () => [],
     operations: [],

@@ -53,7 +53,7 @@ import { endedView, type HotStuff, type HotStuffState, initialState, note } from
 
 type Received = Extract<Event<HotStuffMessage>, { type: 'receive' }>;
 
-/** `rules` choose the form of HotStuff; `options` override the switches. */
+/** `rules` choose the variant of HotStuff; `options` override the switches. */
 export function createReplica(
   context: ReplicaContext,
   rules: Rules,
@@ -112,7 +112,7 @@ function handle(
   }
 }
 
-/** Hands a timeout to its handler: that of the view (Algorithm 2, nextView), or one of ours. */
+/** Dispatches a timeout: the view timer of the paper (Algorithm 2, nextView), or our timers for catching up. */
 function onTimeout(hotStuff: HotStuff, timer: string): void {
   const { state } = hotStuff;
   if (state.stopped !== null) return;
@@ -133,7 +133,7 @@ function onTimeout(hotStuff: HotStuff, timer: string): void {
 }
 
 /**
- * Hands a message to its handler (Algorithms 2 and 4, the pacemaker, and catching up). A statement counts for its
+ * Dispatches a message to its handler (Algorithms 2 and 4, the pacemaker, and catching up). A statement counts for its
  * signer, whoever delivers it: the host has checked the signature (K9).
  */
 function onReceive(hotStuff: HotStuff, { from, message }: Received): void {
@@ -155,7 +155,7 @@ function onReceive(hotStuff: HotStuff, { from, message }: Received): void {
     case 'SYNC':
       return onSync(hotStuff, from, message);
     case 'HEARD':
-      // Only for those who collect evidence: it has no effect here.
+      // The runtime checks this message for equivocation. The core ignores it.
       return;
     case 'REQUEST':
       return waitForBatch(hotStuff, message.requests);
@@ -198,7 +198,7 @@ function onStart(hotStuff: HotStuff, durable: DurableState): void {
   askForNews(hotStuff);
 }
 
-/** `false` if the disk holds another state than a quorum vouched for. */
+/** Restores the stable checkpoint. Returns `false` if the state on disk does not match its certified digest. */
 function restoreStable(hotStuff: HotStuff, { stable }: Recovered): boolean {
   if (!stable) return true;
   if (!hotStuff.rules.isVouchedFor(stable.snapshot.pieceDigests, stable)) return false;
@@ -238,7 +238,7 @@ function sendAgain(hotStuff: HotStuff, { proposal }: Recovered): void {
   if (timeout?.view === view) sendTimeout(hotStuff, timeout);
 }
 
-/** After a sleep, sets the timers again, once, and asks what the others have done meanwhile. Our addition (K13). */
+/** After the tab has slept, restarts the timers and asks the peers for missed certificates. Our addition (K13). */
 function onWake(hotStuff: HotStuff): void {
   const { state } = hotStuff;
   if (state.stopped !== null) return;

@@ -1,7 +1,7 @@
 /**
- * The rules that all rule sets of HotStuff share, as pure functions: what a certificate proves, who may propose what,
- * and when a view ends. H numbers are those of basic HotStuff, C numbers those of chained HotStuff in this folder's
- * README. What a replica votes for, locks and commits is in `chained.ts`, `jolteon.ts` and `basic.ts`.
+ * The rules that all variants of HotStuff share, as pure functions: what a certificate proves, who may propose what, and
+ * when a view ends. H numbers are those of basic HotStuff, C numbers those of chained HotStuff in this folder's README.
+ * What a replica votes for, locks and commits is in `chained.ts`, `jolteon.ts` and `basic.ts`.
  */
 import type { ClientRequest } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -47,9 +47,9 @@ export interface LockedBlock {
 /** What a block proves about its branch. */
 export type BranchHeights = Pick<Node, 'commandHeight' | 'committedHeight'>;
 
-/** What makes one rule set differ from another. */
+/** What makes one variant differ from another. */
 export interface VariantRules {
-  /** In the order they are voted for. Blocks stand on certificates of the first. */
+  /** The voting phases, in order. A block's `justify` is a certificate of the first phase. */
   readonly phases: readonly [Phase, ...Phase[]];
   /** Whether to vote for `node`, whose proposal showed `tc`. The view is the current one and its leader proposed it. */
   mayVote(node: Node, tc: TimeoutCertificate | null, state: HotStuffState): boolean;
@@ -57,7 +57,7 @@ export interface VariantRules {
   lockedBy(certified: Node, phase: Phase): LockedBlock | null;
   /** What a certificate of `phase` for `certified` commits, with all its ancestors; `null` if nothing. */
   committedBy(certified: Node, phase: Phase): Node | null;
-  /** Whether the leader has heard enough to propose in the view it is in. */
+  /** Whether the leader has received enough NEW-VIEW messages to propose in the current view. */
   mayPropose(state: HotStuffState): boolean;
   /** The height that every replica has executed once it accepts a block on `head` from a leader in this state. */
   provenCommittedHeight(head: Node, state: HotStuffState): number;
@@ -70,11 +70,11 @@ export type Rules = SharedRules & VariantRules;
 
 // ── Certificates ────────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** K7, BH15: the next view must still be a valid number. Only more than f liars get this far. */
+/** The view after a certificate must still be a valid integer. Only more than f Byzantine replicas get this far (K7). */
 const viewMax = limits.integerMax - 1;
 
 /**
- * H2, CI6: at least n − f distinct members voted for this block in this view. The signatures are the host's to check;
+ * At least n − f distinct members voted for this block in this view (H2, CI6). The signatures are the host's to check;
  * the certificate of genesis is a constant, and valid for genesis only.
  */
 export function isCertificate(qc: Certificate, setting: Setting): boolean {
@@ -87,7 +87,7 @@ export function isCertificate(qc: Certificate, setting: Setting): boolean {
 }
 
 /**
- * C20: the view that a quorum of timeouts ends, or `null`. All must be of that one view, and with them must come a
+ * The view that a quorum of timeouts ends, or `null` (C20). All must be of that one view, and with them must come a
  * certificate as high as any that they name: without it, a replica that adopts the view could not prove it to others.
  */
 export function viewEndedBy(
@@ -101,12 +101,12 @@ export function viewEndedBy(
   return tc.every(({ body }) => body.view === view && body.highView <= highView) ? view : null;
 }
 
-/** C23: a timeout names the certificate that comes with it, or a lower one if it is repeated. */
+/** A timeout counts only if it comes with a certificate at least as high as the one that it names (C23). */
 export function mayCountTimeout({ body }: Signed<Timeout>, highQC: Certificate): boolean {
   return body.highView <= highQC.view && body.highView <= body.view;
 }
 
-/** K10: counts distinct members, not signatures. */
+/** Whether a bitmap of signers has a quorum. A bitmap cannot count a signer twice (K10). */
 function isQuorum(signers: number, setting: Setting): boolean {
   let count = 0;
   for (let rest = signers; rest !== 0; rest &= rest - 1) count++;
@@ -131,7 +131,7 @@ export function votesWith(
   return equal.slice(0, quorum);
 }
 
-/** K10, K11: of each voter one timeout is kept, the first of its highest view. */
+/** A replica keeps one timeout of each voter: the first one of the voter's highest view (K10, K11). */
 export function replacesTimeout(
   { body }: Signed<Timeout>,
   held: Signed<Timeout> | undefined,
@@ -139,13 +139,16 @@ export function replacesTimeout(
   return held === undefined || body.view > held.body.view;
 }
 
-/** K10, K11: of each voter one vote is kept, the first of the last phase of its highest view. */
+/** A replica keeps one vote of each voter: the first one of the voter's highest view and phase (K10, K11). */
 export function replacesVote({ body }: Signed<Vote>, held: Signed<Vote> | undefined): boolean {
   if (held === undefined || body.view > held.body.view) return true;
   return body.view === held.body.view && isLaterPhase(body.phase, held.body.phase);
 }
 
-/** C27: whether the vote can still help to make a new certificate. With one phase, votes of earlier views can too. */
+/**
+ * Whether the vote can still help to make a new certificate (C27). In the chained variants, votes of earlier views can
+ * too.
+ */
 export function mayCountVote(vote: Signed<Vote>, state: HotStuffState): boolean {
   const { signer } = vote;
   const { phase, view } = vote.body;
@@ -156,7 +159,7 @@ export function mayCountVote(vote: Signed<Vote>, state: HotStuffState): boolean 
 
 // ── Phases ──────────────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** Of basic HotStuff, in order. */
+/** All phases, in the order in which a view passes through them. */
 const order: readonly Phase[] = ['generic', 'prepare', 'pre-commit', 'commit'];
 
 /** Whether `phase` comes after `than` within one view (Algorithm 2). */
@@ -164,18 +167,18 @@ export function isLaterPhase(phase: Phase, than: Phase): boolean {
   return order.indexOf(phase) > order.indexOf(than);
 }
 
-/** H1: of each phase one vote a view, in their order, and none once the view was given up (C9). */
+/** In a view, a replica votes once in each phase, in order, and never after its timeout (H1, C9). */
 export function mayVoteNext(phase: Phase, { view, vote, timeout }: HotStuffState): boolean {
   if (timeout?.view === view) return false;
   return vote === null || vote.view < view || isLaterPhase(phase, vote.phase);
 }
 
-/** C20, H6: a view ends with its only certificate or, with phases, with its commit certificate. */
+/** A view ends with its only certificate or, in basic HotStuff, with its commit certificate (C20, H6). */
 export function endsView({ phase }: Certificate): boolean {
   return phase === 'generic' || phase === 'commit';
 }
 
-/** The view whose leader counts the vote: with one phase, the next view (C27). */
+/** The view whose leader counts the vote: in the chained variants, the next view (C27). */
 export function countingView({ phase, view }: Pick<Vote, 'phase' | 'view'>): number {
   return phase === 'generic' ? view + 1 : view;
 }
@@ -189,8 +192,8 @@ export interface ViewProof {
 }
 
 /**
- * C8, E12: the signature covers this block and what comes with it, the certificate is valid, and the previous view has
- * ended, by that certificate or by timeouts. Returns the first condition that fails, or `null`.
+ * The signature covers this block and what comes with it, the certificate is valid, and the previous view has ended, by
+ * that certificate or by timeouts (C8, E12). Returns the first condition that fails, or `null`.
  */
 export function reasonToRefuseProposal(
   { body }: Signed<Proposal>,
@@ -213,7 +216,7 @@ export function reasonToRefuseProposal(
   return isEndedByTimeouts ? null : 'unproven-view';
 }
 
-/** H1, C1: it stands on the block that its certificate is for, and the leader of its view made it. */
+/** A block must be the child of the block that it certifies, and the leader of its view must have proposed it (H1, C1). */
 export function mayStandOn(parent: Node, block: Block, setting: Setting): boolean {
   if (block.justify.block !== parent.digest || block.justify.view !== parent.view) return false;
   if (block.height !== parent.height + 1 || block.view <= parent.view) return false;
@@ -221,13 +224,13 @@ export function mayStandOn(parent: Node, block: Block, setting: Setting): boolea
   return block.proposer === leaderOf(block.view, certified, setting);
 }
 
-/** C3, C9: one vote a view, views only grow, and none in a view that was given up. */
+/** A replica votes only in its current view, once, and never after its timeout (C3, C9). */
 export function isVotingOpen(view: number, { view: current, lastVoted }: HotStuffState): boolean {
   return view === current && view > lastVoted;
 }
 
 /**
- * safeNode (Algorithm 1), C3: the block stands on the locked one (safety), or its certificate is of a later view
+ * safeNode (Algorithm 1), C3: the block extends the locked one (safety), or its certificate is of a later view
  * (liveness). By views, not heights, since a chain may leave some views out.
  */
 export function safeNode(node: Node, lock: LockedBlock): boolean {
@@ -242,12 +245,12 @@ function extendsLock(node: Node, lock: LockedBlock): boolean {
 
 // ── Views ───────────────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** C22, Bracha amplification: f + 1 gave up on this view, and so somebody honest did. */
+/** If f + 1 replicas timed out in this view, one is honest, so this replica joins them: Bracha's amplification (C22). */
 export function mustJoinTimeout({ timeouts, view, setting }: HotStuffState): boolean {
   return timeoutsFor(view, timeouts) >= weakQuorumOf(setting);
 }
 
-/** C20: the certificate that a quorum of timeouts for `view` makes, or `null`. */
+/** The certificate that a quorum of timeouts for `view` makes, or `null` (C20). */
 export function timeoutsWith(
   view: number,
   { timeouts, setting }: HotStuffState,
@@ -257,7 +260,7 @@ export function timeoutsWith(
   return [...timeouts.values()].filter(({ body }) => body.view === view).slice(0, quorum);
 }
 
-/** Called after every step, mostly without any timeouts, so it makes no list. */
+/** Counts the timeouts for `view`. It runs after every step, so it allocates nothing. */
 function timeoutsFor(view: number, timeouts: ReadonlyMap<ReplicaId, Signed<Timeout>>): number {
   let count = 0;
   for (const { body } of timeouts.values()) if (body.view === view) count++;
@@ -265,7 +268,7 @@ function timeoutsFor(view: number, timeouts: ReadonlyMap<ReplicaId, Signed<Timeo
 }
 
 /**
- * C25: how much longer than usual a view lasts. f leaders may be down, and each costs its own views and the one whose
+ * How much longer than usual a view lasts (C25). f leaders may be down, and each costs its own views and the one whose
  * votes it should have counted. Only further views without a commit show that the timer is too short.
  */
 export function timerFactor({ fruitlessViews, setting }: HotStuffState): number {
@@ -275,22 +278,22 @@ export function timerFactor({ fruitlessViews, setting }: HotStuffState): number 
   return 2 ** Math.min(Math.floor(fruitlessViews / expected), doublingsMax);
 }
 
-/** C25: a cap, so that an attacker of the timer cannot slow a cluster down for ever. */
+/** Caps the exponential backoff, so that an attacker cannot slow a cluster down for ever (C25). */
 const doublingsMax = 5;
 
-/** C25: a commit resets the count, a new view does not. */
+/** The count of failed views after a commit. A commit resets the backoff, while a new view does not (C25). */
 export function fruitlessAfterCommit(_state: HotStuffState): number {
   return 0;
 }
 
 // ── Execution ───────────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** C17: a request that was executed is answered again, and not executed again. */
+/** A request that was executed is answered again, and not executed again (C17). */
 export function execute(service: Service, request: ClientRequest, index: number): RequestOutcome {
   return service.execute(request, index);
 }
 
-// Who leads which view (C28): a function of the view, or of what the chain says, so that all replicas agree.
+// Leader election: a function of the view or of the committed chain, so that all replicas agree (C28).
 
 /**
  * - `round-robin`: each replica leads `views` views in a row
@@ -343,13 +346,13 @@ function lastProposers(tip: Node, count: number): ReplicaId[] {
 
 // What a replica vouches for, which states it accepts from others, and what it may delete (C14, C15).
 
-/** C15: a vote vouches for the checkpoint that the block names, so the voter must have the same one. */
+/** A vote vouches for the checkpoint that the block names, so the voter must have the same one (C15). */
 export function mayVouchFor({ block }: Node, { checkpoints }: HotStuffState): boolean {
   const named = block?.checkpoint;
   return !named || checkpoints.get(named.height) === named.digest;
 }
 
-/** C15: whether the checkpoint's digest is that of these pieces. */
+/** Whether the checkpoint's digest is that of these chunks (C15). */
 export function isVouchedFor(
   pieceDigests: readonly string[],
   { digest }: Pick<Checkpoint, 'digest'>,
@@ -360,8 +363,8 @@ export function isVouchedFor(
 export { isPiece } from '#protocols/shared/kit/certified-state.ts';
 
 /**
- * C14: from which height on blocks are kept, never above the committed one. K below the stable checkpoint, so that a
- * replica that is a little behind needs no state, and all blocks above a state that others fetch.
+ * The lowest height that is not pruned (C14). It is one checkpoint interval below the stable checkpoint, so that a
+ * replica that lags a little needs no state transfer. Blocks above a state that peers are fetching stay too.
  */
 export function keptFrom({ stable, offered, setting }: HotStuffState): number {
   const height = (stable?.height ?? 0) - setting.checkpointEvery;

@@ -18,7 +18,7 @@ import type { Node } from './certificates.ts';
 
 // What an epoch of HotStuff may turn on: who leads which view (C28), and the form of certificates.
 
-/** Views in a row that a steady leader has. */
+/** The number of consecutive views that a steady leader leads. */
 const viewsKept = 4;
 
 const steady: Switch = {
@@ -50,21 +50,21 @@ const aggregates: Switch = {
 
 export const switches: readonly Switch[] = [steady, reputation, aggregates];
 
-/** Lists, unless a switch says otherwise: they name who signed, one by one. */
+/** Certificates are lists of signed votes, unless the switch for aggregates is on. */
 export function certificatesOf(on: readonly string[] = []): CertificateForm {
   return on.includes(aggregates.name) ? 'aggregate' : 'list';
 }
 
-/** Another leader in each view, unless a switch says otherwise. */
+/** The leader changes with each view, unless a switch chooses steady leaders or reputation. */
 export function rotationOf(on: readonly string[] = []): Rotation {
   if (on.includes(reputation.name)) return { type: 'reputation' };
   return { type: 'round-robin', views: on.includes(steady.name) ? viewsKept : 1 };
 }
 
 export interface Setting {
-  /** In the order of the roster. */
+  /** The voters, in the order of the roster. */
   readonly voters: readonly ReplicaId[];
-  /** The place of each voter in that order. */
+  /** Each voter's index in `voters`. */
   readonly places: ReadonlyMap<ReplicaId, number>;
   readonly rotation: Rotation;
   readonly certificates: CertificateForm;
@@ -99,20 +99,20 @@ export function quorumOf({ voters }: Pick<Setting, 'voters'>): number {
   return byzantineQuorum(voters.length);
 }
 
-/** f + 1: at least one of them is honest. */
+/** f + 1: any set of this size includes an honest replica. */
 export function weakQuorumOf({ voters }: Pick<Setting, 'voters'>): number {
   return faultsTolerated(voters.length) + 1;
 }
 
 // The state at a checkpoint as text: everything needed to continue executing, and the block to continue from (C15).
 const stateSchema = v.strictObject({
-  /** The block up to which all was executed. */
+  /** The digest of the last executed block. */
   block: digestSchema,
   height: integerSchema,
   view: integerSchema,
   justifyView: integerSchema,
   commandHeight: integerSchema,
-  /** Commands executed. */
+  /** The number of executed commands. */
   index: integerSchema,
   service: serviceCheckpointSchema,
 });
@@ -122,11 +122,11 @@ type CheckpointState = v.InferOutput<typeof stateSchema>;
 /** The state after the block at `height`. */
 export interface Snapshot extends Pieces {
   readonly height: number;
-  /** What blocks name: {@link stateDigest} of the pieces' digests. */
+  /** The checkpoint digest that blocks carry: {@link stateDigest} of the chunks' digests. */
   readonly digest: string;
 }
 
-/** Covers the digests of all pieces of a state, so that each piece can be checked as it arrives (C15). */
+/** Covers the digests of all chunks of a state, so that each chunk can be checked as it arrives (C15). */
 export function stateDigest(pieceDigests: readonly string[]): string {
   return sha256Hex(`synod/hotstuff/state/1 ${pieceDigests.join(' ')}`);
 }
@@ -146,13 +146,13 @@ export function snapshotOf(node: Node, index: number, service: Service): Snapsho
   return snapshotFrom(height, cutIntoPieces(state));
 }
 
-/** The snapshot at `height` that consists of these pieces, with its digests. */
+/** The snapshot at `height` that consists of these chunks, with its digests. */
 export function snapshotFrom(height: number, pieces: readonly string[]): Snapshot {
   const held = withDigests(pieces);
   return { height, digest: stateDigest(held.pieceDigests), ...held };
 }
 
-/** The state in the pieces, or `null` if no replica can have written them. */
+/** Parses the state in a snapshot's chunks; `null` if it is malformed. */
 export function parseState({ height, pieces }: Snapshot): CheckpointState | null {
   const state = parseSlices(stateSchema, pieces);
   return state?.height === height ? state : null;

@@ -42,56 +42,56 @@ export interface StableCheckpoint extends Checkpoint {
 export type OfferedCheckpoint = Omit<StableCheckpoint, 'snapshot'>;
 
 export interface Fetching {
-  /** The block of the open question: certified, but not here. */
+  /** The digest of the requested block, which is certified but missing here. */
   block: string;
   /** The blocks above this height are requested. */
   above: number;
-  /** Turns that have brought nothing, since the last new block or state. */
+  /** Fetch attempts that have brought nothing, since the last new block or state. */
   failures: number;
-  /** The height of the last new block that has come since the open question; `null` if none has. */
+  /** The height of the last new block received since the current request; `null` if there is none. */
   reached: number | null;
-  /** It has installed no state yet. After one it needs blocks, or it might never get level while people write. */
+  /** Whether a snapshot is welcome instead of blocks. Only the first is, or a replica might never catch up under load. */
   takesState: boolean;
-  /** The `downloadProgress` when that turn began. */
+  /** The progress of the state transfer when the current peer was first asked. */
   piecesAtTurn: number;
-  /** Of each replica the last offer whose list of pieces has not come yet. */
+  /** Each peer's last offered checkpoint, until its list of chunk digests arrives. */
   readonly offers: Map<ReplicaId, OfferedCheckpoint>;
-  /** The states that are sent instead if the blocks are deleted (C15). */
+  /** The state transfers in progress. Peers send a state if they have pruned the requested blocks (C15). */
   readonly downloads: Downloads<OfferedCheckpoint>;
 }
 
 export interface HotStuffState {
   readonly self: ReplicaId;
   readonly setting: Setting;
-  /** Why it stopped signing: it saw its fault model violated. `null` if it did not. */
+  /** Why this replica stopped signing after it saw the fault model violated; `null` while it runs. */
   stopped: string | null;
 
   /** One above the highest view that is proven to have ended; never decreases. */
   view: number;
   /** Durable with the vote (C3). The highest certificate known (C4). */
   highQC: Certificate;
-  /** The block that it is for, `null` if that is not here yet. */
+  /** The block that `highQC` certifies; `null` while that block is missing. */
   head: Node | null;
-  /** Durable. The highest commit certificate, where there are phases: it ended its view. */
+  /** Durable. The highest commit certificate. Only basic HotStuff has these. */
   decided: Certificate | null;
   /** Durable. The timeout certificate of the previous view; `null` if a certificate ended that view or a later one. */
   highTC: TimeoutCertificate | null;
-  /** Durable. No vote is given in this view or below any more (C3, C9). */
+  /** Durable. The replica votes for no further block in this view or an earlier one (C3, C9). */
   lastVoted: number;
-  /** Durable, whole: its last vote, which it only repeats unchanged (C11). */
+  /** Durable. The replica's last vote, stored in full so that it can be resent unchanged (C11). */
   vote: Vote | null;
-  /** Durable with the vote (C5). */
+  /** Durable, in one write with the vote. The block that this replica is locked on (C5). */
   lock: LockedBlock;
-  /** Durable, whole: its last timeout. */
+  /** Durable. The last timeout that this replica signed. */
   timeout: Timeout | null;
   /** Durable. View of its last proposal; 0 before the first. */
   proposed: number;
 
   /** By digest: all blocks whose ancestors are here too, down to the lowest one that is kept. */
   readonly nodes: Map<string, Node>;
-  /** The last {@link blocksMax} of them, in the order they arrived, for screens. */
+  /** The last {@link blocksMax} blocks, in the order of their arrival, for screens. */
   readonly newest: Node[];
-  /** The last {@link tcsMax} certificates of timeouts that moved it to a new view, for screens. */
+  /** The last {@link tcsMax} timeout certificates that moved this replica to a new view, for screens. */
   readonly newestTCs: TimeoutCertificate[];
   /** The lowest block that is kept; committed. */
   root: Node;
@@ -110,7 +110,7 @@ export interface HotStuffState {
   readonly checkpoints: Map<number, string>;
   /** Commands executed so far. */
   index: number;
-  /** The first proposal received in `view`, and whether the others were told of it (`showProposalIfOther`). */
+  /** The first proposal received in `view`, and whether it was relayed to expose an equivocating leader. */
   heard: {
     readonly view: number;
     readonly digest: string;
@@ -120,24 +120,24 @@ export interface HotStuffState {
   /** At most one proposal, of `view`, that waits for its parent (C12). */
   suspended: Suspended | null;
 
-  /** With phases: the last view whose leader got a NEW-VIEW from this replica. */
+  /** In basic HotStuff: the last view whose leader got a NEW-VIEW from this replica. */
   newViewSentFor: number;
-  /** With phases: the last view that each voter said it has entered. */
+  /** In basic HotStuff: the last view that each voter said it has entered. */
   readonly newViews: Map<ReplicaId, number>;
-  /** Of each voter the one of the highest view (K11). */
+  /** Each voter's vote of its highest view. Keeping only one bounds the memory (K11). */
   readonly votes: Map<ReplicaId, Signed<Vote>>;
   /** The vote whose shares the host is combining; `null` if there is none. */
   asked: Vote | null;
   /** Voters that signed a false share. No honest voter does, so their votes no longer count here. */
   readonly falseSharers: Set<ReplicaId>;
-  /** Of each voter the first timeout of its highest view (K11). */
+  /** Each voter's first timeout of its highest view (K11). */
   readonly timeouts: Map<ReplicaId, Signed<Timeout>>;
 
   /** Requests known and not executed. Those of abandoned branches are among them (C18). */
   readonly requests: RequestPool;
-  /** The highest view in which each voter was heard, itself among them. */
+  /** The highest view that each voter has reported, including this replica. */
   readonly positions: Map<ReplicaId, number>;
-  /** Whether the timer runs after which replicas that seem to be behind are asked where they are. */
+  /** Whether the timer for polling lagging replicas is running. */
   awaitsLaggards: boolean;
   /** The view for which the timer runs; `null` if it does not. */
   timedView: number | null;
@@ -148,18 +148,18 @@ export interface HotStuffState {
   /** The replica that is asked for missing blocks, or was asked last (K23). */
   helper: ReplicaId;
   readonly turns: Turns;
-  /** Recent answers to others (K11). */
+  /** Recent responses to each peer, for the rate limit (K11). */
   readonly answered: Answered;
 }
 
 export type HotStuffEffect = Effect<HotStuffMessage, HotStuffNote>;
 
-/** One replica at work: what its handlers share. */
+/** What the handlers of one replica share. */
 export interface HotStuff {
   readonly state: HotStuffState;
   readonly context: ReplicaContext;
   readonly rules: Rules;
-  /** Of the event being handled, in order. */
+  /** The effects of the event that is being handled, in order. */
   effects: HotStuffEffect[];
 }
 
@@ -213,7 +213,7 @@ export function othersThan({ self, setting }: Readonly<HotStuffState>): ReplicaI
   return setting.voters.filter((id) => id !== self);
 }
 
-/** Must be called whenever the highest certificate changes or blocks are deleted. */
+/** Looks up the block of `highQC`. Must be called whenever that certificate changes or blocks are pruned. */
 export function findHead(state: HotStuffState): void {
   state.head = state.nodes.get(state.highQC.block) ?? null;
 }
@@ -231,12 +231,12 @@ function holdersIn(state: Readonly<HotStuffState>): ReplicaId[] {
   return missing ? signersOf(missing, state.setting).filter((id) => id !== state.self) : [];
 }
 
-/** The holder of the missing block whose turn follows that of the helper. */
+/** The next peer, in round-robin order, that holds the missing block. */
 export function nextHelper(state: Readonly<HotStuffState>): ReplicaId {
   return helperAfter(state.helper, state.setting.voters, holdersIn(state));
 }
 
-/** The helper if it holds the missing block, otherwise the next one. */
+/** The current peer if it holds the missing block, otherwise the next one that does. */
 export function findHelper(state: Readonly<HotStuffState>): ReplicaId {
   return holdersIn(state).includes(state.helper) ? state.helper : nextHelper(state);
 }

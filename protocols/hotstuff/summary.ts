@@ -30,19 +30,19 @@ import { isLaterPhase, leaderOf } from './rules.ts';
 import { beginningOf, type HotStuffState } from './state.ts';
 import { quorumOf } from './setting.ts';
 
-/** Blocks in a summary: about what a picture has room for, with some branches. */
+/** The most blocks in a summary: about as many as the picture of the tree can show. */
 export const blocksMax = 12;
-/** Certificates of timeouts in a summary: of the gaps among so many blocks. */
+/** The most timeout certificates in a summary. They explain the gaps between the views of its blocks. */
 export const tcsMax = 4;
-/** Leaders in a summary: of the view, and of the next three. */
+/** A summary names the leaders of the current view and of the next three. */
 export const leadersMax = 4;
 
-/** What votes are for: `generic` where one vote serves all phases, of different blocks. */
+/** The phase of a vote. The chained variants have only `generic` votes. */
 const phase = v.picklist(['generic', 'prepare', 'pre-commit', 'commit']);
 
 const step = { view: integerSchema, block: shortDigestSchema };
 const stepSchema = v.strictObject(step);
-/** A block, by where it is proposed. */
+/** Identifies a block by its view and its short digest. */
 export type StepSummary = Frozen<v.InferOutput<typeof stepSchema>>;
 
 const votesSummarySchema = v.strictObject({ phase, ...step, signers: placesSchema });
@@ -51,21 +51,21 @@ export type VotesSummary = Frozen<v.InferOutput<typeof votesSummarySchema>>;
 
 const blockSchema = v.strictObject({
   digest: shortDigestSchema,
-  /** The block that it stands on, and that block's view. */
+  /** The digest of the parent block. */
   parent: shortDigestSchema,
   parentView: integerSchema,
   view: integerSchema,
-  /** Blocks from genesis to here, itself included. */
+  /** The block's distance from the genesis block. */
   height: integerSchema,
-  /** Its place. */
+  /** The proposer's index in the roster. */
   proposer: integerSchema,
-  /** Empty for an empty block. */
+  /** The block's commands, in short. */
   batch: batchSummarySchema,
-  /** Of the last phase in which this replica holds one; `null` if it holds none. */
+  /** The block's certificate of the latest phase that this replica holds; `null` if it holds none. */
   certificate: v.nullable(v.strictObject({ phase, signers: placesSchema })),
   /** Committed, and so executed, by this replica. */
   committed: v.boolean(),
-  /** It came with its signed proposal, and was not fetched. */
+  /** Set if the block came with its signed proposal, and was not fetched. */
   heard: v.exactOptional(v.literal(true)),
 });
 
@@ -74,7 +74,7 @@ export type BlockSummary = Frozen<v.InferOutput<typeof blockSchema>>;
 const timeoutsSchema = v.strictObject({
   view: integerSchema,
   signers: placesSchema,
-  /** View of the highest certificate that they name. */
+  /** The view of the highest certificate that these timeouts name. */
   highView: integerSchema,
 });
 
@@ -82,13 +82,13 @@ const timeoutsSchema = v.strictObject({
 export type TimeoutsSummary = Frozen<v.InferOutput<typeof timeoutsSchema>>;
 
 export const detailSchema = v.strictObject({
-  /** Votes that make a certificate, timeouts that end a view. */
+  /** The number of votes in a QC, and of timeouts in a TC. */
   quorum: integerSchema,
-  /** The view it is in. */
+  /** The replica's current view. */
   view: integerSchema,
-  /** Places of the leaders of that view and the next ones, as far as they are known. */
+  /** The roster indices of the leaders of this view and the next ones, as far as they are known. */
   leaders: v.pipe(v.array(integerSchema), v.maxLength(leadersMax)),
-  /** Those that came last, oldest first. */
+  /** The most recently received blocks, oldest first. */
   blocks: v.pipe(v.array(blockSchema), v.maxLength(blocksMax)),
   highQC: votesSummarySchema,
   lock: stepSchema,
@@ -98,23 +98,22 @@ export const detailSchema = v.strictObject({
   vote: v.nullable(v.strictObject({ phase, ...step })),
   /** The votes of the highest view that are no certificate yet, if it collects any. */
   collected: v.nullable(votesSummarySchema),
-  /** Of the highest view in which it holds any: that view may be over. */
+  /** The timeouts of the highest view for which the replica holds any. That view may be over. */
   timeouts: v.nullable(timeoutsSchema),
   /** The last certificates of timeouts that moved it to another view, oldest first. */
   tcs: v.pipe(v.array(timeoutsSchema), v.maxLength(tcsMax)),
-  /** Nothing is to be committed: no timer runs. */
+  /** Whether the chain is idle: nothing waits to be committed, and no view timer runs. */
   resting: v.boolean(),
 });
 
 /** What one replica holds of the tree. */
 export type TreeSummary = Frozen<v.InferOutput<typeof detailSchema>>;
 
-/** Of a HotStuff replica's summary. */
+/** The block tree in a HotStuff replica's summary. */
 export function treeOf({ detail }: ReplicaSummary): TreeSummary | null {
   return (detail as TreeSummary | undefined) ?? null;
 }
 
-// A HotStuff replica and its messages as a screen shows them.
 
 /** The log is the branch of the highest certificate up to its last block with commands; heights are its indices. */
 export function summarize(state: Readonly<HotStuffState>): ReplicaSummary {
@@ -145,7 +144,7 @@ export function summarize(state: Readonly<HotStuffState>): ReplicaSummary {
   };
 }
 
-/** The view and the leader to show. While the chain rests, this is the last proposer, although its view has ended. */
+/** The view and the leader to show. While the chain is idle, this is the last proposer, although its view has ended. */
 function leadershipOf(state: Readonly<HotStuffState>): { view: number; leader: ReplicaId } {
   const { view, setting, timedView, heard } = state;
   const beginning = beginningOf(state);
@@ -155,7 +154,7 @@ function leadershipOf(state: Readonly<HotStuffState>): { view: number; leader: R
   return { view, leader: leaderOf(view, beginning, setting) };
 }
 
-/** Without the empty blocks that push the last commands. */
+/** The newest blocks up to `tip` as log entries, without the trailing empty blocks. */
 function entriesUpTo(tip: Node): EntrySummary[] {
   const entries: EntrySummary[] = [];
   for (let node: Node | null = tip; node?.block; node = node.parent) {
@@ -207,7 +206,7 @@ export function summarizeMessage(message: HotStuffMessage): MessageSummary {
   }
 }
 
-// What a replica holds of the tree, as a screen draws it. Bounded, and made in as many steps however long the chain is.
+// The block tree for screens. Its size, and the time to build it, do not depend on the length of the chain.
 
 type State = Readonly<HotStuffState>;
 
@@ -233,7 +232,7 @@ const stepOf = ({ view, block }: StepSummary): StepSummary => {
   return { view, block: shortDigest(block) };
 };
 
-/** Places of distinct voters, ascending. */
+/** The roster indices of these signers, ascending and without duplicates. */
 function placesOf(signers: readonly ReplicaId[], { setting }: State): number[] {
   return setting.voters.flatMap((id, place) => (signers.includes(id) ? [place] : []));
 }
@@ -246,7 +245,7 @@ function ballotOf(
   return { phase, ...stepOf({ view, block }), signers: placesOf(signers, state) };
 }
 
-/** Where reputation decides, the next leader depends on what is certified until then. */
+/** The upcoming leaders. With leaders by reputation, only the current one is known. */
 function leadersFrom(state: State): number[] {
   const { view, setting } = state;
   const known = setting.rotation.type === 'round-robin' ? leadersMax : 1;
@@ -263,7 +262,7 @@ function blocksOf(state: State): BlockSummary[] {
   const certificates = new Map<string, Certificate>();
   for (const { block } of newest) if (block) certificates.set(block.justify.block, block.justify);
   for (const qc of [highQC, decided]) if (qc) certificates.set(qc.block, qc);
-  // Blocks older than this walk reaches are left out.
+  // Collects the newest committed blocks. The summary leaves out all that lies below them.
   const done = new Set<Node>();
   let lowest: Node = committed;
   for (let node: Node | null = committed; node && done.size < 2 * blocksMax; node = node.parent) {
@@ -353,7 +352,7 @@ type Occasion =
   /** All replicas give up on one view. */
   | 'timeout';
 
-/** For `n` voters, all of them up. */
+/** The expected message counts for `n` voters that are all up. */
 export function messagesPer(occasion: Occasion, n: number): MessageCounts<HotStuffMessage> {
   const others = n - 1;
   switch (occasion) {
@@ -383,7 +382,7 @@ class Sorter implements CountSorter<HotStuffMessage> {
   readonly #sent = new Map<string, Deduplicator>();
 
   begin(): void {
-    // A message of HotStuff says by itself what it is for.
+    // HotStuff's messages can be classified without knowing what caused them.
   }
 
   sort(to: ReplicaId, message: HotStuffMessage): string {
@@ -441,11 +440,11 @@ const formula = (text: string, occasion: Occasion): CountFormula => ({
   perDecision: (n) => messagesPer(occasion, n),
 });
 
-/** By heights: blocks of failed views are not in the chain, and their messages add to the cost of the others. */
+/** Counts decisions by height, so the messages of failed views add to the cost of the blocks in the chain. */
 const decided: Counts<HotStuffMessage>['decided'] = (summary) =>
   Math.max(0, ...(treeOf(summary)?.blocks ?? []).map(({ height }) => height));
 
-/** Where each block has one round of votes: chained, and Jolteon. */
+/** The message counts of chained HotStuff and Jolteon: one round of votes for each block. */
 export const chainCounts: Counts<HotStuffMessage> = {
   kinds: kindsNamed('PROPOSAL', 'VOTE'),
   apart,
@@ -454,7 +453,7 @@ export const chainCounts: Counts<HotStuffMessage> = {
   sorter: () => new Sorter(),
 };
 
-/** Where each has three, and the leader shows what it counted. */
+/** The message counts of basic HotStuff: three rounds of votes, each followed by its certificate. */
 export const phaseCounts: Counts<HotStuffMessage> = {
   kinds: kindsNamed('PROPOSAL', 'VOTE', 'PRE-COMMIT', 'COMMIT', 'DECIDE', 'NEW-VIEW'),
   apart,

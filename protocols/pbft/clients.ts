@@ -23,7 +23,7 @@ export function onRequest(pbft: Pbft, messages: readonly ClientMessage[]): void 
   if (!leads(pbft.state)) forward(pbft, fresh);
 }
 
-/** P14: this replica also waits for the requests of a batch proposed for slot `n`, whoever sent them to the primary. */
+/** Adds the requests of a proposed batch to the pending ones, so that the request timer covers them too (P14). */
 export function waitForBatch(pbft: Pbft, n: number, batch: Batch): void {
   const { requests, queue, executed } = pbft.state;
   // A new view proposes executed slots again. A request that the client table refused there has no outcome (T10).
@@ -36,26 +36,18 @@ export function waitForBatch(pbft: Pbft, n: number, batch: Batch): void {
   }
 }
 
-/**
- * Our addition to §4.1 (P3): only the primary takes requests from other replicas. Otherwise a liar could make the backups
- * wait for one that the primary has never seen.
- */
 export function onForwardedRequests(pbft: Pbft, requests: readonly SignedRequest[]): void {
   const { view, setting, self } = pbft.state;
   if (primaryOf(view, setting) === self) onForwarded(pbft, requests);
 }
 
-/**
- * P14, T10: once `executed` has served a stranger, a backup waits for no other. Made-up keys can fill the strangers'
- * places at an honest primary, which then refuses what the backup forwards. A real client sends its request again.
- */
 export function releaseStrangers({ state, context }: Pbft, executed: Batch): void {
   if (leads(state) || !state.requests.holdsAnyOf(strangers)) return;
   const isServed = executed.some(({ client }) => context.service.shareOf(client) === strangers);
   if (isServed) state.requests.deleteAllOf(strangers);
 }
 
-/** P3: a backup forwards requests to the primary. */
+/** A backup forwards requests to the primary (P3). */
 export function forward(pbft: Pbft, requests: readonly SignedRequest[]): void {
   const { state } = pbft;
   const primary = primaryOf(state.view, state.setting);
@@ -65,8 +57,8 @@ export function forward(pbft: Pbft, requests: readonly SignedRequest[]): void {
 // Read-only requests (§5.1): they are not ordered; every replica answers from its committed state.
 
 /**
- * Keeps the reads of this replica's own clients until its state is new enough (§5.1). A client without an
- * answer has the read ordered after a while.
+ * Queues read-only requests until this replica's state is new enough to answer them (§5.1). A client that gets no answer
+ * resends its read as an ordered request.
  */
 function onQueries(pbft: Pbft, queries: readonly ClientQuery[]): void {
   const { state, rules } = pbft;
@@ -101,7 +93,7 @@ function answerRead({ state, context, effects }: Pbft, { query }: WaitingRead): 
   effects.push({ type: 'reply', to: query.client, reply: { type: 'read', ...reply } });
 }
 
-/** After a restart this replica must have executed as much again before it answers a read. */
+/** Persists the last executed slot. After a restart, the replica answers no read until it has reached that slot again. */
 export function noteExecuted({ state, effects }: Pbft, n: number): void {
   if (!state.setting.readOnly) return;
   effects.push({ type: 'persist', writes: [executedWrite(n)] });

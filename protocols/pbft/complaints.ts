@@ -10,7 +10,7 @@ import { setViewTimer, timers } from './pacemaker.ts';
 import { primaryOf } from './setting.ts';
 import type { Overdue, Pbft } from './state.ts';
 
-/** P24: complains, and waits on. Each further timeout repeats the complaint, because it may be lost. */
+/** Sends a complaint and restarts the timer. Each further timeout resends it, because it may be lost (P24). */
 export function complain(pbft: Pbft, overdue: Overdue): void {
   const { state, effects } = pbft;
   const isChangingView = overdue === 'new view';
@@ -31,7 +31,7 @@ export function sendComplaint(pbft: Pbft): void {
   sendToAll(pbft, { type: 'COMPLAINT', statement });
 }
 
-/** P26: ends this replica's complaint once its wait is over. Returns whether it did, so that the others must be told. */
+/** Withdraws this replica's complaint once its wait is over (P26). If it returns `true`, the caller tells the others. */
 export function withdrawComplaintIfServed({ state, rules, effects }: Pbft): boolean {
   if (state.overdue === null || state.stopped !== null || rules.isStillOverdue(state)) return false;
   state.overdue = null;
@@ -40,7 +40,7 @@ export function withdrawComplaintIfServed({ state, rules, effects }: Pbft): bool
   return true;
 }
 
-/** Keeps a complaint that counts. Returns f + 1 complaints for its view, or `null` while there are fewer (P24). */
+/** Records a valid complaint. Returns f + 1 complaints for its view, or `null` while there are fewer (P24). */
 export function collectComplaint(
   { state, rules }: Pbft,
   from: ReplicaId,

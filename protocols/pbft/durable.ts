@@ -1,9 +1,8 @@
 /**
- * What PBFT keeps on disk: `view`, its own `viewChange` to it, the `newView` that installed it, and V of the NEW-VIEW
- * that it sent itself. By sequence number: accepted `pre`-prepares, `batch`es and `prepared` certificates. `executed` is
- * the last executed slot, kept only if reads need it. The pre-prepare determines this replica's PREPARE,
- * and the certificate its COMMIT, so it sends the same again after a restart (P22). `complaints` are the last f + 1 that
- * made it leave a view (P25).
+ * PBFT's records on disk: the view, this replica's own VIEW-CHANGE and NEW-VIEW, the NEW-VIEW that installed the view,
+ * and the f + 1 complaints that made it leave a view. Each slot has its pre-prepare, its batches and its prepared
+ * certificate. These determine the replica's PREPARE and COMMIT, so it cannot equivocate after a restart (P22). The last
+ * executed slot is stored only if read-only requests are on.
  */
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
@@ -44,7 +43,7 @@ export function complaintsWrite(certificate: readonly Signed<Complaint>[]): Writ
   return putWrite('complaints', certificate);
 }
 
-/** Writes only V of this replica's own NEW-VIEW: O follows from it (P17). */
+/** Stores only the view changes (V) of this replica's own NEW-VIEW, because its pre-prepares (O) follow from them. */
 export function newViewSaidWrite({ view, viewChanges }: NewView): Write {
   return putWrite('newViewSaid', { view, viewChanges });
 }

@@ -20,7 +20,7 @@ const notPrimary = 'it is not the primary of that view';
 const laterView = countField('view 1', 'view #', '');
 
 const events = {
-  /** By the primary, also for what a new view takes over from the view before. */
+  /** Emitted by the primary, also for slots that a new view proposes again. */
   proposed: event(
     'plain',
     {
@@ -152,7 +152,7 @@ const events = {
     '{who} begins view {view} as its primary: a quorum asks for it[. It re-proposes {slots} that may be committed]',
     { rule: 'P17', leads: 'view' },
   ),
-  /** `leads`: the replica is the primary itself; `newViewSaid` has told so. */
+  /** `leads` is set on the new primary. It gets no sentence, because `newViewSaid` has reported the view. */
   viewEntered: event(
     'plain',
     { view: number, primary: replica, leads: flag(null, '') },

@@ -1,4 +1,4 @@
-/** Evidence in the signed statements of PBFT, and the search for the liars after a fork. */
+/** Evidence in the signed statements of PBFT, and the search for the culprits after a fork. */
 import * as v from 'valibot';
 import { StatementWatch, type WatchRules } from '#protocols/shared/kit/evidence/evidence-watch.ts';
 import {
@@ -32,7 +32,7 @@ import { doubleCheckpoint } from '#protocols/shared/slots/evidence.ts';
 import { detailOf } from './summary.ts';
 import { shortDigest as short } from '#protocols/shared/kit/encoding/digest.ts';
 
-/** All statements inside one, itself last. A view change contains certificates, which others signed. */
+/** Yields the statements nested in `statement`, such as the votes in a VIEW-CHANGE, and then `statement` itself. */
 function* statementsIn(statement: Signed<PbftStatement>): Generator<Signed<PbftStatement>, void> {
   const { body } = statement;
   if (body.kind === 'VIEW-CHANGE') yield* insideViewChange(body);
@@ -59,7 +59,7 @@ function* insideNewView({ viewChanges, prePrepares }: NewView): Generator<Signed
 // Statements that convict on their own: a view change with invalid certificates (E5), and a new view that does not
 // follow from its view changes (E4). Both are checked by the rules of honest replicas, from the statement alone.
 
-/** P16: every certificate in it must be valid, signatures included. An honest signer checks them first. */
+/** An honest replica verifies each certificate, with its signatures, before it puts it into a VIEW-CHANGE (P16). */
 const badViewChange: EvidenceKind<PbftStatement> = {
   id: 'E5',
   title: 'a view change with an invalid certificate',
@@ -71,7 +71,7 @@ const badViewChange: EvidenceKind<PbftStatement> = {
   },
 };
 
-/** P17: V must be a quorum of valid view changes, and O must follow from them. */
+/** An honest primary derives the pre-prepares of its NEW-VIEW from a quorum of valid view changes (P17). */
 const badNewView: EvidenceKind<PbftStatement> = {
   id: 'E4',
   title: 'a new view that does not follow from its view changes',
@@ -155,7 +155,7 @@ function twoOf<K extends KindName>(
 const digestsOf = (first: Slotted, second: Slotted): string =>
   `${short(first.digest)} and ${short(second.digest)}`;
 
-/** P4, PI7: the primary assigns a sequence number once, and stores its pre-prepare before sending it. */
+/** The primary assigns a sequence number once, and stores its pre-prepare before sending it (P4, PI7). */
 const doubleProposal: Kind = {
   id: 'E1',
   title: 'two proposals for one slot',
@@ -168,7 +168,7 @@ const doubleProposal: Kind = {
 };
 
 /**
- * PI7: in each (v, n) a replica votes for one digest. It sends PREPARE (as primary: PRE-PREPARE) for one digest only,
+ * In each (v, n) a replica votes for one digest (PI7). It sends PREPARE (as primary: PRE-PREPARE) for one digest only,
  * and COMMIT only for what it prepared. So two votes of different kinds convict as well.
  */
 export const doubleVote: Kind = {
@@ -190,7 +190,7 @@ export const doubleVote: Kind = {
   },
 };
 
-/** P17, P22: a NEW-VIEW is stored before it is first sent, and repeated unchanged. */
+/** A NEW-VIEW is stored before it is first sent, and repeated unchanged (P17, P22). */
 const doubleNewView: Kind = {
   id: 'E6',
   title: 'two new views of one view',
@@ -204,7 +204,7 @@ const doubleNewView: Kind = {
 };
 
 /**
- * P8, P15: a replica that signs COMMIT(v, n, d) has prepared it. Every later view change of it must show that, until a
+ * A replica that signs COMMIT(v, n, d) has prepared it (P8, P15). Every later view change of it must show that, until a
  * checkpoint covers n or a certificate of a higher view, with any digest, replaces it.
  */
 const omission: Kind = {
@@ -221,7 +221,7 @@ const omission: Kind = {
   },
 };
 
-/** P22: a replica sends one VIEW-CHANGE for each view, unchanged even after a restart. */
+/** A replica sends one VIEW-CHANGE for each view, unchanged even after a restart (P22). */
 const doubleViewChange: Kind = {
   id: 'E8',
   title: 'two view changes to one view',
@@ -247,7 +247,7 @@ function isOfSlot(body: PbftStatement): body is InSlot {
   return 'view' in body && 'digest' in body;
 }
 
-/** The same slot of one view, and another digest. */
+/** Whether two statements name different digests for the same view and slot. */
 function contradict(first: InSlot, second: InSlot): boolean {
   return first.view === second.view && first.n === second.n && first.digest !== second.digest;
 }
@@ -322,7 +322,7 @@ export const pbftAccountability: Accountability<PbftStatement> = {
   whoLied,
 };
 
-/** An honest replica makes only one statement on each topic (PI7). */
+/** A key for detecting equivocation: an honest replica signs only one statement for each key (PI7). */
 function topicOf(body: PbftStatement): string {
   switch (body.kind) {
     case 'PRE-PREPARE':
@@ -338,7 +338,7 @@ function topicOf(body: PbftStatement): string {
   }
 }
 
-/** P9: COMMITs of a quorum of distinct voters, for one view, slot and digest. */
+/** Checks that a certificate has COMMITs of a quorum of distinct voters, for one view, slot and digest (P9). */
 function certificateProblem(
   certificate: DecisionCertificate<PbftStatement>,
   { voters }: VerificationContext,
@@ -359,7 +359,7 @@ function certificateProblem(
   return signers.size < needed ? `${signers.size} signers, and it takes ${needed}` : null;
 }
 
-/** PI1: only one digest can be decided in a slot, in any view. */
+/** Only one digest can be decided in a slot, in any view (PI1). */
 function conflictOf(
   [first]: DecisionCertificate<PbftStatement>,
   [second]: DecisionCertificate<PbftStatement>,
@@ -371,7 +371,7 @@ function conflictOf(
 
 type Statements = readonly Signed<PbftStatement>[];
 
-/** Names the liars behind two contradicting commit certificates. The README's "After a fork" lists the cases. */
+/** Names the culprits behind two contradicting commit certificates. The README's "After a fork" lists the cases. */
 function whoLied(
   certificates: readonly [DecisionCertificate<PbftStatement>, DecisionCertificate<PbftStatement>],
   atHand: Iterable<Signed<PbftStatement>>,
@@ -457,7 +457,7 @@ function dropsDecision({ viewChanges, prePrepares }: NewView, { n, digest }: Com
   return prePrepares.find(({ body }) => body.n === n)?.body.digest !== digest;
 }
 
-/** The evidence found so far, one piece for each accused member. */
+/** The evidence found so far, at most one proof for each accused member. */
 class FoundEvidence {
   readonly #verification: VerificationContext;
   readonly #byMember = new Map<string, Evidence<PbftStatement>>();
@@ -484,7 +484,7 @@ class FoundEvidence {
     return badNewView.convicts([newView], this.#verification) !== null;
   }
 
-  /** Compares each of `statements` with every statement in `atHand` by the same signer. */
+  /** Compares each of `statements` with every statement in `transcript` by the same signer. */
   against(statements: Statements, atHand: Statements): void {
     for (const [a, b] of pairsBySigner(statements, atHand)) this.add([a, b]);
   }

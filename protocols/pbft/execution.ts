@@ -10,7 +10,7 @@ import { answerReads, noteExecuted, releaseStrangers } from './clients.ts';
 import type { Commit } from './messages.ts';
 import { batchOf, type Pbft, type PbftState, type Slot, slotAt } from './state.ts';
 
-/** P10, §4.2: executes committed slots once, in the order of sequence numbers, and answers the clients. */
+/** Executes committed slots once, in the order of sequence numbers, and answers the clients (§4.2; P10). */
 export function executeReady(pbft: Pbft): void {
   const { state, rules } = pbft;
   for (;;) {
@@ -23,7 +23,7 @@ export function executeReady(pbft: Pbft): void {
     const waiting = state.requests.size;
     noteExecuted(pbft, slot.n);
     executeSlot(pbft, decision.digest, batch, outcomes);
-    // P19: a waiting request was executed in this view, which is progress.
+    // A waiting request was executed in this view, which is progress (P19).
     if (state.requests.size < waiting && state.active) {
       state.fruitlessViewChanges = rules.fruitlessAfterProgress(state);
     }
@@ -36,7 +36,7 @@ export function executeReady(pbft: Pbft): void {
 }
 
 /**
- * Decides a slot by a quorum of commits that any replica has passed on. Returns `false` if the proof is invalid. Our
+ * Decides a slot by a quorum of commits that any replica has relayed. Returns `false` if the proof is invalid. Our
  * addition, for replicas that are behind; it is safe by §4.5.1 (P9, P12).
  */
 export function onDecided(pbft: Pbft, commits: readonly Signed<Commit>[], batch: Batch): boolean {
@@ -54,7 +54,7 @@ export function onDecided(pbft: Pbft, commits: readonly Signed<Commit>[], batch:
   return true;
 }
 
-/** More than f liars can commit two batches in one slot. A replica that decided one of them stops signing. */
+/** More than f Byzantine replicas can commit two batches in one slot. A replica that decided one of them stops signing. */
 export function contradicts(pbft: Pbft, slot: Slot, digest: string): boolean {
   if (!slot.decision || slot.decision.digest === digest) return false;
   stopSigning(pbft, `another batch than the committed one is proposed for slot ${slot.n}`);
@@ -87,7 +87,7 @@ function confirmTentative(pbft: Pbft, committed: string): readonly RequestOutcom
   return endTentative(pbft, committed);
 }
 
-/** This replica leaves its view, so it undoes tentative execution. */
+/** Undoes tentative execution. Called when this replica leaves its view. */
 export function rollBack(pbft: Pbft): void {
   endTentative(pbft, null);
 }

@@ -1,4 +1,4 @@
-/** The prose of PBFT’s page. */
+/** The text of PBFT’s page. */
 import type { Guide } from '#protocols/shared/contract/display/guide.ts';
 
 export const pbftGuide: Guide = {

@@ -27,7 +27,7 @@ export interface PrePrepare {
   readonly view: number;
   /** Sequence number, from 1. */
   readonly n: number;
-  /** Of the batch: 64 hex digits. The empty batch is the null request. */
+  /** The digest of the batch, as 64 hex digits. The empty batch is the null request. */
   readonly digest: string;
 }
 
@@ -62,7 +62,7 @@ export interface ViewChange {
   readonly stable: number;
   /** C: a quorum of checkpoints that proves `stable`; empty for 0. */
   readonly checkpoints: readonly Signed<Checkpoint>[];
-  /** P: what prepared above `stable`, at most one for each sequence number, ascending. */
+  /** P: the prepared certificates above `stable`, at most one for each sequence number, ascending. */
   readonly prepared: readonly PreparedCertificate[];
 }
 
@@ -72,11 +72,11 @@ export interface NewView {
   readonly view: number;
   /** V: a quorum of view changes to `view`, its own included. */
   readonly viewChanges: readonly Signed<ViewChange>[];
-  /** O: ascending, without gaps. */
+  /** O: the pre-prepares that the new view begins with, ascending and without gaps. */
   readonly prePrepares: readonly Signed<PrePrepare>[];
 }
 
-/** Its signer has waited too long in the view before `view`, but has not left it (P24). Not in the paper. */
+/** Says that the signer timed out in the view before `view`, but still votes there. Not in the paper (P24). */
 export interface Complaint {
   readonly kind: 'COMPLAINT';
   /** The view that the signer wants, from 1. */
@@ -124,20 +124,20 @@ export type PbftMessage =
   | FetchBatch
   | SlotMessage;
 
-// Messages that find out what another replica lacks, and deliver it. They are not signed: their content proves itself.
+// Retransmission. These messages are unsigned, because the receiver can verify the statements and batches that it gets.
 
 /** Says what the sender has, so that others send what it lacks. The numbers are unsigned and have no other effect. */
 export interface Status {
   readonly type: 'STATUS';
   readonly view: number;
-  /** `false` while it changes the view. */
+  /** `false` while the sender is in a view change. */
   readonly active: boolean;
   readonly stable: number;
   readonly executed: number;
   /** Slots above `executed` whose pre-prepare it accepted in `view`; `prepared`: those that also prepared there. */
   readonly prePrepared: readonly number[];
   readonly prepared: readonly number[];
-  /** Only while it changes the view: the seats, from 0, whose VIEW-CHANGE for `view` it has. */
+  /** Only during a view change: the roster indices of the replicas whose VIEW-CHANGE for `view` the sender holds. */
   readonly viewChanges?: readonly number[];
   /** This is an answer to a STATUS, so it gets no STATUS back. */
   readonly reply: boolean;

@@ -25,7 +25,7 @@ import { relevanceOfCheckpoint } from '#protocols/shared/slots/checkpoints.ts';
 import { primaryOf } from './setting.ts';
 import { quorumOf } from '#protocols/shared/slots/setting.ts';
 
-/** The votes of all batches in progress, which may all be in the network at once. */
+/** Limits the votes that all batches in progress can put into the network at once. */
 const votesInFlightMax = 256;
 
 /**
@@ -77,7 +77,7 @@ function contentOf(batch: Batch | null): 'missing' | 'none' | 'commands' {
   return batch.length === 0 ? 'none' : 'commands';
 }
 
-/** The next batch, from the members in turn (K11). Drops queued requests that have executed meanwhile. */
+/** Takes the next batch from the queue, round robin over the members. Drops requests that have executed meanwhile. */
 function takeBatch(pbft: Pbft): Batch {
   const { queue, setting } = pbft.state;
   const batch = firstBatch(queue.unanswered(pbft.context.service), setting.voters.length - 1);
@@ -85,14 +85,14 @@ function takeBatch(pbft: Pbft): Batch {
   return batch;
 }
 
-/** Sends to all voters, itself included: its own statements come back signed and durable (K4). */
+/** Sends to all voters, including this replica: it counts its own statement once that is signed and durable (K4). */
 export function sendToAll({ state, effects }: Pbft, message: PbftMessage): void {
   effects.push({ type: 'send', to: state.setting.voters, message });
 }
 
 /**
  * Accepts the primary's proposal for a slot; a backup then stores it and sends PREPARE (§4.2; P5, P6). Any replica may
- * pass a pre-prepare on, but the primary of the view must have signed it.
+ * relay a pre-prepare, but the primary of the view must have signed it.
  */
 export function onPrePrepare(pbft: Pbft, statement: Signed<PrePrepare>, batch: Batch): void {
   const { state, rules } = pbft;
@@ -130,7 +130,7 @@ function keepOverheard(pbft: Pbft, body: PrePrepare, batch: Batch): void {
   learnDecision(pbft, body, slot);
 }
 
-/** K11: keeps one pre-prepare per signer and slot, the first of the highest view. */
+/** Buffers an early pre-prepare. To bound memory, it keeps one per signer and slot: the first of the highest view. */
 function keepEarly({ state }: Pbft, proposal: Early): void {
   const { signer, body } = proposal.statement;
   const key = `${signer} ${body.n}`;
@@ -138,7 +138,7 @@ function keepEarly({ state }: Pbft, proposal: Early): void {
   if (!held || held.view < body.view) state.early.set(key, proposal);
 }
 
-/** Called after every step: handles early pre-prepares once this replica can judge them. */
+/** Handles the buffered pre-prepares whose view and window this replica has now reached. Called after every step. */
 export function takeUpEarly(pbft: Pbft): void {
   const { state, rules } = pbft;
   // Each accepted pre-prepare may make another one acceptable.
@@ -277,7 +277,7 @@ function learnDecision(pbft: Pbft, { view, digest }: PrePrepare | Commit, slot: 
   if (batch && equal.length >= quorumOf(pbft.state.setting)) onDecided(pbft, equal, batch);
 }
 
-/** Reports a PREPARE by the primary and votes of strangers, but not late votes. */
+/** Reports a PREPARE by the primary and votes of non-voters, but not late votes. */
 export function noteIgnored(
   { state, effects }: Pbft,
   { body, signer }: Signed<Prepare | Commit | Checkpoint>,
@@ -290,7 +290,7 @@ export function noteIgnored(
   effects.push({ type: 'note', note: { note: 'voteIgnored', from: signer, kind, n, reason } });
 }
 
-/** Reports a vote that contradicts the one that is `held` of the same signer and view. */
+/** Reports equivocation: a vote that contradicts the `existing` vote of the same signer and view. */
 function noteSecondVote(
   pbft: Pbft,
   vote: Signed<Prepare | Commit>,
@@ -358,7 +358,7 @@ export function relevanceOf(state: Readonly<PbftState>, message: PbftMessage): R
   }
 }
 
-/** P6, P7: needs a quorum less one beside the pre-prepare, a backup's own PREPARE included. */
+/** A slot needs quorum − 1 PREPAREs beside its pre-prepare. A backup's own PREPARE is one of them (P6, P7). */
 function relevanceOfPrepare(state: PbftState, { body, signer }: Signed<Prepare>): Relevance {
   const { view, n, digest } = body;
   if (signer === primaryOf(view, state.setting)) return 'needed';
@@ -372,7 +372,7 @@ function relevanceOfPrepare(state: PbftState, { body, signer }: Signed<Prepare>)
   return { countsFor: countsFor(body), wanted: quorumOf(state.setting) - 1 - own - held };
 }
 
-/** P9: needs a quorum. Its own COMMIT is included, since it is sent before the slot can commit here. */
+/** A slot needs a quorum of COMMITs. This replica's own is one of them, since it always sends that first (P9). */
 function relevanceOfCommit(state: PbftState, { body, signer }: Signed<Commit>): Relevance {
   const slot = state.slots.get(body.n);
   if (isOverheard(body, state) && isNear(body.n, state) && !slot?.decision) return 'needed';
@@ -383,7 +383,7 @@ function relevanceOfCommit(state: PbftState, { body, signer }: Signed<Commit>): 
   return { countsFor: countsFor(body), wanted: quorumOf(state.setting) - 1 - held };
 }
 
-/** The rules for both kinds of vote; `null` if the vote may count. P13: votes of earlier views do not count. */
+/** The checks that PREPARE and COMMIT share. Returns `null` if the vote may count towards a quorum in this view. */
 function relevanceOfVote(
   state: PbftState,
   { view, n }: Prepare | Commit,

@@ -15,22 +15,22 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 export const timers = {
   /** A backup waits for one request to be executed (P14). */
   request: 'request',
-  /** A quorum asks for a view, and its NEW-VIEW is due (P19). */
+  /** Waits for the NEW-VIEW, once a quorum has asked for that view (P19). */
   newView: 'new view',
-  /** Something is outstanding. If there is no progress until the timer ends, this replica sends STATUS. */
+  /** Runs while work is outstanding. If there is no progress until it expires, this replica sends STATUS. */
   status: 'status',
-  /** A replica that is behind asks the next helper when it ends (K23). */
+  /** When it expires, a lagging replica fetches from the next peer (K23). */
   fetch: fetchTimer,
-  /** When it ends, the replica checks whether the helper's answer is lost (K24). */
+  /** When it expires, the replica checks whether the response to its fetch was lost (K24). */
   probe: probeTimer,
-  /** Limits how often others are answered; the count restarts when the timer ends (K11). */
+  /** Ends the period of the rate limit on responses to peers (K11). */
   answers: answersTimer,
 } as const;
 
 /** How often the status timer doubles at most while there is no progress. */
 const statusDoublingsMax = 3;
 
-/** P14, P19: runs as long as a Raft follower waits for its leader, and longer after fruitless view changes. */
+/** Sets a timer that leads to a view change: one election timeout, with backoff after failed view changes (P14, P19). */
 export function setViewTimer(pbft: Pbft, timer: string): void {
   const { effects, rules, state, context } = pbft;
   const { electionTicksMin, electionTicksMax } = context.timing;
@@ -70,8 +70,8 @@ export function disarmRequest({ state, effects }: Pbft): void {
 }
 
 /**
- * P14, after every step: once the awaited request has executed, the timer stops. If another request is waiting, the
- * timer starts again for that one (§4.4).
+ * Stops the request timer once the awaited request has executed, and restarts it for the next pending request (§4.4;
+ * P14). Called after every step.
  */
 export function updateRequestTimer(pbft: Pbft): void {
   const { state, rules } = pbft;
@@ -84,8 +84,8 @@ export function updateRequestTimer(pbft: Pbft): void {
 }
 
 /**
- * The next request in turn that has no committed outcome, or `null`; those before it are dropped. So a primary cannot
- * hide that it ignores one member behind the many requests of another.
+ * The next pending request, round robin over the members, or `null`. So a primary that censors one member is detected
+ * even while it serves many requests of another.
  */
 function nextInTurn(pbft: Pbft): SignedRequest | null {
   const committed = { outcomeOf: (request: ClientRequest) => committedOutcome(pbft, request) };
@@ -103,7 +103,7 @@ export function updateStatusTimer(pbft: Pbft): void {
   effects.push({ type: 'setTimer', timer: timers.status, ticksMin: ticks, ticksMax: ticks });
 }
 
-/** The status timer has ended. Returns whether there was no progress since it was set: a message may be lost. */
+/** The status timer has expired. Returns whether there was no progress since it was set: a message may be lost. */
 export function endStatusPeriod({ state }: Pbft): boolean {
   const still = state.progressAtTimer === progressOf(state);
   state.progressAtTimer = null;
@@ -143,7 +143,7 @@ export function laggards(state: PbftState): ReplicaId[] {
   });
 }
 
-/** The last slot of each other replica. One in a later view is ahead of every slot. */
+/** The highest slot that each peer has reported; `Infinity` for a peer in a later view. */
 export function slotsReached({ positions, view }: PbftState): number[] {
   return [...positions.values()].map((other) => (other.view > view ? Infinity : other.n));
 }

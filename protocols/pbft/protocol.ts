@@ -1,4 +1,4 @@
-/** PBFT as the registry knows it. */
+/** PBFT's entry in the protocol registry. */
 import * as v from 'valibot';
 import {
   clientQuerySchema,
@@ -26,7 +26,7 @@ import { reads, repliesNeeded, switches } from './setting.ts';
 import type { PbftState } from './state.ts';
 import { counts, detailSchema, summarize, summarizeMessage } from './summary.ts';
 
-/** As the paper draws them. It has no complaints. */
+/** The abbreviations of messages in diagrams. All but COMPLAINT are in the paper. */
 const letters: readonly LetterMeaning[] = [
   {
     message: 'PRE-PREPARE',
@@ -130,7 +130,7 @@ export const pbft: Protocol<PbftMessage, PbftState, PbftNote> = {
   events: pbftEvents,
   signed: true,
   accountability: pbftAccountability,
-  // Fewer than four tolerate no liar.
+  // n = 3f + 1, so it takes four replicas to tolerate one Byzantine fault.
   votersMin: 4,
   votersMax: limits.votersMax,
   quorum: byzantineQuorum,

@@ -91,7 +91,7 @@ import { onProbeTimeout } from '#protocols/shared/kit/probes.ts';
 type Received = Extract<Event<PbftMessage>, { type: 'receive' }>;
 type Unverified = Extract<Event<PbftMessage>, { type: 'unverified' }>;
 
-/** `rules` are replaced only to show what happens without one of them. */
+/** Creates a replica. Planted bugs and tests pass other `rules`, to show what breaks without one. */
 export function createReplica(
   context: ReplicaContext,
   rules: honestRules.Rules = honestRules,
@@ -146,7 +146,7 @@ function orderingOf(state: PbftState, pbft: () => Pbft): Ordering<Decided> {
     onRestored() {
       state.tentative = null;
       state.lastProposed = Math.max(state.lastProposed, state.executed);
-      // The skipped slots may have served strangers (`releaseStrangers`).
+      // The skipped slots may have served clients of unknown members (see `endsWaitForUnknown`).
       if (!leads(state)) state.requests.deleteAllOf(strangers);
     },
     executeReady: () => executeReady(pbft()),
@@ -185,7 +185,7 @@ function handle(pbft: Pbft, event: Event<PbftMessage>): void {
   }
 }
 
-/** Hands a timeout to its handler: the two timers of the view change (§4.4, §4.5.2), or one of ours. */
+/** Dispatches a timeout: the view-change timers of the paper (§4.4, §4.5.2), or our timers for retransmission. */
 function onTimeout(pbft: Pbft, timer: string): void {
   if (pbft.state.stopped !== null) return;
   switch (timer) {
@@ -205,7 +205,7 @@ function onTimeout(pbft: Pbft, timer: string): void {
 }
 
 /**
- * Hands a message to its handler (§4.2 to §4.4). A statement counts for its signer, whoever sent it: the host has
+ * Dispatches a message to its handler (§4.2 to §4.4). A statement counts for its signer, whoever sent it: the host has
  * checked the signature (K9).
  */
 function onReceive(pbft: Pbft, { from, message }: Received): void {
@@ -256,8 +256,8 @@ function onReceive(pbft: Pbft, { from, message }: Received): void {
 }
 
 /**
- * Notes how far the sender of a vote is that came too late to count, as a STATUS would. Screens show the vote too. Our
- * addition, which saves signature checks.
+ * Handles a vote that arrived after its quorum and was not verified: records the sender's progress, and keeps the vote
+ * for screens. Our addition, which saves signature checks.
  */
 function onUnverified(pbft: Pbft, { from, message }: Unverified): void {
   if (pbft.state.stopped !== null) return;
@@ -323,7 +323,7 @@ function restoreView(pbft: Pbft, recovered: Recovered): void {
   state.minStable = rules.newViewPrePrepares(newView.body.viewChanges).minStable?.n ?? 0;
   state.lastProposed = state.minStable;
   if (!state.active) return;
-  // O may reach beyond this replica's window: as primary it must not propose anything else there.
+  // The NEW-VIEW may propose slots beyond this replica's window. As primary it must not reuse their numbers.
   const lastOfO = newView.body.prePrepares.at(-1)?.body.n ?? 0;
   state.lastProposed = Math.max(state.lastProposed, lastOfO);
 }
@@ -367,7 +367,7 @@ function sendViewChangeAgain(pbft: Pbft, { newViewSaid }: Recovered): void {
   sendToAll(pbft, { type: 'NEW-VIEW', statement: toBeSigned(state.self, body) });
 }
 
-/** After a sleep, sets its timers again, once, and asks what the others have done meanwhile. Our addition (K13). */
+/** After the tab has slept, restarts the timers and asks the peers for missed messages. Our addition (K13). */
 function onWake(pbft: Pbft): void {
   const { state } = pbft;
   if (state.stopped !== null) return;
@@ -384,8 +384,8 @@ function onWake(pbft: Pbft): void {
 }
 
 /**
- * If nothing has moved since the timer was set, asks the others for what this replica lacks, or tells those that are
- * behind. If too little has moved, asks one of them (K23). Our addition: the paper leaves retransmission out.
+ * Starts retransmission. A stalled replica sends STATUS to all peers, or only to lagging ones if it lacks nothing
+ * itself. A replica that advances but stays behind asks one peer (K23). Our addition.
  */
 function onStatusTimeout(pbft: Pbft): void {
   const { state, effects } = pbft;
@@ -430,8 +430,8 @@ function statusOf(state: PbftState, purpose: 'ask' | 'reply'): Status {
 }
 
 /**
- * Sends `from` what it lacks, with proofs. Its unsigned numbers have no other effect. Our addition: the paper leaves
- * retransmission out.
+ * Retransmits what the sender of a STATUS lacks, with proofs. The STATUS is unsigned, so it affects no vote. Our
+ * addition: the paper leaves retransmission out.
  */
 function onStatus(pbft: Pbft, from: ReplicaId, status: Status): void {
   const { state, effects } = pbft;
@@ -444,7 +444,7 @@ function onStatus(pbft: Pbft, from: ReplicaId, status: Status): void {
   });
 }
 
-/** Sends what `from` lacks of the slots that neither of the two has executed. */
+/** Retransmits the messages that `from` lacks for slots that neither replica has executed. */
 function sendOpenSlots(pbft: Pbft, from: ReplicaId, status: Status): void {
   const { state } = pbft;
   let bytes = 0;
@@ -454,7 +454,7 @@ function sendOpenSlots(pbft: Pbft, from: ReplicaId, status: Status): void {
       sendAnswer(pbft, from, message);
       if ('batch' in message) bytes += bytesOfBatch(message.batch);
     }
-    // K11: a small question must not bring a flood. The other replica asks again later.
+    // Limits amplification: a small request must not cause a huge response. The peer asks again later (K11).
     if (bytes > listBytesMax) return;
   }
 }
@@ -500,7 +500,7 @@ function onFetchBatch(pbft: Pbft, from: ReplicaId, { n, digest }: FetchBatch): v
   sendAnswer<PbftMessage>(pbft, from, { type: 'BATCH', n, batch });
 }
 
-/** Notes how far another replica is, by its statements or its STATUS. */
+/** Records the view and slot that a peer has reached, according to its statements or its STATUS. */
 function notePosition({ state }: Pbft, id: ReplicaId, view: number, n: number): void {
   if (id === state.self || !state.setting.voters.includes(id)) return;
   const held = state.positions.get(id);

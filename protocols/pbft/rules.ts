@@ -40,16 +40,16 @@ export type Rules = typeof import('./rules.ts');
 
 // ── Normal case (§4.2) ──────────────────────────────────────────────────────────────────────────────────────────────
 
-/** Whether P5 may accept a refused pre-prepare later: its primary is ahead by a NEW-VIEW or a stable checkpoint. */
+/** Whether a refused pre-prepare may become acceptable, once this replica enters its view or moves its window (P5). */
 export function isEarly({ view, n }: PrePrepare, state: PbftState): boolean {
   const isToCome = view > state.view || (view === state.view && !state.active);
   return isNear(n, state) && (isToCome || !isInWindow(n, state));
 }
 
 /**
- * P5, §4.2: accept a pre-prepare if the primary of this view signed it, its digest is that of the batch, no other
- * digest was accepted for this view and number, and the number lies between h and H.
- * Returns the first condition that does not hold, or `null`. The host checks signatures.
+ * Accept a pre-prepare if the primary of this view signed it, its digest is that of the batch, no other digest was
+ * accepted for this view and number, and the number lies between h and H (§4.2; P5). Returns the first condition that
+ * does not hold, or `null`. The host checks signatures.
  */
 export function reasonToRefusePrePrepare(
   prePrepare: Signed<PrePrepare>,
@@ -63,35 +63,35 @@ export function reasonToRefusePrePrepare(
   if (!isInWindow(n, state) || n <= state.minStable) return 'outside-window';
   const accepted = state.slots.get(n)?.prePrepare;
   if (accepted && accepted.body.digest !== digest) return 'second-digest';
-  // A batch that the slot holds was hashed before: it is the primary's own.
+  // The primary's own batch is already in the slot, so it need not be hashed again.
   const isHeld = state.slots.get(n)?.batches.get(digest) === batch;
   return isHeld || digestOf(batch) === digest ? null : 'wrong-digest';
 }
 
-/** P6, §4.2: only backups send prepares. The primary's vote is its pre-prepare. */
+/** Only backups send prepares (§4.2; P6). The primary's vote is its pre-prepare. */
 export function mayCountPrepare(prepare: Signed<Prepare>, state: PbftState): boolean {
   const { view, n } = prepare.body;
-  // P13: prepares of earlier views do not count. Those of later views are kept until this replica enters the view.
+  // Prepares of earlier views do not count (P13). Those of later views are kept until this replica enters the view.
   if (view < state.view) return false;
   if (prepare.signer === primaryOf(view, state.setting)) return false;
   return state.setting.voters.includes(prepare.signer) && isNear(n, state);
 }
 
-/** P9: commits may arrive before their pre-prepare; they are kept until it arrives. */
+/** Commits may arrive before their pre-prepare; they are kept until it arrives (P9). */
 export function mayCountCommit({ body, signer }: Signed<Commit>, state: PbftState): boolean {
   if (body.view < state.view && !isOverheard(body, state)) return false;
   return state.setting.voters.includes(signer) && isNear(body.n, state);
 }
 
 /**
- * P13: a replica that left a view sends no more votes in it. The others may never follow. Until a later view begins,
+ * A replica that left a view sends no more votes in it (P13). The others may never follow. Until a later view begins,
  * the replica still learns their decisions there, since a quorum of commits proves them (§4.5.1).
  */
 export function isOverheard({ view }: PrePrepare | Commit, state: PbftState): boolean {
   return !state.active && view < state.view;
 }
 
-/** K10, K11: for each signer one vote is kept, the first of its highest view. */
+/** A replica keeps one vote of each signer: the first one of the signer's highest view (K10, K11). */
 export function replacesVote(
   vote: Signed<Prepare | Commit>,
   held: Signed<Prepare | Commit> | undefined,
@@ -100,8 +100,8 @@ export function replacesVote(
 }
 
 /**
- * P7, §4.2: a batch is prepared once this replica has the batch, its pre-prepare, and PREPAREs of 2f distinct backups
- * for the same view, slot and digest.
+ * A batch is prepared once this replica has the batch, its pre-prepare, and PREPAREs of 2f distinct backups for the same
+ * view, slot and digest (§4.2; P7).
  */
 export function isPrepared(slot: Slot, state: PbftState): boolean {
   const needed = quorumOf(state.setting) - 1;
@@ -116,8 +116,8 @@ export function matchingPrepares(slot: Slot, { setting }: PbftState): Signed<Pre
 }
 
 /**
- * P9, §4.2: a batch is committed once it is prepared here, and 2f + 1 distinct replicas sent a COMMIT for the same
- * view, slot and digest. This replica may be one of them.
+ * A batch is committed once it is prepared here, and 2f + 1 distinct replicas sent a COMMIT for the same view, slot and
+ * digest (§4.2; P9). This replica may be one of them.
  */
 export function isCommittedLocal(slot: Slot, state: PbftState): boolean {
   const { prePrepare, prepared, commits } = slot;
@@ -150,7 +150,7 @@ export function provenDecision(
   return digestOf(batch) === first.body.digest ? first.body : null;
 }
 
-/** P10: a slot executes once all slots below it have. */
+/** A slot executes once all slots below it have (P10). */
 export function mayExecute(slot: Slot, { executed }: PbftState): boolean {
   return slot.decision !== null && slot.n === executed + 1;
 }
@@ -175,24 +175,24 @@ function matches(vote: Signed<Prepare | Commit>, other: Signed<PrePrepare | Comm
 
 // The rules of the view change (§4.4): what one view may carry over from the previous one, and what it must.
 
-/** P15: a certificate is kept until one of a higher view replaces it, or a stable checkpoint covers it. */
+/** A certificate is kept until one of a higher view replaces it, or a stable checkpoint covers it (P15). */
 export function preparedAfterNewView(
   prepared: PreparedCertificate | null,
 ): PreparedCertificate | null {
   return prepared;
 }
 
-/** P15, P16: the certificates in a view change: for each slot above h the one of the highest view, ascending. */
+/** The set P of a VIEW-CHANGE: for each slot above h, the prepared certificate of the highest view (P15, P16). */
 export function preparedToShow(state: PbftState): readonly PreparedCertificate[] {
   return slotsInOrder(state).flatMap(({ prepared }) => (prepared ? [prepared] : []));
 }
 
-/** P16: whether a view change proves everything that it claims. The host checks its signature. */
+/** Whether a view change proves everything that it claims (P16). The host checks its signature. */
 export function isValidViewChange(viewChange: Signed<ViewChange>, setting: Setting): boolean {
   return reasonToRefuseViewChange(viewChange, setting) === null;
 }
 
-/** The first condition of P16 that does not hold, or `null`. */
+/** Checks a VIEW-CHANGE's signer, checkpoint proof and prepared certificates. Returns the first defect, or `null` (P16). */
 export function reasonToRefuseViewChange(
   { body, signer }: Signed<ViewChange>,
   setting: Setting,
@@ -215,7 +215,7 @@ function provesStable({ stable, checkpoints }: ViewChange, setting: Setting): bo
   return stableProof(checkpoints, setting)?.n === stable;
 }
 
-/** §4.4: a pre-prepare, and 2f prepares of different backups for the same view, number and digest. */
+/** A prepared certificate is a pre-prepare and 2f matching prepares of distinct backups (§4.4). */
 export function isPreparedCertificate(
   { prePrepare, prepares }: PreparedCertificate,
   viewBelow: number,
@@ -234,7 +234,7 @@ export function isPreparedCertificate(
   return signers.size >= quorumOf(setting) - 1;
 }
 
-/** K11: for each signer only the view change to the highest view is kept, and for one view the first. */
+/** A replica keeps one VIEW-CHANGE of each signer: the first one for the signer's highest view (K11). */
 export function replacesViewChange(
   viewChange: Signed<ViewChange>,
   held: Signed<ViewChange> | undefined,
@@ -243,7 +243,7 @@ export function replacesViewChange(
 }
 
 /**
- * P20, §4.5.2: once f + 1 other replicas ask for later views, this replica joins the lowest of these views. Returns
+ * Once f + 1 other replicas ask for later views, this replica joins the lowest of these views (§4.5.2; P20). Returns
  * that view, or `null`.
  */
 export function viewToJoin(
@@ -256,7 +256,7 @@ export function viewToJoin(
 }
 
 /**
- * P19, §4.5.2: a replica starts its timer once 2f + 1 ask for its view. Replicas that ask for a later view count too:
+ * A replica starts its timer once 2f + 1 ask for its view (§4.5.2; P19). Replicas that ask for a later view count too:
  * they repeat only their latest view change, so otherwise two thirds could wait for ever.
  */
 export function mustAwaitNewView(
@@ -267,7 +267,7 @@ export function mustAwaitNewView(
   return asking.length >= quorumOf(setting);
 }
 
-/** P17: a quorum of view changes to `view`, the new primary's own first; `null` if there are too few. */
+/** A quorum of view changes to `view`, the new primary's own first; `null` if there are too few (P17). */
 export function newViewQuorum(
   viewChanges: ReadonlyMap<ReplicaId, Signed<ViewChange>>,
   view: number,
@@ -286,14 +286,14 @@ export function newViewQuorum(
 
 /** What a NEW-VIEW proposes again: the slots above the highest stable checkpoint of V (P17). */
 export interface NewViewPlan {
-  /** The checkpoint of min-s with its proof; `null` for 0. */
+  /** The highest stable checkpoint in the view changes (min-s), with its proof; `null` if there is none. */
   readonly minStable: CheckpointProof | null;
   readonly slots: readonly { readonly n: number; readonly digest: string }[];
 }
 
 /**
- * P17, §4.4: covers the slots from the latest proven checkpoint in the view changes up to the highest slot with a
- * certificate. Each slot gets the digest prepared in the highest view, or that of the null request.
+ * Covers the slots from the latest proven checkpoint in the view changes up to the highest slot with a certificate
+ * (§4.4; P17). Each slot gets the digest prepared in the highest view, or that of the null request.
  */
 export function newViewPrePrepares(viewChanges: readonly Signed<ViewChange>[]): NewViewPlan {
   let minStable: CheckpointProof | null = null;
@@ -318,14 +318,14 @@ export function newViewPrePrepares(viewChanges: readonly Signed<ViewChange>[]): 
   return { minStable, slots };
 }
 
-/** P18: whether the NEW-VIEW is valid. The host checks its signature. */
+/** Whether the NEW-VIEW is valid (P18). The host checks its signature. */
 export function isValidNewView(newView: Signed<NewView>, setting: Setting): boolean {
   return reasonToRefuseNewView(newView, setting) === null;
 }
 
 /**
- * The first condition of P18 that does not hold, or `null`; §4.4: a NEW-VIEW needs its primary's signature and a quorum
- * of valid view changes for its view. A backup computes the proposals (O) from these again, and must get the same.
+ * A NEW-VIEW needs its primary's signature and a quorum of valid view changes for its view. A backup recomputes the
+ * pre-prepares (O) from these, and must get the same (§4.4; P18). Returns the first defect, or `null`.
  */
 export function reasonToRefuseNewView(
   newView: Signed<NewView>,
@@ -353,23 +353,23 @@ export function reasonToRefuseNewView(
 
 // The rules of timers (§4.5.2): what a replica waits for, and for how long.
 
-/** With more doublings, people would not wait for the end. */
+/** Caps the exponential backoff, because people in a room would not wait any longer. */
 const doublingsMax = 6;
 
 /**
- * P19: the timers double with every f + 1 view changes that bring no progress. f primaries in a row may be down or lie,
+ * The timers double with every f + 1 view changes that bring no progress (P19). f primaries in a row may be down or lie,
  * so only the next failure shows that the timers are too short.
  */
 export function timerFactor({ fruitlessViewChanges, setting }: PbftState): number {
   return 2 ** Math.min(doublingsMax, Math.floor(fruitlessViewChanges / weakQuorumOf(setting)));
 }
 
-/** P14: the timer runs for one request, and stops only when that request executes. */
+/** The timer runs for one request, and stops only when that request executes (P14). */
 export function isAwaitedDone({ awaited, requests }: PbftState): boolean {
   return awaited !== null && !requests.has(awaited);
 }
 
-/** P19: a waiting request that executes in the current view is progress, and resets the count. */
+/** The count of failed view changes after a pending request has executed: progress resets the backoff (P19). */
 export function fruitlessAfterProgress(_state: PbftState): number {
   return 0;
 }
@@ -378,8 +378,8 @@ export function fruitlessAfterProgress(_state: PbftState): number {
 // leave at any time, so they matter for progress alone.
 
 /**
- * P24, P26: a single complaint counts only if its signer sends it, so that nobody else can repeat one that is withdrawn.
- * This replica's own may come back signed after its wait has ended.
+ * A single complaint counts only if its signer sends it, so that nobody can replay a withdrawn one. This replica ignores
+ * its own complaint if its wait ended while the host was signing (P24, P26).
  */
 export function mayCountComplaint(
   { body, signer }: Signed<Complaint>,
@@ -392,7 +392,7 @@ export function mayCountComplaint(
 }
 
 /**
- * P24, P25: f + 1 distinct voters want `view`, so an honest one has waited too long in the view before. This depends on
+ * f + 1 distinct voters want `view`, so an honest one has waited too long in the view before (P24, P25). This depends on
  * no replica's state: complaints that move one replica must move all.
  */
 export function isComplaintCertificate(
@@ -407,7 +407,7 @@ export function isComplaintCertificate(
   );
 }
 
-/** P26: a complaint stands only while the wait that caused it goes on. Other progress does not end it. */
+/** A complaint stands only while the wait that caused it goes on (P26). Other progress does not end it. */
 export function isStillOverdue({ overdue, awaited, awaitsNewView }: PbftState): boolean {
   return overdue === 'new view' ? awaitsNewView : overdue === awaited;
 }
@@ -427,7 +427,7 @@ export function readableFrom({ setting, slots, executedBefore }: PbftState): num
 }
 
 /**
- * A read is answered only from a committed state that includes every slot up to its `from`, and everything that its
+ * A read is answered only from a committed state that includes every slot up to its `minSlot`, and everything that its
  * client has seen.
  */
 export function mayAnswerRead(read: WaitingRead, state: PbftState): boolean {
@@ -436,8 +436,8 @@ export function mayAnswerRead(read: WaitingRead, state: PbftState): boolean {
 }
 
 /**
- * Signed statements prove themselves, so any replica may pass them on. A replica that the primary leaves out can learn
- * the decisions from any other. Otherwise f replicas could stay behind for ever, and a client that needs 2f + 1 answers
+ * Signed statements prove themselves, so any replica may relay them. A replica that the primary leaves out can learn the
+ * decisions from any other. Otherwise f replicas could stay behind for ever, and a client that needs 2f + 1 answers
  * would wait for ever (Berger, Reiser and Bessani, SRDS 2021).
  */
 export function mayPassOn(_signer: ReplicaId, _state: Pick<PbftState, 'self'>): boolean {
@@ -459,7 +459,7 @@ export function mayExecuteTentatively(slot: Slot, batch: Batch, state: PbftState
   return batch.every(({ command }) => command.op !== 'stop');
 }
 
-/** P1: results of uncommitted slots are answered as tentative, with the view. No client counts them as final. */
+/** Results of uncommitted slots are answered as tentative, with the view (P1). No client counts them as final. */
 export function isTentative({ index }: RequestOutcome, { index: committed }: PbftState): boolean {
   return index > committed;
 }

@@ -23,7 +23,7 @@ const readOnly: Switch = {
     'Clients need 2f + 1 equal answers, for writes too. A primary that leaves out f replicas can make them wait.',
 };
 
-// As in BFT-SMaRt and Concord-BFT (P24 to P26).
+// Replicas complain before they leave a view, as in BFT-SMaRt and Concord-BFT (P24 to P26).
 const complaints: Switch = {
   name: 'complaints',
   title: 'Complaints',
@@ -48,14 +48,14 @@ export function switchedOn(
 }
 
 /**
- * P1: one of f + 1 is honest. With read-only requests on, a write must reach f + 1 honest replicas before it counts as
- * done. Then every quorum of answers to a later read includes one of them.
+ * A client needs f + 1 equal replies, since one of them is honest (P1). With read-only requests it needs a quorum: a
+ * write must reach f + 1 honest replicas, so that the quorum of every later read includes one of them.
  */
 export function repliesNeeded(n: number, on: readonly string[]): number {
   return switchedOn(on).readOnly ? byzantineQuorum(n) : faultsTolerated(n) + 1;
 }
 
-/** The ways to read without ordering that a client may use with these switches. */
+/** The unordered read modes that a client may use with these switches. */
 export function reads(on: readonly string[]): readonly ReadMode[] {
   return switchedOn(on).readOnly ? ['quorum'] : [];
 }
@@ -77,7 +77,7 @@ export interface PbftOptions {
   readonly complaints: boolean;
 }
 
-/** The votes in the certificates between two checkpoints. In a view change, every replica sends them to every other. */
+/** Limits the votes between two checkpoints, because a VIEW-CHANGE carries them all to every other replica. */
 const votesPerIntervalMax = 96;
 
 /**

@@ -39,23 +39,23 @@ interface Decision {
 /** What this replica knows about one sequence number `n` with h < n <= H. */
 export interface Slot {
   readonly n: number;
-  /** Accepted in the current view (P5). The primary's own counts once it came back signed. */
+  /** The pre-prepare accepted in the current view. The primary's own counts once its host has signed it (P5). */
   prePrepare: Signed<PrePrepare> | null;
   /** By digest: the known batches of the pre-prepare, of `prepared` and of the decision. */
   readonly batches: Map<string, Batch>;
-  /** One per signer, of the highest view, no votes of earlier views. Its own count once signed (K4, K11). */
+  /** Each signer's PREPARE of its highest view. Votes of views before the current one are dropped (K4, K11). */
   readonly prepares: Map<ReplicaId, Signed<Prepare>>;
-  /** One per signer, of the highest view. Those of an earlier view stay only until the next view begins (P13). */
+  /** Each signer's COMMIT of its highest view. Votes of an earlier view stay until the next view begins (P13). */
   readonly commits: Map<ReplicaId, Signed<Commit>>;
   /** Durable. The certificate of the highest view in which the slot prepared here; later views keep it (P15). */
   prepared: PreparedCertificate | null;
-  /** Committed-local, or proven by commits that another replica sent. */
+  /** Set once the slot is committed-local, or another replica has sent a commit certificate for it. */
   decision: Decision | null;
   /** Votes that were no longer needed, the newest for each voter and kind. They are not verified and do not count. */
   readonly late: Signed<Prepare | Commit>[];
 }
 
-/** A pre-prepare that came before this replica could judge it. */
+/** A pre-prepare that arrived before this replica entered its view, or before the window reached its slot. */
 export interface Early {
   readonly statement: Signed<PrePrepare>;
   readonly batch: Batch;
@@ -76,13 +76,13 @@ export interface WaitingRead {
   readonly from: number;
 }
 
-/** How far another replica is, by its own statements. A liar only loses help from others. */
+/** The view and slot that a peer has reported. They only steer retransmission, so a false report harms only its sender. */
 interface Position {
   readonly view: number;
   readonly n: number;
 }
 
-/** What a replica has waited for too long. */
+/** The wait that has timed out: for a request to execute, or for a NEW-VIEW. */
 export type Overdue = SignedRequest | 'new view';
 
 export interface PbftState extends SlotState<Decided> {
@@ -90,11 +90,11 @@ export interface PbftState extends SlotState<Decided> {
 
   /** Durable. The view this replica is in, or moves to; never decreases. */
   view: number;
-  /** `false` from its VIEW-CHANGE to the NEW-VIEW (P13). */
+  /** `false` during a view change: from sending VIEW-CHANGE until accepting the NEW-VIEW (P13). */
   active: boolean;
   /** Durable. The NEW-VIEW of the last view that was active here; `null` in view 0. */
   newView: Signed<NewView> | null;
-  /** min-s of `newView`: its view proposes only slots above this number (P17). */
+  /** The paper's min-s: the highest stable checkpoint in `newView`. That view proposes only slots above it (P17). */
   minStable: number;
   /** Durable. This replica's own VIEW-CHANGE to `view`, never changed (P22); `null` while active. */
   viewChange: ViewChange | null;
@@ -102,19 +102,19 @@ export interface PbftState extends SlotState<Decided> {
   newViewSaid: number;
   /** How often each other voter has shown that it lacks a NEW-VIEW. */
   readonly newViewQuestions: Map<ReplicaId, number>;
-  /** For each signer the one to the highest view (K11). */
+  /** Each signer's VIEW-CHANGE for its highest view. Keeping only one bounds the memory (K11). */
   readonly viewChanges: Map<ReplicaId, Signed<ViewChange>>;
 
-  /** What this replica complains about (P24); `null` while it does not complain. */
+  /** The wait that this replica currently complains about; `null` if there is none (P24). */
   overdue: Overdue | null;
-  /** For each signer the one for the highest view, until it is withdrawn (P26, K11). Only views above `view` count. */
+  /** Each signer's highest complaint, until it is withdrawn. Only complaints for views above `view` count (P26). */
   readonly complaints: Map<ReplicaId, Signed<Complaint>>;
   /** Durable. The f + 1 complaints that led to `viewChange` (P25); `null` if there is none, or it had another reason. */
   complaintCertificate: readonly Signed<Complaint>[] | null;
 
-  /** Sequence numbers h < n <= H (P11), and votes for those that are near. */
+  /** The slots between the watermarks (h < n <= H), and votes for a few slots above H (P11). */
   readonly slots: NumberTable<Slot>;
-  /** Pre-prepares that this replica cannot judge yet, by signer and sequence number. */
+  /** Pre-prepares that wait for a later view or window, by signer and sequence number. */
   readonly early: Map<string, Early>;
   /** The highest sequence number that this replica assigned as primary of `view`. */
   lastProposed: number;
@@ -131,16 +131,16 @@ export interface PbftState extends SlotState<Decided> {
   queue: RequestPool;
   /** The request for which the timer runs (P14), `null` if none does. */
   awaited: SignedRequest | null;
-  /** The timer of P19 runs. */
+  /** Whether the timer that waits for the NEW-VIEW is running (P19). */
   awaitsNewView: boolean;
   /** View changes since the last progress: every f + 1 of them double the timers (P19). */
   fruitlessViewChanges: number;
 
-  /** How far each other replica is. A position never goes back. */
+  /** The highest view and slot that each peer has reported. */
   readonly positions: Map<ReplicaId, Position>;
   /** The progress when the status timer was set; `null` if the timer does not run. */
   progressAtTimer: string | null;
-  /** How often in a row the status timer ended without progress. */
+  /** How often in a row the status timer expired without progress. */
   idleTimeouts: number;
 }
 
@@ -153,7 +153,7 @@ export interface Pbft extends SlotsCore<Decided> {
   effects: PbftEffect[];
 }
 
-/** @param base the state that the epoch begins with, if it is kept */
+/** @param initialSnapshot the state at the start of the epoch, if a rollback may need it */
 export function initialState(
   { self }: ReplicaContext,
   setting: Setting,
@@ -195,7 +195,7 @@ export function leads({ self, view, active, setting }: Readonly<PbftState>): boo
   return active && primaryOf(view, setting) === self;
 }
 
-/** Returns slot `n`, and creates it if it is missing. `n` must be near. */
+/** Returns slot `n`, and creates it if it is missing. `n` must be in the window or just above it. */
 export function slotAt({ slots }: PbftState, n: number): Slot {
   let slot = slots.get(n);
   if (!slot) {
@@ -224,7 +224,7 @@ export function slotsInOrder({ slots }: Readonly<PbftState>): Slot[] {
   return slots.values().sort((a, b) => a.n - b.n);
 }
 
-/** The decision of a slot with its proof; `null` if it is not decided, or may not be passed on. */
+/** The decision of a slot with its proof; `null` if it is not decided, or may not be relayed. */
 export function decidedIn(slot: Slot, { state, rules }: Pbft): Decided | null {
   const { decision } = slot;
   const batch = decision && batchOf(slot, decision.digest);
@@ -233,7 +233,7 @@ export function decidedIn(slot: Slot, { state, rules }: Pbft): Decided | null {
   return { type: 'DECIDED', batch, commits: decision.commits };
 }
 
-/** The seats, from 0, whose VIEW-CHANGE for its own view this replica has. */
+/** The roster indices of the replicas whose VIEW-CHANGE for `view` this replica holds. */
 export function seatsChangingView({ setting, viewChanges, view }: PbftState): number[] {
   return setting.voters.flatMap((id, seat) =>
     viewChanges.get(id)?.body.view === view ? seat : [],

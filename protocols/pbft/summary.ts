@@ -34,24 +34,24 @@ import { primaryOf } from './setting.ts';
 import { quorumOf } from '#protocols/shared/slots/setting.ts';
 
 const votesSchema = v.strictObject({
-  /** Match the proposal and count towards the quorum. */
+  /** Votes that match the proposal and count towards the quorum. */
   counted: placesSchema,
-  /** Arrived before their proposal, or belong to a view not entered yet. */
+  /** Votes that arrived before their proposal, or belong to a view not entered yet. */
   early: placesSchema,
-  /** Arrived after the quorum: their signatures are not verified. */
+  /** Votes that arrived after the quorum. Their signatures are not verified. */
   late: placesSchema,
-  /** Name another digest than the proposal of the same view. */
+  /** Votes for another digest than the proposal of the same view. */
   conflicting: placesSchema,
 });
 
-/** The votes of one phase that a replica holds for a slot, by the voters' places. */
+/** The votes of one phase that a replica holds for a slot, as the voters' roster indices. */
 export type VotesSummary = Frozen<v.InferOutput<typeof votesSchema>>;
 
 const slotSchema = v.strictObject({
   n: integerSchema,
-  /** The view in which it was proposed last. */
+  /** The last view in which the slot was proposed. */
   view: integerSchema,
-  /** Of the proposal; empty if there is none. */
+  /** The digest of the proposal; empty if there is none. */
   digest: shortDigestSchema,
   /** Empty for a null request, and if there is no proposal. */
   batch: batchSummarySchema,
@@ -68,7 +68,7 @@ const slotSchema = v.strictObject({
 export type SlotSummary = Frozen<v.InferOutput<typeof slotSchema>>;
 
 export const detailSchema = v.strictObject({
-  /** Commits that decide a slot; also the pre-prepare and prepares that make it prepared. */
+  /** The quorum size, for both the prepare phase and the commit phase. */
   quorum: integerSchema,
   /** The newest slots, oldest first. */
   slots: v.pipe(v.array(slotSchema), v.maxLength(logTailMax)),
@@ -215,14 +215,14 @@ export function summarizeMessage(message: PbftMessage): MessageSummary {
 // separately, and nothing is sent twice. Measured numbers must equal these exactly.
 
 type Occasion =
-  /** One slot takes 2n(n - 1), whatever its batch (§4.2). */
+  /** One slot takes 2n(n - 1) messages, whatever the size of its batch (§4.2). */
   | 'decision'
-  /** Every K slots: n(n - 1) (§4.3). */
+  /** A checkpoint, every K slots, takes n(n - 1) messages (§4.3). */
   | 'checkpoint'
-  /** The primary crashes, and all backups leave its view. Without the slots of O (§4.4). */
+  /** The primary crashes, and all backups leave its view. Slots that are proposed again are not counted (§4.4). */
   | 'view change';
 
-/** For `n` voters. All are up, except the old primary in a view change. */
+/** The expected message counts for `n` voters. All are up, except the old primary in a view change. */
 export function messagesPer(occasion: Occasion, n: number): MessageCounts<PbftMessage> {
   const others = n - 1;
   switch (occasion) {
@@ -251,7 +251,7 @@ class Sorter implements CountSorter<PbftMessage> {
 
   sort(to: ReplicaId, message: PbftMessage): string {
     const { type } = message;
-    // A backup that passes on the primary's proposal sends it for the first time, but the slot has had it already.
+    // A pre-prepare that answers a STATUS is a retransmission, even if this sender has not sent it before.
     if (type === 'PRE-PREPARE' && this.#answersStatus) return 'again';
     switch (type) {
       case 'PRE-PREPARE':

@@ -38,7 +38,7 @@ export function onRequestTimeout(pbft: Pbft): void {
   const { state } = pbft;
   const { awaited } = state;
   if (awaited === null) return;
-  // A request that its client gave up has an outcome, and never executes.
+  // A request that its client abandoned never executes, so it must not cause a view change.
   const isLate = state.active && committedOutcome(pbft, awaited) === null;
   if (isLate && state.setting.complaints) return complain(pbft, awaited);
   state.awaited = null;
@@ -60,7 +60,7 @@ export function onComplaint(pbft: Pbft, from: ReplicaId, complaint: Signed<Compl
   if (certificate) startViewChange(pbft, complaint.body.view, 'complaints', certificate);
 }
 
-/** P25: follows a single replica that shows f + 1 complaints, even if some of them are withdrawn by now. */
+/** Follows a single replica that shows f + 1 complaints, even if some of them are withdrawn by now (P25). */
 export function followComplaints(pbft: Pbft, { statement, complaints }: ViewChangeMessage): void {
   const { state, rules } = pbft;
   const { view } = statement.body;
@@ -110,7 +110,7 @@ export function sendViewChange(pbft: Pbft, viewChange: ViewChange): void {
   sendToAll(pbft, ownViewChangeMessage(state, toBeSigned(state.self, viewChange)));
 }
 
-/** P25: the complaints travel with each copy of the VIEW-CHANGE that they caused. */
+/** The complaints travel with each copy of the VIEW-CHANGE that they caused (P25). */
 export function ownViewChangeMessage(
   { complaintCertificate: complaints }: PbftState,
   statement: Signed<ViewChange>,
@@ -148,12 +148,12 @@ function hasReached(state: PbftState, view: number): boolean {
   return view < state.view || (view === state.view && state.active);
 }
 
-/** About this many replicas answer one question with the NEW-VIEW. */
+/** About this many replicas respond when a peer lacks the NEW-VIEW. */
 const newViewSenders = 3;
 
 /**
- * Sends the NEW-VIEW to a replica that lacks it (P22). It is the largest message, and all replicas get the same question.
- * So they take turns: each answers every few questions, and silent ones only cost the asker another question.
+ * Sends the NEW-VIEW to a replica that lacks it (P22). It is the largest message, and that replica asks all peers. So
+ * the peers respond in rotation, and a silent one costs only another request.
  */
 export function passOnNewView(pbft: Pbft, to: ReplicaId): void {
   const { state, effects } = pbft;
@@ -179,7 +179,7 @@ function considerViewChanges(pbft: Pbft): void {
   sendNewViewIfReady(pbft);
 }
 
-/** P17: sends the NEW-VIEW if this replica is the new primary and has a quorum of view changes. */
+/** Sends the NEW-VIEW if this replica is the new primary and has a quorum of view changes (P17). */
 function sendNewViewIfReady(pbft: Pbft): void {
   const { state, rules, effects } = pbft;
   const { view, self, setting } = state;
@@ -256,7 +256,7 @@ function enterView(pbft: Pbft, newView: Signed<NewView>): void {
   effects.push({ type: 'note', note: { note: 'viewEntered', view, primary, leads: leads(state) } });
   const { minStable } = rules.newViewPrePrepares(viewChanges);
   state.minStable = minStable?.n ?? 0;
-  // P17: the checkpoint that the NEW-VIEW proves counts here too, and may move the window.
+  // The checkpoint that the NEW-VIEW proves counts here too, and may move the window (P17).
   if (minStable) learnProof(pbft, minStable);
   for (const prePrepare of prePrepares) prepareAgain(pbft, prePrepare);
   state.lastProposed = Math.max(state.minStable, prePrepares.at(-1)?.body.n ?? 0);
@@ -277,7 +277,7 @@ function dropEarlierViews({ state, rules }: Pbft): void {
   }
 }
 
-/** Handles one pre-prepare of O. The others may need votes even for slots that have executed here. */
+/** Handles one pre-prepare of a NEW-VIEW. The others may need votes even for slots that have executed here. */
 function prepareAgain(pbft: Pbft, prePrepare: Signed<PrePrepare>): void {
   const { state, rules, effects } = pbft;
   const { n, digest } = prePrepare.body;
@@ -307,7 +307,7 @@ export function fetchMissing({ state, effects }: Pbft): void {
   }
 }
 
-/** Requests that are in no open slot: the new primary queues them, backups forward them to it. */
+/** Resubmits pending requests that no open slot holds: the primary queues them, and backups forward them to it. */
 export function requeueRequests(pbft: Pbft): void {
   const { state } = pbft;
   const open = state.slots.values().filter(({ n }) => n > state.executed);

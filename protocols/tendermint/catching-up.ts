@@ -1,6 +1,6 @@
 /**
- * TM14, TM19: the paper assumes that every message reaches everybody. Our links lose messages, and a liar sends to whom
- * it likes. So a replica that is stuck says where it is, and the others send what it lacks, with signatures.
+ * Retransmission, in place of the paper's gossip (TM14, TM19). Our links lose messages, and a Byzantine replica may send
+ * to only some. So a stalled replica sends its STATUS, and its peers resend the signed statements that it lacks.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
@@ -17,13 +17,13 @@ import { hasBegun, steps, waitingRequests } from './rounds.ts';
 import { type Height, send, stepOf, type Tendermint, type TendermintState } from './state.ts';
 import { missingBatches } from './votes.ts';
 
-/** If there is no progress until this timer ends, the replica sends STATUS. */
+/** If there is no progress until this timer expires, the replica sends STATUS. */
 export const statusTimer = 'status';
 
 /** How often the status timer doubles at most while there is no progress. */
 const doublingsMax = 2;
 
-/** Notes how far `id` is. A replica that precommitted a value is locked, and asks for the decision itself. */
+/** Records a peer's height. A peer that has precommitted a value counts as done: it asks for the decision itself. */
 export function notePosition(tm: Tendermint, id: ReplicaId, body: OfRound): void {
   const { state } = tm;
   const { height } = body;
@@ -33,12 +33,12 @@ export function notePosition(tm: Tendermint, id: ReplicaId, body: OfRound): void
   if (height <= state.next.n) return;
   if (state.askedBelow > state.current.n) return;
 
-  // TM16: the statement is not kept, so this replica asks for the decisions before it at once.
+  // The statement is too far ahead to be kept, so this replica asks for the missed decisions at once (TM16).
   state.askedBelow = Math.min(height, state.current.n + state.setting.window);
   sendStatus(tm, [id], 'ask');
 }
 
-/** Raises the position of `id` to height `n`. Returns whether `id` is another voter, and further than known. */
+/** Raises the known height of peer `id` to `n`. Returns whether that changed anything. */
 function raisePosition(state: TendermintState, id: ReplicaId, n: number): boolean {
   if (n <= (state.positions.get(id) ?? 0)) return false;
   if (id === state.self || !state.setting.voters.includes(id)) return false;
@@ -70,7 +70,7 @@ function progressOf(state: TendermintState): string {
 export function updateStatusTimer(tm: Tendermint): void {
   const { state, effects, context } = tm;
   if (state.progressAtTimer !== null && state.idleTimeouts === 0) return;
-  // After a long silence the timer is long. Progress makes it short again.
+  // Progress resets the timer's backoff.
   const progress = progressOf(state);
   if (state.progressAtTimer === progress) return;
   if (state.progressAtTimer !== null) state.idleTimeouts = 0;
@@ -81,8 +81,8 @@ export function updateStatusTimer(tm: Tendermint): void {
 }
 
 /**
- * If nothing has moved since the timer was set, asks the others for what this replica lacks, or tells those that are
- * behind. If too little has moved, asks one of them (K23). Our addition, in place of the paper's gossip (TM14).
+ * Starts retransmission. A stalled replica sends STATUS to all peers, or only to lagging ones if it lacks nothing
+ * itself. A replica that advances but stays behind asks one peer (K23). Our addition, in place of gossip (TM14).
  */
 export function onStatusTimeout(tm: Tendermint): void {
   const { state } = tm;
@@ -148,7 +148,7 @@ export function onStatus(tm: Tendermint, from: ReplicaId, status: Status): void 
   if (!status.reply) sendStatus(tm, [from], 'reply');
 }
 
-/** Passes on why this replica is in its round, its valid value's proof, and all that it has of the round. */
+/** Sends a peer the statements that began this round, the proof of the valid value, and the round's messages. */
 function relay(
   tm: Tendermint,
   to: ReplicaId,
@@ -171,7 +171,7 @@ function relay(
   pass([...prevotes.values(), ...precommits.values()]);
 }
 
-/** TM7: asks one signer for each missing batch, unless the proposal is still due. The status timer asks all. */
+/** Asks one signer for each missing batch, unless the proposal is still due (TM7). The status timer asks all. */
 export function fetchMissing(tm: Tendermint): void {
   const { current, self } = tm.state;
   if (current.round === 0 && stepOf(current) === 'propose') return;

@@ -1,8 +1,7 @@
 /**
- * What Tendermint keeps on disk, beside the records of the slot layer. `voting` holds the round, the lock, the valid
- * value and its own statements of the current height. By height: the `batch`es that it proposed, holds as valid or
- * decided, and the precommits of each `decision`. After a restart it executes these decisions again, and so returns to
- * its height.
+ * Tendermint's records on disk, beside those of the slot layer. `voting` holds the round, the lock, the valid value and
+ * the replica's own statements at the current height. Each height also has its batches and its deciding precommits.
+ * After a restart, the replica replays these decisions to return to its height.
  */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
@@ -30,7 +29,7 @@ import { heightAt, type Tendermint, type Voting } from './state.ts';
 
 export const slotPrefixes = ['batch/', 'decision/'] as const;
 
-/** K2: called before a statement leaves that depends on it. */
+/** Persists the round, the lock and the replica's own statements. Must be called before a statement is sent (K2). */
 export function storeVoting({ state, effects }: Tendermint): void {
   const { n, round, entry, said, locked, valid } = state.current;
   const voting: Voting = { n, round, entry, said, locked, valid };
@@ -72,7 +71,7 @@ const votingSchema: v.GenericSchema<unknown, Voting> = v.strictObject({
 export interface Recovered extends Stored {
   readonly ok: true;
   readonly decisions: ReadonlyMap<number, Decision>;
-  /** `null` if it is of a height that the stable checkpoint covers. */
+  /** The stored voting state; `null` if the stable checkpoint covers its height. */
   readonly voting: Voting | null;
   /** By digest: the batches that `voting` names. */
   readonly batches: ReadonlyMap<string, Batch>;

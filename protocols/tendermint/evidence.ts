@@ -1,4 +1,4 @@
-/** Evidence in the signed statements of Tendermint, and the search for the liars after a fork. */
+/** Evidence in the signed statements of Tendermint, and the search for the culprits after a fork. */
 import * as v from 'valibot';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
@@ -33,8 +33,8 @@ import { detailOf, type HeightSummary } from './summary.ts';
 type Part = Signed<TendermintStatement>;
 type Kind = EvidenceKind<TendermintStatement>;
 
-// Each kind says why no honest replica can produce it. Silence, votes for nil and late votes convict nobody. Neither
-// does a new value from a proposer that should have known a valid one.
+// The kinds of evidence. Each comment says why no honest replica can produce it. Silence, nil votes and late votes
+// convict nobody. Nor does proposing a new value, since nobody can prove that the proposer knew a valid value.
 
 const placeOf = ({ height, round }: Pick<OfRound, 'height' | 'round'>): string =>
   `height ${height}, round ${round}`;
@@ -55,7 +55,7 @@ function contradiction(parts: readonly Part[]): [OfRound, OfRound] | null {
   return isSame ? null : [a, b];
 }
 
-/** TM18: a proposal is on the disk before it is sent, and is repeated unchanged. */
+/** A proposal is on the disk before it is sent, and is repeated unchanged (TM18). */
 const doubleProposal: Kind = {
   id: 'E1',
   title: 'two proposals for one round',
@@ -80,7 +80,7 @@ const doubleVote: Kind = {
   },
 };
 
-/** TM1: only the proposer of a round proposes. */
+/** Only the proposer of a round proposes (TM1). */
 const outOfTurn: Kind = {
   id: 'E13',
   title: 'a proposal out of turn',
@@ -92,7 +92,7 @@ const outOfTurn: Kind = {
   },
 };
 
-/** TM4, TM5, TM7: the precommit locked its round. A lock's round never decreases, and a later prevote needs vr ≥ it. */
+/** A precommit in round r locks its value, so an honest replica's later prevotes have `validRound` ≥ r (TM4, TM7). */
 const amnesia: Kind = {
   id: 'E14',
   title: 'a vote against its own lock',
@@ -116,7 +116,7 @@ function breaksLock(prevote: Prevote, { height, round, digest }: Precommit): boo
   return (prevote.validRound ?? -1) < round;
 }
 
-/** TM1: a proposer repeats a value only with the proof that it has checked, signatures included. */
+/** A proposer repeats a value only with the proof that it has checked, signatures included (TM1). */
 const falseProof: Kind = {
   id: 'E15',
   title: 'a proposal with a false proof',
@@ -133,7 +133,7 @@ const kinds = [doubleProposal, doubleVote, doubleCheckpoint, outOfTurn, amnesia,
 const statementsIn = (part: Part): Part[] =>
   part.body.kind === 'PROPOSAL' ? [...part.body.proof, part] : [part];
 
-/** Only a prevote after round 0 can show a forgotten lock. They are rare, so the watch keeps them in its short list. */
+/** Only a prevote after round 0 can prove amnesia. Such prevotes are rare, so the equivocation check lists them apart. */
 const isLaterPrevote = (body: TendermintStatement): body is Prevote =>
   body.kind === 'PREVOTE' && body.round > 0;
 
@@ -157,7 +157,7 @@ const watchRules: WatchRules<TendermintStatement> = {
   },
 };
 
-/** What a certificate decides. */
+/** The precommit that a certificate's signers agree on; `null` if it holds no precommits. */
 function decidedIn([first]: DecisionCertificate<TendermintStatement>): Precommit | null {
   return first?.body.kind === 'PRECOMMIT' ? first.body : null;
 }
@@ -176,8 +176,8 @@ function conflictOf(
  * Otherwise take the first proof for another value from round r on. If it is of round r, f + 1 of its signers also
  * signed the proof for v (E2). If it is later, its vr is below r, and f + 1 of its signers had precommitted v (E14).
  *
- * With at most 2f liars, an honest replica has each of these proofs. The two proofs of round r may be at two replicas,
- * so a replica that cannot tell shows the others what it has of that round.
+ * With at most 2f Byzantine replicas, an honest replica has each of these proofs. The two proofs of round r may be at
+ * two replicas, so a replica that cannot tell shows the others what it has of that round.
  */
 function whoLied(
   certificates: readonly [

@@ -1,4 +1,4 @@
-/** The prose of Tendermint’s page. */
+/** The text of Tendermint’s page. */
 import type { Guide } from '#protocols/shared/contract/display/guide.ts';
 
 export const tendermintGuide: Guide = {

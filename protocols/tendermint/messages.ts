@@ -16,29 +16,29 @@ import {
 /** ⟨PROPOSAL, h, r, v, vr⟩ by the proposer of the round. The batch travels beside it. */
 export interface Proposal {
   readonly kind: 'PROPOSAL';
-  /** From 1. */
+  /** The height, from 1. */
   readonly height: number;
-  /** From 0. */
+  /** The round, from 0. */
   readonly round: number;
   readonly digest: string;
   /** vr: the round in which a quorum prevoted this value; `null` for a new value. */
   readonly validRound: number | null;
-  /** These prevotes; empty for a new value. They are signed too, so nobody else can attach false ones (E15). */
+  /** The prevotes of `validRound`; empty for a new value. The proposer signs them, so nobody can swap them (E15). */
   readonly proof: Prevotes;
 }
 
-/** ⟨PREVOTE, h, r, id(v), vr⟩ */
+/** ⟨PREVOTE, h, r, id(v), vr⟩: the first vote of a round. */
 export interface Prevote {
   readonly kind: 'PREVOTE';
   readonly height: number;
   readonly round: number;
   /** `null`: nil, the vote for nothing. */
   readonly digest: string | null;
-  /** Of the proposal that it answers; `null` with nil. Not in the paper: it makes a forgotten lock provable (E14). */
+  /** Copied from the proposal; `null` in a nil vote. Not in the paper: it makes a violated lock provable (E14). */
   readonly validRound: number | null;
 }
 
-/** ⟨PRECOMMIT, h, r, id(v)⟩ */
+/** ⟨PRECOMMIT, h, r, id(v)⟩: the second vote of a round. */
 export interface Precommit {
   readonly kind: 'PRECOMMIT';
   readonly height: number;
@@ -67,7 +67,7 @@ export interface Status {
   readonly height: number;
   readonly round: number;
   readonly hasProposal: boolean;
-  /** It lacks the proofs from this round on: one more than the round of its valid value, 0 without one. */
+  /** The first round whose proof the sender lacks: the round of its valid value plus one, or 0 without one. */
   readonly lacksFrom: number;
   readonly stable: number;
   /** This is an answer to a STATUS, so it gets no STATUS back. */
@@ -79,7 +79,7 @@ export type TendermintMessage =
   | { readonly type: 'PREVOTE'; readonly statement: Signed<Prevote> }
   /** `proof`: the prevotes that made the sender lock (TM14); empty for nil and in round 0. */
   | { readonly type: 'PRECOMMIT'; readonly statement: Signed<Precommit>; readonly proof: Prevotes }
-  /** Statements of one round, passed on to a replica that may lack them (TM14). */
+  /** Statements of one round, relayed to a replica that may lack them (TM14). */
   | { readonly type: 'RELAY'; readonly statements: readonly Signed<OfRound>[] }
   | Decision
   | Status
@@ -103,7 +103,7 @@ export const proposalSchema = v.strictObject({
   proof: prevotesSchema,
 });
 
-/** Both votes of every voter, at most. */
+/** The statements of one round: at most a prevote and a precommit of each voter. */
 export const statementsSchema = v.pipe(
   v.array(
     signedSchema<OfRound>(v.variant('kind', [proposalSchema, prevoteSchema, precommitSchema])),

@@ -1,4 +1,4 @@
-/** Tendermint as the registry knows it. */
+/** Tendermint's entry in the protocol registry. */
 import { signedRequestSchema } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { absentInARow, type Outage } from '#protocols/shared/contract/display/outage.ts';
@@ -106,7 +106,7 @@ const terms: Terms = {
 function waitTicks(outage: Outage): Ticks {
   const { voters, timing } = outage;
   const rounds = Math.max(...voters.map((first) => absentInARow(outage, first)));
-  // There are at most f of them, so the timers do not grow (TM15).
+  // At most f rounds in a row fail this way, so the timeouts do not grow (TM15).
   return (
     rounds * (timeoutOf('propose', 0, timing, outage) + timeoutOf('precommit', 0, timing, outage))
   );
@@ -125,13 +125,13 @@ export const tendermint: Protocol<TendermintMessage, TendermintState, Tendermint
   events: tendermintEvents,
   signed: true,
   accountability: tendermintAccountability,
-  // Fewer than four tolerate no liar.
+  // n = 3f + 1, so it takes four replicas to tolerate one Byzantine fault.
   votersMin: 4,
   votersMax: limits.votersMax,
   quorum: byzantineQuorum,
   switches: [],
   waitTicks,
-  // One of f + 1 is honest.
+  // Among f + 1 equal replies, at least one is from an honest replica.
   repliesNeeded: (n) => faultsTolerated(n) + 1,
   reads: () => [],
   operations: [],

@@ -47,7 +47,7 @@ import * as honestRules from './rules.ts';
 import { initialState, note, settingOf, type Tendermint, type TendermintState } from './state.ts';
 import { onBatch, onProof, onProposal, onVote } from './votes.ts';
 
-/** `rules` are replaced only to show what happens without one of them. */
+/** Creates a replica. Planted bugs and tests pass other `rules`, to show what breaks without one. */
 export function createReplica(
   context: ReplicaContext,
   rules: honestRules.Rules = honestRules,
@@ -77,7 +77,7 @@ function orderingOf(state: TendermintState, tm: () => Tendermint): Ordering<Deci
   const { decisions } = state;
   return {
     slotPrefixes,
-    // A client does best with its own replica, which tells all: the proposer may have crashed.
+    // Clients are not redirected: their own replica forwards to all, while the proposer may have crashed.
     leader: () => null,
     decided: (n) => decisions.get(n) ?? null,
     bytesOf: ({ batch, precommits }) => bytesOfBatch(batch) + precommits.length * statementBytesMax,
@@ -111,7 +111,7 @@ function handle(tm: Tendermint, event: Event<TendermintMessage>): void {
 }
 
 /**
- * Hands a message to its handler: those of Algorithm 1, or ours that replace its gossip. A statement counts for its
+ * Dispatches a message to its handler: those of Algorithm 1, or ours that replace its gossip. A statement counts for its
  * signer, whoever sent it, since the host has checked the signature (K9).
  */
 function onReceive(tm: Tendermint, from: ReplicaId, message: TendermintMessage): void {
@@ -139,7 +139,7 @@ function onReceive(tm: Tendermint, from: ReplicaId, message: TendermintMessage):
   }
 }
 
-/** Notes how far the sender of a vote is that came too late to count, as a STATUS would. Our addition (TM14). */
+/** Records the sender's progress from a vote that came after its quorum and was not verified. Our addition (TM14). */
 function onUnverified(tm: Tendermint, from: ReplicaId, message: TendermintMessage): void {
   if (!('statement' in message)) return;
   const { body } = message.statement;
@@ -147,7 +147,7 @@ function onUnverified(tm: Tendermint, from: ReplicaId, message: TendermintMessag
   else notePosition(tm, from, body);
 }
 
-/** Hands a timeout to its handler: those of the three steps (Algorithm 1, lines 57 to 67), or one of ours. */
+/** Dispatches a timeout: the three step timers (Algorithm 1, lines 57 to 67), or our timers for retransmission. */
 function onTimeout(tm: Tendermint, timer: string): void {
   switch (timer) {
     case 'propose':
@@ -186,7 +186,7 @@ function onStart(tm: Tendermint, durable: DurableState): void {
   const recovered = recover(durable);
   if (!recovered.ok) return stopSigning(tm, recovered.error);
   if (!loadStable(tm, recovered)) return stopSigning(tm, damage('stable'));
-  // Execution takes the later checkpoints again.
+  // Unstable checkpoints are not restored, because replaying the decisions takes them again.
   if (!resumeSigning(tm, { ...recovered, checkpoints: [] })) return;
   const { decisions, voting, batches } = recovered;
   for (const [n, decision] of decisions) state.decisions.set(n, decision);
@@ -212,7 +212,7 @@ function onWake(tm: Tendermint): void {
   onFetchTimeout(tm);
 }
 
-/** TM18: repeats its statements of the round, unchanged, and asks for what it has missed. */
+/** Repeats its statements of the round, unchanged, and asks for what it has missed (TM18). */
 function sendAgain(tm: Tendermint): void {
   const { PROPOSAL, PREVOTE, PRECOMMIT } = tm.state.current.said;
   for (const body of [PROPOSAL, PREVOTE, PRECOMMIT]) {

@@ -56,7 +56,7 @@ export function advance(tm: Tendermint): void {
     if (stepOf(height) === 'prevote') answerPrevotes(tm, round);
     updateValid(tm);
 
-    // Lines 49 to 51, TM11: a quorum of precommits decides.
+    // A quorum of precommits decides (lines 49 to 51; TM11).
     const { precommits } = height;
     if (!precommits || !rules.mayDecide(precommits, height)) return updateTimers(tm, round);
     const batch = height.batches.get(precommits[0]?.body.digest ?? '') ?? [];
@@ -65,8 +65,8 @@ export function advance(tm: Tendermint): void {
 }
 
 /**
- * TM17: whether the current height has begun. Until then no timer runs. A vote of f replicas does not begin it, or liars
- * could keep an idle chain busy.
+ * Whether the current height has begun (TM17). Until then no timer runs. A vote of f replicas does not begin it, or
+ * Byzantine replicas could keep an idle chain busy.
  */
 export function hasBegun(tm: Tendermint): boolean {
   const { current, setting } = tm.state;
@@ -76,7 +76,7 @@ export function hasBegun(tm: Tendermint): boolean {
   return round !== undefined && speakersIn(round).length >= weakQuorumOf(setting);
 }
 
-/** The requests that wait, from the members in turn (K11). Drops those that their client has given up. */
+/** The pending requests, round robin over the members (K11). Drops those that their client has abandoned. */
 export function waitingRequests({ state, context }: Tendermint): Generator<SignedRequest> {
   return state.requests.unanswered(context.service);
 }
@@ -184,7 +184,7 @@ function setValid(tm: Tendermint, proof: Proof): void {
   if (batch) storeBatch(tm, current.n, proof.digest, batch);
 }
 
-/** TM18: every statement of a round passes here. It is on the disk before it leaves, to this replica too (K2, K4). */
+/** Signs a proposal or a vote, unless that would equivocate. Persists it, and then sends it to all voters (TM18, K2). */
 export function sign(tm: Tendermint, body: OfRound): void {
   const { current, setting } = tm.state;
   const { kind, height, round } = body;
@@ -320,8 +320,8 @@ function beginRound(
 }
 
 /**
- * Counts the statements that another replica passes on: first as a whole, and then one by one. Our addition, in place
- * of the paper's gossip (TM13, TM14).
+ * Counts the statements that another replica relays: first as a whole, and then one by one. Our addition, in place of
+ * the paper's gossip (TM13, TM14).
  */
 export function onRelay(tm: Tendermint, statements: readonly Signed<OfRound>[]): void {
   joinIfEnough(tm, statements);
@@ -363,7 +363,7 @@ export function decidedIn(decision: Decision): { height: number; round: number; 
   return { height, round, digest };
 }
 
-/** TM11: executes the decided heights in order. */
+/** Executes the decided heights in order (TM11). */
 export function executeReady(tm: Tendermint): void {
   const { state, rules } = tm;
   while (state.stopped === null && rules.isInWindow(state.executed + 1, state)) {
@@ -378,7 +378,7 @@ export function executeReady(tm: Tendermint): void {
   }
 }
 
-/** TM11, lines 52 to 54: the height after `executed` begins with round 0, without a lock or a valid value. */
+/** The height after `executed` begins with round 0, without a lock or a valid value (lines 52 to 54; TM11). */
 export function beginHeight(tm: Tendermint): void {
   const { state } = tm;
   const n = state.executed + 1;

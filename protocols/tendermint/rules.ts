@@ -47,7 +47,7 @@ export function matches(a: Vote, b: Vote): boolean {
 }
 
 /**
- * TM13: a certificate is a quorum of equal votes for a value, by distinct voters. It is judged as a whole: it counts
+ * A certificate is a quorum of equal votes for a value, by distinct voters (TM13). It is judged as a whole: it counts
  * even if one of its signers sent this replica another vote first.
  */
 export function isCertificate(votes: readonly Signed<Vote>[], setting: Voters): boolean {
@@ -59,12 +59,12 @@ export function isCertificate(votes: readonly Signed<Vote>[], setting: Voters): 
 
 // ── Proposing and prevoting ─────────────────────────────────────────────────────────────────────────────────────────
 
-/** TM1, lines 14 to 19: a proposer repeats its valid value. Only without one does it propose a new batch. */
+/** A proposer repeats its valid value (lines 14 to 19; TM1). Only without one does it propose a new batch. */
 export function valueToPropose({ valid }: Height): Proof | null {
   return valid;
 }
 
-/** TM4, line 28: a value that is proposed again needs a quorum of prevotes for it from an earlier round vr. */
+/** A value that is proposed again needs a quorum of prevotes for it from an earlier round vr (line 28; TM4). */
 export function isProven(proposal: Proposal, setting: Voters): boolean {
   const { height, round, digest, validRound, proof } = proposal;
   if (validRound === null) return proof.length === 0;
@@ -74,10 +74,9 @@ export function isProven(proposal: Proposal, setting: Voters): boolean {
 }
 
 /**
- * TM3 and TM4, lines 23 and 29: a locked replica prevotes only for a value whose proof is at least as new as its lock.
- * If the locked value was decided, f + 1 honest replicas are locked on it, and no such proof can exist for another.
- *
- * TM5: the paper also allows the locked value itself, with any vr. Without that exception, one prevote convicts (E14).
+ * A locked replica prevotes only for a value whose proof is at least as new as its lock (lines 23 and 29; TM3, TM4). If
+ * the locked value was decided, f + 1 honest replicas are locked on it, and no such proof can exist for another. The
+ * paper also allows the locked value itself with any vr. We do not, so that a lock violation is provable (TM5).
  */
 export function isAllowedByLock({ validRound }: Proposal, locked: Lock | null): boolean {
   return locked === null || (validRound !== null && locked.round <= validRound);
@@ -90,24 +89,24 @@ export function prevoteFor({ height, round, digest, validRound }: Proposal): Pre
 
 // ── Locking and precommitting ───────────────────────────────────────────────────────────────────────────────────────
 
-/** TM7, lines 36 to 40: in step prevote, a replica locks on a proof of its current round, if it has the batch. */
+/** In step prevote, a replica locks on a proof of its current round, if it has the batch (lines 36 to 40; TM7). */
 export function mayLock(proof: Proof, height: Height): boolean {
   return (
     proof.round === height.round && stepOf(height) === 'prevote' && height.batches.has(proof.digest)
   );
 }
 
-/** TM7, lines 38 and 39: the new lock replaces the old one, with its round. */
+/** The new lock replaces the old one, with its round (lines 38 and 39; TM7). */
 export function lockOn({ round, digest }: Proof, _old: Lock | null): Lock {
   return { round, digest };
 }
 
-/** TM8 and TM9, lines 44 and 61: a precommit for nil leaves the lock as it is. */
+/** A precommit for nil leaves the lock as it is (lines 44 and 61; TM8, TM9). */
 export function lockAfterNil(locked: Lock | null): Lock | null {
   return locked;
 }
 
-/** TM7, lines 42 and 43: every newer proof becomes the valid value, also after a precommit and from a past round. */
+/** Every newer proof becomes the valid value, also after a precommit and from a past round (lines 42 and 43; TM7). */
 export function isNewerValid({ round, digest }: Proof, height: Height): boolean {
   if (round <= (height.valid?.round ?? -1) || !height.batches.has(digest)) return false;
   if (round === height.round) return stepOf(height) !== 'propose';
@@ -115,15 +114,15 @@ export function isNewerValid({ round, digest }: Proof, height: Height): boolean 
 }
 
 /**
- * TM14: the paper assumes that all replicas get what one of them got. Here a replica that locks sends the reason itself.
- * Otherwise a liar could complete each proof at one replica only, which would then refuse the next proposal. Round 0
- * needs none: a single hidden lock ends when its holder proposes.
+ * The proof of lock to send with a precommit, in place of the paper's gossip (TM14). Without it, a Byzantine replica
+ * could complete each proof at one replica only, which would then refuse the next proposal. Round 0 needs none: a single
+ * hidden lock ends when its holder proposes.
  */
 export function proofToHandOn({ round, prevotes }: Proof): Prevotes {
   return round === 0 ? [] : prevotes;
 }
 
-/** TM18: a replica signs one statement of each kind in a round. It may repeat that statement. */
+/** A replica signs one statement of each kind in a round (TM18). It may repeat that statement. */
 export function maySign(body: OfRound, said: Said): boolean {
   const before = said[body.kind];
   return before === null || sayTheSame(before, body);
@@ -131,24 +130,24 @@ export function maySign(body: OfRound, said: Said): boolean {
 
 // ── Deciding, and changing rounds ───────────────────────────────────────────────────────────────────────────────────
 
-/** TM11, line 49: a quorum of precommits of any round decides, also of a past one. The batch must be here. */
+/** A quorum of precommits of any round decides, also of a past one (line 49; TM11). The batch must be here. */
 export function mayDecide([first]: Precommits, { batches }: Height): boolean {
   return batches.has(first?.body.digest ?? '');
 }
 
 const roundsAheadMax = 8;
 
-/** TM16, K11: a replica keeps the statements of all past rounds, and of a few rounds ahead. */
+/** A replica keeps the statements of all past rounds, and of a few rounds ahead (TM16, K11). */
 export function keepsRound(round: number, height: Height): boolean {
   return round <= height.round + roundsAheadMax;
 }
 
-/** TM12, line 55: one of f + 1 replicas in a later round is honest, so this replica joins them. */
+/** One of f + 1 replicas in a later round is honest, so this replica joins them (line 55; TM12). */
 export function joinsAt(setting: Voters): number {
   return weakQuorumOf(setting);
 }
 
-/** TM6, TM9 and TM10, lines 21, 34 and 47: whether the timer of `step` must run. Votes of any value count. */
+/** Whether the timer of `step` must run. Votes of any value count (lines 21, 34 and 47; TM6, TM9, TM10). */
 export function isTimerDue(step: Step, height: Height, round: Round, needed: number): boolean {
   switch (step) {
     case 'propose':
@@ -166,8 +165,8 @@ export function isTimerOf(setFor: number, { round }: Height): boolean {
 }
 
 /**
- * TM15: timers grow with the rounds, until they are long enough for the network. Each height starts anew. f proposers in
- * a row may be down, so only f + 1 failed rounds show that the timers are too short.
+ * Timers grow with the rounds, until they are long enough for the network (TM15). Each height starts anew. f proposers
+ * in a row may be down, so only f + 1 failed rounds show that the timers are too short.
  */
 export function timeoutOf(step: Step, round: number, timing: Timing, setting: Voters): number {
   const delta = Math.ceil(timing.electionTicksMin / 2);

@@ -34,14 +34,14 @@ export interface Proof extends Lock {
   readonly prevotes: Prevotes;
 }
 
-/** What this replica has of one round. Its own statements count once they came back signed and durable (K4). */
+/** The messages of one round. This replica's own count only once they are signed and durable (K4). */
 export interface Round {
-  /** The first one that the proposer signed, valid or not (TM2). */
+  /** The first proposal that the round's proposer signed, valid or not (TM2). */
   proposal: Signed<Proposal> | null;
-  /** The first of each signer. */
+  /** The first prevote of each signer. */
   readonly prevotes: Map<ReplicaId, Signed<Prevote>>;
   readonly precommits: Map<ReplicaId, Signed<Precommit>>;
-  /** From `prevotes`, or received as a whole (TM13). */
+  /** The round's proof of lock, collected from `prevotes` or received as a whole (TM13). */
   proof: Proof | null;
   /** Why this replica prevoted nil, for screens. */
   refusal: NilReason | null;
@@ -58,9 +58,9 @@ export const nothingSaid: Said = { PROPOSAL: null, PREVOTE: null, PRECOMMIT: nul
 
 /** The durable part of a height. */
 export interface Voting {
-  /** From 1. */
+  /** The height, from 1. */
   readonly n: number;
-  /** Never decreases. */
+  /** The current round. It never decreases. */
   round: number;
   /** The statements that let this replica begin `round`: they let others begin it too (TM14). Empty in round 0. */
   entry: readonly Signed<OfRound>[];
@@ -75,7 +75,7 @@ export interface Voting {
 export interface Height extends Voting {
   /** All past rounds, and the next few (TM16). */
   readonly rounds: Map<number, Round>;
-  /** For each signer its vote of the highest round beyond these (K11). */
+  /** For rounds too far ahead for `rounds`: each signer's vote of its highest round (K11). */
   readonly far: Map<ReplicaId, Signed<Vote>>;
   /** By digest: the batches of proposals, proofs and `precommits`. */
   readonly batches: Map<string, Batch>;
@@ -83,20 +83,20 @@ export interface Height extends Voting {
   readonly stored: string[];
   /** Digests of the batches that this replica has asked for. */
   readonly fetched: string[];
-  /** A quorum for one value. It decides the height once the batch is here. */
+  /** A quorum of precommits for one value. It decides the height once the batch is here. */
   precommits: Precommits | null;
 }
 
 export interface TendermintState extends SlotState<Decision> {
   /** Height `executed + 1`. */
   current: Height;
-  /** What has arrived early for the height after it. */
+  /** Messages that have arrived early for the next height. */
   next: Height;
-  /** The height before it, for screens. */
+  /** The last decided height, for screens. */
   previous: Height | null;
-  /** Durable. By height, above the stable checkpoint. */
+  /** Durable. The decisions above the stable checkpoint, by height. */
   readonly decisions: NumberTable<Decision>;
-  /** The timers of steps that run, each with the round that it was set for. */
+  /** For each step, the round for which its timer runs; `null` if it does not run. */
   readonly running: Record<Step, number | null>;
 
   /** For each other replica the last height that it has decided or is locked in, by its own statements. */
@@ -105,7 +105,7 @@ export interface TendermintState extends SlotState<Decision> {
   askedBelow: number;
   /** The progress when the status timer was set; `null` if the timer does not run. */
   progressAtTimer: string | null;
-  /** How often in a row the status timer ended without progress. */
+  /** How often in a row the status timer expired without progress. */
   idleTimeouts: number;
 }
 

@@ -30,12 +30,12 @@ import type { TendermintMessage, Vote } from './messages.ts';
 import { proposerOf } from './rules.ts';
 import type { Height, Lock, TendermintState } from './state.ts';
 
-/** The newest rounds of a height that a summary has. */
+/** A summary has at most this many rounds of a height: the newest. */
 const roundsShownMax = 6;
 
 /**
- * A summary names the values of a height by letters. They are hex digits, so that a liar cannot spell with them. There
- * is no letter for any more values, which only liars cause.
+ * A summary labels the values of a height with these letters. They are hex digits, so that an untrusted summary cannot
+ * spell words. Further values, which only Byzantine replicas cause, get no label.
  */
 const letters = 'abcdef0123456789';
 export const marks = { nil: '-', none: '.', unnamed: '?' } as const;
@@ -70,7 +70,7 @@ const heightSchema = v.strictObject({
   locked: lockSchema,
   valid: lockSchema,
   decided: lockSchema,
-  /** Oldest first. */
+  /** The newest rounds, oldest first. */
   rounds: v.pipe(v.array(roundSchema), v.maxLength(roundsShownMax)),
 });
 
@@ -143,7 +143,7 @@ function heightOf(height: Height, { self, setting }: Readonly<TendermintState>):
   const locked = lockOf(height.locked);
   const valid = lockOf(height.valid);
   const decided = lockOf(height.precommits?.[0]?.body);
-  /** Its own vote shows as soon as it is cast. */
+  /** The replica's own vote is shown at once, before its host has signed it. */
   const row = (votes: ReadonlyMap<ReplicaId, Signed<Vote>>, own: Vote | null): string =>
     setting.voters
       .map((id) => votes.get(id)?.body ?? (id === self ? own : null))

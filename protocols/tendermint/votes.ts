@@ -31,7 +31,7 @@ type Proposed = Extract<TendermintMessage, { type: 'PROPOSAL' }>;
 
 /**
  * Keeps the first proposal of a round with its batch and its proof, for the rules of lines 22 and 28 (TM2). Any replica
- * may pass a proposal on, but the proposer of its round must have signed it.
+ * may relay a proposal, but the proposer of its round must have signed it.
  */
 export function onProposal(tm: Tendermint, from: ReplicaId, message: Proposed): void {
   const { state, rules } = tm;
@@ -146,7 +146,7 @@ export function onProof(tm: Tendermint, prevotes: Prevotes): void {
   roundAt(height, first.round).proof = { round: first.round, digest: first.digest, prevotes };
 }
 
-/** One statement of each replica that has spoken in the round (TM12). */
+/** One statement of each replica that has signed anything in the round (TM12). */
 export function speakersIn({ proposal, prevotes, precommits }: Round): Signed<OfRound>[] {
   const all = new Map<ReplicaId, Signed<OfRound>>([...precommits, ...prevotes]);
   if (proposal && !all.has(proposal.signer)) all.set(proposal.signer, proposal);

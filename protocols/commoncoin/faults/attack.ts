@@ -1,7 +1,8 @@
 /**
- * CCS1, the attack on the agreement without CONF (MacBrough; HoneyBadgerBFT, issue 59). A and B want one value, C wants
- * the other, and the liar (CL5) also orders the messages. It leads A and B to both values, so they take the coin. Their
- * shares show it the coin, and it leads C to the other value alone. Every honest message arrives within its round.
+ * The liveness attack on the agreement without CONF (MacBrough; HoneyBadgerBFT, issue 59; CCS1). A and B have one
+ * estimate, and C has the other. The adversary controls the fourth replica and the order of messages. It makes A and B
+ * accept both values, so they adopt the coin. It learns the coin from their shares, and makes C accept only the opposite
+ * value. Every honest message arrives within its round.
  */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import { findLasso, type Lasso } from '#protocols/shared/checking/lasso.ts';
@@ -13,7 +14,7 @@ const b = 1;
 const c = 2;
 const liar = 3;
 const honest = [a, b, c];
-/** The first inputs of all four. */
+/** The inputs of A, B, C and the Byzantine replica. */
 export const inputs: readonly Bit[] = [0, 0, 1, 0];
 export const plot = { what: 'CL5', to: [c], with: [], when: null };
 
@@ -25,7 +26,7 @@ export const movesIn =
     where: value === undefined ? { kind, round } : { kind, round, value },
   });
 
-/** Until the liar has f + 1 shares. A and B want `v`. */
+/** The deliveries until the adversary has f + 1 coin shares. A and B have the estimate `v`. */
 export function beforeTheCoin(round: number, v: Bit): Move[] {
   const move = movesIn(round);
   const w = otherThan(v);
@@ -53,7 +54,7 @@ export function beforeTheCoin(round: number, v: Bit): Move[] {
   ];
 }
 
-/** C hears only of the value that the coin does not show. */
+/** The deliveries after that: C receives only votes for the value that the coin does not show. */
 export function afterTheCoin(round: number, coin: Bit): Move[] {
   const move = movesIn(round);
   const from = (kind: string) =>
@@ -64,7 +65,7 @@ export function afterTheCoin(round: number, coin: Bit): Move[] {
 /** The most messages that one replica sends another in a round. */
 const wavesMax = 7;
 
-/** All other messages of the round, in waves. */
+/** Delivers all other messages of the round. Each wave delivers one message on every link. */
 export function theRest(round: number): Move[][] {
   const all = [...honest, liar];
   const wave = all.flatMap((from) =>
@@ -87,7 +88,7 @@ export class Attack {
     return honest.every((i) => this.cluster.summary(i).commitIndex > 0);
   }
 
-  /** What the honest replicas want now. */
+  /** The current estimates of the honest replicas. */
   get estimates(): (Bit | null)[] {
     return honest.map((i) => this.cluster.summary(i).instances?.open.value ?? null);
   }

@@ -1,4 +1,4 @@
-/** The classic mistakes. Each is the honest protocol with a rule replaced, or with its events and effects changed. */
+/** The planted bugs. Each is the honest protocol with a rule replaced, or with its events and effects changed. */
 import * as honest from '../rules.ts';
 import type { Bug } from '#protocols/shared/checking/harness.ts';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
@@ -25,7 +25,7 @@ function bug(description: Description, change: Partial<Rules> | Around): CoinBug
   return { breaks: 'safety', scripts: [], create, ...description };
 }
 
-/** Outside the replica, the coins of all instances have the names of those of the first. */
+/** Names every coin as if it belonged to instance 1, so all instances get the same sequence of coins. */
 const oneNameForAll: Around = (replica) => {
   const named = (share: Signed<CoinName>, instance: number) => ({
     ...share,

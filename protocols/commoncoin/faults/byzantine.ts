@@ -1,4 +1,4 @@
-/** The lies of a replica (CL1 to CL6), and those that fit every protocol. */
+/** The lies (Byzantine behaviours) that a replica of the common-coin agreement can be given. */
 import {
   editSends,
   halfOf,
@@ -73,7 +73,7 @@ const twoVotes: Kind = {
     editSends(halfOf(behaviour, liar), (message, to) => {
       if (message.type === 'AGAIN' || message.type === 'BVAL') return send(to, message);
       const other = messageOf(liar.self, opposite(message.statement.body));
-      // Nobody passes votes on, so the first victim gets the true one too, too late to count.
+      // Votes are not relayed. So the first victim also gets the true vote: too late to count, but it is evidence.
       return [...send(to, other), ...send(to.slice(0, 1), message)];
     }),
 };
@@ -104,7 +104,7 @@ const keepShare: Kind = {
     ),
 };
 
-/** The liar's part in CCS1. The network's part is in `attack.ts`. */
+/** The Byzantine replica's part in the attack on the coin. The network's part is in `attack.ts` (CCS1). */
 const lookFirst: Kind = {
   id: 'CL5',
   title: 'Look at the coin first, then push the other value',
@@ -116,7 +116,7 @@ const lookFirst: Kind = {
     const { self, voters } = liar;
     const late = halfOf(behaviour, liar);
     const early = voters.filter((id) => id !== self && !late.includes(id));
-    /** The shares of its newest rounds. */
+    /** The coin shares that the liar has received in the newest rounds. */
     const rounds = new BoundedMap<string, Map<ReplicaId, Signed<CoinName>>>(limits.roundsAheadMax);
     const tell = (to: readonly ReplicaId[], ...bodies: AgreementStatement[]) =>
       bodies.flatMap((body): CoinEffect[] => send(to, messageOf(self, body)));
@@ -211,7 +211,7 @@ export const behaviours: readonly Kind[] = [
   keepShare,
   lookFirst,
   falseDecision,
-  // Nobody fetches a state.
+  // This protocol has no state transfer, so the lie that corrupts one is left out.
   ...(generic.filter(({ id }) => id !== 'G14') as Kind[]),
   ...tampering<CoinMessage, CoinState, CoinNote>(),
 ];

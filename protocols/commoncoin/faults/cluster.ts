@@ -47,7 +47,7 @@ export class Cluster {
   readonly voters: readonly ReplicaId[];
   readonly replicas: CoinReplica[] = [];
   readonly disks: Map<string, Json>[];
-  /** Oldest first. */
+  /** The packets in flight, oldest first. */
   packets: Packet[] = [];
   readonly violations: Violation[] = [];
   readonly #options: Options;
@@ -103,7 +103,7 @@ export class Cluster {
     for (const move of moves) this.deliver((packet) => isPickedBy(move, packet));
   }
 
-  /** Delivers the oldest packet that passes. Returns whether there was one. */
+  /** Delivers the oldest packet that matches the filter. Returns whether there was one. */
   deliver(passes: (packet: Packet, place: number) => boolean): boolean {
     const place = this.packets.findIndex(passes);
     if (place < 0) return false;
@@ -112,7 +112,7 @@ export class Cluster {
     return true;
   }
 
-  /** Disks, the host's answers and messages to itself take no time. */
+  /** Steps replica `i`. Its disk writes, its host's jobs and its messages to itself complete at once. */
   step(i: number, first: Event<CoinMessage>): void {
     const replica = this.#at(i);
     const isHonest = !this.#liars.has(i);
@@ -156,7 +156,7 @@ export class Cluster {
     return own;
   }
 
-  /** The host's answer; none if the shares are too few. */
+  /** The event with which the host reveals a coin; none if the shares are too few. */
   #openCoin(i: number, shares: readonly Signed<CoinName>[]): Event<CoinMessage>[] {
     const body = shares[0]?.body;
     if (!body || shares.length < sharesNeeded(this.voters.length)) return [];

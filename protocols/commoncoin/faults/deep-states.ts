@@ -1,4 +1,4 @@
-/** The deep states of the agreement with a common coin. */
+/** Rare states of the agreement that random simulations must reach, as a measure of their coverage. */
 import type { DeepState } from '#protocols/shared/checking/harness.ts';
 import type { CoinNote } from '../events.ts';
 import type { CoinState } from '../state.ts';

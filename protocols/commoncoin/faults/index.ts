@@ -1,4 +1,4 @@
-/** What tests, the simulator and liars need from the agreement with a common coin. */
+/** The harness of the common-coin agreement: its invariants, planted bugs, lies and scenarios. */
 import { harnessOf } from '#protocols/shared/checking/harness.ts';
 import { quietWorld } from '#protocols/shared/checking/schedule.ts';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';

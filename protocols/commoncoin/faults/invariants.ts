@@ -1,4 +1,4 @@
-/** CCI1 to CCI6, checked after every step of every honest replica. */
+/** The invariants of the agreement, checked after every step of every honest replica (CCI1 to CCI6). */
 import type { Checker, DiskOf, Violation } from '#protocols/shared/checking/checker.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
@@ -18,9 +18,9 @@ import type { CoinState } from '../state.ts';
 
 /** One round of one instance, as all honest replicas together know it. */
 interface Seen {
-  /** The value that an honest replica has singled out: in a CONF, or as its U. */
+  /** The value that an honest replica has had as its only one: in its CONF, or in the union of n − f CONFs. */
   single: Bit | null;
-  /** `single` when the first honest share left; absent before. */
+  /** `soleValue` at the moment when the first honest coin share was sent; absent before that. */
   bound?: Bit | null;
   coin: Bit | null;
 }
@@ -32,7 +32,7 @@ export class CoinInvariants implements Checker<CoinMessage, CoinState, CoinNote>
   readonly #instances = new InstanceInvariants({ agreement: 'CCI1', validity: 'CCI2' });
   readonly #diskOf: DiskOf;
   readonly #rounds = new Map<string, Seen>();
-  /** By signer and topic. */
+  /** The first statement that each signer has sent on each topic, to detect equivocation. */
   readonly #sent = new Map<string, AgreementStatement>();
 
   constructor(diskOf: DiskOf) {
@@ -88,7 +88,7 @@ export class CoinInvariants implements Checker<CoinMessage, CoinState, CoinNote>
       const seen = this.#seen(body);
       if (seen.bound === undefined) seen.bound = seen.single;
     }
-    // An instance that it has halted or deleted in the same turn needs no record: it never speaks there again.
+    // A halted or deleted instance needs no record, because the replica never votes there again.
     const disk = this.#diskOf(self);
     const record = disk.get(agreementKey(body.instance)) as
       | { readonly said: readonly AgreementStatement[]; readonly isHalted: boolean }
@@ -111,7 +111,7 @@ export class CoinInvariants implements Checker<CoinMessage, CoinState, CoinNote>
     return seen;
   }
 
-  /** CCI4: in one round, at most one value stands alone. */
+  /** In one round, all honest replicas that have only one value have the same one (CCI4). */
   #singleOut(at: InRound, [value, other]: readonly Bit[], add: Add): void {
     if (value === undefined || other !== undefined) return;
     const seen = this.#seen(at);
@@ -123,8 +123,8 @@ export class CoinInvariants implements Checker<CoinMessage, CoinState, CoinNote>
 type Add = (id: string, text: string) => void;
 
 /**
- * CCI3, step by step: a value is accepted only with 2f + 1 BVALs, and passed on at f + 1. So once all messages have
- * arrived, all honest replicas have accepted the same values.
+ * Checks that a replica accepts a value only with 2f + 1 BVALs, and relays it at f + 1. So once all messages have
+ * arrived, all honest replicas have accepted the same values (CCI3).
  */
 function checkBvals({ agreements, voters }: CoinState, at: InRound, add: Add): void {
   const agreement = agreements.get(at.instance);

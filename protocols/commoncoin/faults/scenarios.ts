@@ -1,4 +1,4 @@
-/** Moments that people ask about. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
+/** Captioned scenarios of the agreement. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
 import type { Scenario, Stop } from '#protocols/shared/checking/scenario.ts';
 import { aloneWithTea, attack, falseShare, partTicks } from './schedules.ts';
 

@@ -18,14 +18,14 @@ const world: ScriptWorld = {
   clients: 4,
   names: ['Ana', 'Ben', 'Eva', 'Ida'],
 };
-/** The first coins of this seed. */
+/** The coins of the first four rounds with the seed above. */
 const coins: readonly Bit[] = [1, 0, 1, 0];
 const ana = 0;
 const ben = 1;
 const eva = 2;
 const ida = 3;
 
-/** Each part of a script takes this long. Its stops are at the ends of its parts. */
+/** Each part of a script takes this long. A caption is shown at the end of a part. */
 export const partTicks = 4_000;
 const pick = (move: Move): ScriptAction => ({ type: 'pick', ...move, fate: 'deliver' });
 const oneByOne = (moves: readonly Move[]) => moves.map((move) => [pick(move)]);
@@ -48,7 +48,7 @@ function scriptOf(
   return { title, protocol: 'commoncoin', bug: null, world, steps: [...start, ...steps], until };
 }
 
-/** CCS1. The moves after a coin are those that the adversary of `attack.ts` makes once the liar has opened it. */
+/** The attack on the coin as a script, with the same deliveries as the adversary of `attack.ts` makes (CCS1). */
 export const attack = scriptOf(
   'The attack on the coin: look first, then push the other value',
   [{ type: 'turn', machine: ida, behaviour: plot }, ...proposing(inputs)],
@@ -99,7 +99,7 @@ export const aloneWithTea = scriptOf(
   ],
 );
 
-/** CL3. All want soup, and the first share that Ana gets is Ida's. */
+/** All want soup, and the first coin share that Ana gets is Ida's invalid one. */
 export const falseShare = scriptOf(
   'A false share of the coin',
   [

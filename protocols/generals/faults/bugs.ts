@@ -1,4 +1,4 @@
-/** The classic mistakes. Each is the honest protocol with a rule replaced: the checkers must notice. */
+/** The planted bugs. Each is the honest protocol with a rule replaced: the checkers must notice. */
 import type { Bug } from '#protocols/shared/checking/harness.ts';
 import type { ScriptAction } from '#protocols/shared/checking/schedule.ts';
 import type { GeneralsNote } from '../events.ts';

@@ -29,7 +29,7 @@ import type { GeneralsState } from '../state.ts';
 type Kind = BehaviourKind<OrderMessage, GeneralsState, GeneralsNote>;
 type Effects = Effect<OrderMessage, GeneralsNote>[];
 
-/** `message` with other fields. The signatures of others no longer fit what they are said to have signed. */
+/** A copy of `message` with changed fields. That invalidates the signatures of the other generals. */
 function changed(
   message: OrderMessage,
   self: ReplicaId,
@@ -60,7 +60,7 @@ const twoOrders: Kind['begin'] = (behaviour, liar) => {
   });
 };
 
-/** BGS5 with oral orders, BGS8 with signed ones. */
+/** Two traitors collude, so that only their victims get the opposite order (scenarios BGS5 and BGS8). */
 const together: Kind['begin'] = (behaviour, liar) => {
   const { self, voters, state } = liar;
   const victims = halfOf(behaviour, liar);
@@ -82,7 +82,7 @@ const together: Kind['begin'] = (behaviour, liar) => {
   });
 };
 
-/** The marked generals, or else the last m lieutenants: so few that the others outvote their silence. */
+/** The generals that get no message: the chosen victims, or else the last m lieutenants, whom the others outvote. */
 function ignoredBy(
   behaviour: Behaviour,
   liar: LiarContext<OrderMessage, GeneralsState, GeneralsNote>,
@@ -96,7 +96,7 @@ const furtherOrders = 20;
 
 const lateTimer = 'byzantine late';
 
-/** Each message waits for another share of the time that all rounds take. */
+/** Delays each message to the victims by a random time, up to m + 2 rounds. */
 const late: Kind['begin'] = (behaviour, liar) => {
   const round = roundTicks(liar.state);
   const held = new Map<string, Effects>();

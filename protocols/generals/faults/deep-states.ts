@@ -1,4 +1,4 @@
-/** The deep states of the generals. */
+/** Rare states of the generals that random simulations must reach, as a measure of their coverage. */
 import type { DeepState } from '#protocols/shared/checking/harness.ts';
 import type { GeneralsNote } from '../events.ts';
 import { settingOf } from '../setting.ts';

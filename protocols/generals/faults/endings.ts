@@ -1,7 +1,7 @@
 /**
- * BGI6: if the commander is loyal, or one loyal lieutenant decides, all loyal lieutenants decide. A checker has no clock.
- * So it waits until an instance is at rest: no loyal general runs a timer for it, and all their messages about it have
- * arrived. Then only a liar could still help a lieutenant that has not decided.
+ * Checks termination: if the commander is loyal, or one loyal lieutenant decides, all loyal lieutenants decide (BGI6). A
+ * checker has no clock, so it waits until an instance is quiescent: no loyal general has a timer running or a message in
+ * flight for it. A lieutenant that has not decided by then would depend on a traitor.
  */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -35,7 +35,7 @@ export class Endings {
     this.#faulty = faulty;
   }
 
-  /** Gets the steps of loyal generals. */
+  /** Checks termination after a step of a loyal general. */
   *check(state: Readonly<GeneralsState>, effects: Effects, event: Event<OrderMessage>) {
     this.#follow(state, effects, event);
     const { place, isSigned, voters } = state;

@@ -1,4 +1,4 @@
-/** What tests, the simulator and liars need from the generals. */
+/** The harness of the generals: their invariants, planted bugs, lies and scenarios. */
 import { harnessOf } from '#protocols/shared/checking/harness.ts';
 import { milestoneOf } from '#protocols/shared/instances/faults.ts';
 import { generals } from '../protocol.ts';

@@ -1,4 +1,4 @@
-/** BGI1 to BGI6, checked from outside. A general who has ever lied, crashed or slept is not loyal. */
+/** The generals' invariants, checked from outside. A general who has ever lied, crashed or slept is not loyal. */
 import type { Checker, DiskOf, Violation } from '#protocols/shared/checking/checker.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Effect, Event } from '#protocols/shared/contract/replica.ts';
@@ -22,7 +22,7 @@ export class GeneralsInvariants implements Checker<OrderMessage, GeneralsState, 
   /** By instance: the commander's order, and the decisions of lieutenants. */
   readonly #orders = new Map<number, Order>();
   readonly #decided = new Map<number, Decided[]>();
-  /** What each has sent: its instance, path and order. */
+  /** One key for each sent order: its sender, its instance, and its path or value. */
   readonly #sent = new Set<string>();
   readonly #endings = new Endings(this.#faulty);
 
@@ -46,7 +46,7 @@ export class GeneralsInvariants implements Checker<OrderMessage, GeneralsState, 
     yield* this.#endings.check(state, effects, event);
   }
 
-  /** An order is on the disk before it is passed on (K2). */
+  /** An order is on the disk before it is relayed (K2). */
   *checkSent(self: ReplicaId, effect: Effects[number]): Iterable<Violation> {
     if (effect.type !== 'send') return;
     const { instance, path } = effect.message;
@@ -66,7 +66,7 @@ export class GeneralsInvariants implements Checker<OrderMessage, GeneralsState, 
     this.#faulty.add(self);
   }
 
-  /** BGI4: a lieutenant passes on each oral path once, and each signed order. */
+  /** A lieutenant relays each oral path once, and each signed order (BGI4). */
   *#checkOnce({ self, isSigned }: GeneralsState, { instance, path, order }: OrderMessage) {
     const key = `${self} ${instance} ${isSigned ? order : path.join('')}`;
     if (this.#sent.has(key)) yield { id: 'BGI4', text: `${self} passes on an order twice` };
@@ -101,7 +101,7 @@ export class GeneralsInvariants implements Checker<OrderMessage, GeneralsState, 
     }
   }
 
-  /** BGI3: what a loyal lieutenant got from the commander is what the others conclude about it. */
+  /** The other lieutenants must infer correctly which order a loyal lieutenant got from the commander (BGI3). */
   *#checkValues({ self, voters, place }: GeneralsState, instance: Instance, other: Decided) {
     const theirs: General = { ...place, self: voters.indexOf(other.by) };
     const own = instance.heard.find(({ path }) => path === `${commander}`)?.order ?? 0;

@@ -1,4 +1,4 @@
-/** One instance among real cores, where a function decides what the liars say. Every honest message is in time. */
+/** Runs one instance on real cores in synchronous rounds. A function chooses the traitors' messages. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Event } from '#protocols/shared/contract/replica.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
@@ -7,7 +7,7 @@ import type { OrderMessage } from '../messages.ts';
 import { createReplica, type GeneralsReplica } from '../replica.ts';
 import { commander, rules, type Heard, type Order, type Path, type Rules } from '../rules.ts';
 
-/** A message on its way. */
+/** An order that one general sends to another. */
 export interface Said {
   readonly path: Path;
   readonly to: number;
@@ -19,20 +19,20 @@ export interface Situation {
   readonly switches?: readonly string[];
   readonly order: Order;
   readonly liars: readonly number[];
-  /** What a liar says instead of an honest message. Empty: nothing. */
+  /** The orders that a traitor sends instead of an honest message; empty for silence. */
   readonly lie: (honest: Said) => readonly Order[];
-  /** Replaced in all generals. */
+  /** Rules that replace the standard ones in all generals. */
   readonly rules?: Partial<Rules>;
 }
 
 export interface Result {
-  /** By general; `null` if it never began. */
+  /** Each general's decision; `null` if it never began the instance. */
   readonly decisions: readonly (Order | null)[];
   readonly heard: readonly (readonly Heard[])[];
   readonly messages: readonly Said[];
   /** Those of `messages` with a false signature. A host refuses them before its core sees them. */
   readonly forged: readonly Said[];
-  /** IC1: the honest lieutenants differ. IC2: they disobey an honest commander. */
+  /** The violated condition. IC1: loyal lieutenants disagree. IC2: they disobey a loyal commander. */
   readonly broken: 'IC1' | 'IC2' | null;
 }
 
@@ -96,7 +96,7 @@ function conditionBroken(situation: Situation, decisions: Result['decisions']): 
   return new Set(honest).size > 1 ? 'IC1' : null;
 }
 
-/** Every way in which these liars can choose from `words` for each of their messages, with both orders. */
+/** Enumerates all runs: both orders, and every choice from `options` for each message of a traitor. */
 export function* situationsOf(
   base: Pick<Situation, 'n' | 'switches' | 'liars' | 'rules'>,
   words: readonly (readonly Order[])[],

@@ -1,4 +1,4 @@
-/** The scenarios of the README as scripts. Messages take 0.1 s, and time runs. */
+/** The scenarios of the README as simulator scripts. Each message takes 0.1 s. */
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import {
   quietWorld,

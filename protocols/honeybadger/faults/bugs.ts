@@ -1,4 +1,4 @@
-/** The classic mistakes. Each replaces one rule of the honest protocol; the checkers must notice. */
+/** The planted bugs. Each replaces one rule of the honest protocol; the checkers must notice. */
 import type { Bug } from '#protocols/shared/checking/harness.ts';
 import type { Script } from '#protocols/shared/checking/schedule.ts';
 import { byzantineQuorum, faultsTolerated } from '#protocols/shared/contract/quorum.ts';

@@ -1,4 +1,4 @@
-/** The lies that a replica of HoneyBadger can be told to tell. */
+/** The lies (Byzantine behaviours) that a HoneyBadger replica can be given. */
 import {
   accomplicesOf,
   audiences,
@@ -83,7 +83,7 @@ function withBatch(message: BadgerMessage, { state }: Liar, other: (payload: Pay
 
 const garbage = 'bad0'.repeat(64);
 
-/** Tells `victims` another version of the messages for which there is one. Accomplices hear both. */
+/** Equivocates: the victims get a changed version of each message that has one. Accomplices get both versions. */
 function twoVersions(
   other: (message: BadgerMessage, liar: Liar) => BadgerMessage | null,
 ): Kind['begin'] {
@@ -255,7 +255,7 @@ const emptySlots: Kind = {
   },
 };
 
-/** What the general lies do where nobody leads. */
+/** Forecasts for the generic lies whose usual text assumes a leader. */
 const withoutLeader: Readonly<Record<string, Kind['forecast']>> = {
   G1: ({ n, f, liars }) =>
     liars <= f

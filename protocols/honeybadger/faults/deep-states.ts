@@ -1,4 +1,4 @@
-/** The deep states of HoneyBadger. */
+/** Rare states of HoneyBadger that random simulations must reach, as a measure of their coverage. */
 import type { DeepState } from '#protocols/shared/checking/harness.ts';
 import { stateInstalled } from '#protocols/shared/slots/faults.ts';
 import type { BadgerNote } from '../events.ts';

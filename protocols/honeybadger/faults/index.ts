@@ -1,4 +1,4 @@
-/** What tests, the simulator and liars need of HoneyBadger. */
+/** The harness of HoneyBadger: its invariants, planted bugs, lies and scenarios. */
 import { harnessOf } from '#protocols/shared/checking/harness.ts';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import { checkpointing } from '#protocols/shared/slots/setting.ts';

@@ -17,7 +17,7 @@ type Fail = (id: string, text: string) => void;
 export function createChecker(diskOf: DiskOf): Checker<BadgerMessage, BadgerState, BadgerNote> {
   const layer = new SlotInvariants({ execution: 'HBI1', bounds: 'K11', checkpoints: 'HBI1' });
   const known: Known = { subsets: new Map(), delivered: new Map(), outputs: new Map() };
-  /** By signer and topic. */
+  /** The first statement that each signer has sent on each topic, to detect equivocation. */
   const said = new Map<string, BadgerStatement>();
   return {
     check(state, effects) {
@@ -48,7 +48,7 @@ export function createChecker(diskOf: DiskOf): Checker<BadgerMessage, BadgerStat
   };
 }
 
-/** The first value that any honest replica had: by slot, and by instance. */
+/** The first subset of each slot, and the first delivery and output of each instance, at any honest replica. */
 interface Known {
   readonly subsets: Map<number, string>;
   readonly delivered: Map<number, string>;
@@ -91,7 +91,7 @@ function checkShares({ slots }: Readonly<BadgerState>, effect: BadgerEffect, fai
   }
 }
 
-/** A stable checkpoint may have replaced the record in the same write. */
+/** Whether the statement is on disk, or a stable checkpoint has replaced its record. */
 function isDurable(body: BadgerStatement, diskOf: DiskOf, self: ReplicaId): boolean {
   if (body.kind === 'CHECKPOINT' || body.kind === 'DECRYPT') return true;
   const disk = diskOf(self);

@@ -1,4 +1,4 @@
-/** Moments of HoneyBadger that people ask about. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
+/** Captioned scenarios of HoneyBadger. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
 import type { Scenario, Stop } from '#protocols/shared/checking/scenario.ts';
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import { evenLinks, lie, scriptOf, slow, write } from './schedules.ts';

@@ -55,7 +55,7 @@ export const twoBatches = healed(
   write(10, 0, 'soup'),
 );
 
-/** HBS4. Only one honest replica gets three READY, so no f + 1 can tell the others what the slot executes (HBR14). */
+/** Only one honest replica gets three READYs, so the others cannot learn the slot from f + 1 reports (HBS4, HBR14). */
 export const batchForTwo = scriptOf(
   'a proposer sends its batch to two of the three others, and its READY to one',
   [
@@ -75,7 +75,7 @@ export const oneIsDown = healed(
   write(10, 1, 'soup'),
 );
 
-/** Each replica loses the READYs of the next two: replicas 0 and 1 for the batch of 3, and the others for that of 0. */
+/** Each replica loses two READYs: replicas 0 and 1 for the batch of 3, and replicas 2 and 3 for the batch of 0. */
 const lostReadies = [0, 1, 2, 3].flatMap((to) =>
   [1, 2].map((next): ScriptStep => ({
     type: 'pick',

@@ -1,4 +1,4 @@
-/** The classic mistakes. Each is the honest protocol with a rule or two replaced: the checkers must notice. */
+/** The planted bugs. Each is the honest protocol with a rule or two replaced: the checkers must notice. */
 import * as honest from '../chained.ts';
 import * as basic from '../basic.ts';
 import type { Bug, Variant } from '#protocols/shared/checking/harness.ts';
@@ -24,7 +24,7 @@ import {
 export type HotStuffBug = Bug<HotStuffMessage, HotStuffState, HotStuffNote>;
 type Described = Omit<HotStuffBug, 'create' | 'scripts'>;
 
-/** @param scripts schedules that lead straight to it, if chance finds it too late or only a liar can exploit it */
+/** @param scripts schedules that trigger the bug, if random runs are too slow or only a liar can exploit it */
 function bug(
   description: Described,
   replaced: Partial<Rules>,
@@ -63,7 +63,7 @@ function changed(
   return { state: replica.state, step };
 }
 
-/** Rules that accept these proofs, also when they come with a proposal (C8). */
+/** Replaces the checks of QCs or TCs, also where the check of a proposal calls them (C8). */
 function believing(
   proof: Partial<Pick<SharedRules, 'isCertificate' | 'viewEndedBy'>>,
 ): Partial<Rules> {
@@ -84,7 +84,7 @@ function believing(
   };
 }
 
-// Mistakes about what a certificate proves (H2, CI6).
+// Planted bugs about what a certificate proves (H2, CI6).
 
 function isOfItsBlock(qc: Certificate): boolean {
   return saidIn(qc).every(({ view, block }) => view === qc.view && block === qc.block);
@@ -161,11 +161,11 @@ const certificates: readonly HotStuffBug[] = [
   ),
 ];
 
-// Mistakes about what is locked and what is committed (C3, C5, C6, C17).
+// Planted bugs about what is locked and what is committed (C3, C5, C6, C17).
 
 /**
- * Here timeouts name certificates, and a proposal must not stand on a lower one. With at most f liars, that alone
- * protects the committed chain. In the paper a pacemaker proves nothing, and only the lock protects the chain.
+ * Here timeouts name certificates, and a proposal must not extend a lower one. With at most f liars, that alone protects
+ * the committed chain. In the paper a pacemaker proves nothing, and only the lock protects the chain.
  */
 const paperPacemaker: Partial<Rules> = {
   mayCountTimeout: ({ body }) => body.highView < body.view,
@@ -240,7 +240,7 @@ const chain: readonly HotStuffBug[] = [
 /** `rules` under the pacemaker of the paper, for comparison. */
 export const withPaperPacemaker = (rules: Rules): Rules => ({ ...rules, ...paperPacemaker });
 
-// Mistakes about the phases of basic HotStuff.
+// Planted bugs about the phases of basic HotStuff.
 
 const phases: readonly HotStuffBug[] = [
   bug(
@@ -259,7 +259,7 @@ const phases: readonly HotStuffBug[] = [
   ),
 ];
 
-// Mistakes about the state that replaces old blocks, and about which blocks it replaces (C14, C15).
+// Planted bugs about the state that replaces old blocks, and about which blocks it replaces (C14, C15).
 
 const states: readonly HotStuffBug[] = [
   bug(
@@ -303,9 +303,9 @@ const states: readonly HotStuffBug[] = [
   ),
 ];
 
-// Mistakes about what a replica signs, when, and what it stores of that (C3, C9, C11, K2).
+// Planted bugs about what a replica signs, when, and what it stores of that (C3, C9, C11, K2).
 
-/** Removes a part of what is written under `key`, or the whole write if `kept` returns `null`. */
+/** Changes what is written under `key`, or drops the write if `change` returns `null`. */
 function unwritten(key: string, kept: (value: Json) => Json | null) {
   return (effect: HotStuffEffect): HotStuffEffect | null => {
     if (effect.type !== 'persist') return effect;
@@ -371,9 +371,9 @@ const voting: readonly HotStuffBug[] = [
   ),
 ];
 
-// Mistakes about giving up views, and about how long to wait (C13, C22, C25, C27).
+// Planted bugs about giving up views, and about how long to wait (C13, C22, C25, C27).
 
-/** Beyond this, the factor gives no valid number of ticks. */
+/** With more doublings, the timeout would be no valid number of ticks. */
 const doublingsMax = 32;
 
 function withoutVote(effect: HotStuffEffect): HotStuffEffect {
@@ -437,7 +437,7 @@ export const bugs: readonly HotStuffBug[] = [
   ...waiting,
 ];
 
-/** Those of basic HotStuff that the chained form cannot make. */
+/** The planted bugs that only basic HotStuff can have. */
 export const basicBugs: readonly HotStuffBug[] = phases;
 
 /** Chained HotStuff as in the paper, where only the lock protects a commit. */

@@ -1,4 +1,4 @@
-/** What a replica of HotStuff can be told to do instead of the truth. */
+/** The lies (Byzantine behaviours) that a HotStuff replica can be given. */
 import {
   accomplicesOf,
   audiences,
@@ -71,7 +71,7 @@ const mutator: Mutator<HotStuffMessage> = {
   withoutClient,
 };
 
-/** Claims that one command was executed. A piece without that number gets longer instead. */
+/** Corrupts a chunk of a state: falsifies its count of executed commands, or else appends a space. */
 function otherState(data: string): string {
   const changed = data.replace(/"index":\d+/, '"index":1');
   return changed === data ? `${data} ` : changed;
@@ -90,7 +90,7 @@ function withBody(message: HotStuffMessage, body: HotStuffStatement): HotStuffMe
   return { ...message, statement } as HotStuffMessage;
 }
 
-// Lies of leaders: what they propose, to whom, and on which certificate (HB1, HB4 to HB10, HB13, HB17, HB18).
+// Lies of leaders: what they propose, to whom, and on which certificate.
 
 type Kind = BehaviourKind<HotStuffMessage, HotStuffState, HotStuffNote>;
 type Liar = LiarContext<HotStuffMessage, HotStuffState, HotStuffNote>;
@@ -119,7 +119,7 @@ function batchBelow({ justify }: Block, { state }: Liar): Batch {
   return node?.block?.batch ?? [];
 }
 
-/** The block with another batch; with the same if there is no other. */
+/** A copy of the block with another batch, if the liar knows one. */
 function otherBlock(block: Block, liar: Liar): Block {
   const batch = otherBatch(block.batch, liar.state.requests.inTurn());
   return {
@@ -128,7 +128,7 @@ function otherBlock(block: Block, liar: Liar): Block {
   };
 }
 
-/** HB1: another block to some; its accomplices hear of both. */
+/** The leader equivocates: some replicas get another block. Accomplices get both. */
 const equivocate: Kind = {
   id: 'HB1',
   title: 'When you lead, tell two halves two different commands',
@@ -180,7 +180,7 @@ function reproposing(
   };
 }
 
-/** HB4: on an older block than it should, and on a different one in each turn as leader. */
+/** The leader extends an older block than it should, and a different one each time that it leads. */
 const staleCertificate = reproposing('HB4', 'When you lead, propose on an old certificate', {
   forecast: ({ f, liars }) =>
     liars <= f
@@ -196,7 +196,7 @@ const staleCertificate = reproposing('HB4', 'When you lead, propose on an old ce
   },
 });
 
-/** HB8: in even views a wrong height, and in odd ones a certificate that names an unknown block. */
+/** In even views the block has a wrong height. In odd views its certificate names an unknown block. */
 const falseParent = reproposing('HB8', 'When you lead, name a false parent', {
   forecast: () => 'Replicas that know the parent refuse it. The others try in vain to fetch it.',
   change: (block, { state }) =>
@@ -205,20 +205,20 @@ const falseParent = reproposing('HB8', 'When you lead, name a false parent', {
       : { ...block, justify: { ...block.justify, block: digestOf(block, state.setting) } },
 });
 
-/** HB9: the block claims a view whose predecessor has not ended. */
+/** The block claims a view whose predecessor has not ended. */
 const farView = reproposing('HB9', 'When you lead, propose for a view 1,000 ahead', {
   forecast: () => 'Refused: nothing proves that the previous view ended.',
   convictedBy: ['E1', 'E13'],
   change: (block) => ({ ...block, view: block.view + 1_000 }),
 });
 
-/** HB17: the block repeats the last commands of its own branch. */
+/** The block repeats the last commands of its own branch. */
 const duplicates = reproposing('HB17', 'When you lead, repeat commands that are in the chain', {
   forecast: () => 'Executed once; it costs bandwidth and nothing else.',
   change: (block, liar) => ({ ...block, batch: [...block.batch, ...batchBelow(block, liar)] }),
 });
 
-/** HB18: specific to this HotStuff, in which blocks vouch for states. */
+/** The block carries a false checkpoint digest. The paper's blocks have no checkpoints. */
 const falseState = reproposing('HB18', 'When you lead, name a state that nobody has', {
   forecast: () => 'Refused: a replica votes only for a state that it has too.',
   change: (block, { state }) => {
@@ -227,7 +227,7 @@ const falseState = reproposing('HB18', 'When you lead, name a state that nobody 
   },
 });
 
-/** HB6, HB7: only some receive its proposal, and with it the certificate that it collected. */
+/** Only some replicas receive the leader's proposal, and with it the certificate that the leader collected. */
 function proposingTo(
   id: string,
   title: string,
@@ -260,7 +260,7 @@ const toOne = proposingTo('HB7', 'When you lead, show your certificate to one re
   count: () => 1,
 });
 
-/** HB5: it sends neither the block that shows the certificate nor any message that mentions it. */
+/** The leader withholds its proposal and every other message that would reveal its new certificate. */
 const hideCertificate: Kind = {
   id: 'HB5',
   title: 'When you lead, hide the certificate that you collected',
@@ -281,7 +281,7 @@ const hideCertificate: Kind = {
   },
 };
 
-/** HB13: some get its proposal in time, and the others almost too late. */
+/** Some replicas get the leader's proposal in time, and the others just before their timeout. */
 const splitTimers: Kind = {
   id: 'HB13',
   title: 'When you lead, propose to one half just before it gives up',
@@ -311,23 +311,23 @@ const splitTimers: Kind = {
   },
 };
 
-// Lies about votes, timeouts and certificates (HB2, HB3, HB10, HB11, HB12, HB16, HB19, HB20).
+// Lies about votes, timeouts and certificates.
 
-/** The fields of the first vote for `block` that depend on the rule set. */
+/** The fields of the first vote for `block` that depend on the variant. */
 export type FirstVote = (block: Block) => Pick<Vote, 'phase' | 'lockView'>;
 
 /** The generator of G1: a valid point, but nobody's share. */
 const nobodysShare =
   '97f1d3a73197d7942695638c4fa9ac0fc3688c4f9774b905a14e3a3f171bac586c55e83ff97a1aeffb3af00adb22c6bb';
 
-/** Steps of the liar between two timeouts of its own. */
+/** The liar sends a TIMEOUT once in this many steps. */
 const stepsBetween = 4;
 /** Blocks and views that a liar remembers, so that two liars do not answer each other for ever. */
 const rememberedMax = 1_024;
 
 const sending = send<HotStuffMessage, HotStuffNote>;
 
-/** Whether `key` is heard for the first time, or the first time in a long while. */
+/** Returns a function that tells whether a key is new. It forgets all keys when its memory is full. */
 function once(): (key: string) => boolean {
   const known = new Set<string>();
   return (key) => {
@@ -352,7 +352,7 @@ function voteIn(message: HotStuffMessage): Signed<Vote> | null {
   return message.type === 'TIMEOUT' ? message.vote : null;
 }
 
-/** HB2: copies the vote of each replica, and votes for every leader's block. */
+/** Copies the vote of each replica, and votes for every leader's block. */
 function voteForBoth(firstVote: FirstVote): Kind {
   return {
     id: 'HB2',
@@ -384,7 +384,7 @@ function voteForBoth(firstVote: FirstVote): Kind {
   };
 }
 
-/** HB3: one vote a view, for the block that comes first: it ignores its lock and its timeouts. */
+/** The liar votes for the first block of each view, and ignores its lock and its timeouts. */
 function voteAgainstLock(firstVote: FirstVote): Kind {
   return {
     id: 'HB3',
@@ -415,14 +415,14 @@ function voteAgainstLock(firstVote: FirstVote): Kind {
   };
 }
 
-/** An invalid copy of `qc`; `turn` chooses one of four ways. */
+/** An invalid copy of `qc`. `attempt` selects one of four defects. */
 function forged(qc: Certificate, turn: number): Certificate {
   const { votes } = qc;
   const way = turn % 4;
   if (way === 2) return { ...qc, votes: [] };
   if (way === 3) return { ...qc, view: qc.view + 2 };
   if (isAggregated(votes)) {
-    // One signer more than there was, or one fewer. It does not matter which.
+    // Adds a signer to the bitmap, or removes one. Either makes the aggregate invalid.
     const signers =
       way === 0 ? votes.signers | (votes.signers + 1) : votes.signers & (votes.signers - 1);
     return { ...qc, votes: { ...votes, signers } };
@@ -431,7 +431,7 @@ function forged(qc: Certificate, turn: number): Certificate {
   return { ...qc, votes: way === 0 ? votes.map((vote) => first ?? vote) : votes.slice(1) };
 }
 
-/** Its own timeout of a later view, repeated for every voter; in even turns, a forged certificate instead. */
+/** Invalid sync info: alternately a forged QC, and a TC that repeats the liar's own timeout for every voter. */
 function forgedSync({ highQC, decided }: SyncInfo, turn: number, { self, state }: Liar): SyncInfo {
   if (turn % 2 === 0) return { highQC: forged(highQC, turn / 2), highTC: null, decided };
   const view = state.view + 1;
@@ -439,7 +439,7 @@ function forgedSync({ highQC, decided }: SyncInfo, turn: number, { self, state }
   return { highQC, highTC: state.setting.voters.map(() => own), decided };
 }
 
-/** HB10: its proposals and its sync info carry forged certificates, one kind after the other. */
+/** The liar's proposals and sync info carry forged certificates, with one defect after the other. */
 const fakeCertificates: Kind = {
   id: 'HB10',
   title: 'Show certificates with too few signers, or of another view',
@@ -465,7 +465,7 @@ const fakeCertificates: Kind = {
   },
 };
 
-/** HB11: as if it had never seen a certificate. */
+/** The liar's timeouts claim that it has never seen a certificate. */
 const lyingTimeout: Kind = {
   id: 'HB11',
   title: 'Give up views as if you knew no certificate',
@@ -489,7 +489,7 @@ const lyingTimeout: Kind = {
     }),
 };
 
-/** HB12: it gives up the current view every few steps, whatever its timer says. */
+/** The liar sends a timeout for the current view every few steps, whatever its timer says. */
 const spam: Kind = {
   id: 'HB12',
   title: 'Ask for a new leader all the time',
@@ -514,7 +514,7 @@ const spam: Kind = {
   },
 };
 
-/** HB16: it drops its answers to replicas that fetch blocks. */
+/** The liar does not respond to replicas that fetch blocks. */
 const keepBlocks: Kind = {
   id: 'HB16',
   title: 'Send no blocks to replicas that ask for them',
@@ -527,7 +527,7 @@ const keepBlocks: Kind = {
     ),
 };
 
-/** HB19. If certificates are lists, votes must not have a share at all. */
+/** The liar's votes carry an invalid BLS share. If certificates are lists, any share makes a vote invalid. */
 const falseShares: Kind = {
   id: 'HB19',
   title: 'Vote with a false share',
@@ -547,7 +547,7 @@ const falseShares: Kind = {
     }),
 };
 
-/** HB20. The second vote has a valid share too, where certificates are aggregates. */
+/** The liar sends a second vote, for an invented block. If certificates are aggregates, it has a valid share too. */
 const voteTwice: Kind = twoVotes('HB20', ['E2'], (message, { self, state }) => {
   if (message.type !== 'VOTE' || !isOwn(message, self)) return null;
   const { body } = message.statement;
@@ -555,9 +555,8 @@ const voteTwice: Kind = twoVotes('HB20', ['E2'], (message, { self, state }) => {
   return withBody(message, { ...body, block: madeUpDigest(body.block) });
 });
 
-// What a replica of HotStuff can be told to do instead (HB1 to HB21, and what fits every protocol). HB14 is G10.
 
-/** A fork in one view, a fork across views, votes for anything, twins, and views that never settle. */
+/** Lies that colluding replicas combine: for forks in one view or across views, as twins, and to stall every view. */
 export const hotStuffPlots: readonly (readonly string[])[] = [
   ['HB1', 'HB2'],
   ['HB3', 'HB4', 'HB11'],
@@ -566,7 +565,7 @@ export const hotStuffPlots: readonly (readonly string[])[] = [
   ['HB5', 'HB12'],
 ];
 
-/** HB15: unlike with G9, each of the two copies follows one chain only, whatever its accomplices say. */
+/** The liar runs two copies of itself. Unlike the generic twins, each copy ignores messages about the other's chain. */
 const voteAsTwin: Kind = {
   id: 'HB15',
   title: 'Run two copies, each on its own chain',
@@ -587,7 +586,7 @@ const voteAsTwin: Kind = {
   },
 };
 
-/** Whether `message` is about a known block, or stands on one. */
+/** Whether `message` is about a known block, or extends one. */
 function isOfChain({ nodes }: HotStuffState, message: HotStuffMessage): boolean {
   if (message.type === 'PROPOSAL') return nodes.has(message.block.justify.block);
   if (message.type === 'VOTE') return nodes.has(message.statement.body.block);

@@ -1,4 +1,4 @@
-/** The deep states of HotStuff, and the numbers that its answers repeat. */
+/** Rare states of HotStuff that random simulations must reach, and the fields that tie a response to its request. */
 import type { DeepState } from '#protocols/shared/checking/harness.ts';
 import type { Repeat } from '#protocols/shared/checking/repeats.ts';
 import type { HotStuffMessage } from '../messages.ts';

@@ -1,4 +1,4 @@
-/** What tests, the simulator and liars need of HotStuff. */
+/** The harnesses of HotStuff's variants: their invariants, planted bugs, lies and scenarios. */
 import * as v from 'valibot';
 import { genericCards } from '#protocols/shared/byzantine/menu.ts';
 import { harnessOf, type Milestone, type TestHarness } from '#protocols/shared/checking/harness.ts';
@@ -29,13 +29,13 @@ const threeChainVote: FirstVote = ({ justify }) => ({
   lockView: saidIn(justify)[0]?.justifyView ?? 0,
 });
 
-/** Locked by the block's own certificate. */
+/** In Jolteon, a vote implies a lock on the block's parent. */
 const twoChainVote: FirstVote = ({ justify }) => ({
   phase: 'generic',
   lockView: justify.view,
 });
 
-/** To prepare locks nothing. */
+/** In basic HotStuff, a prepare vote implies no lock. */
 const prepareVote: FirstVote = () => ({ phase: 'prepare', lockView: 0 });
 
 /** `chain`: how many certified blocks of consecutive views commit the first; 1 if each is decided by itself. */
@@ -70,7 +70,7 @@ function harnessWith(
       return block.success ? digestOf(block.output, setting) : null;
     },
     plots: hotStuffPlots,
-    // Each liar can delay its own turn, and then let it time out.
+    // Each Byzantine replica can stall the view that it leads until that view times out.
     answerTimeoutsMax: (failed) => 5 + 6 * failed,
     backsOff: true,
     liarsTolerated: faultsTolerated,

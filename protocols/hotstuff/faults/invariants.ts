@@ -34,15 +34,15 @@ export class ClusterInvariants implements Checker<HotStuffMessage, HotStuffState
   readonly #certified = new Map<string, string>();
   /** Every block that an honest replica accepted: its parent, its height and its view. */
   readonly #blocks = new Map<string, { parent: string; height: number; view: number }>();
-  /** By height. */
+  /** The digest of the committed block at each height. */
   readonly #committed = new Map<number, string>();
-  /** The last committed: its height, and the view that it was proposed in. */
+  /** The height and the view of the highest committed block. */
   #last = { height: 0, view: 0 };
   /** Commands executed up to a height. */
   readonly #indices = new Map<number, number>();
   readonly #service = new ServiceInvariants('CI9');
   readonly #signed: SignedInvariants;
-  /** Certified blocks of consecutive views that commit the first: two or three; 1 with phases. */
+  /** How many certified blocks of consecutive views commit the first: 2 or 3, and 1 in basic HotStuff. */
   readonly #chain: number;
   #found: Violation[] = [];
 
@@ -121,7 +121,7 @@ export class ClusterInvariants implements Checker<HotStuffMessage, HotStuffState
     life.decided = decided;
   }
 
-  /** CI2: one certified block a view. CI6: its votes are a quorum's, of this block and this view. */
+  /** Each view and phase certifies one block (CI2), with the votes of a quorum for that block and view (CI6). */
   #checkCertificate({ self, setting }: Readonly<HotStuffState>, qc: Certificate): void {
     const { phase, view, block } = qc;
     const key = `${phase} ${view}`;
@@ -142,7 +142,7 @@ export class ClusterInvariants implements Checker<HotStuffMessage, HotStuffState
     }
   }
 
-  /** CI7: later certified blocks extend the committed ones. */
+  /** Later certified blocks extend the committed ones (CI7). */
   #checkOnChain(view: number, block: string): void {
     const { height, view: committedIn } = this.#last;
     if (view <= committedIn) return;
@@ -158,7 +158,7 @@ export class ClusterInvariants implements Checker<HotStuffMessage, HotStuffState
     }
   }
 
-  /** CI1: one block at each height. CI5: what commits has consecutive views. CI8: heights without gaps. */
+  /** Replicas commit the same block at each height (CI1), by the commit rule (CI5), with the same commands (CI8). */
   #checkCommitted(life: Life): void {
     const { committed, self, index } = life.state;
     if (committed === life.committed) return;
@@ -205,7 +205,7 @@ class LocalInvariants {
   #index = 0;
   #stable = 0;
 
-  /** After a step. Adds to `found` what does not hold. */
+  /** Checks one replica after a step, and adds its violations to `found`. */
   check(state: Readonly<HotStuffState>, found: Violation[]): void {
     const { self, view, lock, highQC, lastVoted, committed, index } = state;
     const fail = (id: string, text: string) => found.push({ id, text: `${self}: ${text}` });
@@ -229,8 +229,8 @@ class LocalInvariants {
   }
 
   /**
-   * C14, K11: a replica prunes all blocks that a checkpoint covers, except the last K and what others fetch, and no
-   * others.
+   * A replica prunes all blocks that a checkpoint covers, except the last K and what others fetch, and no others (C14,
+   * K11).
    */
   #checkKept(state: Readonly<HotStuffState>, found: Violation[]): void {
     const { self, root, stable, offered, snapshots, setting, stopped } = state;
@@ -248,7 +248,7 @@ class LocalInvariants {
       fail('K11', `did not prune after the checkpoint at height ${named}`);
   }
 
-  /** K11: whatever others send, a replica keeps a bounded amount. */
+  /** Whatever others send, a replica keeps a bounded amount (K11). */
   #checkBounds(state: Readonly<HotStuffState>, found: Violation[]): void {
     const { self, setting, votes, timeouts, newViews, requests, stable, offered } = state;
     const height = stable?.height ?? 0;
@@ -268,12 +268,12 @@ class LocalInvariants {
   }
 }
 
-// What a replica signs: one vote a view, none after its timeout, and nothing that its disk does not hold (CI3, K2).
+// What a replica signs: one vote per view, none after its timeout, and nothing that its disk does not hold (CI3, K2).
 
 class SignedInvariants {
-  /** Statements that left the machine. Nobody saw what a crash undid before that. */
+  /** The statements that were sent. A statement that a crash undid before that does not count. */
   readonly #released = new Map<string, string>();
-  /** What each replica had its host sign, across restarts. */
+  /** The statements that each replica asked its host to sign, across restarts. */
   readonly #said = new Set<string>();
   /** The highest view that each replica gave up: as sent to others, and as signed since its last restart. */
   readonly #gaveUp = new Map<ReplicaId, number>();
@@ -289,7 +289,7 @@ class SignedInvariants {
     this.#gaveUpInLife.delete(self);
   }
 
-  /** Checks what a step has the host sign: no new vote after a timeout of its view. A vote may be repeated. */
+  /** Checks the statements that a step signs: after its timeout, a replica may resend a vote but cast no new one. */
   said(self: ReplicaId, effects: readonly HotStuffEffect[], found: Violation[]): void {
     for (const effect of effects) {
       if (effect.type !== 'send') continue;
@@ -308,7 +308,7 @@ class SignedInvariants {
     }
   }
 
-  /** Called when an effect leaves the machine: one statement of each kind a view, and it must be on the disk. */
+  /** Checks outgoing statements: the replica never equivocates, and each statement is on disk before it is sent. */
   released(self: ReplicaId, effect: HotStuffEffect, found: Violation[]): void {
     if (effect.type !== 'send') return;
     for (const { body, signer } of statementsIn(effect.message)) {

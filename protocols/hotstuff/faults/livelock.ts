@@ -1,9 +1,8 @@
 /**
- * HI9 against the worst adversary that is allowed once the network is stable: every honest message arrives before the
- * view ends, but the adversary chooses the order, and one of four lies. It is the adversary of the paper's §4.4,
- * "Livelessness with two phases". The replica that alone has the highest certificate is heard last. The liar votes for
- * every leader's block, but only when the others' timers have run out. So again one replica learns of a certificate
- * that the next leader does not hear of.
+ * Checks liveness after GST (HI9) against the adversary of the paper's §4.4, "Livelessness with two phases". Every
+ * honest message arrives before its view ends, but the adversary chooses the order and controls one replica of four. It
+ * delays the only replica that has the highest certificate. The Byzantine replica votes only after the others have timed
+ * out. So again just one replica learns the new certificate, and the next leader does not.
  */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { SignedRequest } from '#protocols/shared/contract/service/client.ts';
@@ -32,7 +31,7 @@ const voters = [0, 1, 2, 3].map((i) => i.toString(16).padStart(32, '0') as Repli
 const liar = 3;
 const honest = [0, 1, 2];
 
-/** All replicas know it from the beginning. */
+/** The request that must be decided. All replicas know it from the start. */
 const request: SignedRequest = {
   client: clientId(voters[0] as ReplicaId, '00000001'),
   seq: 1,
@@ -41,7 +40,7 @@ const request: SignedRequest = {
   proof: { key: '', signature: '' },
 };
 
-/** Views to play at most. A loop lasts until all have led, or a few times as long. */
+/** The most views to play. A livelock repeats after one rotation of leaders, or a few. */
 const roundsMax = 64;
 /** Packets of one round at most. Honest replicas never send this many in a view. */
 const packetsMax = 5_000;
@@ -63,9 +62,9 @@ export class Adversary {
   readonly #replicas: readonly Replica<HotStuffMessage, HotStuffState, HotStuffNote>[];
   /** Sent and not delivered yet, oldest first. */
   #packets: Packet[] = [];
-  /** Hears nothing and is not heard, but only in the first view, while the network is not stable yet. */
+  /** The replica that is partitioned off in the first view, before the network is stable. */
   #cutOff: number | null;
-  /** Heard last in this view, since it alone may know the highest certificate. */
+  /** The replica whose messages arrive last in this view, since it alone may know the highest certificate. */
   #last: number | null = null;
   /** The last vote of an honest replica. The liar copies it later. */
   #vote: Packet | null = null;
@@ -95,7 +94,7 @@ export class Adversary {
     this.#deliver((packet) => isInTime(packet) && packet.from !== this.#last);
     this.#deliver(isInTime);
     this.#cutOff = null;
-    // The replica that saw it has told everybody.
+    // By now the witness has sent the hidden certificate to all replicas.
     this.#hidden = null;
     if (honest.every((i) => this.#state(i).requests.size === 0)) return null;
 
@@ -139,7 +138,7 @@ export class Adversary {
     return (this.#replicas[i] as Replica<HotStuffMessage, HotStuffState, HotStuffNote>).state;
   }
 
-  /** Delivers all packets that pass, including those sent in response. */
+  /** Delivers all packets that match the filter, including those sent in response. */
   #deliver(passes: (packet: Packet) => boolean): void {
     for (let count = 0; count < packetsMax; count++) {
       const next = this.#packets.findIndex(passes);

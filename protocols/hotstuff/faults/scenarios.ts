@@ -1,4 +1,4 @@
-/** Moments of HotStuff that people ask about. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
+/** Captioned scenarios of HotStuff. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
 import type { Scenario } from '#protocols/shared/checking/scenario.ts';
 import {
   quietWorld,
@@ -33,7 +33,7 @@ const giveUp = (at: number, machines = [1, 2, 3]): ScriptStep[] =>
     { type: 'deliverAll' },
   );
 
-/** The clocks stand still, so a lesson can play it slowly. */
+/** A leader proposes a conflicting branch. The clocks are frozen, so a lesson can play this slowly. */
 const otherBranch: Script = {
   title: 'a leader proposes a branch without the block that one replica has committed',
   protocol: 'hotstuff',

@@ -16,7 +16,7 @@ const puts = (at: number, client: number, count: number): ScriptStep[] =>
     command: { op: 'put', key: 'k', value: `${client}.${i}` },
   }));
 
-/** Machine `machine` does `what` from `at` on, to everybody. */
+/** From tick `at` on, `machine` tells the lie `what` to everybody. */
 const lies = (at: number, machine: number, what: string): ScriptStep => ({
   type: 'turn',
   at,
@@ -48,7 +48,7 @@ export const staleLeader = (bug: string): Script => ({
   until: 14_000,
 });
 
-/** With one replica down, three views in a row never have live leaders and a live replica to count the last votes. */
+/** A commit needs four live leaders in a row if votes go only to the next leader. Here one of four is down. */
 export const deadNextLeader: Script = {
   title: 'one of four is down from the beginning',
   protocol: 'hotstuff',
@@ -64,7 +64,7 @@ export const deadNextLeader: Script = {
 
 const often: ScriptWorld = { ...four, snapshots: { every: 5, kept: 0 } };
 
-/** Nothing goes wrong, for many checkpoints. */
+/** A fault-free run that passes many checkpoints. */
 export const longRun = (bug: string): Script => ({
   title: 'a long run without faults',
   protocol: 'hotstuff',

@@ -1,4 +1,4 @@
-/** The classic mistakes. Each replaces one or two rules of the honest protocol; the checkers must notice. */
+/** The planted bugs. Each replaces one or two rules of the honest protocol; the checkers must notice. */
 import * as honest from '../rules.ts';
 import * as rules from '../rules.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
@@ -56,7 +56,7 @@ function bug(
 
 // Mistakes that break no single rule. They are planted between an honest replica and its environment.
 
-/** SmartBFT needed five requests over two years to fix this one: 484, 538, 553, 560 and 570. */
+/** SmartBFT needed five pull requests over two years to fix this bug: 484, 538, 553, 560 and 570. */
 const deliversTwice: PbftBug = {
   name: 'delivers-twice',
   title:
@@ -117,11 +117,11 @@ const copiesWaitedFor: PbftBug = {
 
 const wrapperBugs: readonly PbftBug[] = [deliversTwice, copiesWaitedFor];
 
-// Mistakes of the normal case and of checkpoints (P2, P5 to P11).
+// Planted bugs of the normal case and of checkpoints (P2, P5 to P11).
 
 type Vote = Signed<Prepare | Commit>;
 
-/** The matching votes of the honest rule, and also those of other views. */
+/** The votes for the proposed digest, wrongly including those of other views. */
 function ofAnyView<V extends Vote>(
   votes: ReadonlyMap<ReplicaId, V>,
   { prePrepare }: Slot,
@@ -306,7 +306,7 @@ const ordering: readonly PbftBug[] = [
   ),
 ];
 
-// Mistakes of the view change (P15 to P20).
+// Planted bugs of the view change (P15 to P20).
 
 const viewChanges: readonly PbftBug[] = [
   bug(
@@ -455,7 +455,7 @@ function believingViewChanges(
   return reason === 'invalid-view-change' ? null : reason;
 }
 
-// Mistakes about timers (P14, P19).
+// Planted bugs about timers (P14, P19).
 
 const waiting: readonly PbftBug[] = [
   bug(
@@ -489,7 +489,7 @@ const put = (at: number, client: number, value: string): ScriptStep => {
   return { type: 'request', at, client, command: { op: 'put', key: 'k', value } };
 };
 
-/** PS34: slot 1 prepares only at machine 2. This machine then misses the next view, which puts another batch there. */
+/** Slot 1 prepares only at machine 2 (PS34). This machine then misses the next view, which puts another batch there. */
 const executedAlone: Script = {
   title: 'one replica executes a slot tentatively, and the next view puts another batch there',
   protocol: 'pbft',
@@ -508,7 +508,7 @@ const executedAlone: Script = {
   until: 4_000,
 };
 
-/** PS33: the primary leaves out one of three honest machines, and answers no client. Clients need three answers. */
+/** The primary leaves out one of three honest machines, and answers no client (PS33). Clients need three answers. */
 const readOnlyTrap: Script = {
   title: 'a primary serves only f + 1 honest replicas and no client, with read-only requests on',
   protocol: 'pbft',

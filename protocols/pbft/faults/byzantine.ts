@@ -1,4 +1,4 @@
-/** The lies that a replica of PBFT can be told to tell. */
+/** The lies (Byzantine behaviours) that a PBFT replica can be given. */
 import { forgedCommand } from '#protocols/shared/contract/service/forged-command.ts';
 import { falsified } from '#protocols/shared/byzantine/clients.ts';
 import {
@@ -85,7 +85,7 @@ function withOtherProofs(body: ViewChange): ViewChange[] {
   return changed;
 }
 
-/** The same number of items, from one signer fewer. */
+/** Replaces the second item with a copy of the first, so that one signer counts twice. */
 function withFirstTwice<T>(items: readonly T[]): T[] {
   return items.map((item, i) => (i === 1 && items[0] ? items[0] : item));
 }
@@ -101,7 +101,7 @@ function withBody(message: PbftMessage, body: PbftStatement): PbftMessage {
   return { ...message, statement: toBeSigned(message.statement.signer, body) } as PbftMessage;
 }
 
-// Lies of the normal case: proposals, votes and checkpoints (PB1 to PB7, PB15, PB16, PB20, PB23, PB24).
+// Lies of the normal case: proposals, votes and checkpoints.
 
 type Kind = BehaviourKind<PbftMessage, PbftState, PbftNote>;
 type Liar = LiarContext<PbftMessage, PbftState, PbftNote>;
@@ -111,14 +111,14 @@ function isProposal(message: PbftMessage, { self }: Liar): message is Proposal {
   return message.type === 'PRE-PREPARE' && isOwn(message, self);
 }
 
-/** The same slot with another batch. */
+/** A copy of the pre-prepare that proposes another batch for the same slot. */
 function proposing(message: Proposal, batch: Batch): PbftMessage {
   const { view, n } = message.statement.body;
   const body: PrePrepare = { kind: 'PRE-PREPARE', view, n, digest: digestOf(batch) };
   return { ...message, statement: toBeSigned(message.statement.signer, body), batch };
 }
 
-/** PB1: some replicas get another batch. Accomplices get both. */
+/** The primary equivocates: some replicas get another batch. Accomplices get both. */
 const equivocate: Kind = {
   id: 'PB1',
   title: 'When you lead, tell two halves two different commands',
@@ -145,7 +145,7 @@ const equivocate: Kind = {
   },
 };
 
-/** PB2: f + 1 honest replicas can commit with the liars' help. The other f stay behind. */
+/** The primary proposes only to f + 1 honest replicas. They commit with the liars' votes, and the other f stay behind. */
 const proposeToSome = dropping('PB2', 'When you lead, leave some of the others out', {
   waitsFor: 'leading',
   forecast: () => 'Those who are left out fall behind, and catch up by a checkpoint.',
@@ -153,7 +153,7 @@ const proposeToSome = dropping('PB2', 'When you lead, leave some of the others o
   drops: (message) => message.type === 'PRE-PREPARE',
 });
 
-/** PB6: half of the others never get the liar's PREPARE. */
+/** Half of the others never get the liar's PREPARE. */
 const withholdPrepare = dropping('PB6', 'Withhold your PREPARE from some', {
   waitsFor: 'following',
   forecast: () => 'They prepare later than the others, or not in this view.',
@@ -161,7 +161,7 @@ const withholdPrepare = dropping('PB6', 'Withhold your PREPARE from some', {
   drops: (message) => message.type === 'PREPARE',
 });
 
-/** PB13: as the primary of a view after view 0, it sends neither its NEW-VIEW nor proposals. */
+/** As the primary of any view after view 0, the liar sends neither its NEW-VIEW nor proposals. */
 const silentNewPrimary = dropping('PB13', 'As the new primary, say nothing', {
   waitsFor: 'taking over',
   forecast: ({ f, liars }) =>
@@ -204,7 +204,7 @@ function dropping(
   };
 }
 
-/** PB3, PB4: proposes with a wrong number, within the window or outside it. */
+/** Proposes with a wrong number, within the window or outside it. */
 function moving(id: string, title: string, far: boolean): Kind {
   return {
     id,
@@ -225,7 +225,7 @@ function moving(id: string, title: string, far: boolean): Kind {
   };
 }
 
-/** PB5: sends each replica votes for whatever that replica itself proposes or votes for. */
+/** Sends each replica votes for whatever that replica itself proposes or votes for. */
 const voteForBoth: Kind = {
   id: 'PB5',
   title: 'Vote for both sides',
@@ -280,7 +280,7 @@ function votesFor({ view, n, digest }: OfSlot, to: ReplicaId, { self, state }: L
   return [...send<PbftMessage, PbftNote>([to], { type: 'PREPARE', statement: prepare }), ...votes];
 }
 
-/** PB7: sends COMMIT for each proposal it receives, prepared or not. */
+/** Sends COMMIT for each proposal it receives, prepared or not. */
 const commitAtOnce: Kind = {
   id: 'PB7',
   title: 'Commit without having prepared',
@@ -300,7 +300,7 @@ const commitAtOnce: Kind = {
   },
 };
 
-/** PB16: signs the digest of a state that no replica has. */
+/** Signs the digest of a state that no replica has. */
 const falseCheckpoint: Kind = {
   id: 'PB16',
   title: 'Send some a checkpoint of a false state',
@@ -323,7 +323,7 @@ const falseCheckpoint: Kind = {
   },
 };
 
-/** PB20: a request that its client never made. */
+/** The primary proposes a request that its client never made. */
 const forgedRequest: Kind = {
   id: 'PB20',
   title: 'When you lead, invent a command',
@@ -339,7 +339,7 @@ const forgedRequest: Kind = {
     }),
 };
 
-/** PB23. A primary sends no PREPARE, but it sends a COMMIT. */
+/** The liar sends a second vote for an invented digest. A primary sends no PREPARE, so it does this with its COMMIT. */
 const voteTwice: Kind = twoVotes('PB23', ['E2'], (message, { self }) => {
   if (message.type !== 'PREPARE' && message.type !== 'COMMIT') return null;
   const { body } = message.statement;
@@ -349,8 +349,8 @@ const voteTwice: Kind = twoVotes('PB23', ['E2'], (message, { self }) => {
 });
 
 /**
- * PB24. A primary that has been replaced may never lead again. If its proposals were lost or late, nobody can compare
- * them. So they are enough only while it leads, or once it has seen a PREPARE for each.
+ * Tells whether the liar's two proposals are enough to convict it: while it still leads, or once it has seen a PREPARE
+ * for each. Otherwise they may have been lost, and a replaced primary may never get another chance.
  */
 function watchProposals({ state, self }: Liar): ProposalWatch<PbftMessage, PbftNote> {
   let wereBothAccepted = false;
@@ -380,12 +380,12 @@ const orderingLies: readonly Kind[] = [
   inEitherRole('PB24', { equivocate, voteTwice, watchProposals }),
 ];
 
-// Lies about earlier views (PB8 to PB12, PB21, PB22).
+// Lies of the view change.
 
-/** Steps of the liar between two of its own view changes. */
+/** The liar sends a VIEW-CHANGE once in this many steps. */
 const stepsBetween = 8;
 
-/** PB8: as if nothing had prepared. */
+/** The liar's VIEW-CHANGE omits all its prepared certificates. */
 const hidePrepared = changingViewChange('PB8', 'In a view change, hide what you prepared', {
   forecast: ({ f, liars }) =>
     liars <= f
@@ -395,7 +395,7 @@ const hidePrepared = changingViewChange('PB8', 'In a view change, hide what you 
   change: (body) => ({ ...body, prepared: [] }),
 });
 
-/** PB9: a checkpoint with no proof. */
+/** The liar's VIEW-CHANGE claims a later checkpoint than it can prove. */
 const falseStable = changingViewChange(
   'PB9',
   'In a view change, name a checkpoint without its proof',
@@ -406,7 +406,7 @@ const falseStable = changingViewChange(
   },
 );
 
-/** PB22: the right number of signatures, but one of them appears twice (PS12, PS28). */
+/** The liar's certificates have the right number of signatures, but one of them appears twice (PS12, PS28). */
 const countedTwice = changingViewChange('PB22', 'In a view change, count one signature twice', {
   forecast: () => 'Everyone refuses it. It convicts the liar.',
   convictedBy: ['E5', 'E8'],
@@ -443,7 +443,7 @@ function changingViewChange(
   };
 }
 
-/** PB10: asks for one view after the other, whatever the others do. Where complaints count, it also complains. */
+/** Asks for one view after the other, whatever the others do. Where complaints count, it also complains. */
 const spam: Kind = {
   id: 'PB10',
   title: 'Ask for a new leader all the time',
@@ -483,8 +483,8 @@ function moveTo(view: number, to: readonly ReplicaId[], { self, state }: Liar): 
 }
 
 /**
- * PB21: once the others commit something, asks for the next view that a victim leads. Afterwards it follows the victims
- * to later views.
+ * Once the others commit something, asks for the next view that a victim leads. Afterwards it follows the victims to
+ * later views.
  */
 const takeAlong: Kind = {
   id: 'PB21',
@@ -520,7 +520,7 @@ function viewLedBy(members: readonly ReplicaId[], from: number, { state }: Liar)
   return turns.find((view) => members.includes(primaryOf(view, setting))) ?? 0;
 }
 
-/** PB11: O with one more slot, or another digest in its last. */
+/** The new primary changes the last pre-prepare of its NEW-VIEW, or invents one. */
 const falseNewView = changingNewView('PB11', 'As the new primary, begin with wrong proposals', {
   forecast: () => 'Every backup computes them too, refuses, and moves to the next view.',
   convictedBy: ['E4'],
@@ -533,7 +533,7 @@ const falseNewView = changingNewView('PB11', 'As the new primary, begin with wro
   },
 });
 
-/** PB12: some get the same view changes in another order. */
+/** The new primary equivocates: some replicas get a NEW-VIEW with the same view changes in another order. */
 const twoNewViews = changingNewView('PB12', 'As the new primary, send some another NEW-VIEW', {
   forecast: () => 'Both are valid and propose the same batches, but signing two convicts the liar.',
   convictedBy: ['E6'],
@@ -576,7 +576,7 @@ const viewChangeLies: readonly Kind[] = [
   countedTwice,
 ];
 
-// Lies that harm clients if an epoch has turned an optimisation on (PB14, PB18).
+// Lies that harm clients if an epoch has turned an optimisation on.
 
 /** The f replicas that it leaves out: by default the last on the roster, without accomplices. */
 function leftOut(behaviour: Behaviour, liar: Liar): ReplicaId[] {
@@ -586,7 +586,7 @@ function leftOut(behaviour: Behaviour, liar: Liar): ReplicaId[] {
   return others.slice(others.length - faultsTolerated(liar.voters.length));
 }
 
-/** PB14, Berger et al. 2021: f + 1 honest replicas go on and start no view change; the client never hears a quorum. */
+/** The attack of Berger et al. 2021: f + 1 honest replicas go on without a view change, but no client gets a quorum. */
 const readOnlyTrap: Kind = {
   id: 'PB14',
   title: 'When you lead, leave some replicas out, and answer no client',
@@ -611,7 +611,7 @@ const readOnlyTrap: Kind = {
   },
 };
 
-/** PB18: f + 1 such answers would fool a client that counts them as final. */
+/** The liar sends false tentative replies. f + 1 of them would fool a client that counts them as final. */
 const tentativeLie: Kind = {
   id: 'PB18',
   title: 'Give clients false tentative answers',
@@ -632,12 +632,12 @@ const tentativeLie: Kind = {
 
 const clientLies: readonly Kind[] = [readOnlyTrap, tentativeLie];
 
-// The menu of lies (PB1 to PB24, and those that fit every protocol). It leaves out PB15 and PB17, which are G3 by a
-// primary and G14 by a replier, and PB19, which is a client's lie.
+// Some attacks need no lie of their own here: the generic lies cover a slow primary (PB15) and false replies (PB17), and
+// a faulty client (PB19) is no replica.
 
 /**
- * Combinations of lies: a fork in one view; forks across views by hiding certificates; votes for anything, also by
- * twins; view changes without end.
+ * Lies that colluding replicas combine: for a fork in one view, for forks across views, as twins, and for view changes
+ * without end.
  */
 export const pbftPlots: readonly (readonly string[])[] = [
   ['PB1', 'PB5'],

@@ -1,4 +1,4 @@
-/** The deep states of PBFT. */
+/** Rare states of PBFT that random simulations must reach, as a measure of their coverage. */
 import type { DeepState } from '#protocols/shared/checking/harness.ts';
 import { stateInstalled } from '#protocols/shared/slots/faults.ts';
 import type { PbftNote } from '../events.ts';

@@ -1,4 +1,4 @@
-/** What tests, the simulator and liars need of PBFT. */
+/** The harness of PBFT: its invariants, planted bugs, lies and scenarios. */
 import { genericCards } from '#protocols/shared/byzantine/menu.ts';
 import { harnessOf, type Milestone } from '#protocols/shared/checking/harness.ts';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
@@ -26,7 +26,7 @@ export const pbftHarness = harnessOf(pbft, {
   cards: ['PB23', 'G1', 'PB1', 'PB5', 'PB2', 'PB20', 'PB10', 'G5', ...genericCards],
   firstLies: { leader: 'PB24', other: 'PB23' },
   plots: pbftPlots,
-  // Each liar can delay its own turn, and then let it time out.
+  // Each Byzantine replica can stall the view that it leads until that view times out.
   answerTimeoutsMax: (failed) => 5 + 6 * failed,
   backsOff: true,
   liarsTolerated: faultsTolerated,

@@ -52,9 +52,9 @@ interface Taken {
 
 export class ClusterInvariants implements Checker<PbftMessage, PbftState, PbftNote> {
   readonly #lives = new Incarnations<PbftState, Life>(newLife);
-  /** By sequence number. */
+  /** The committed digest of each sequence number. */
   readonly #decided = new Map<number, Decided>();
-  /** By view and sequence number. */
+  /** The prepared digest of each view and sequence number. */
   readonly #prepared = new Map<string, string>();
   /** Every NEW-VIEW that an honest replica accepted, by view. */
   readonly #newViews = new Map<number, Taken[]>();
@@ -101,7 +101,7 @@ export class ClusterInvariants implements Checker<PbftMessage, PbftState, PbftNo
     this.markCrashed(self);
   }
 
-  /** P21: only timeouts of honest replicas lead to new views, one view each. Others may only join such a view. */
+  /** Only timeouts of honest replicas lead to new views, one view each (P21). Others may only join such a view. */
   #checkView(life: Life): void {
     const { self, view } = life.state;
     if (view === life.view) return;
@@ -126,7 +126,7 @@ export class ClusterInvariants implements Checker<PbftMessage, PbftState, PbftNo
     this.#checkDecided(n, decision.digest, view);
   }
 
-  /** PI2: in one view at most one batch is prepared at a number. */
+  /** In one view at most one batch is prepared at a number (PI2). */
   #checkPrepared(view: number, n: number, digest: string): void {
     const key = `${view} ${n}`;
     const known = this.#prepared.get(key) ?? digest;
@@ -134,7 +134,7 @@ export class ClusterInvariants implements Checker<PbftMessage, PbftState, PbftNo
     if (known !== digest) this.#found.fail('PI2', `two batches prepared at ${n} in view ${view}`);
   }
 
-  /** PI1: one batch is committed at each number, across all views. */
+  /** One batch is committed at each number, across all views (PI1). */
   #checkDecided(n: number, digest: string, view: number): void {
     const known = this.#decided.get(n);
     if (known && known.digest !== digest) this.#found.fail('PI1', `two batches committed at ${n}`);
@@ -146,7 +146,7 @@ export class ClusterInvariants implements Checker<PbftMessage, PbftState, PbftNo
     }
   }
 
-  /** PI3: every later NEW-VIEW proposes a committed batch again, or proves a checkpoint that covers it. */
+  /** Every later NEW-VIEW proposes a committed batch again, or proves a checkpoint that covers it (PI3). */
   #checkNewView(life: Life): void {
     const { newView, setting } = life.state;
     if (!newView || life.newView === newView.body) return;
@@ -192,7 +192,7 @@ class LocalInvariants {
   #view = 0;
   #active = true;
   readonly #viewChanges = new Map<ReplicaId, Signed<ViewChange>>();
-  /** Requests that it answered finally. */
+  /** The requests for which the replica has sent a final reply. */
   readonly #executedRequests = new Set<string>();
 
   /** Called after a step. Adds violations to `found`. */
@@ -204,7 +204,7 @@ class LocalInvariants {
     for (const slot of state.slots.values()) checkSlot(slot, state, found);
   }
 
-  /** P9: a vote of this view or a later one is kept, even if its proposal is missing. */
+  /** A vote of this view or a later one is kept, even if its proposal is missing (P9). */
   checkHeard(state: Readonly<PbftState>, event: Event<PbftMessage>, found: Violation[]): void {
     if (event.type !== 'receive' || state.stopped !== null) return;
     const { message } = event;
@@ -220,7 +220,7 @@ class LocalInvariants {
     found.push({ id: 'P9', text: `${self} dropped a ${body.kind} of ${signer} for ${body.n}` });
   }
 
-  /** P14: the timer runs for a request that is not executed. */
+  /** The timer runs for a request that is not executed (P14). */
   #checkAwaited(
     { self, awaited, index, stopped }: Readonly<PbftState>,
     effects: readonly PbftEffect[],
@@ -237,7 +237,7 @@ class LocalInvariants {
     found.push({ id: 'P14', text: `${self} waits for ${key}, which it has executed` });
   }
 
-  /** P16: the view changes that it keeps are valid. */
+  /** The view changes that it keeps are valid (P16). */
   #checkViewChanges({ self, viewChanges, setting }: Readonly<PbftState>, found: Violation[]): void {
     for (const [signer, viewChange] of viewChanges) {
       if (this.#viewChanges.get(signer) === viewChange) continue;
@@ -248,7 +248,7 @@ class LocalInvariants {
     }
   }
 
-  /** PI7: the view never decreases; a replica never enters an earlier view again. */
+  /** The view never decreases; a replica never enters an earlier view again (PI7). */
   #checkMonotone(state: Readonly<PbftState>, found: Violation[]): void {
     const { view, active } = state;
     const fail = (id: string, text: string) => found.push({ id, text: `${state.self}: ${text}` });
@@ -260,7 +260,7 @@ class LocalInvariants {
     this.#active = active;
   }
 
-  /** PI6, K11: memory is bounded, whatever others send. */
+  /** Memory is bounded, whatever others send (PI6, K11). */
   #checkBounds(state: Readonly<PbftState>, found: Violation[]): void {
     const { self, setting, slots, early, viewChanges, complaints } = state;
     const near = setting.window + limits.slotsInWindowMax;
@@ -276,7 +276,7 @@ class LocalInvariants {
   }
 }
 
-/** P7 and P9 as in the paper, counted again: distinct signers, one view and one digest. */
+/** Checks a slot's bounds, and recounts its prepared certificate: distinct backups, one view and one digest (P7). */
 function checkSlot(slot: Slot, state: Readonly<PbftState>, found: Violation[]): void {
   const { n, prepares, commits, prepared, batches } = slot;
   const { self, stable, setting, view } = state;
@@ -306,7 +306,7 @@ function checkSlot(slot: Slot, state: Readonly<PbftState>, found: Violation[]): 
   if (!matching) fail('P7', 'prepared with prepares of something else');
 }
 
-/** P9: a decision has COMMITs of a quorum of distinct voters, for the same digest in one view. */
+/** A decision has COMMITs of a quorum of distinct voters, for the same digest in one view (P9). */
 function checkDecision(
   { n, decision }: Slot,
   { self, setting }: Readonly<PbftState>,
@@ -355,7 +355,7 @@ class SignedInvariants {
     }
   }
 
-  /** Checks statements that leave the machine: one of each kind, and on disk, unless something later is. */
+  /** Checks outgoing statements: the replica never equivocates, and each is on disk unless a later record supersedes it. */
   released(self: ReplicaId, effect: PbftEffect, found: Violation[]): void {
     for (const { body, signer } of statementsOf(effect)) {
       if (signer !== self) continue;
@@ -399,7 +399,7 @@ class SignedInvariants {
       }
       case 'CHECKPOINT':
         return isHeld(disk.get(`checkpoint/${digits(body.n)}`) as Checkpoint | undefined, body);
-      // It promises nothing that a restart could break.
+      // A complaint promises nothing that a restart could break.
       case 'COMPLAINT':
         return true;
       case 'VIEW-CHANGE':
@@ -432,14 +432,14 @@ function unsigned(body: PbftStatement): unknown {
 const texts = new WeakMap<PbftStatement, string>();
 
 function textOf(body: PbftStatement): string {
-  // For one place, the digest identifies the statement.
+  // For a given view and slot, the digest identifies the statement.
   if ('digest' in body) return body.digest;
   const text = texts.get(body) ?? canonical(unsigned(body) as unknown as Json);
   texts.set(body, text);
   return text;
 }
 
-/** The place for which a replica may make only one statement of a kind. */
+/** The view and slot of a statement, as text. A replica may sign only one statement of each kind there. */
 function placeOf(body: PbftStatement): string {
   switch (body.kind) {
     case 'CHECKPOINT':
@@ -471,7 +471,7 @@ function checkSizes(
   }
 }
 
-/** P15, P16: at most one certificate for each slot of the window, with no more prepares than needed. */
+/** At most one certificate for each slot of the window, with no more prepares than needed (P15, P16). */
 function viewChangeExcess(
   { stable, checkpoints, prepared }: ViewChange,
   setting: Setting,
@@ -501,7 +501,7 @@ function checkTentative(
   for (const effect of effects) {
     if (effect.type !== 'reply' || effect.reply.type !== 'done') continue;
     const { reply } = effect;
-    // PI9: clients accept f + 1 final answers. So an honest final answer must reflect only committed commands.
+    // Clients accept f + 1 final answers (PI9). So an honest final answer must reflect only committed commands.
     if (reply.tentative === undefined && reply.index > index) {
       fail('PI9', `a final answer from ${reply.index}, and only ${index} are committed`);
     }

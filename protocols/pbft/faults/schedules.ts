@@ -108,7 +108,7 @@ export const falseCheckpoint: Script = {
 /** With seven replicas, timers that are never reset are 64 times as long after so many views. */
 const goodViews = 22;
 
-/** When the primary of `view` is cut off. Each view has time for a timer that has doubled with every third one. */
+/** The tick at which the primary of `view` is cut off. It allows for a timeout that doubles with every third view. */
 const beginOf = (view: number): number =>
   view === 0 ? 600 : beginOf(view - 1) + 2_000 + 600 * 2 ** Math.floor((view - 1) / 3);
 
@@ -167,7 +167,7 @@ export const usurper: Script = {
   until: 4_000,
 };
 
-/** Machine 1 gets both batches, and is honest. */
+/** The primary equivocates, and the honest machine 1 gets both batches. */
 export const secondProposal: Script = {
   title: 'a primary proposes two batches for one slot, both to the same backup',
   protocol: 'pbft',

@@ -1,4 +1,4 @@
-/** The classic mistakes. Each replaces one rule of the honest protocol; the checkers must notice. */
+/** The planted bugs. Each replaces one rule of the honest protocol; the checkers must notice. */
 import type { Bug } from '#protocols/shared/checking/harness.ts';
 import { checkpointing, quorumOf } from '#protocols/shared/slots/setting.ts';
 import type { TendermintNote } from '../events.ts';
@@ -36,7 +36,7 @@ const bug =
 const unsafe = bug('safety');
 const stalling = bug('liveness');
 
-/** It breaks no single rule: the timer ends in the step that sets it. */
+/** This bug replaces no rule: a wrapper fires the precommit timer in the step that sets it. */
 const noWait: TendermintBug = {
   name: 'next-round-at-once',
   title: 'After a quorum of precommits, the next round begins without a wait.',

@@ -1,4 +1,4 @@
-/** The lies that a replica of Tendermint can be told to tell. */
+/** The lies (Byzantine behaviours) that a Tendermint replica can be given. */
 import {
   accomplicesOf,
   audiences,
@@ -77,7 +77,7 @@ const mutator: Mutator<TendermintMessage> = {
 const isProposal = (message: TendermintMessage, { self }: Liar): message is Proposed =>
   message.type === 'PROPOSAL' && isOwn(message, self);
 
-/** The same round with a new value. */
+/** A copy of the proposal with a new value for the same round. */
 function proposing(message: Proposed, batch: Batch): TendermintMessage {
   return withBody({ ...message, batch }, { digest: digestOf(batch), validRound: null, proof: [] });
 }
@@ -97,7 +97,7 @@ function voteIn(event: Event<TendermintMessage>): { from: ReplicaId; vote: Vote 
   return vote && vote.kind !== 'PROPOSAL' ? { from: event.from, vote } : null;
 }
 
-/** Whether a key is new. Otherwise two liars would answer each other for ever. */
+/** Returns a function that tells whether a key is new. Without it, two liars would answer each other for ever. */
 function once(): (key: string) => boolean {
   const keys = new Set<string>();
   return (key) => {
@@ -108,7 +108,7 @@ function once(): (key: string) => boolean {
   };
 }
 
-/** A lie that only changes what the liar sends to `whom`. */
+/** A lie that only changes the messages that the liar sends to its targets. */
 function editing(
   about: Omit<Kind, 'begin'>,
   whom: typeof victimsOf,
@@ -146,7 +146,7 @@ const twoProposals: Kind = {
   },
 };
 
-/** TL2, TL3: answers each victim's vote with the same vote. A liar without accomplices then votes nil as well. */
+/** Answers each victim's vote with the same vote. A liar without accomplices then votes nil as well. */
 function bothSides(id: string, kind: Vote['kind'], title: string): Kind {
   return {
     id,
@@ -183,8 +183,8 @@ function bothSides(id: string, kind: Vote['kind'], title: string): Kind {
 }
 
 /**
- * TL4: the liar drops its lock, and shows the victims nothing but its votes. After its own replica has decided, it
- * votes with the victims in the rounds that it has not voted in. So it never votes twice in a round.
+ * The liar drops its lock, and shows the victims nothing but its votes. After its own replica has decided, it votes with
+ * the victims in the rounds that it has not voted in. So it never votes twice in a round.
  */
 const amnesia: Kind = {
   id: 'TL4',
@@ -234,7 +234,7 @@ const newValue = editing(
   },
 );
 
-/** TL6: in each round only one replica gets its prevote, and none its precommit. */
+/** In each round only one replica gets the liar's prevote, and none gets its precommit. */
 const hiddenLock = editing(
   {
     id: 'TL6',
@@ -309,7 +309,7 @@ const falseProof = editing(
   },
 );
 
-/** TL10. After a failed round, the second prevote also goes against the liar's lock. */
+/** The liar sends a second prevote, for an invented value. After a failed round, that also violates its lock. */
 const voteTwice: Kind = twoVotes('TL10', ['E2', 'E14'], (message, { self }) => {
   if (message.type !== 'PREVOTE' || !isOwn(message, self)) return null;
   const { digest } = message.statement.body;
@@ -317,7 +317,7 @@ const voteTwice: Kind = twoVotes('TL10', ['E2', 'E14'], (message, { self }) => {
   return withBody(message, { digest: madeUpDigest(digest), validRound: null });
 });
 
-/** Lies that do more together: a fork in one round, a fork across rounds, both at once, hidden locks, and twins. */
+/** Lies that colluding replicas combine: for forks in one round or across rounds, for hidden locks, and as twins. */
 export const plots: readonly (readonly string[])[] = [
   ['TL1', 'TL2', 'TL3'],
   ['TL4'],

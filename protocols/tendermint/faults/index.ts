@@ -1,4 +1,4 @@
-/** What tests, the simulator and liars need of Tendermint. */
+/** The harness of Tendermint: its invariants, planted bugs, lies and scenarios. */
 import { genericCards } from '#protocols/shared/byzantine/menu.ts';
 import { harnessOf } from '#protocols/shared/checking/harness.ts';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
@@ -26,7 +26,7 @@ export const tendermintHarness = harnessOf(tendermint, {
   cards: ['TL10', 'G1', 'TL1', 'TL2', 'TL3', 'TL4', 'TL7', 'TL9', ...genericCards],
   firstLies: { leader: 'TL11', other: 'TL10' },
   plots,
-  // Each liar can delay its own turn, and then let it time out.
+  // Each Byzantine replica can stall the round in which it proposes until that round times out.
   answerTimeoutsMax: (failed) => 5 + 6 * failed,
   backsOff: true,
   liarsTolerated: faultsTolerated,

@@ -76,7 +76,7 @@ export class ClusterInvariants implements Checker<
     for (const effect of effects) {
       if (effect.type === 'setTimer') this.#checkTimer(state, effect.timer, effect.ticksMin);
       const body = statementIn(effect, state.self);
-      // Statements that it passes on do not go to itself.
+      // A new statement also goes to its signer, while a retransmitted one does not.
       const isRepeated =
         event.type === 'start' ||
         event.type === 'wake' ||
@@ -87,7 +87,7 @@ export class ClusterInvariants implements Checker<
     return this.#found.drain();
   }
 
-  /** TMI5, TMI7 and K2. A crash can undo a statement before it leaves, so only those that leave count. */
+  /** Checks that an outgoing statement does not equivocate (TMI5), respects the lock (TMI7), and is on disk (K2). */
   checkSent(self: ReplicaId, effect: TendermintEffect): readonly Violation[] {
     const body = statementIn(effect, self);
     if (!body) return this.#found.drain();
@@ -132,7 +132,7 @@ export class ClusterInvariants implements Checker<
     return voting.round > body.round || (held !== null && contentOf(held) === contentOf(body));
   }
 
-  /** TMI2: all proofs of one round have one value. TMI3: after a decision, all proofs are for its value. */
+  /** All proofs of one round have one value (TMI2). After a decision, all proofs are for its value (TMI3). */
   #checkProofs({ n, rounds }: Height): void {
     const { proofs, decided } = this.#seen(n);
     for (const { proof } of rounds.values()) {
@@ -153,7 +153,7 @@ export class ClusterInvariants implements Checker<
     }
   }
 
-  /** TMI1: one value is decided in each height, by a quorum (TM11). */
+  /** One value is decided in each height, by a quorum (TM11; TMI1). */
   #checkDecisions(life: Life): void {
     const { self, executed, decisions, previous, setting } = life.state;
     if (executed === life.executed) return;
@@ -172,7 +172,7 @@ export class ClusterInvariants implements Checker<
     if (previous) this.#checkProofs(previous);
   }
 
-  /** TMI4: within a height, the rounds of the replica, of its lock and of its valid value never decrease. */
+  /** Within a height, the rounds of the replica, of its lock and of its valid value never decrease (TMI4). */
   #checkVoting(life: Life): void {
     const { self, current, setting } = life.state;
     const { n: height, round, locked, valid, entry } = current;
@@ -187,7 +187,7 @@ export class ClusterInvariants implements Checker<
     if (lockedRound > validRound)
       this.#found.fail('TMI4', `${self} has a lock that is newer than its valid value`);
     if (round > (isSame ? life.round : 0)) {
-      // TM10, TM12: a quorum has precommitted in the round before, or f + 1 replicas are in this one.
+      // A quorum has precommitted in the round before, or f + 1 replicas are in this one (TM10, TM12).
       const isJoined = entry.some(({ body }) => body.round === round);
       const signers = new Set(entry.map(({ signer }) => signer)).size;
       if (signers < (isJoined ? weakQuorumOf(setting) : quorumOf(setting))) {
@@ -200,7 +200,7 @@ export class ClusterInvariants implements Checker<
     Object.assign(life, { height, round, lockedRound, validRound });
   }
 
-  /** TM1, TM4, TM7 and TMI6: what a replica must have when it signs. */
+  /** Checks that a replica proposes its valid value, and votes for a value only with its proof (TM1, TM4, TM7, TMI6). */
   #checkSaid({ self, current, previous, setting }: State, body: OfRound): void {
     const height = [current, previous].find((one) => one?.n === body.height);
     if (!height || body.digest === null) return;
@@ -226,7 +226,7 @@ export class ClusterInvariants implements Checker<
     }
   }
 
-  /** TM11, TM16 and K11: no vote that counts is dropped, no decision is left lying, and memory is bounded. */
+  /** Checks that a replica decides once it can (TM11), drops no vote that counts (TM16), and has bounded memory (K11). */
   #checkKept(state: State, event: Event<TendermintMessage>): void {
     const { self, current, next, decisions, setting, stopped } = state;
     if (stopped !== null) return;
@@ -258,7 +258,7 @@ export class ClusterInvariants implements Checker<
     this.#found.fail('TM16', `${self} dropped a ${body.kind} of round ${body.round}`);
   }
 
-  /** TM15: each step waits longer than f + 1 rounds before. */
+  /** The timeout of each step must be longer than it was f + 1 rounds earlier (TM15). */
   #checkTimer(state: State, timer: string, ticks: number): void {
     const { self, running, setting } = state;
     const { round } = state.current;

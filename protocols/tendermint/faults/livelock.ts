@@ -1,8 +1,8 @@
 /**
- * TMI10 against a worst case once the network is stable: every honest message arrives before the timer that waits for
- * it, but the adversary chooses the order, and one of four lies. In each round the liar completes the proof at one
- * replica only, which is not the next proposer. If the others do not learn of that lock in time, its holder refuses the
- * next proposal, and the liar can do the same again.
+ * Checks liveness after GST (TMI10). Every honest message arrives before its timeout, but the adversary chooses the
+ * order and controls one replica of four. In each round it completes the proof of lock at one replica only, which is not
+ * the next proposer. Unless the others learn of that lock in time, its holder refuses the next proposal, and the
+ * adversary can do the same again.
  */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { TestHarness } from '#protocols/shared/checking/harness.ts';
@@ -30,7 +30,7 @@ const voters = [0, 1, 2, 3].map((i) => i.toString(16).padStart(32, '0') as Repli
 const liar = 3;
 const honest = [0, 1, 2];
 
-/** All replicas know it from the beginning. */
+/** The request that must be decided. All replicas know it from the start. */
 const request: SignedRequest = {
   client: clientId(voters[0] as ReplicaId, '00000001'),
   seq: 1,
@@ -39,7 +39,7 @@ const request: SignedRequest = {
   proof: { key: '', signature: '' },
 };
 
-/** A loop lasts until all have proposed, or a few times as long. */
+/** The most rounds to play. A livelock repeats after one rotation of proposers, or a few. */
 const roundsMax = 64;
 
 /** Whether the adversary can stop replicas made by `create` from ever deciding. */
@@ -77,7 +77,7 @@ export class Adversary {
     const proposer = round % voters.length;
     const witness = (proposer + 2) % honest.length;
     const isOf = ({ message }: Packet, kind: string): boolean => message.type === kind;
-    // Only in round 0 is an honest proposal late for somebody. The liar always leaves somebody out.
+    // One replica gets the proposal too late: in round 0, and whenever the liar proposes.
     let leftOut: number | null = null;
     if (round === 0) leftOut = 1;
     if (proposer === liar) leftOut = 0;
@@ -107,7 +107,7 @@ export class Adversary {
     for (const to of voters.keys()) {
       this.#packets.push({ from: liar, to, message: { type: 'PRECOMMIT', statement, proof: [] } });
     }
-    // The witness is heard last. What belongs to the next round waits for it.
+    // The witness's messages arrive last. Messages of the next round are held back until that round.
     const isOver = ({ message }: Packet): boolean => {
       if (!('statement' in message) || message.type === 'CHECKPOINT') return true;
       return message.statement.body.round <= round;
@@ -128,7 +128,7 @@ export class Adversary {
     return this.#replicas[i]?.state as TendermintState;
   }
 
-  /** Delivers all packets that pass, including those sent in response. */
+  /** Delivers all packets that match the filter, including those sent in response. */
   #deliver(passes: (packet: Packet) => boolean): void {
     for (;;) {
       const next = this.#packets.findIndex(passes);
@@ -148,7 +148,7 @@ export class Adversary {
     }
   }
 
-  /** Rounds are counted from the current one. Timer durations do not matter. */
+  /** The cluster's state as text, with rounds relative to the current one, so that a repetition can be detected. */
   #text(): string {
     const known = [...voters.keys()].map((i) => {
       const { round, locked, valid, said } = this.#state(i).current;

@@ -1,8 +1,8 @@
-/** Moments of Tendermint that people ask about. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
+/** Captioned scenarios of Tendermint. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
 import type { Scenario, Stop } from '#protocols/shared/checking/scenario.ts';
 import { amnesia, deadProposer, lockOpens, oldProof } from './schedules.ts';
 
-/** The moment after move number `move` of a schedule. */
+/** A caption that is shown after move number `move` of a schedule. */
 const after = (move: number, title: string, text: string): Stop => ({
   at: 100 * move + 90,
   title,

@@ -6,10 +6,9 @@ import {
   type SignedRequest,
 } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { strangers } from '#protocols/shared/contract/service/rights.ts';
 import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { forwardTo } from '#protocols/shared/kit/requests/signed-requests.ts';
-import { onForwarded, takeRequests } from '#protocols/shared/slots/clients.ts';
+import { takeRequests } from '#protocols/shared/slots/clients.ts';
 import { committedOutcome } from '#protocols/shared/slots/state.ts';
 import { executedWrite } from './durable.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
@@ -34,17 +33,6 @@ export function waitForBatch(pbft: Pbft, n: number, batch: Batch): void {
     const isOpen = committedOutcome(pbft, request) === null;
     if (isOpen && requests.hasRoomFor(request, service)) requests.add(request, service);
   }
-}
-
-export function onForwardedRequests(pbft: Pbft, requests: readonly SignedRequest[]): void {
-  const { view, setting, self } = pbft.state;
-  if (primaryOf(view, setting) === self) onForwarded(pbft, requests);
-}
-
-export function releaseStrangers({ state, context }: Pbft, executed: Batch): void {
-  if (leads(state) || !state.requests.holdsAnyOf(strangers)) return;
-  const isServed = executed.some(({ client }) => context.service.shareOf(client) === strangers);
-  if (isServed) state.requests.deleteAllOf(strangers);
 }
 
 /** A backup forwards requests to the primary (P3). */

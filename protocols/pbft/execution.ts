@@ -1,4 +1,5 @@
 /** Execution of committed slots, decisions that arrive with their proof, and tentative execution. */
+import { strangers } from '#protocols/shared/contract/service/rights.ts';
 import type { RequestOutcome } from '#protocols/shared/contract/service/sessions.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
@@ -6,7 +7,7 @@ import { checkpointIfDue } from '#protocols/shared/slots/checkpoints.ts';
 import { answer } from '#protocols/shared/slots/clients.ts';
 import { executeSlot, parseState } from '#protocols/shared/slots/execution.ts';
 import { type Snapshot, stopSigning } from '#protocols/shared/slots/state.ts';
-import { answerReads, noteExecuted, releaseStrangers } from './clients.ts';
+import { answerReads, noteExecuted } from './clients.ts';
 import type { Commit } from './messages.ts';
 import { batchOf, type Pbft, type PbftState, type Slot, slotAt } from './state.ts';
 
@@ -27,7 +28,9 @@ export function executeReady(pbft: Pbft): void {
     if (state.requests.size < waiting && state.active) {
       state.fruitlessViewChanges = rules.fruitlessAfterProgress(state);
     }
-    releaseStrangers(pbft, batch);
+    if (rules.endsUngrantedWait(batch, state, pbft.context.service)) {
+      state.requests.deleteAllOf(strangers);
+    }
     answerReads(pbft);
     checkpointIfDue(pbft);
     if (state.stopped !== null) return;

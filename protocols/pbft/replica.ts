@@ -1,4 +1,5 @@
 /** One PBFT replica: passes each event to its handler and returns the effects. */
+import { onForwarded } from '#protocols/shared/slots/clients.ts';
 import * as honestRules from './rules.ts';
 import { damage } from '#protocols/shared/kit/damage.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
@@ -36,7 +37,7 @@ import {
   slotAt,
   slotsInOrder,
 } from './state.ts';
-import { onForwardedRequests, onRequest } from './clients.ts';
+import { onRequest } from './clients.ts';
 import { sendComplaint, withdrawComplaintIfServed } from './complaints.ts';
 import { recover, slotPrefixes, type Recovered, type RecoveredSlot } from './durable.ts';
 import type { PbftNote } from './events.ts';
@@ -146,7 +147,7 @@ function orderingOf(state: PbftState, pbft: () => Pbft): Ordering<Decided> {
     onRestored() {
       state.tentative = null;
       state.lastProposed = Math.max(state.lastProposed, state.executed);
-      // The skipped slots may have served clients of unknown members (see `endsWaitForUnknown`).
+      // The skipped slots may have served a client without a grant (see `endsUngrantedWait`).
       if (!leads(state)) state.requests.deleteAllOf(strangers);
     },
     executeReady: () => executeReady(pbft()),
@@ -212,7 +213,8 @@ function onReceive(pbft: Pbft, { from, message }: Received): void {
   if (pbft.state.stopped !== null) return;
   switch (message.type) {
     case 'REQUEST':
-      return onForwardedRequests(pbft, message.requests);
+      if (pbft.rules.acceptsForwarded(pbft.state)) onForwarded(pbft, message.requests);
+      return;
     case 'PRE-PREPARE':
       return onPrePrepare(pbft, message.statement, message.batch);
     case 'PREPARE': {

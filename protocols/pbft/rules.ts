@@ -6,6 +6,8 @@
  * needed.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { strangers } from '#protocols/shared/contract/service/rights.ts';
+import type { Service } from '#protocols/shared/contract/service/service.ts';
 import type { RequestOutcome } from '#protocols/shared/contract/service/sessions.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import type { NewViewRefusal, PrePrepareRefusal, ViewChangeRefusal } from './events.ts';
@@ -21,6 +23,7 @@ import {
 } from './messages.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import {
+  leads,
   type PbftState,
   type Slot,
   slotsInOrder,
@@ -39,6 +42,14 @@ export * from '#protocols/shared/slots/rules.ts';
 export type Rules = typeof import('./rules.ts');
 
 // ── Normal case (§4.2) ──────────────────────────────────────────────────────────────────────────────────────────────
+
+/**
+ * Only the primary accepts requests that other replicas forward. Otherwise a Byzantine replica could make the backups
+ * wait for a request that the primary has never seen. Our addition to §4.1 (P3).
+ */
+export function acceptsForwarded({ view, setting, self }: PbftState): boolean {
+  return primaryOf(view, setting) === self;
+}
 
 /** Whether a refused pre-prepare may become acceptable, once this replica enters its view or moves its window (P5). */
 export function isEarly({ view, n }: PrePrepare, state: PbftState): boolean {
@@ -367,6 +378,15 @@ export function timerFactor({ fruitlessViewChanges, setting }: PbftState): numbe
 /** The timer runs for one request, and stops only when that request executes (P14). */
 export function isAwaitedDone({ awaited, requests }: PbftState): boolean {
   return awaited !== null && !requests.has(awaited);
+}
+
+/**
+ * Clients without a grant share one quota. Once one of their requests has executed, a backup stops waiting for the rest:
+ * Sybil identities may have filled that quota at an honest primary. A real client sends its request again (P14, T10).
+ */
+export function endsUngrantedWait(executed: Batch, state: PbftState, service: Service): boolean {
+  if (leads(state) || !state.requests.holdsAnyOf(strangers)) return false;
+  return executed.some(({ client }) => service.shareOf(client) === strangers);
 }
 
 /** The count of failed view changes after a pending request has executed: progress resets the backoff (P19). */

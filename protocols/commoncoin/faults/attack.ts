@@ -8,6 +8,7 @@ import type { Violation } from '#protocols/shared/checking/checker.ts';
 import { findLasso, type Lasso } from '#protocols/shared/checking/lasso.ts';
 import { otherThan, type Bit } from '#protocols/shared/contract/instances.ts';
 import { Cluster, type Create, type Move } from './cluster.ts';
+import { coinLie } from './lie-ids.ts';
 
 const a = 0;
 const b = 1;
@@ -16,7 +17,7 @@ const liar = 3;
 const honest = [a, b, c];
 /** The inputs of A, B, C and the Byzantine replica. */
 export const inputs: readonly Bit[] = [0, 0, 1, 0];
-export const plot = { what: 'CL5', to: [c], with: [], when: null };
+export const plot = { what: coinLie.peekAtCoin, to: [c], with: [], when: null };
 
 export const movesIn =
   (round: number) =>

@@ -23,6 +23,7 @@ import type { CoinNote } from '../events.ts';
 import type { CoinMessage } from '../messages.ts';
 import type { CoinEffect } from '../replica.ts';
 import type { CoinState } from '../state.ts';
+import { coinLie } from './lie-ids.ts';
 
 type Kind = BehaviourKind<CoinMessage, CoinState, CoinNote>;
 
@@ -42,7 +43,7 @@ const upToF = (safe: string, beyond: string) => (room: LiarsRoom) =>
   room.liars <= room.f ? safe : beyond;
 
 const bothValues: Kind = {
-  id: 'CL1',
+  id: coinLie.bothValues,
   title: 'Speak for tea and for soup',
   waitsFor: 'command',
   forecast: upToF(
@@ -61,7 +62,7 @@ const bothValues: Kind = {
 };
 
 const twoVotes: Kind = {
-  id: 'CL2',
+  id: coinLie.splitVotes,
   title: 'Vote tea for some, and soup for the others',
   waitsFor: 'command',
   forecast: upToF(
@@ -79,7 +80,7 @@ const twoVotes: Kind = {
 };
 
 const falseShare: Kind = {
-  id: 'CL3',
+  id: coinLie.falseShare,
   title: 'Give a false share of the coin',
   waitsFor: 'command',
   forecast: () =>
@@ -93,7 +94,7 @@ const falseShare: Kind = {
 };
 
 const keepShare: Kind = {
-  id: 'CL4',
+  id: coinLie.withholdShare,
   title: 'Keep your share of the coin',
   waitsFor: 'command',
   forecast: () => 'It does no harm: the shares of f + 1 honest replicas open the coin.',
@@ -106,7 +107,7 @@ const keepShare: Kind = {
 
 /** The Byzantine replica's part in the attack on the coin. The network's part is in `attack.ts` (CCS1). */
 const lookFirst: Kind = {
-  id: 'CL5',
+  id: coinLie.peekAtCoin,
   title: 'Look at the coin first, then push the other value',
   waitsFor: 'command',
   forecast: () =>
@@ -164,7 +165,7 @@ const lookFirst: Kind = {
 };
 
 const falseDecision: Kind = {
-  id: 'CL6',
+  id: coinLie.falseDecision,
   title: 'Claim that the other value is decided',
   waitsFor: 'command',
   forecast: upToF(

@@ -13,6 +13,7 @@ import { behaviours } from './byzantine.ts';
 import { deepStates } from './deep-states.ts';
 import { CoinInvariants } from './invariants.ts';
 import { scenarios } from './scenarios.ts';
+import { coinLie } from './lie-ids.ts';
 
 export const coinHarness = harnessOf<CoinMessage, CoinState, CoinNote>(commonCoin, {
   questions: ['AGAIN'],
@@ -20,9 +21,25 @@ export const coinHarness = harnessOf<CoinMessage, CoinState, CoinNote>(commonCoi
   bugs,
   scenarios,
   behaviours,
-  cards: ['CL1', 'CL2', 'CL3', 'CL4', 'CL5', 'CL6', 'G1', 'G3', 'G9', 'G10'],
-  firstLies: { leader: 'CL2', other: 'CL2' },
-  plots: [['CL1', 'CL2'], ['CL5'], ['CL1', 'CL2', 'CL4'], ['CL1', 'CL3', 'CL6']],
+  cards: [
+    coinLie.bothValues,
+    coinLie.splitVotes,
+    coinLie.falseShare,
+    coinLie.withholdShare,
+    coinLie.peekAtCoin,
+    coinLie.falseDecision,
+    'G1',
+    'G3',
+    'G9',
+    'G10',
+  ],
+  firstLies: { leader: coinLie.splitVotes, other: coinLie.splitVotes },
+  plots: [
+    [coinLie.bothValues, coinLie.splitVotes],
+    [coinLie.peekAtCoin],
+    [coinLie.bothValues, coinLie.splitVotes, coinLie.withholdShare],
+    [coinLie.bothValues, coinLie.falseShare, coinLie.falseDecision],
+  ],
   liarsTolerated: faultsTolerated,
   // Two coins must fall right: one makes the estimates equal, one decides. In 36 rounds, that fails with a chance of
   // 37 / 2^36. With fixed coins, every third round has such a chance, and the second coin is certain.

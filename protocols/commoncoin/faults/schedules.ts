@@ -9,6 +9,7 @@ import {
 import type { Bit } from '#protocols/shared/contract/instances.ts';
 import { afterTheCoin, beforeTheCoin, inputs, movesIn, plot, theRest } from './attack.ts';
 import type { Move } from './cluster.ts';
+import { coinLie } from './lie-ids.ts';
 
 const world: ScriptWorld = {
   ...quietWorld,
@@ -103,7 +104,11 @@ export const aloneWithTea = scriptOf(
 export const falseShare = scriptOf(
   'A false share of the coin',
   [
-    { type: 'turn', machine: ida, behaviour: { what: 'CL3', to: null, with: [], when: null } },
+    {
+      type: 'turn',
+      machine: ida,
+      behaviour: { what: coinLie.falseShare, to: null, with: [], when: null },
+    },
     ...proposing([1, 1, 1, 1]),
   ],
   [

@@ -7,6 +7,7 @@ import { createReplica } from '../replica.ts';
 import { attack, commander, majority, retreat, rules, type Rules } from '../rules.ts';
 import type { GeneralsState } from '../state.ts';
 import { ana, attackWith, ben, eva, ida, leo, lie, slow } from './schedules.ts';
+import { generalsLie } from './lie-ids.ts';
 
 type GeneralsBug = Bug<OrderMessage, GeneralsState, GeneralsNote>;
 
@@ -29,8 +30,8 @@ export const mistakes: readonly Mistake[] = [
     },
     shownBy: [
       5,
-      lie(ana, 'GL1', { to: [leo] }),
-      lie(ana, 'GL3', { to: [ida] }),
+      lie(ana, generalsLie.equivocate, { to: [leo] }),
+      lie(ana, generalsLie.sendToSome, { to: [ida] }),
       slow(ana, leo, 750),
     ],
   },
@@ -39,7 +40,7 @@ export const mistakes: readonly Mistake[] = [
     title: 'A lieutenant counts only the reports of the others',
     seenIn: 'BG4',
     replaced: { majority: (_, [first = retreat, ...rest], place) => majority(first, rest, place) },
-    shownBy: [4, lie(ben, 'GL2')],
+    shownBy: [4, lie(ben, generalsLie.relayOpposite)],
   },
   {
     name: 'tie-attacks',
@@ -49,14 +50,14 @@ export const mistakes: readonly Mistake[] = [
       majority: (own, others, place) =>
         majority(own, place.self === 1 && others.length % 2 ? [...others, attack] : others, place),
     },
-    shownBy: [5, lie(ana, 'GL1')],
+    shownBy: [5, lie(ana, generalsLie.equivocate)],
   },
   {
     name: 'no-reports',
     title: 'A lieutenant obeys without asking the others',
     seenIn: 'OM(0), §3',
     replaced: { depthFor: () => 0 },
-    shownBy: [4, lie(ana, 'GL1')],
+    shownBy: [4, lie(ana, generalsLie.equivocate)],
   },
   {
     name: 'two-rounds-only',
@@ -64,7 +65,11 @@ export const mistakes: readonly Mistake[] = [
     seenIn: 'BG8',
     switches: ['two-liars'],
     replaced: { depthFor: () => 1 },
-    shownBy: [7, lie(ana, 'GL5', { to: [2, 3] }), lie(ben, 'GL5', { to: [2, 3] })],
+    shownBy: [
+      7,
+      lie(ana, generalsLie.collude, { to: [2, 3] }),
+      lie(ben, generalsLie.collude, { to: [2, 3] }),
+    ],
   },
   {
     name: 'any-first-signature',
@@ -75,7 +80,7 @@ export const mistakes: readonly Mistake[] = [
       isPath: (path, sender, place) =>
         rules.isPath(path.startsWith(`${commander}`) ? path : commander + path, sender, place),
     },
-    shownBy: [3, lie(ben, 'GL8')],
+    shownBy: [3, lie(ben, generalsLie.inventOrder)],
   },
   {
     name: 'passes-on-again',
@@ -91,28 +96,33 @@ export const mistakes: readonly Mistake[] = [
     seenIn: 'BG5',
     switches: ['signed'],
     replaced: { isInTime: () => true },
-    shownBy: [3, lie(ana, 'GL1', { to: [ben] }), slow(ana, ben, 2_150)],
+    shownBy: [3, lie(ana, generalsLie.equivocate, { to: [ben] }), slow(ana, ben, 2_150)],
   },
   {
     name: 'one-witness',
     title: 'The word of one lieutenant starts the clock',
     seenIn: 'BG7',
     replaced: { witnessesNeeded: () => 1 },
-    shownBy: [4, lie(ben, 'GL6', { to: [eva, ida] })],
+    shownBy: [4, lie(ben, generalsLie.sendEarly, { to: [eva, ida] })],
   },
   {
     name: 'clock-starts-alone',
     title: 'A lieutenant times round 2 before the others have begun',
     seenIn: 'BG7',
     replaced: { speakersNeeded: () => 0 },
-    shownBy: [4, lie(ana, 'GL4', { to: [] }), slow(ana, eva, 3_000), slow(ana, ida, 3_000)],
+    shownBy: [
+      4,
+      lie(ana, generalsLie.staySilent, { to: [] }),
+      slow(ana, eva, 3_000),
+      slow(ana, ida, 3_000),
+    ],
   },
   {
     name: 'begins-every-order',
     title: 'A lieutenant begins every order of the commander, and forgets the lowest of 16',
     seenIn: 'Synod itself, before BG9',
     replaced: { shareOf: () => Infinity, instancesKept: () => 16 },
-    shownBy: [4, lie(ana, 'GL9', { to: [ida] })],
+    shownBy: [4, lie(ana, generalsLie.floodOrders, { to: [ida] })],
   },
 ];
 

@@ -25,6 +25,7 @@ import type { OrderMessage } from '../messages.ts';
 import { commander } from '../rules.ts';
 import { roundTicks } from '../setting.ts';
 import type { GeneralsState } from '../state.ts';
+import { generalsLie } from './lie-ids.ts';
 
 type Kind = BehaviourKind<OrderMessage, GeneralsState, GeneralsNote>;
 type Effects = Effect<OrderMessage, GeneralsNote>[];
@@ -115,7 +116,7 @@ const late: Kind['begin'] = (behaviour, liar) => {
 
 const own: readonly Kind[] = [
   {
-    id: 'GL1',
+    id: generalsLie.equivocate,
     title: 'As the commander, order some to attack and others to retreat',
     waitsFor: 'leading',
     isForHalf: true,
@@ -124,7 +125,7 @@ const own: readonly Kind[] = [
     begin: twoOrders,
   },
   {
-    id: 'GL2',
+    id: generalsLie.relayOpposite,
     title: 'As a lieutenant, report the opposite of what you were told',
     waitsFor: 'following',
     forecast: outcome(
@@ -137,7 +138,7 @@ const own: readonly Kind[] = [
       ),
   },
   {
-    id: 'GL3',
+    id: generalsLie.sendToSome,
     title: 'Speak only to some',
     waitsFor: 'command',
     forecast: (room) =>
@@ -148,7 +149,7 @@ const own: readonly Kind[] = [
     begin: (behaviour, liar) => editSends(ignoredBy(behaviour, liar), () => []),
   },
   {
-    id: 'GL4',
+    id: generalsLie.staySilent,
     title: 'Say nothing',
     waitsFor: 'command',
     forecast: outcome(
@@ -158,7 +159,7 @@ const own: readonly Kind[] = [
     begin: (behaviour, liar) => editSends(victimsOf(behaviour, liar), () => []),
   },
   {
-    id: 'GL5',
+    id: generalsLie.collude,
     title: 'With an accomplice, lead some to the other order',
     waitsFor: 'command',
     forecast: outcome('The honest generals have enough rounds to compare. All do the same.'),
@@ -166,7 +167,7 @@ const own: readonly Kind[] = [
     begin: together,
   },
   {
-    id: 'GL6',
+    id: generalsLie.sendEarly,
     title: 'Speak of the next order before it is given',
     waitsFor: 'command',
     forecast: outcome(
@@ -180,7 +181,7 @@ const own: readonly Kind[] = [
       }),
   },
   {
-    id: 'GL7',
+    id: generalsLie.sendLate,
     title: 'Tell some only later',
     waitsFor: 'command',
     forecast: outcome('What comes after its round counts as silence. All still do the same.'),
@@ -188,7 +189,7 @@ const own: readonly Kind[] = [
     begin: late,
   },
   {
-    id: 'GL8',
+    id: generalsLie.inventOrder,
     title: 'As a lieutenant, give the opposite order yourself',
     waitsFor: 'following',
     forecast: () => 'Everybody refuses it: an order must begin with the commander.',
@@ -203,7 +204,7 @@ const own: readonly Kind[] = [
       }),
   },
   {
-    id: 'GL9',
+    id: generalsLie.floodOrders,
     title: `As the commander, first give some the next ${furtherOrders} orders`,
     waitsFor: 'leading',
     forecast: outcome(

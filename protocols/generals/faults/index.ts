@@ -8,17 +8,23 @@ import { behaviours, cards } from './byzantine.ts';
 import { deepStates } from './deep-states.ts';
 import { GeneralsInvariants } from './invariants.ts';
 import { scenarios } from './scenarios.ts';
+import { generalsLie } from './lie-ids.ts';
 
 export const generalsHarness = harnessOf(generals, {
   bugs,
   scenarios,
   behaviours,
   cards,
-  firstLies: { leader: 'GL1', other: 'GL2' },
+  firstLies: { leader: generalsLie.equivocate, other: generalsLie.relayOpposite },
   milestoneOf: (note) => milestoneOf(note),
   messageNames: ['ATTACK', 'RETREAT'],
   deepStates,
-  plots: [['GL5'], ['GL5', 'GL7'], ['GL1', 'GL7'], ['GL1', 'GL2', 'GL3']],
+  plots: [
+    [generalsLie.collude],
+    [generalsLie.collude, generalsLie.sendLate],
+    [generalsLie.equivocate, generalsLie.sendLate],
+    [generalsLie.equivocate, generalsLie.relayOpposite, generalsLie.sendToSome],
+  ],
   liarsTolerated: tolerated,
   convergence: 'none',
   createChecker: (diskOf) => new GeneralsInvariants(diskOf),

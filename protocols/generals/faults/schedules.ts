@@ -7,6 +7,7 @@ import {
   type Script,
 } from '#protocols/shared/checking/schedule.ts';
 import { attack } from '../rules.ts';
+import { generalsLie } from './lie-ids.ts';
 
 const names = ['Ana', 'Ben', 'Eva', 'Ida', 'Leo', 'Max', 'Noa'];
 export const ana = 0;
@@ -46,8 +47,8 @@ export function attackWith(
 }
 
 const accomplices = [
-  lie(ana, 'GL5', { to: [eva], with: [ben] }),
-  lie(ben, 'GL5', { to: [eva], with: [ana] }),
+  lie(ana, generalsLie.collude, { to: [eva], with: [ben] }),
+  lie(ben, generalsLie.collude, { to: [eva], with: [ana] }),
 ];
 export const slow = (from: number, to: number, ticks = 4_000): ScriptAction => ({
   type: 'clog',
@@ -56,9 +57,24 @@ export const slow = (from: number, to: number, ticks = 4_000): ScriptAction => (
   ticks,
 });
 
-export const threeGenerals = attackWith('Three generals, and one lies', 3, [], [lie(ben, 'GL2')]);
-export const fourGenerals = attackWith('A fourth general', 4, [], [lie(ben, 'GL2')]);
-export const twoOrders = attackWith('Two signed orders', 3, ['signed'], [lie(ana, 'GL1')]);
+export const threeGenerals = attackWith(
+  'Three generals, and one lies',
+  3,
+  [],
+  [lie(ben, generalsLie.relayOpposite)],
+);
+export const fourGenerals = attackWith(
+  'A fourth general',
+  4,
+  [],
+  [lie(ben, generalsLie.relayOpposite)],
+);
+export const twoOrders = attackWith(
+  'Two signed orders',
+  3,
+  ['signed'],
+  [lie(ana, generalsLie.equivocate)],
+);
 export const lastRound = attackWith('A lie in the last round', 4, ['signed'], accomplices);
 export const oneMoreRound = attackWith('One more round', 4, ['signed', 'two-liars'], accomplices);
 export const slowNetwork = attackWith(

@@ -20,6 +20,7 @@ import { notYetSigned, type Signed } from '#protocols/shared/kit/signatures/sign
 import type { BadgerNote } from '../events.ts';
 import { type BadgerMessage, digestOfPayload, type Payload } from '../messages.ts';
 import { type BadgerState, placeOf, proposalAt } from '../state.ts';
+import { badgerLie } from './lie-ids.ts';
 
 type Kind = BehaviourKind<BadgerMessage, BadgerState, BadgerNote>;
 type Liar = LiarContext<BadgerMessage, BadgerState, BadgerNote>;
@@ -104,7 +105,7 @@ function twoVersions(
 }
 
 const twoBatches: Kind = {
-  id: 'AL1',
+  id: badgerLie.equivocate,
   title: 'Send two halves two different batches',
   waitsFor: 'command',
   forecast: ({ f, liars }) =>
@@ -123,7 +124,7 @@ const withholding = (type: BadgerMessage['type'], victims: readonly ReplicaId[])
   );
 
 const batchToSome: Kind = {
-  id: 'AL2',
+  id: badgerLie.batchToSome,
   title: 'Send your batch only to some',
   waitsFor: 'command',
   forecast: () =>
@@ -133,7 +134,7 @@ const batchToSome: Kind = {
 };
 
 const noEcho: Kind = {
-  id: 'AL3',
+  id: badgerLie.noEcho,
   title: 'Echo no batch',
   waitsFor: 'command',
   forecast: ({ f, liars }) =>
@@ -148,7 +149,7 @@ const share =
 const falsified = <S extends Signed>(one: S): S => ({ ...one, signature: notYetSigned, share });
 
 const falseShares: Kind = {
-  id: 'AL4',
+  id: badgerLie.falseShares,
   title: 'Give false shares of keys and coins',
   waitsFor: 'command',
   forecast: () => 'A replica that tries such a share finds it, names the liar, and takes another.',
@@ -168,7 +169,7 @@ const falseShares: Kind = {
 };
 
 const garbageBatch: Kind = {
-  id: 'AL5',
+  id: badgerLie.garbageBatch,
   title: 'Propose garbage that looks encrypted',
   waitsFor: 'command',
   forecast: () => 'The others take it and try to decrypt it. It counts as empty for all of them.',
@@ -193,7 +194,7 @@ function encrypting(change: (batch: Batch) => Batch): Lie<BadgerMessage, BadgerN
 const forgedCommand = { op: 'put', key: 'forged', value: 'by the liar' } as const;
 
 const forgedRequest: Kind = {
-  id: 'AL6',
+  id: badgerLie.forgeRequest,
   title: 'Hide a forged command in your encrypted batch',
   waitsFor: 'nothing',
   forecast: () =>
@@ -207,7 +208,7 @@ const forgedRequest: Kind = {
 };
 
 const repeatedRequests: Kind = {
-  id: 'AL7',
+  id: badgerLie.repeatRequests,
   title: 'Hide old and repeated commands in your encrypted batch',
   waitsFor: 'nothing',
   forecast: () => 'Write something, twice. Each command is executed once.',
@@ -222,7 +223,7 @@ const repeatedRequests: Kind = {
 };
 
 const twoVotes: Kind = {
-  id: 'AL8',
+  id: badgerLie.splitVotes,
   title: 'Vote for a batch towards some, and against it towards the others',
   waitsFor: 'command',
   forecast: ({ f, liars }) =>
@@ -234,7 +235,7 @@ const twoVotes: Kind = {
 };
 
 const emptySlots: Kind = {
-  id: 'AL9',
+  id: badgerLie.emptySlots,
   title: 'Begin slot after slot without a command',
   waitsFor: 'command',
   forecast: () =>

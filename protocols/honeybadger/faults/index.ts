@@ -12,6 +12,7 @@ import { behaviours } from './byzantine.ts';
 import { deepStates } from './deep-states.ts';
 import { createChecker } from './invariants.ts';
 import { scenarios } from './scenarios.ts';
+import { badgerLie } from './lie-ids.ts';
 
 export const badgerHarness = harnessOf(honeyBadger, {
   create: (context, snapshots) => createReplica(context, rules, checkpointing(snapshots)),
@@ -23,10 +24,23 @@ export const badgerHarness = harnessOf(honeyBadger, {
   scenarios,
   behaviours,
   createChecker,
-  cards: ['AL1', 'AL2', 'AL4', 'AL5', 'AL6', 'AL8', 'G13', 'G11', 'G1', 'G3', 'G9', 'G10'],
+  cards: [
+    badgerLie.equivocate,
+    badgerLie.batchToSome,
+    badgerLie.falseShares,
+    badgerLie.garbageBatch,
+    badgerLie.forgeRequest,
+    badgerLie.splitVotes,
+    'G13',
+    'G11',
+    'G1',
+    'G3',
+    'G9',
+    'G10',
+  ],
   plots: [
-    ['AL1', 'AL8'],
-    ['AL2', 'AL3', 'AL4'],
+    [badgerLie.equivocate, badgerLie.splitVotes],
+    [badgerLie.batchToSome, badgerLie.noEcho, badgerLie.falseShares],
   ],
   liarsTolerated: faultsTolerated,
   convergence: 'none',

@@ -2,6 +2,7 @@
 import type { Scenario, Stop } from '#protocols/shared/checking/scenario.ts';
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import { evenLinks, lie, scriptOf, slow, write } from './schedules.ts';
+import { badgerLie } from './lie-ids.ts';
 
 const scenario = (
   name: string,
@@ -64,7 +65,7 @@ export const scenarios: readonly Scenario[] = [
   scenario(
     'two-batches',
     'A replica sends two different batches for one slot',
-    [lie(0, 'AL1', [1, 2]), write(0, 0, 'soup'), write(0, 3, 'tea', 'drink')],
+    [lie(0, badgerLie.equivocate, [1, 2]), write(0, 0, 'soup'), write(0, 3, 'tea', 'drink')],
     {
       at: 350,
       title: 'Two versions',

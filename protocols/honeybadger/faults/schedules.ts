@@ -5,6 +5,7 @@ import {
   type ScriptStep,
   type ScriptWorld,
 } from '#protocols/shared/checking/schedule.ts';
+import { badgerLie } from './lie-ids.ts';
 
 export const write = (at: number, client: number, value: string, key = 'lunch'): ScriptStep => ({
   type: 'request',
@@ -51,7 +52,7 @@ const healed = (title: string, ...steps: ScriptStep[]): Script =>
 /** Scenario HBS3: at most one of a proposer's two batches is delivered. */
 export const twoBatches = healed(
   'a proposer sends two halves two batches',
-  lie(0, 'AL1'),
+  lie(0, badgerLie.equivocate),
   write(10, 0, 'soup'),
 );
 

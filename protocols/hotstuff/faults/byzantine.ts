@@ -39,6 +39,7 @@ import {
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { countingView, leaderOf } from '../rules.ts';
 import { type HotStuffEffect, type HotStuffState, syncInfoOf } from '../state.ts';
+import { hotStuffLie } from './lie-ids.ts';
 
 const mutator: Mutator<HotStuffMessage> = {
   mutations(message, heard, self) {
@@ -130,7 +131,7 @@ function otherBlock(block: Block, liar: Liar): Block {
 
 /** The leader equivocates: some replicas get another block. Accomplices get both. */
 const equivocate: Kind = {
-  id: 'HB1',
+  id: hotStuffLie.equivocate,
   title: 'When you lead, tell two halves two different commands',
   waitsFor: 'leading',
   forecast: ({ f, liars }) =>
@@ -181,23 +182,27 @@ function reproposing(
 }
 
 /** The leader extends an older block than it should, and a different one each time that it leads. */
-const staleCertificate = reproposing('HB4', 'When you lead, propose on an old certificate', {
-  forecast: ({ f, liars }) =>
-    liars <= f
-      ? 'Refused: nothing proves that the views in between ended. The view is lost.'
-      : 'If timeouts hide the newer certificates, blocks of others are abandoned.',
-  convictedBy: ['E1', 'E12'],
-  change: (block, { state, voters }) => {
-    const turn = Math.floor(block.view / voters.length);
-    let parent = state.nodes.get(block.justify.block);
-    for (let back = turn % 4; back > 0 && parent?.parent?.block; back--) parent = parent.parent;
-    if (!parent?.block) return block;
-    return { ...block, justify: parent.block.justify, height: parent.height };
+const staleCertificate = reproposing(
+  hotStuffLie.staleCertificate,
+  'When you lead, propose on an old certificate',
+  {
+    forecast: ({ f, liars }) =>
+      liars <= f
+        ? 'Refused: nothing proves that the views in between ended. The view is lost.'
+        : 'If timeouts hide the newer certificates, blocks of others are abandoned.',
+    convictedBy: ['E1', 'E12'],
+    change: (block, { state, voters }) => {
+      const turn = Math.floor(block.view / voters.length);
+      let parent = state.nodes.get(block.justify.block);
+      for (let back = turn % 4; back > 0 && parent?.parent?.block; back--) parent = parent.parent;
+      if (!parent?.block) return block;
+      return { ...block, justify: parent.block.justify, height: parent.height };
+    },
   },
-});
+);
 
 /** In even views the block has a wrong height. In odd views its certificate names an unknown block. */
-const falseParent = reproposing('HB8', 'When you lead, name a false parent', {
+const falseParent = reproposing(hotStuffLie.falseParent, 'When you lead, name a false parent', {
   forecast: () => 'Replicas that know the parent refuse it. The others try in vain to fetch it.',
   change: (block, { state }) =>
     block.view % 2 === 0
@@ -206,26 +211,34 @@ const falseParent = reproposing('HB8', 'When you lead, name a false parent', {
 });
 
 /** The block claims a view whose predecessor has not ended. */
-const farView = reproposing('HB9', 'When you lead, propose for a view 1,000 ahead', {
+const farView = reproposing(hotStuffLie.farView, 'When you lead, propose for a view 1,000 ahead', {
   forecast: () => 'Refused: nothing proves that the previous view ended.',
   convictedBy: ['E1', 'E13'],
   change: (block) => ({ ...block, view: block.view + 1_000 }),
 });
 
 /** The block repeats the last commands of its own branch. */
-const duplicates = reproposing('HB17', 'When you lead, repeat commands that are in the chain', {
-  forecast: () => 'Executed once; it costs bandwidth and nothing else.',
-  change: (block, liar) => ({ ...block, batch: [...block.batch, ...batchBelow(block, liar)] }),
-});
+const duplicates = reproposing(
+  hotStuffLie.repeatCommands,
+  'When you lead, repeat commands that are in the chain',
+  {
+    forecast: () => 'Executed once; it costs bandwidth and nothing else.',
+    change: (block, liar) => ({ ...block, batch: [...block.batch, ...batchBelow(block, liar)] }),
+  },
+);
 
 /** The block carries a false checkpoint digest. The paper's blocks have no checkpoints. */
-const falseState = reproposing('HB18', 'When you lead, name a state that nobody has', {
-  forecast: () => 'Refused: a replica votes only for a state that it has too.',
-  change: (block, { state }) => {
-    const height = block.checkpoint?.height ?? state.setting.checkpointEvery;
-    return { ...block, checkpoint: { height, digest: digestOf(block, state.setting) } };
+const falseState = reproposing(
+  hotStuffLie.falseState,
+  'When you lead, name a state that nobody has',
+  {
+    forecast: () => 'Refused: a replica votes only for a state that it has too.',
+    change: (block, { state }) => {
+      const height = block.checkpoint?.height ?? state.setting.checkpointEvery;
+      return { ...block, checkpoint: { height, digest: digestOf(block, state.setting) } };
+    },
   },
-});
+);
 
 /** Only some replicas receive the leader's proposal, and with it the certificate that the leader collected. */
 function proposingTo(
@@ -250,19 +263,27 @@ function proposingTo(
   };
 }
 
-const toSome = proposingTo('HB6', 'When you lead, leave some of the others out', {
-  forecast: () => 'A certificate needs its own vote. The others fetch the block.',
-  count: (f) => f + 1,
-});
+const toSome = proposingTo(
+  hotStuffLie.proposeToSome,
+  'When you lead, leave some of the others out',
+  {
+    forecast: () => 'A certificate needs its own vote. The others fetch the block.',
+    count: (f) => f + 1,
+  },
+);
 
-const toOne = proposingTo('HB7', 'When you lead, show your certificate to one replica only', {
-  forecast: () => 'That one commits first. The others commit the same later.',
-  count: () => 1,
-});
+const toOne = proposingTo(
+  hotStuffLie.proposeToOne,
+  'When you lead, show your certificate to one replica only',
+  {
+    forecast: () => 'That one commits first. The others commit the same later.',
+    count: () => 1,
+  },
+);
 
 /** The leader withholds its proposal and every other message that would reveal its new certificate. */
 const hideCertificate: Kind = {
-  id: 'HB5',
+  id: hotStuffLie.hideCertificate,
   title: 'When you lead, hide the certificate that you collected',
   waitsFor: 'leading',
   forecast: () =>
@@ -283,7 +304,7 @@ const hideCertificate: Kind = {
 
 /** Some replicas get the leader's proposal in time, and the others just before their timeout. */
 const splitTimers: Kind = {
-  id: 'HB13',
+  id: hotStuffLie.delayProposal,
   title: 'When you lead, propose to one half just before it gives up',
   waitsFor: 'leading',
   forecast: () => 'Each of its views lasts almost until the others time out.',
@@ -355,7 +376,7 @@ function voteIn(message: HotStuffMessage): Signed<Vote> | null {
 /** Copies the vote of each replica, and votes for every leader's block. */
 function voteForBoth(firstVote: FirstVote): Kind {
   return {
-    id: 'HB2',
+    id: hotStuffLie.voteForBoth,
     title: 'Vote for both sides',
     waitsFor: 'command',
     forecast: ({ f, liars }) =>
@@ -387,7 +408,7 @@ function voteForBoth(firstVote: FirstVote): Kind {
 /** The liar votes for the first block of each view, and ignores its lock and its timeouts. */
 function voteAgainstLock(firstVote: FirstVote): Kind {
   return {
-    id: 'HB3',
+    id: hotStuffLie.voteAgainstLock,
     title: 'Vote against your earlier promise',
     waitsFor: 'timeout',
     forecast: ({ f, liars }) =>
@@ -441,7 +462,7 @@ function forgedSync({ highQC, decided }: SyncInfo, turn: number, { self, state }
 
 /** The liar's proposals and sync info carry forged certificates, with one defect after the other. */
 const fakeCertificates: Kind = {
-  id: 'HB10',
+  id: hotStuffLie.fakeCertificates,
   title: 'Show certificates with too few signers, or of another view',
   waitsFor: 'message',
   forecast: () => 'Refused by everyone: each replica checks every certificate.',
@@ -467,7 +488,7 @@ const fakeCertificates: Kind = {
 
 /** The liar's timeouts claim that it has never seen a certificate. */
 const lyingTimeout: Kind = {
-  id: 'HB11',
+  id: hotStuffLie.falseTimeout,
   title: 'Give up views as if you knew no certificate',
   waitsFor: 'timeout',
   forecast: ({ f, liars }) =>
@@ -491,7 +512,7 @@ const lyingTimeout: Kind = {
 
 /** The liar sends a timeout for the current view every few steps, whatever its timer says. */
 const spam: Kind = {
-  id: 'HB12',
+  id: hotStuffLie.spamTimeouts,
   title: 'Ask for a new leader all the time',
   waitsFor: 'message',
   forecast: ({ f, liars }) =>
@@ -516,7 +537,7 @@ const spam: Kind = {
 
 /** The liar does not respond to replicas that fetch blocks. */
 const keepBlocks: Kind = {
-  id: 'HB16',
+  id: hotStuffLie.withholdBlocks,
   title: 'Send no blocks to replicas that ask for them',
   waitsFor: 'catching up',
   forecast: () => 'The other voters have the blocks too.',
@@ -529,7 +550,7 @@ const keepBlocks: Kind = {
 
 /** The liar's votes carry an invalid BLS share. If certificates are lists, any share makes a vote invalid. */
 const falseShares: Kind = {
-  id: 'HB19',
+  id: hotStuffLie.falseShares,
   title: 'Vote with a false share',
   waitsFor: 'command',
   forecast: ({ f, liars }) =>
@@ -548,26 +569,30 @@ const falseShares: Kind = {
 };
 
 /** The liar sends a second vote, for an invented block. If certificates are aggregates, it has a valid share too. */
-const voteTwice: Kind = twoVotes('HB20', ['E2'], (message, { self, state }) => {
+const voteTwice: Kind = twoVotes(hotStuffLie.voteTwice, ['E2'], (message, { self, state }) => {
   if (message.type !== 'VOTE' || !isOwn(message, self)) return null;
   const { body } = message.statement;
   if (!state.nodes.get(body.block)?.block?.batch.length) return null;
   return withBody(message, { ...body, block: madeUpDigest(body.block) });
 });
 
-
 /** Lies that colluding replicas combine: for forks in one view or across views, as twins, and to stall every view. */
 export const hotStuffPlots: readonly (readonly string[])[] = [
-  ['HB1', 'HB2'],
-  ['HB3', 'HB4', 'HB11'],
-  ['HB1', 'HB2', 'HB3', 'HB11'],
-  ['HB15'],
-  ['HB5', 'HB12'],
+  [hotStuffLie.equivocate, hotStuffLie.voteForBoth],
+  [hotStuffLie.voteAgainstLock, hotStuffLie.staleCertificate, hotStuffLie.falseTimeout],
+  [
+    hotStuffLie.equivocate,
+    hotStuffLie.voteForBoth,
+    hotStuffLie.voteAgainstLock,
+    hotStuffLie.falseTimeout,
+  ],
+  [hotStuffLie.twinChains],
+  [hotStuffLie.hideCertificate, hotStuffLie.spamTimeouts],
 ];
 
 /** The liar runs two copies of itself. Unlike the generic twins, each copy ignores messages about the other's chain. */
 const voteAsTwin: Kind = {
-  id: 'HB15',
+  id: hotStuffLie.twinChains,
   title: 'Run two copies, each on its own chain',
   waitsFor: 'message',
   forecast: ({ f, liars }) =>
@@ -616,7 +641,11 @@ export function hotStuffBehaviours(firstVote: FirstVote): readonly Kind[] {
     falseShares,
     voteAsTwin,
     voteTwice,
-    inEitherRole('HB21', { equivocate, voteTwice, watchProposals: onceProposed(isProposal) }),
+    inEitherRole(hotStuffLie.equivocateInAnyRole, {
+      equivocate,
+      voteTwice,
+      watchProposals: onceProposed(isProposal),
+    }),
     ...generic,
     ...tampering<HotStuffMessage, HotStuffState, HotStuffNote>(),
     ...madeUpKeys<HotStuffMessage, HotStuffState, HotStuffNote>(),

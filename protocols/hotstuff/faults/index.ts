@@ -20,6 +20,7 @@ import type { Rules } from '../rules.ts';
 import { scenarios } from './scenarios.ts';
 import type { HotStuffState } from '../state.ts';
 import { checkpointing } from '../setting.ts';
+import { hotStuffLie } from './lie-ids.ts';
 
 export type HotStuffHarness = TestHarness<HotStuffMessage, HotStuffState, HotStuffNote>;
 
@@ -63,8 +64,18 @@ function harnessWith(
     variants: protocol === hotStuff ? [onlyTheLock] : [],
     scenarios: scenarios.filter(({ script }) => script.protocol === protocol.name),
     behaviours: hotStuffBehaviours(firstVote),
-    cards: ['HB20', 'G1', 'HB1', 'HB2', 'HB6', 'HB3', 'HB12', 'G5', ...genericCards],
-    firstLies: { leader: 'HB21', other: 'HB20' },
+    cards: [
+      hotStuffLie.voteTwice,
+      'G1',
+      hotStuffLie.equivocate,
+      hotStuffLie.voteForBoth,
+      hotStuffLie.proposeToSome,
+      hotStuffLie.voteAgainstLock,
+      hotStuffLie.spamTimeouts,
+      'G5',
+      ...genericCards,
+    ],
+    firstLies: { leader: hotStuffLie.equivocateInAnyRole, other: hotStuffLie.voteTwice },
     digestOf(value, { setting }) {
       const block = v.safeParse(blockSchema, value);
       return block.success ? digestOf(block.output, setting) : null;

@@ -8,6 +8,7 @@ import {
   type ScriptStep,
 } from '#protocols/shared/checking/schedule.ts';
 import { timers } from '../pacemaker.ts';
+import { hotStuffLie } from './lie-ids.ts';
 
 const paint = (at: number, value: string): ScriptStep => ({
   type: 'request',
@@ -49,12 +50,12 @@ const otherBranch: Script = {
     ),
     ...stepsAt(100, write(0, 'pizza'), { type: 'deliverAll' }),
     ...stepsAt(600, { type: 'crash', machine: 0, write: 'kept' }, { type: 'unfilter' }),
-    ...stepsAt(700, lie('HB4'), write(1, 'soup')),
+    ...stepsAt(700, lie(hotStuffLie.staleCertificate), write(1, 'soup')),
     ...giveUp(800),
     // The liar's own vote is for its honest block. That vote is lost, and then the liar copies the vote of S3.
     { type: 'filter', at: 900, from: 1, to: null, message: 'VOTE' },
     ...giveUp(900),
-    ...stepsAt(1_100, { type: 'unfilter' }, lie('HB2')),
+    ...stepsAt(1_100, { type: 'unfilter' }, lie(hotStuffLie.voteForBoth)),
     ...giveUp(1_100, [2]),
     ...giveUp(1_300),
   ],
@@ -80,7 +81,12 @@ export const scenarios: readonly Scenario[] = [
           type: 'turn',
           at: 70,
           machine: 1,
-          behaviour: { what: 'HB4', to: null, with: [], when: { from: 0, until: 5 } },
+          behaviour: {
+            what: hotStuffLie.staleCertificate,
+            to: null,
+            with: [],
+            when: { from: 0, until: 5 },
+          },
         },
         paint(70, 'plum'),
       ],

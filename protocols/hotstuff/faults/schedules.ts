@@ -5,6 +5,7 @@ import {
   type ScriptStep,
   type ScriptWorld,
 } from '#protocols/shared/checking/schedule.ts';
+import { hotStuffLie } from './lie-ids.ts';
 
 const four: ScriptWorld = { ...quietWorld, nodes: 4, clients: 4 };
 
@@ -30,7 +31,7 @@ export const fakeCertificates = (bug: string): Script => ({
   protocol: 'hotstuff',
   bug,
   world: four,
-  steps: [lies(0, 0, 'HB10'), ...puts(10, 1, 20)],
+  steps: [lies(0, 0, hotStuffLie.fakeCertificates), ...puts(10, 1, 20)],
   until: 5_000,
 });
 
@@ -43,7 +44,7 @@ export const staleLeader = (bug: string): Script => ({
   steps: [
     { type: 'filter', at: 0, from: 3, to: null, message: 'PROPOSAL' },
     ...puts(10, 1, 60),
-    lies(4_000, 0, 'HB4'),
+    lies(4_000, 0, hotStuffLie.staleCertificate),
   ].sort((a, b) => a.at - b.at) as ScriptStep[],
   until: 14_000,
 });
@@ -80,7 +81,7 @@ export const falseStates = (bug: string): Script => ({
   protocol: 'hotstuff',
   bug,
   world: often,
-  steps: [lies(0, 0, 'HB18'), ...puts(10, 1, 20)],
+  steps: [lies(0, 0, hotStuffLie.falseState), ...puts(10, 1, 20)],
   until: 6_000,
 });
 

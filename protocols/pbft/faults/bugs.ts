@@ -32,6 +32,7 @@ import {
   manyGoodViews,
   usurper,
 } from './schedules.ts';
+import { pbftLie } from './lie-ids.ts';
 
 type PbftBug = Bug<PbftMessage, PbftState, PbftNote>;
 
@@ -519,7 +520,7 @@ const readOnlyTrap: Script = {
       type: 'turn',
       at: 0,
       machine: 0,
-      behaviour: { what: 'PB14', to: [3], with: [], when: null },
+      behaviour: { what: pbftLie.readOnlyAttack, to: [3], with: [], when: null },
     },
     put(10, 1, 'waits'),
     { type: 'query', at: 20, client: 1, key: 'k', read: 'quorum' },

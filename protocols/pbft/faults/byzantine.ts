@@ -45,6 +45,7 @@ import { digestOf } from '#protocols/shared/slots/messages.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { leads, type PbftEffect, type PbftState } from '../state.ts';
 import { primaryOf, type Setting } from '../setting.ts';
+import { pbftLie } from './lie-ids.ts';
 
 const mutator: Mutator<PbftMessage> = {
   mutations(message, heard, self) {
@@ -120,7 +121,7 @@ function proposing(message: Proposal, batch: Batch): PbftMessage {
 
 /** The primary equivocates: some replicas get another batch. Accomplices get both. */
 const equivocate: Kind = {
-  id: 'PB1',
+  id: pbftLie.equivocate,
   title: 'When you lead, tell two halves two different commands',
   waitsFor: 'leading',
   forecast: ({ f, liars }) =>
@@ -146,15 +147,19 @@ const equivocate: Kind = {
 };
 
 /** The primary proposes only to f + 1 honest replicas. They commit with the liars' votes, and the other f stay behind. */
-const proposeToSome = dropping('PB2', 'When you lead, leave some of the others out', {
-  waitsFor: 'leading',
-  forecast: () => 'Those who are left out fall behind, and catch up by a checkpoint.',
-  from: halfOf,
-  drops: (message) => message.type === 'PRE-PREPARE',
-});
+const proposeToSome = dropping(
+  pbftLie.proposeToSome,
+  'When you lead, leave some of the others out',
+  {
+    waitsFor: 'leading',
+    forecast: () => 'Those who are left out fall behind, and catch up by a checkpoint.',
+    from: halfOf,
+    drops: (message) => message.type === 'PRE-PREPARE',
+  },
+);
 
 /** Half of the others never get the liar's PREPARE. */
-const withholdPrepare = dropping('PB6', 'Withhold your PREPARE from some', {
+const withholdPrepare = dropping(pbftLie.withholdPrepare, 'Withhold your PREPARE from some', {
   waitsFor: 'following',
   forecast: () => 'They prepare later than the others, or not in this view.',
   from: halfOf,
@@ -162,7 +167,7 @@ const withholdPrepare = dropping('PB6', 'Withhold your PREPARE from some', {
 });
 
 /** As the primary of any view after view 0, the liar sends neither its NEW-VIEW nor proposals. */
-const silentNewPrimary = dropping('PB13', 'As the new primary, say nothing', {
+const silentNewPrimary = dropping(pbftLie.silentNewPrimary, 'As the new primary, say nothing', {
   waitsFor: 'taking over',
   forecast: ({ f, liars }) =>
     liars <= f
@@ -227,7 +232,7 @@ function moving(id: string, title: string, far: boolean): Kind {
 
 /** Sends each replica votes for whatever that replica itself proposes or votes for. */
 const voteForBoth: Kind = {
-  id: 'PB5',
+  id: pbftLie.voteForBoth,
   title: 'Vote for both sides',
   waitsFor: 'command',
   forecast: ({ f, liars }) =>
@@ -282,7 +287,7 @@ function votesFor({ view, n, digest }: OfSlot, to: ReplicaId, { self, state }: L
 
 /** Sends COMMIT for each proposal it receives, prepared or not. */
 const commitAtOnce: Kind = {
-  id: 'PB7',
+  id: pbftLie.commitUnprepared,
   title: 'Commit without having prepared',
   waitsFor: 'following',
   forecast: () => 'One vote is not enough. Its next view change can convict it.',
@@ -302,7 +307,7 @@ const commitAtOnce: Kind = {
 
 /** Signs the digest of a state that no replica has. */
 const falseCheckpoint: Kind = {
-  id: 'PB16',
+  id: pbftLie.falseCheckpoint,
   title: 'Send some a checkpoint of a false state',
   waitsFor: 'checkpoint',
   forecast: ({ f, liars }) =>
@@ -325,7 +330,7 @@ const falseCheckpoint: Kind = {
 
 /** The primary proposes a request that its client never made. */
 const forgedRequest: Kind = {
-  id: 'PB20',
+  id: pbftLie.forgeRequest,
   title: 'When you lead, invent a command',
   waitsFor: 'leading',
   forecast: () =>
@@ -340,7 +345,7 @@ const forgedRequest: Kind = {
 };
 
 /** The liar sends a second vote for an invented digest. A primary sends no PREPARE, so it does this with its COMMIT. */
-const voteTwice: Kind = twoVotes('PB23', ['E2'], (message, { self }) => {
+const voteTwice: Kind = twoVotes(pbftLie.voteTwice, ['E2'], (message, { self }) => {
   if (message.type !== 'PREPARE' && message.type !== 'COMMIT') return null;
   const { body } = message.statement;
   if (body.digest === nullDigest) return null;
@@ -368,8 +373,8 @@ function watchProposals({ state, self }: Liar): ProposalWatch<PbftMessage, PbftN
 const orderingLies: readonly Kind[] = [
   equivocate,
   proposeToSome,
-  moving('PB3', 'When you lead, skip a sequence number', false),
-  moving('PB4', 'When you lead, propose outside of the window', true),
+  moving(pbftLie.skipSlot, 'When you lead, skip a sequence number', false),
+  moving(pbftLie.proposeOutsideWindow, 'When you lead, propose outside of the window', true),
   voteForBoth,
   { ...withholdPrepare, needsOwnVote: true },
   commitAtOnce,
@@ -377,7 +382,7 @@ const orderingLies: readonly Kind[] = [
   falseCheckpoint,
   forgedRequest,
   voteTwice,
-  inEitherRole('PB24', { equivocate, voteTwice, watchProposals }),
+  inEitherRole(pbftLie.equivocateInAnyRole, { equivocate, voteTwice, watchProposals }),
 ];
 
 // Lies of the view change.
@@ -386,18 +391,22 @@ const orderingLies: readonly Kind[] = [
 const stepsBetween = 8;
 
 /** The liar's VIEW-CHANGE omits all its prepared certificates. */
-const hidePrepared = changingViewChange('PB8', 'In a view change, hide what you prepared', {
-  forecast: ({ f, liars }) =>
-    liars <= f
-      ? 'The others still show it.'
-      : 'The next view can put another batch into a committed slot: a fork across views.',
-  convictedBy: ['E7', 'E8'],
-  change: (body) => ({ ...body, prepared: [] }),
-});
+const hidePrepared = changingViewChange(
+  pbftLie.hidePrepared,
+  'In a view change, hide what you prepared',
+  {
+    forecast: ({ f, liars }) =>
+      liars <= f
+        ? 'The others still show it.'
+        : 'The next view can put another batch into a committed slot: a fork across views.',
+    convictedBy: ['E7', 'E8'],
+    change: (body) => ({ ...body, prepared: [] }),
+  },
+);
 
 /** The liar's VIEW-CHANGE claims a later checkpoint than it can prove. */
 const falseStable = changingViewChange(
-  'PB9',
+  pbftLie.unprovenCheckpoint,
   'In a view change, name a checkpoint without its proof',
   {
     forecast: () => 'Everyone refuses it. It convicts the liar.',
@@ -407,18 +416,22 @@ const falseStable = changingViewChange(
 );
 
 /** The liar's certificates have the right number of signatures, but one of them appears twice (PS12, PS28). */
-const countedTwice = changingViewChange('PB22', 'In a view change, count one signature twice', {
-  forecast: () => 'Everyone refuses it. It convicts the liar.',
-  convictedBy: ['E5', 'E8'],
-  change: (body) => ({
-    ...body,
-    checkpoints: withFirstTwice(body.checkpoints),
-    prepared: body.prepared.map((shown) => ({
-      ...shown,
-      prepares: withFirstTwice(shown.prepares),
-    })),
-  }),
-});
+const countedTwice = changingViewChange(
+  pbftLie.duplicateSignature,
+  'In a view change, count one signature twice',
+  {
+    forecast: () => 'Everyone refuses it. It convicts the liar.',
+    convictedBy: ['E5', 'E8'],
+    change: (body) => ({
+      ...body,
+      checkpoints: withFirstTwice(body.checkpoints),
+      prepared: body.prepared.map((shown) => ({
+        ...shown,
+        prepares: withFirstTwice(shown.prepares),
+      })),
+    }),
+  },
+);
 
 function changingViewChange(
   id: string,
@@ -445,7 +458,7 @@ function changingViewChange(
 
 /** Asks for one view after the other, whatever the others do. Where complaints count, it also complains. */
 const spam: Kind = {
-  id: 'PB10',
+  id: pbftLie.spamViewChanges,
   title: 'Ask for a new leader all the time',
   waitsFor: 'message',
   forecast: ({ f, liars }) =>
@@ -487,7 +500,7 @@ function moveTo(view: number, to: readonly ReplicaId[], { self, state }: Liar): 
  * later views.
  */
 const takeAlong: Kind = {
-  id: 'PB21',
+  id: pbftLie.forceViewChange,
   title: 'Move some to a later view, as if nothing had prepared',
   waitsFor: 'command',
   forecast: ({ f, liars }) =>
@@ -521,24 +534,33 @@ function viewLedBy(members: readonly ReplicaId[], from: number, { state }: Liar)
 }
 
 /** The new primary changes the last pre-prepare of its NEW-VIEW, or invents one. */
-const falseNewView = changingNewView('PB11', 'As the new primary, begin with wrong proposals', {
-  forecast: () => 'Every backup computes them too, refuses, and moves to the next view.',
-  convictedBy: ['E4'],
-  change: ({ prePrepares, ...body }, self) => {
-    const last = prePrepares.at(-1)?.body;
-    const n = last?.n ?? 1;
-    const digest = last?.digest === nullDigest || !last ? 'ab'.repeat(32) : nullDigest;
-    const wrong = toBeSigned(self, { kind: 'PRE-PREPARE', view: body.view, n, digest } as const);
-    return { ...body, prePrepares: [...prePrepares.slice(0, -1), wrong] };
+const falseNewView = changingNewView(
+  pbftLie.falseNewView,
+  'As the new primary, begin with wrong proposals',
+  {
+    forecast: () => 'Every backup computes them too, refuses, and moves to the next view.',
+    convictedBy: ['E4'],
+    change: ({ prePrepares, ...body }, self) => {
+      const last = prePrepares.at(-1)?.body;
+      const n = last?.n ?? 1;
+      const digest = last?.digest === nullDigest || !last ? 'ab'.repeat(32) : nullDigest;
+      const wrong = toBeSigned(self, { kind: 'PRE-PREPARE', view: body.view, n, digest } as const);
+      return { ...body, prePrepares: [...prePrepares.slice(0, -1), wrong] };
+    },
   },
-});
+);
 
 /** The new primary equivocates: some replicas get a NEW-VIEW with the same view changes in another order. */
-const twoNewViews = changingNewView('PB12', 'As the new primary, send some another NEW-VIEW', {
-  forecast: () => 'Both are valid and propose the same batches, but signing two convicts the liar.',
-  convictedBy: ['E6'],
-  change: (body) => ({ ...body, viewChanges: [...body.viewChanges].reverse() }),
-});
+const twoNewViews = changingNewView(
+  pbftLie.twoNewViews,
+  'As the new primary, send some another NEW-VIEW',
+  {
+    forecast: () =>
+      'Both are valid and propose the same batches, but signing two convicts the liar.',
+    convictedBy: ['E6'],
+    change: (body) => ({ ...body, viewChanges: [...body.viewChanges].reverse() }),
+  },
+);
 
 function changingNewView(
   id: string,
@@ -556,7 +578,7 @@ function changingNewView(
     convictedBy,
     begin: (behaviour, liar) => {
       const all = victimsOf(behaviour, liar);
-      const isSome = behaviour.to === null && id === 'PB12';
+      const isSome = behaviour.to === null && id === pbftLie.twoNewViews;
       const victims = isSome ? all.filter((_, i) => i % 2 === 1) : all;
       return editSends(victims, (message, to) => {
         if (message.type !== 'NEW-VIEW' || !isOwn(message, liar.self)) return send(to, message);
@@ -588,7 +610,7 @@ function leftOut(behaviour: Behaviour, liar: Liar): ReplicaId[] {
 
 /** The attack of Berger et al. 2021: f + 1 honest replicas go on without a view change, but no client gets a quorum. */
 const readOnlyTrap: Kind = {
-  id: 'PB14',
+  id: pbftLie.readOnlyAttack,
   title: 'When you lead, leave some replicas out, and answer no client',
   waitsFor: 'command',
   forecast: ({ f, n }) => {
@@ -613,7 +635,7 @@ const readOnlyTrap: Kind = {
 
 /** The liar sends false tentative replies. f + 1 of them would fool a client that counts them as final. */
 const tentativeLie: Kind = {
-  id: 'PB18',
+  id: pbftLie.falseTentativeReply,
   title: 'Give clients false tentative answers',
   waitsFor: 'command',
   forecast: ({ f, liars }) =>
@@ -640,13 +662,13 @@ const clientLies: readonly Kind[] = [readOnlyTrap, tentativeLie];
  * without end.
  */
 export const pbftPlots: readonly (readonly string[])[] = [
-  ['PB1', 'PB5'],
-  ['PB2', 'PB8'],
-  ['PB1', 'PB5', 'PB8'],
-  ['PB2', 'PB5', 'PB8', 'PB21'],
-  ['PB5', 'PB8', 'PB21'],
+  [pbftLie.equivocate, pbftLie.voteForBoth],
+  [pbftLie.proposeToSome, pbftLie.hidePrepared],
+  [pbftLie.equivocate, pbftLie.voteForBoth, pbftLie.hidePrepared],
+  [pbftLie.proposeToSome, pbftLie.voteForBoth, pbftLie.hidePrepared, pbftLie.forceViewChange],
+  [pbftLie.voteForBoth, pbftLie.hidePrepared, pbftLie.forceViewChange],
   ['G9'],
-  ['PB10', 'PB13'],
+  [pbftLie.spamViewChanges, pbftLie.silentNewPrimary],
 ];
 
 export const pbftBehaviours: readonly Kind[] = [

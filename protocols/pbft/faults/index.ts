@@ -13,6 +13,7 @@ import { pbft } from '../protocol.ts';
 import { createReplica } from '../replica.ts';
 import * as rules from '../rules.ts';
 import { checkpointing } from '#protocols/shared/slots/setting.ts';
+import { pbftLie } from './lie-ids.ts';
 
 export const pbftHarness = harnessOf(pbft, {
   create: (context, snapshots) => createReplica(context, rules, checkpointing(snapshots)),
@@ -23,8 +24,18 @@ export const pbftHarness = harnessOf(pbft, {
   bugs,
   scenarios,
   behaviours: pbftBehaviours,
-  cards: ['PB23', 'G1', 'PB1', 'PB5', 'PB2', 'PB20', 'PB10', 'G5', ...genericCards],
-  firstLies: { leader: 'PB24', other: 'PB23' },
+  cards: [
+    pbftLie.voteTwice,
+    'G1',
+    pbftLie.equivocate,
+    pbftLie.voteForBoth,
+    pbftLie.proposeToSome,
+    pbftLie.forgeRequest,
+    pbftLie.spamViewChanges,
+    'G5',
+    ...genericCards,
+  ],
+  firstLies: { leader: pbftLie.equivocateInAnyRole, other: pbftLie.voteTwice },
   plots: pbftPlots,
   // Each Byzantine replica can stall the view that it leads until that view times out.
   answerTimeoutsMax: (failed) => 5 + 6 * failed,

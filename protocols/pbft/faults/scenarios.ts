@@ -8,6 +8,7 @@ import {
   type ScriptStep,
 } from '#protocols/shared/checking/schedule.ts';
 import { preparedByOne } from './schedules.ts';
+import { pbftLie } from './lie-ids.ts';
 
 const paint = (at: number, value: string, client = 1): ScriptStep => ({
   type: 'request',
@@ -48,7 +49,7 @@ export const scenarios: readonly Scenario[] = [
     name: 'two-proposals',
     title: 'A primary proposes two different commands for one slot',
     script: scriptOf('a primary tells two halves different proposals', [
-      ...stepsAt(0, lies(0, 'PB1', null)),
+      ...stepsAt(0, lies(0, pbftLie.equivocate, null)),
       paint(10, 'teal'),
       paint(11, 'plum'),
     ]),
@@ -124,9 +125,9 @@ export const scenarios: readonly Scenario[] = [
     script: scriptOf('two liars let each honest replica execute another command', [
       ...stepsAt(
         0,
-        lies(1, 'PB5', null, [0]),
-        lies(0, 'PB5', null, [1]),
-        lies(0, 'PB2', [1, 3]),
+        lies(1, pbftLie.voteForBoth, null, [0]),
+        lies(0, pbftLie.voteForBoth, null, [1]),
+        lies(0, pbftLie.proposeToSome, [1, 3]),
         cut(2, [3]),
       ),
       paint(10, 'teal', 2),

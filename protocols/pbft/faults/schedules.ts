@@ -7,6 +7,7 @@ import {
   type ScriptWorld,
 } from '#protocols/shared/checking/schedule.ts';
 import { timers } from '../pacemaker.ts';
+import { pbftLie } from './lie-ids.ts';
 
 const four: ScriptWorld = { ...quietWorld, nodes: 4, clients: 4 };
 
@@ -85,7 +86,7 @@ export const falseNewView: Script = {
   protocol: 'pbft',
   bug: 'new-view-not-recomputed',
   world: four,
-  steps: [lies(1, 'PB11'), ...puts(10, 1), away(0, 200), ...puts(210, 2)],
+  steps: [lies(1, pbftLie.falseNewView), ...puts(10, 1), away(0, 200), ...puts(210, 2)],
   until: 4_000,
 };
 
@@ -96,7 +97,7 @@ export const falseCheckpoint: Script = {
   bug: 'checkpoint-not-proven',
   world: { ...four, snapshots: { every: 2, kept: 0 } },
   steps: [
-    lies(2, 'PB9'),
+    lies(2, pbftLie.unprovenCheckpoint),
     ...puts(10, 1, 6),
     away(0, 400),
     ...puts(410, 1),
@@ -145,7 +146,7 @@ export const leap: Script = {
   protocol: 'pbft',
   bug: 'joins-largest-view',
   world: four,
-  steps: [lies(3, 'PB10'), ...puts(10, 1, 8), away(0, 400), ...puts(410, 2)],
+  steps: [lies(3, pbftLie.spamViewChanges), ...puts(10, 1, 8), away(0, 400), ...puts(410, 2)],
   until: 4_000,
 };
 
@@ -178,7 +179,7 @@ export const secondProposal: Script = {
       type: 'turn',
       at: 0,
       machine: 0,
-      behaviour: { what: 'PB1', to: [2], with: [1], when: null },
+      behaviour: { what: pbftLie.equivocate, to: [2], with: [1], when: null },
     },
     ...puts(10, 0, 3),
   ],
@@ -190,7 +191,7 @@ export const prepareTwice: Script = {
   protocol: 'pbft',
   bug: 'prepares-counted-by-number',
   world: four,
-  steps: [lies(2, 'PB22'), ...puts(10, 1), away(0, 200), ...puts(210, 1)],
+  steps: [lies(2, pbftLie.duplicateSignature), ...puts(10, 1), away(0, 200), ...puts(210, 1)],
   until: 4_000,
 };
 
@@ -199,6 +200,6 @@ export const checkpointTwice: Script = {
   protocol: 'pbft',
   bug: 'checkpoints-counted-by-number',
   world: { ...four, snapshots: { every: 2, kept: 0 } },
-  steps: [lies(2, 'PB22'), ...puts(10, 1, 6), away(0, 400), ...puts(410, 1)],
+  steps: [lies(2, pbftLie.duplicateSignature), ...puts(10, 1, 6), away(0, 400), ...puts(410, 1)],
   until: 4_000,
 };

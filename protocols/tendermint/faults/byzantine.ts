@@ -30,6 +30,7 @@ import type { TendermintNote } from '../events.ts';
 import type { OfRound, TendermintMessage, Vote } from '../messages.ts';
 import { proposerOf } from '../rules.ts';
 import type { TendermintEffect, TendermintState } from '../state.ts';
+import { tendermintLie } from './lie-ids.ts';
 
 type Kind = BehaviourKind<TendermintMessage, TendermintState, TendermintNote>;
 type Liar = LiarContext<TendermintMessage, TendermintState, TendermintNote>;
@@ -118,7 +119,7 @@ function editing(
 }
 
 const twoProposals: Kind = {
-  id: 'TL1',
+  id: tendermintLie.equivocate,
   title: 'When you propose, tell two halves two different commands',
   waitsFor: 'leading',
   forecast: ({ f, liars }) =>
@@ -187,7 +188,7 @@ function bothSides(id: string, kind: Vote['kind'], title: string): Kind {
  * the victims in the rounds that it has not voted in. So it never votes twice in a round.
  */
 const amnesia: Kind = {
-  id: 'TL4',
+  id: tendermintLie.amnesia,
   title: 'Forget your lock',
   waitsFor: 'command',
   forecast: ({ f, liars }) =>
@@ -220,7 +221,7 @@ const amnesia: Kind = {
 
 const newValue = editing(
   {
-    id: 'TL5',
+    id: tendermintLie.ignoreValidValue,
     title: 'Propose a new value instead of the valid one',
     waitsFor: 'timeout',
     forecast: () =>
@@ -237,7 +238,7 @@ const newValue = editing(
 /** In each round only one replica gets the liar's prevote, and none gets its precommit. */
 const hiddenLock = editing(
   {
-    id: 'TL6',
+    id: tendermintLie.hiddenLock,
     title: 'Help only one replica to lock',
     waitsFor: 'command',
     forecast: () =>
@@ -258,7 +259,7 @@ const hiddenLock = editing(
 
 const silentProposer = editing(
   {
-    id: 'TL7',
+    id: tendermintLie.silentProposer,
     title: 'When it is your turn, propose nothing',
     waitsFor: 'leading',
     forecast: () =>
@@ -271,7 +272,7 @@ const silentProposer = editing(
 
 const farRounds = editing(
   {
-    id: 'TL8',
+    id: tendermintLie.farRounds,
     title: 'Vote in rounds far ahead',
     waitsFor: 'command',
     forecast: ({ f, liars }) =>
@@ -294,7 +295,7 @@ const farRounds = editing(
 
 const falseProof = editing(
   {
-    id: 'TL9',
+    id: tendermintLie.falseProof,
     title: 'When you propose, claim a proof that you lack',
     waitsFor: 'leading',
     forecast: () =>
@@ -310,7 +311,7 @@ const falseProof = editing(
 );
 
 /** The liar sends a second prevote, for an invented value. After a failed round, that also violates its lock. */
-const voteTwice: Kind = twoVotes('TL10', ['E2', 'E14'], (message, { self }) => {
+const voteTwice: Kind = twoVotes(tendermintLie.voteTwice, ['E2', 'E14'], (message, { self }) => {
   if (message.type !== 'PREVOTE' || !isOwn(message, self)) return null;
   const { digest } = message.statement.body;
   if (digest === null) return null;
@@ -319,17 +320,17 @@ const voteTwice: Kind = twoVotes('TL10', ['E2', 'E14'], (message, { self }) => {
 
 /** Lies that colluding replicas combine: for forks in one round or across rounds, for hidden locks, and as twins. */
 export const plots: readonly (readonly string[])[] = [
-  ['TL1', 'TL2', 'TL3'],
-  ['TL4'],
-  ['TL4', 'TL5'],
-  ['TL2', 'TL6'],
+  [tendermintLie.equivocate, tendermintLie.prevoteForBoth, tendermintLie.precommitForBoth],
+  [tendermintLie.amnesia],
+  [tendermintLie.amnesia, tendermintLie.ignoreValidValue],
+  [tendermintLie.prevoteForBoth, tendermintLie.hiddenLock],
   ['G9'],
 ];
 
 export const behaviours: readonly Kind[] = [
   twoProposals,
-  bothSides('TL2', 'PREVOTE', 'Prevote for both sides'),
-  bothSides('TL3', 'PRECOMMIT', 'Precommit for both sides'),
+  bothSides(tendermintLie.prevoteForBoth, 'PREVOTE', 'Prevote for both sides'),
+  bothSides(tendermintLie.precommitForBoth, 'PRECOMMIT', 'Precommit for both sides'),
   amnesia,
   newValue,
   hiddenLock,
@@ -337,7 +338,7 @@ export const behaviours: readonly Kind[] = [
   farRounds,
   falseProof,
   voteTwice,
-  inEitherRole('TL11', {
+  inEitherRole(tendermintLie.equivocateInAnyRole, {
     equivocate: twoProposals,
     voteTwice,
     watchProposals: onceProposed(isProposal),

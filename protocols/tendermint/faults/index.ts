@@ -13,6 +13,7 @@ import { deepStates } from './deep-states.ts';
 import { ClusterInvariants } from './invariants.ts';
 import { findLivelock } from './livelock.ts';
 import { scenarios } from './scenarios.ts';
+import { tendermintLie } from './lie-ids.ts';
 
 export const tendermintHarness = harnessOf(tendermint, {
   create: (context, snapshots) => createReplica(context, rules, checkpointing(snapshots)),
@@ -23,8 +24,18 @@ export const tendermintHarness = harnessOf(tendermint, {
   bugs,
   scenarios,
   behaviours,
-  cards: ['TL10', 'G1', 'TL1', 'TL2', 'TL3', 'TL4', 'TL7', 'TL9', ...genericCards],
-  firstLies: { leader: 'TL11', other: 'TL10' },
+  cards: [
+    tendermintLie.voteTwice,
+    'G1',
+    tendermintLie.equivocate,
+    tendermintLie.prevoteForBoth,
+    tendermintLie.precommitForBoth,
+    tendermintLie.amnesia,
+    tendermintLie.silentProposer,
+    tendermintLie.falseProof,
+    ...genericCards,
+  ],
+  firstLies: { leader: tendermintLie.equivocateInAnyRole, other: tendermintLie.voteTwice },
   plots,
   // Each Byzantine replica can stall the round in which it proposes until that round times out.
   answerTimeoutsMax: (failed) => 5 + 6 * failed,

@@ -6,6 +6,7 @@ import {
   stepsAt,
 } from '#protocols/shared/checking/schedule.ts';
 import type { Step } from '../state.ts';
+import { tendermintLie } from './lie-ids.ts';
 
 /** What happens at one tick. */
 type Move = ScriptAction | readonly ScriptAction[];
@@ -133,12 +134,12 @@ export const lateDecision = byHand('[TMS8] the batch of a decision arrives one r
 ]);
 
 export const falseProof = byHand('[TMS10] a proposer claims a proof that it lacks', [
-  [lies(S1, 'TL9'), write(S1, 'pizza')],
+  [lies(S1, tendermintLie.falseProof), write(S1, 'pizza')],
   deliverAll,
 ]);
 
 export const farRounds = byHand('[TMS9] one replica votes in rounds far ahead', [
-  [lies(S1, 'TL8'), write(S1, 'pizza')],
+  [lies(S1, tendermintLie.farRounds), write(S1, 'pizza')],
   deliverAll,
 ]);
 
@@ -152,7 +153,11 @@ export const deadProposer = byHand('[TMS2] the proposer has crashed', [
 ]);
 
 export const amnesia = byHand('[TMS15] two liars forget their locks', [
-  [lies(S3, 'TL4', [S2], [S4]), lies(S4, 'TL4', [S2], [S3]), cut(S1, S2)],
+  [
+    lies(S3, tendermintLie.amnesia, [S2], [S4]),
+    lies(S4, tendermintLie.amnesia, [S2], [S3]),
+    cut(S1, S2),
+  ],
   [write(S1, 'pizza'), write(S2, 'soup')],
   deliverAll,
   ring('propose', S2),

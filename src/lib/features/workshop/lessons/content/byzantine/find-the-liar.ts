@@ -1,3 +1,4 @@
+import { pbftLie } from '#protocols/pbft/faults/lie-ids.ts';
 import { list } from '#protocols/shared/contract/display/words.ts';
 import {
   majorityLunch,
@@ -69,7 +70,7 @@ export const findTheLiarLesson: Lesson = {
         secretCardAct(
           'L',
           'You are the liar. You tell some “pizza first”, and others “soup first”. Deny it.',
-          { lie: 'PB1' },
+          { lie: pbftLie.equivocate },
         ),
         asSimultaneousAct(
           secretCardAct(

@@ -1,3 +1,4 @@
+import { pbftLie } from '#protocols/pbft/faults/lie-ids.ts';
 import { forgedCommand } from '#protocols/shared/contract/service/forged-command.ts';
 import {
   roleAct,
@@ -63,7 +64,7 @@ export const oneLiarLesson: Lesson = {
       title: 'PBFT',
       cluster: { protocol: 'pbft', seats: 5 },
       caption: 'These five run PBFT. A command counts only with the signature of its client.',
-      acts: [roleAct('L', 'Lie to {B}', { lie: 'PB20', to: 'B' }), write],
+      acts: [roleAct('L', 'Lie to {B}', { lie: pbftLie.forgeRequest, to: 'B' }), write],
       show: logsUnder('PBFT'),
       waits: 'all copies',
       until: ({ A, B, C, D }) => [A, C, D].every(hasPrice) && B.committed >= A.committed,
@@ -78,7 +79,7 @@ export const oneLiarLesson: Lesson = {
       cluster: { protocol: 'pbft', seats: 5, profile: 'lecture' },
       caption: '{L} signs each proposal for a slot: a place in the log.',
       acts: [
-        roleAct('L', 'Tell two halves two prices', { lie: 'PB1', to: ['C', 'D'] }),
+        roleAct('L', 'Tell two halves two prices', { lie: pbftLie.equivocate, to: ['C', 'D'] }),
         write,
         asSimultaneousAct(roleAct('D', 'Write price = 99', putAction('price', '99'))),
       ],

@@ -1,3 +1,4 @@
+import { pbftLie } from '#protocols/pbft/faults/lie-ids.ts';
 import { list } from '#protocols/shared/contract/display/words.ts';
 import {
   roleAct,
@@ -93,8 +94,13 @@ export const twoLedgersLesson: Lesson = {
       },
       caption: 'A slot needs three votes.',
       acts: [
-        roleAct('L', 'Lie together with {A}', { lie: 'PB1', with: 'A' }, { lie: 'PB5', with: 'A' }),
-        roleAct('A', 'Lie together with {L}', { lie: 'PB5', with: 'L' }),
+        roleAct(
+          'L',
+          'Lie together with {A}',
+          { lie: pbftLie.equivocate, with: 'A' },
+          { lie: pbftLie.voteForBoth, with: 'A' },
+        ),
+        roleAct('A', 'Lie together with {L}', { lie: pbftLie.voteForBoth, with: 'L' }),
         asSimultaneousAct(
           roleAct(
             'B',

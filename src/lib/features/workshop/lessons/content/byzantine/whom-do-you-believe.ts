@@ -1,3 +1,4 @@
+import { generalsLie } from '#protocols/generals/faults/lie-ids.ts';
 import {
   roleAct,
   inputAction,
@@ -14,7 +15,7 @@ import { votesHeldBy } from '../../scenes/votes.ts';
 const cluster = { protocol: 'generals', profile: 'lecture' } as const;
 const attack = inputAction(1);
 const acts = [
-  roleAct('A', 'Get ready to lie', { lie: 'GL2' }),
+  roleAct('A', 'Get ready to lie', { lie: generalsLie.relayOpposite }),
   asSimultaneousAct(roleAct('L', 'Order the attack', attack)),
 ];
 const haveDecided = ({ all }: ObservedCluster): boolean =>
@@ -136,7 +137,7 @@ export const whomDoYouBelieveLesson: Lesson = {
         },
       },
       caption: '{L} commands, and signs each order. The lieutenants show each other what they got.',
-      acts: [roleAct('L', 'Give two orders', { lie: 'GL1' }, attack)],
+      acts: [roleAct('L', 'Give two orders', { lie: generalsLie.equivocate }, attack)],
       show: ordersUnder('Orders signed by {L}'),
       waits: 'the end of both rounds',
       until: haveDecided,

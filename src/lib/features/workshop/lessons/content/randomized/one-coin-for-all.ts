@@ -1,3 +1,4 @@
+import { coinLie } from '#protocols/commoncoin/faults/lie-ids.ts';
 import { instances } from '#protocols/commoncoin/setting.ts';
 import { list } from '#protocols/shared/contract/display/words.ts';
 import { sharesNeeded } from '#protocols/shared/kit/signatures/threshold.ts';
@@ -139,7 +140,9 @@ export const oneCoinForAllLesson: Lesson = {
       },
       caption: 'Now replicas give their shares by themselves.',
       acts: [
-        asSimultaneousAct(roleAct('C', 'Lie', { lie: 'CL1' }, { lie: 'CL3' }, tea)),
+        asSimultaneousAct(
+          roleAct('C', 'Lie', { lie: coinLie.bothValues }, { lie: coinLie.falseShare }, tea),
+        ),
         asSimultaneousAct(roleAct('L', 'Choose tea', tea)),
         asSimultaneousAct(roleAct(['A', 'B'], 'Choose soup', soup)),
       ],

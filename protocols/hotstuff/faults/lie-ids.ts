@@ -1,0 +1,23 @@
+/** The ids of the lies of HotStuff. Links and saved runs hold them, so they never change. */
+export const hotStuffLie = {
+  equivocate: 'HB1',
+  voteForBoth: 'HB2',
+  voteAgainstLock: 'HB3',
+  staleCertificate: 'HB4',
+  hideCertificate: 'HB5',
+  proposeToSome: 'HB6',
+  proposeToOne: 'HB7',
+  falseParent: 'HB8',
+  farView: 'HB9',
+  fakeCertificates: 'HB10',
+  falseTimeout: 'HB11',
+  spamTimeouts: 'HB12',
+  delayProposal: 'HB13',
+  twinChains: 'HB15',
+  withholdBlocks: 'HB16',
+  repeatCommands: 'HB17',
+  falseState: 'HB18',
+  falseShares: 'HB19',
+  voteTwice: 'HB20',
+  equivocateInAnyRole: 'HB21',
+} as const;

@@ -7,12 +7,12 @@ import {
 } from '#protocols/shared/kit/agreement/messages.ts';
 
 /** Asks the receiver to resend all its statements from this instance on. It is no vote, so it is unsigned (CC12). */
-interface Again {
+interface ResendRequest {
   readonly type: 'AGAIN';
   readonly instance: number;
 }
 
-export type CoinMessage = AgreementMessage | Again;
+export type CoinMessage = AgreementMessage | ResendRequest;
 
 export const messageSchema: v.GenericSchema<unknown, CoinMessage> = v.variant('type', [
   ...agreementMessageSchemas,

@@ -44,8 +44,8 @@ const terms: Terms = {
   changes: 'Coins',
   change: 'coin',
   size,
-  letters: letters.map(([message, letter, does]) => {
-    return { message, letters: letter, name: message, means: `its sender ${does}` };
+  letters: letters.map(([message, letter, action]) => {
+    return { message, letters: letter, name: message, means: `its sender ${action}` };
   }),
   dots: [{ shape: 'request', heavy: false, means: 'Asks for lost messages' }],
   says: ({ name }) =>

@@ -36,7 +36,7 @@ import type { CoinNote } from './events.ts';
 import type { CoinMessage } from './messages.ts';
 import type { Rules } from './rules.ts';
 import { fixedCoins } from './setting.ts';
-import { heldShare, initialState, roundIn, timers, type CoinState } from './state.ts';
+import { withheldShare, initialState, roundIn, timers, type CoinState } from './state.ts';
 
 export type CoinEffect = Effect<CoinMessage, CoinNote>;
 export type CoinReplica = Replica<CoinMessage, CoinState, CoinNote>;
@@ -61,8 +61,8 @@ export function createReplica(context: ReplicaContext, rules: Rules = honestRule
     confirms: rules.confirms(state.switches),
     fixesCoins: state.switches.includes(fixedCoins.name),
     emit(effect) {
-      if (effect.type === 'persist') state.hasSpoken = true;
-      if (effect.type === 'send' && isHeld(state, effect.message)) return;
+      if (effect.type === 'persist') state.hasSigned = true;
+      if (effect.type === 'send' && isWithheld(state, effect.message)) return;
       core.effects.push(effect);
     },
   };
@@ -83,7 +83,7 @@ function handle(core: Core, event: Event<CoinMessage>): void {
     case 'start':
       return onStart(core, event.durable);
     case 'wake':
-      return askAgain(core);
+      return requestResend(core);
     case 'timeout':
       if (event.timer === timers.again) onTimeout(core);
       return;
@@ -98,7 +98,7 @@ function handle(core: Core, event: Event<CoinMessage>): void {
     case 'receive': {
       const { from, message } = event;
       if (!core.voters.includes(from)) return;
-      if (message.type === 'AGAIN') return onAgain(core, from, message.instance);
+      if (message.type === 'AGAIN') return onResendRequest(core, from, message.instance);
       return onStatement(core, message);
     }
   }
@@ -120,32 +120,32 @@ function onStart(core: Core, durable: DurableState): void {
     state.agreements.set(agreement.instance, agreement);
     if (!agreement.isHalted) repeatStatements(core, agreement, core.voters);
   }
-  if (durable.size > 0) askAgain(core);
-  else setAgainTimer(core);
+  if (durable.size > 0) requestResend(core);
+  else setResendTimer(core);
 }
 
 /** Starts an agreement with the user's input (Figure 2 of the paper; CC1), or releases a coin share that was held back. */
 function onOperate(core: Core, operation: OperatorRequest): void {
   const { state, effects } = core;
-  if (operation.type === 'toss') return giveShare(core);
+  if (operation.type === 'toss') return sendWithheldShare(core);
   if (operation.type !== 'propose') return;
-  const isTaken = takeInput(state, operation, effects);
-  if (isTaken) giveInput(core, agreementOf(state, operation.instance), operation.value);
+  const isAccepted = takeInput(state, operation, effects);
+  if (isAccepted) giveInput(core, agreementOf(state, operation.instance), operation.value);
 }
 
-function giveShare(core: Core): void {
-  const body = heldShare(core.state);
+function sendWithheldShare(core: Core): void {
+  const body = withheldShare(core.state);
   if (!body) return;
-  core.state.given = body;
+  core.state.releasedCoin = body;
   core.effects.push({ type: 'send', to: core.voters, message: messageOf(core.self, body) });
 }
 
 /** Whether this message is a coin share that must wait until the user releases it. */
-function isHeld(state: CoinState, message: AgreementMessage): boolean {
+function isWithheld(state: CoinState, message: AgreementMessage): boolean {
   const { body } = message.statement;
   if (body.kind !== 'COIN') return false;
-  const held = heldShare(state);
-  return held?.instance === body.instance && held.round === body.round;
+  const withheld = withheldShare(state);
+  return withheld?.instance === body.instance && withheld.round === body.round;
 }
 
 /**
@@ -165,8 +165,8 @@ function onStatement(core: Core, message: AgreementMessage): void {
   if (body.kind !== 'DECIDED') return;
   hearDecision(state, signer, body);
   if (!rules.believes(announcersOf(state, body).length, voters.length)) return;
-  leaveFor(core, body.instance);
-  askAgain(core);
+  advanceTo(core, body.instance);
+  requestResend(core);
 }
 
 /** Returns the agreement of an instance, and creates it if it is missing. */
@@ -189,15 +189,17 @@ function finishInstances(core: Core): void {
       decide(state, open.decided.value, roundIn(open), core.effects);
     }
     const agreements = [...state.agreements.values()];
-    const isOver = agreements.some((one) => one.isHalted && one.instance >= instance);
+    const isOver = agreements.some(
+      (agreement) => agreement.isHalted && agreement.instance >= instance,
+    );
     if (!isOver) return;
     state.roundsEnded += state.open.phase;
-    leaveFor(core, instance + 1);
+    advanceTo(core, instance + 1);
   }
 }
 
 /** Opens instance `next`, and deletes the agreements that are now too old to keep (CC13). */
-function leaveFor(core: Core, next: number): void {
+function advanceTo(core: Core, next: number): void {
   const { state, effects } = core;
   moveTo(state, next, effects);
   const firstKept = next - limits.instancesKept;
@@ -217,13 +219,13 @@ function leaveFor(core: Core, next: number): void {
  */
 function onTimeout(core: Core): void {
   const { state } = core;
-  if (state.hasSpoken) setAgainTimer(core);
-  else askAgain(core);
-  state.hasSpoken = false;
-  state.answered.clear();
+  if (state.hasSigned) setResendTimer(core);
+  else requestResend(core);
+  state.hasSigned = false;
+  state.resendCounts.clear();
 }
 
-function askAgain(core: Core): void {
+function requestResend(core: Core): void {
   const { state, self, voters } = core;
   const to = voters.filter((id) => id !== self);
   core.effects.push({
@@ -231,10 +233,10 @@ function askAgain(core: Core): void {
     to,
     message: { type: 'AGAIN', instance: state.open.instance },
   });
-  setAgainTimer(core);
+  setResendTimer(core);
 }
 
-function setAgainTimer(core: Core): void {
+function setResendTimer(core: Core): void {
   const { timing } = core.context;
   core.effects.push({
     type: 'setTimer',
@@ -245,11 +247,11 @@ function setAgainTimer(core: Core): void {
 }
 
 /** Repeats all own statements from instance `first` on, a few times in a period at most. Our addition (CC12, K11). */
-function onAgain(core: Core, from: ReplicaId, first: number): void {
-  const { agreements, answered } = core.state;
-  const times = answered.get(from) ?? 0;
-  if (times >= limits.statusesAnsweredMax) return;
-  answered.set(from, times + 1);
+function onResendRequest(core: Core, from: ReplicaId, first: number): void {
+  const { agreements, resendCounts } = core.state;
+  const count = resendCounts.get(from) ?? 0;
+  if (count >= limits.statusesAnsweredMax) return;
+  resendCounts.set(from, count + 1);
   for (const agreement of agreements.values()) {
     if (agreement.instance >= first) repeatStatements(core, agreement, [from]);
   }

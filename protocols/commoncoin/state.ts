@@ -13,11 +13,11 @@ export interface CoinState extends Series {
   /** The agreements by instance: at most `limits.instancesKept` before and after the open one. */
   readonly agreements: Map<number, Agreement>;
   /** Whether this replica has signed a new statement since its retransmission timer last expired. */
-  hasSpoken: boolean;
+  hasSigned: boolean;
   /** How often it has answered each peer's AGAIN since that timer last expired, for the rate limit. */
-  readonly answered: Map<ReplicaId, number>;
+  readonly resendCounts: Map<ReplicaId, number>;
   /** The last coin whose share the user has released by hand. */
-  given: CoinName | null;
+  releasedCoin: CoinName | null;
   /** The rounds completed since the start, for the count of messages per round. */
   roundsEnded: number;
   /** Why this replica has stopped; `null` while it runs. */
@@ -29,9 +29,9 @@ export function initialState(context: ReplicaContext): CoinState {
     ...createSeries(context, instances),
     switches: context.switches ?? [],
     agreements: new Map(),
-    hasSpoken: false,
-    answered: new Map(),
-    given: null,
+    hasSigned: false,
+    resendCounts: new Map(),
+    releasedCoin: null,
     roundsEnded: 0,
     stopped: null,
   };
@@ -46,12 +46,12 @@ export function roundIn(agreement: Agreement): number {
 }
 
 /** The coin whose share is ready, and waits for the user to release it. */
-export function heldShare(state: CoinState): CoinName | null {
+export function withheldShare(state: CoinState): CoinName | null {
   if (!state.switches.includes(sharesByHand.name)) return null;
   const agreement = state.agreements.get(state.open.instance);
   if (!agreement) return null;
   const { instance, round, said } = agreement;
-  if (state.given?.instance === instance && state.given.round === round) return null;
+  if (state.releasedCoin?.instance === instance && state.releasedCoin.round === round) return null;
   const isReady = said.some((body) => body.kind === 'COIN' && body.round === round);
   return isReady ? { kind: 'COIN', instance, round } : null;
 }

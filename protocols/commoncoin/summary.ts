@@ -15,7 +15,7 @@ import { summarizeSeries, type InstanceProgress } from '#protocols/shared/instan
 import type { Agreement, AgreementRound } from '#protocols/shared/kit/agreement/agreement.ts';
 import { sharesNeeded } from '#protocols/shared/kit/signatures/threshold.ts';
 import type { CoinMessage } from './messages.ts';
-import { heldShare, roundIn, type CoinState } from './state.ts';
+import { withheldShare, roundIn, type CoinState } from './state.ts';
 
 const roundsShown = 6;
 const values = v.pipe(v.array(bitSchema), v.maxLength(2));
@@ -55,20 +55,21 @@ export function summarize(state: Readonly<CoinState>): ReplicaSummary {
   }
   const progress = progressOf(state, agreement);
   return {
-    ...summarizeSeries(state, heldShare(state) ? { ...progress, wantsToss: true } : progress),
+    ...summarizeSeries(state, withheldShare(state) ? { ...progress, wantsToss: true } : progress),
     ...(stopped !== null && { role: 'stopped', assumptionBroken: stopped }),
     detail: { instance: shown?.instance ?? 0, rounds, roundsEnded } satisfies CoinDetail,
   };
 }
 
-function summarizeRound(round: number, heard: AgreementRound, n: number): RoundSummary {
-  const { union, confs, shares, coin } = heard;
-  const isAlone = (value: Bit) => [...confs.values()].some((one) => one.join() === `${value}`);
+function summarizeRound(round: number, votes: AgreementRound, n: number): RoundSummary {
+  const { union, confs, shares, coin } = votes;
+  const isSoleValue = (value: Bit) =>
+    [...confs.values()].some((conf) => conf.join() === `${value}`);
   const signers = [...shares.keys()];
   return {
     round,
     left: union ?? [],
-    alone: union && confs.size >= n - faultsTolerated(n) ? union.filter(isAlone) : null,
+    alone: union && confs.size >= n - faultsTolerated(n) ? union.filter(isSoleValue) : null,
     shares: signers.filter((id) => shares.get(id)),
     falseShares: signers.filter((id) => !shares.get(id)),
     coin: coin === 'asked' ? null : coin,
@@ -82,12 +83,12 @@ function progressOf(state: CoinState, agreement: Agreement | undefined): Instanc
   if (!agreement || !round) return { phase, value: null, tallies: [], waitsFor: [] };
 
   const tallies = talliesOf(round, voters);
-  const own = agreement.said.filter((body) => body.round === phase);
-  const step = tallies.findLast(({ name }) => own.some(({ kind }) => kind === name));
-  const isHeard = (id: ReplicaId) =>
+  const ownVotes = agreement.said.filter((body) => body.round === phase);
+  const step = tallies.findLast(({ name }) => ownVotes.some(({ kind }) => kind === name));
+  const hasVoted = (id: ReplicaId) =>
     agreement.decided ? agreement.told.has(id) : step?.votes.some(({ from }) => from === id);
-  const value = own.find((body) => body.kind === 'BVAL')?.value ?? null;
-  return { phase, value, tallies, waitsFor: voters.filter((id) => id !== self && !isHeard(id)) };
+  const value = ownVotes.find((body) => body.kind === 'BVAL')?.value ?? null;
+  return { phase, value, tallies, waitsFor: voters.filter((id) => id !== self && !hasVoted(id)) };
 }
 
 /** The votes of each step of a round. A vote for both values, or a share, shows no value. */
@@ -99,13 +100,13 @@ function talliesOf(
   const f = faultsTolerated(n);
   const votesOf = (valuesOf: (id: ReplicaId) => readonly Bit[] | undefined) =>
     voters.flatMap((from) => {
-      const said = valuesOf(from);
-      if (!said) return [];
-      return { from, value: said.length === 1 ? (said[0] as Bit) : null };
+      const bits = valuesOf(from);
+      if (!bits) return [];
+      return { from, value: bits.length === 1 ? (bits[0] as Bit) : null };
     });
   const bvalsOf = (id: ReplicaId) => {
-    const said = ([0, 1] as const).filter((value) => round.bvals[value].has(id));
-    return said.length > 0 ? said : undefined;
+    const bits = ([0, 1] as const).filter((value) => round.bvals[value].has(id));
+    return bits.length > 0 ? bits : undefined;
   };
   const shareOf = (id: ReplicaId) => (round.shares.get(id) ? [] : undefined);
   return [

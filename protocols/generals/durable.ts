@@ -11,7 +11,7 @@ export const instanceWrite = (instance: Instance): Write => ({
 });
 
 /** Deletes the instances up to `number`, and notes that they are forgotten (BG10). */
-export const forgetWrites = (number: number): Write[] => [
+export const pruneWrites = (number: number): Write[] => [
   { type: 'put', key: 'forgotten', value: number },
   { type: 'deleteRange', from: keyOf(0), to: keyOf(number + 1) },
 ];
@@ -20,7 +20,7 @@ export const forgetWrites = (number: number): Write[] => [
 export function recover(state: GeneralsState, durable: DurableState): void {
   for (const [key, value] of durable) {
     if (key === 'forgotten') {
-      state.forgotten = value as number;
+      state.prunedUpTo = value as number;
     } else {
       const instance = value as unknown as Instance;
       state.instances.push({ ...instance, heard: [...instance.heard] });

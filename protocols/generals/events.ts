@@ -18,11 +18,13 @@ export const instances: Instances = { values: ['retreat', 'attack'], inputs: 'fi
 export const wordFor = (order: Order): string => instances.values[order];
 
 const order = valueField(instances);
-const told = { instance: number, order, from: replica, about: optional(replica) };
+const orderFields = { instance: number, order, from: replica, about: optional(replica) };
 
 const kinds = {
   ...instanceEvents(instances, 'round'),
-  heard: event('plain', told, '{from} tells {who}: “[{about} said: ]{order}”', { rule: 'BG2' }),
+  heard: event('plain', orderFields, '{from} tells {who}: “[{about} said: ]{order}”', {
+    rule: 'BG2',
+  }),
   silence: event(
     'fault',
     { instance: number, round: number, from: replicas() },
@@ -31,7 +33,7 @@ const kinds = {
   ),
   late: event(
     'warning',
-    told,
+    orderFields,
     '{who} ignores “{order}” from {from}: its round is over. Either {from} is faulty, or the network is slower than assumed',
     { once: ['instance', 'from'], rule: 'BG3' },
   ),

@@ -10,7 +10,7 @@ import { generalsMax } from './setting.ts';
 export const roundsMax = 3;
 
 const instance = v.pipe(integerSchema, v.minValue(1));
-const places = v.pipe(
+const pathSchema = v.pipe(
   v.array(v.pipe(integerSchema, v.maxValue(generalsMax - 1))),
   v.maxLength(roundsMax),
 );
@@ -23,7 +23,7 @@ export interface OrderStatement {
   readonly before: readonly number[];
 }
 export const statementSchema = signedSchema<OrderStatement>(
-  v.strictObject({ kind: v.literal('ORDER'), instance, order: bitSchema, before: places }),
+  v.strictObject({ kind: v.literal('ORDER'), instance, order: bitSchema, before: pathSchema }),
 );
 
 /**
@@ -45,7 +45,7 @@ export const messageSchema: v.GenericSchema<unknown, OrderMessage> = v.variant('
     type: v.literal('ORDER'),
     instance,
     order: bitSchema,
-    path: places,
+    path: pathSchema,
     chain: v.pipe(v.array(statementSchema), v.maxLength(roundsMax)),
   }),
 ]);

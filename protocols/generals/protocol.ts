@@ -9,13 +9,20 @@ import { generalsEvents, instances, type GeneralsNote } from './events.ts';
 import { accountability } from './evidence.ts';
 import { messageSchema, type OrderMessage } from './messages.ts';
 import { createReplica } from './replica.ts';
-import { generalsMax, settingOf, signedOrders, timers, tolerated, twoLiars } from './setting.ts';
+import {
+  generalsMax,
+  settingOf,
+  signedOrders,
+  timers,
+  traitorsTolerated,
+  twoLiars,
+} from './setting.ts';
 import type { GeneralsState } from './state.ts';
 import { counts, detailSchema, summarize, summarizeMessage } from './summary.ts';
 
-function size(n: number, on?: readonly string[]): SizeView {
-  const { isSigned, m } = settingOf(on);
-  const f = tolerated(n, on);
+function size(n: number, enabled?: readonly string[]): SizeView {
+  const { isSigned, m } = settingOf(enabled);
+  const f = traitorsTolerated(n, enabled);
   const liars = m === 1 ? 'one liar' : 'two liars';
   return {
     figures: [
@@ -39,7 +46,7 @@ const terms: Terms = {
   pace: (timing) =>
     `Assumption: every message arrives within Δ = ${seconds(delayBoundOf(timing))}.`,
   size,
-  spare: (alive, n, on) => Math.max(0, tolerated(n, on) - (n - alive)),
+  spare: (alive, n, enabled) => Math.max(0, traitorsTolerated(n, enabled) - (n - alive)),
   dots: [{ shape: 'request', heavy: true, means: 'An order, in the colour of its round' }],
   legend: {
     leader: 'Commander, with its round',
@@ -71,9 +78,9 @@ export const generals: Protocol<OrderMessage, GeneralsState, GeneralsNote> = {
   // Three generals are too few for oral orders. They are allowed in order to show this impossibility.
   votersMin: 3,
   votersMax: generalsMax,
-  quorum: (n, on) => n - tolerated(n, on),
+  quorum: (n, enabled) => n - traitorsTolerated(n, enabled),
   switches: [signedOrders, twoLiars],
-  repliesNeeded: (n, on) => tolerated(n, on) + 1,
+  repliesNeeded: (n, enabled) => traitorsTolerated(n, enabled) + 1,
   reads: () => [],
   operations: ['propose'],
   create: (context) => createReplica(context),

@@ -6,11 +6,11 @@ import type {
   OperatorRequest,
   Replica,
 } from '#protocols/shared/contract/replica.ts';
-import { giveOrder, onOrder } from './beginning.ts';
+import { giveOrder, onOrder } from './admission.ts';
 import { recover } from './durable.ts';
 import type { GeneralsNote } from './events.ts';
 import type { OrderMessage } from './messages.ts';
-import { setRoundTimer, endRound, note, passOn } from './rounds.ts';
+import { setRoundTimer, endRound, note, relayOrders } from './rounds.ts';
 import { commander, rules as honest, type Rules } from './rules.ts';
 import { settingOf } from './setting.ts';
 import { nextInstance, type GeneralsState, type Context } from './state.ts';
@@ -22,23 +22,23 @@ export function createReplica(
   rules: Rules = honest,
 ): GeneralsReplica {
   const { isSigned, m } = settingOf(switches);
-  const place = { self: voters.indexOf(self), n: voters.length, m: rules.depthFor(m) };
+  const general = { self: voters.indexOf(self), n: voters.length, m: rules.relayDepthFor(m) };
   const state: GeneralsState = {
     self,
     voters,
-    place,
+    general,
     isSigned,
     timing,
     instances: [],
-    forgotten: 0,
-    waiting: voters.map(() => new Map()),
-    begunOn: new Map(),
+    prunedUpTo: 0,
+    buffered: voters.map(() => new Map()),
+    quotaPaths: new Map(),
   };
   return {
     state,
     step(event) {
       const context: Context = { state, rules, effects: [] };
-      if (place.self >= 0) handle(context, event);
+      if (general.self >= 0) handle(context, event);
       return context.effects;
     },
   };
@@ -73,7 +73,7 @@ function handle(context: Context, event: Event<OrderMessage>): void {
 function onStart(context: Context, durable: DurableState): void {
   recover(context.state, durable);
   for (const instance of context.state.instances) {
-    if (instance.decision === null) passOn(context, instance, 0);
+    if (instance.decision === null) relayOrders(context, instance, 0);
   }
   restartRounds(context);
 }
@@ -90,6 +90,6 @@ function onOperation(context: Context, operation: OperatorRequest): void {
   if (operation.type !== 'propose') return;
   const { instance, value } = operation;
   if (instance === nextInstance(context.state)) return giveOrder(context, instance, value);
-  const reason = context.state.place.self === commander ? 'not-open' : 'not-asked';
+  const reason = context.state.general.self === commander ? 'not-open' : 'not-asked';
   note(context, { note: 'inputRefused', instance, reason });
 }

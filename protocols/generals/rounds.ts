@@ -8,7 +8,7 @@ import type { OrderMessage } from './messages.ts';
 import {
   commander,
   generalsOn,
-  othersThan,
+  relayTargets,
   pathsOf,
   valueOf,
   type Order,
@@ -17,18 +17,18 @@ import {
 import { roundTicks, timers } from './setting.ts';
 import type { Instance, Context } from './state.ts';
 
-export function note(context: Context, told: GeneralsNote): void {
-  context.effects.push({ type: 'note', note: told });
+export function note(context: Context, content: GeneralsNote): void {
+  context.effects.push({ type: 'note', note: content });
 }
-const idsOf = ({ state }: Context, places: readonly number[]): ReplicaId[] =>
-  places.map((place) => state.voters[place] as ReplicaId);
+const idsOf = ({ state }: Context, indices: readonly number[]): ReplicaId[] =>
+  indices.map((index) => state.voters[index] as ReplicaId);
 
 /** Keeps an order that is new and in time, and relays it: step 2 of OM(m) in §3, and of SM(m) in §4 (BG2, BG3, BG5). */
-export function hearOrder(context: Context, instance: Instance, message: OrderMessage): void {
+export function receiveOrder(context: Context, instance: Instance, message: OrderMessage): void {
   const { order, chain } = message;
   const path = message.path.join('');
   if (isKnown(context, instance, path, order)) return;
-  const fields = { instance: instance.number, order, ...tellers(context, path) };
+  const fields = { instance: instance.number, order, ...sendersOf(context, path) };
   if (isLate(context, instance, path)) return note(context, { note: 'late', ...fields });
 
   note(context, { note: 'heard', ...fields });
@@ -36,24 +36,24 @@ export function hearOrder(context: Context, instance: Instance, message: OrderMe
   instance.heard.push({ path, order, chain });
   // Nothing else can come in round 1, so there is no reason to wait for its end.
   if (!context.state.isSigned && path.length === 1) return endRound(context, instance, first);
-  persistAndPassOn(context, instance, first);
+  persistAndRelay(context, instance, first);
 }
 
 /** A general keeps each signed order once, and one oral order for each path. */
 function isKnown(context: Context, instance: Instance, path: Path, order: Order): boolean {
-  if (context.state.isSigned) return !context.rules.isNews(order, instance.heard);
-  return instance.heard.some((one) => one.path === path && one.order !== null);
+  if (context.state.isSigned) return !context.rules.isNewOrder(order, instance.heard);
+  return instance.heard.some((entry) => entry.path === path && entry.order !== null);
 }
 
 /** Whether the round of `path` is over. An oral path then already has a `null` entry for its missing order (BG3, BG5). */
 function isLate(context: Context, instance: Instance, path: Path): boolean {
   if (instance.decision !== null) return true;
   if (context.state.isSigned) return !context.rules.isInTime(path, instance.round);
-  return instance.heard.some((one) => one.path === path);
+  return instance.heard.some((entry) => entry.path === path);
 }
 
 /** The sender of an order, and the lieutenant from whom it claims to have it. */
-function tellers(context: Context, path: Path): { from: ReplicaId; about: ReplicaId | null } {
+function sendersOf(context: Context, path: Path): { from: ReplicaId; about: ReplicaId | null } {
   const ids = idsOf(context, generalsOn(path));
   return { from: ids.at(-1) as ReplicaId, about: ids.at(-2) ?? null };
 }
@@ -70,19 +70,19 @@ export function endRound(
 ): void {
   const { state, effects } = context;
   const { heard, number, round, timer } = instance;
-  const { place, isSigned } = state;
-  const expected = isSigned || place.self === commander ? [] : pathsOf(round, place);
-  const silent = expected.filter((path) => heard.every((one) => one.path !== path));
-  for (const path of silent) heard.push({ path, order: null, chain: [] });
-  if (silent.length > 0) {
-    const senders = new Set(silent.map((path) => Number(path.at(-1))));
+  const { general, isSigned } = state;
+  const expected = isSigned || general.self === commander ? [] : pathsOf(round, general);
+  const missingPaths = expected.filter((path) => heard.every((entry) => entry.path !== path));
+  for (const path of missingPaths) heard.push({ path, order: null, chain: [] });
+  if (missingPaths.length > 0) {
+    const senders = new Set(missingPaths.map((path) => Number(path.at(-1))));
     note(context, { note: 'silence', instance: number, round, from: idsOf(context, [...senders]) });
   }
   if (timer !== null) effects.push({ type: 'cancelTimer', timer });
   instance.timer = null;
-  if (round > place.m) decide(context, instance);
+  if (round > general.m) decide(context, instance);
   else instance.round++;
-  persistAndPassOn(context, instance, first);
+  persistAndRelay(context, instance, first);
 }
 
 /**
@@ -91,47 +91,52 @@ export function endRound(
 function decide(context: Context, instance: Instance): void {
   const { state, rules } = context;
   const { heard, number } = instance;
-  const isOral = !state.isSigned && state.place.self !== commander;
-  const order = isOral ? valueOf(`${commander}`, heard, state.place, rules) : rules.choice(heard);
+  const isOral = !state.isSigned && state.general.self !== commander;
+  const order = isOral ? valueOf(`${commander}`, heard, state.general, rules) : rules.choice(heard);
   instance.decision = order;
   note(context, { note: 'instanceDecided', instance: number, value: order, phase: instance.round });
 }
 
 /** Persists the instance, and then relays its orders from index `first` on (K2). */
-export function persistAndPassOn(context: Context, instance: Instance, first: number): void {
-  if (instance.timer === null && mayStartClock(context, instance)) setRoundTimer(context, instance);
+export function persistAndRelay(context: Context, instance: Instance, first: number): void {
+  if (instance.timer === null && mayStartTimer(context, instance)) setRoundTimer(context, instance);
   context.effects.push({ type: 'persist', writes: [instanceWrite(instance)] });
-  passOn(context, instance, first);
+  relayOrders(context, instance, first);
 }
 
 /** Whether the round's timer may start. Oral round 2 first waits for messages from n − m generals (BG7). */
-function mayStartClock(context: Context, instance: Instance): boolean {
+function mayStartTimer(context: Context, instance: Instance): boolean {
   const { state, rules } = context;
   if (instance.decision !== null) return false;
-  if (state.isSigned || state.place.self === commander) return true;
+  if (state.isSigned || state.general.self === commander) return true;
   if (instance.round !== 2) return true;
   const others = instance.heard.filter(({ path, order }) => path.length <= 2 && order !== null);
-  return 1 + others.length >= rules.speakersNeeded(state.place);
+  return 1 + others.length >= rules.sendersNeeded(state.general);
 }
 
 /**
  * Sends the orders from `heard[first]` on to all who are not on their paths (§3 and §4, step 2; BG2, BG5). An order is
  * relayed as soon as it is known, since it cannot change any more.
  */
-export function passOn(context: Context, instance: Instance, first: number): void {
+export function relayOrders(context: Context, instance: Instance, first: number): void {
   const { state, rules, effects } = context;
-  const { self, place, isSigned } = state;
+  const { self, general, isSigned } = state;
   const { number, heard } = instance;
-  for (const one of heard.slice(first)) {
-    if (one.path.length > place.m) continue;
-    const to = idsOf(context, othersThan(one.path, place));
+  for (const entry of heard.slice(first)) {
+    if (entry.path.length > general.m) continue;
+    const to = idsOf(context, relayTargets(entry.path, general));
     if (to.length === 0) continue;
 
-    const order = one.order ?? rules.orderOn(one.path, heard);
-    const before = generalsOn(one.path);
-    const own = toBeSigned(self, { kind: 'ORDER', instance: number, order, before } as const);
-    const path = [...before, place.self];
-    const chain = isSigned ? [...one.chain, own] : [];
+    const order = entry.order ?? rules.orderOn(entry.path, heard);
+    const before = generalsOn(entry.path);
+    const ownStatement = toBeSigned(self, {
+      kind: 'ORDER',
+      instance: number,
+      order,
+      before,
+    } as const);
+    const path = [...before, general.self];
+    const chain = isSigned ? [...entry.chain, ownStatement] : [];
     effects.push({
       type: 'send',
       to,

@@ -13,7 +13,7 @@ export type Path = string;
 export const commander = 0;
 
 /** The order that a general received on one path. */
-export interface Heard {
+export interface ReceivedOrder {
   readonly path: Path;
   /** `null`: nothing came in time. */
   readonly order: Order | null;
@@ -29,7 +29,7 @@ export interface General {
 export const generalsOn = (path: Path): number[] => [...path].map(Number);
 
 /** How often an order is relayed: once for each traitor that the generals must tolerate (BG8). */
-export const depthFor = (liars: number): number => liars;
+export const relayDepthFor = (liars: number): number => liars;
 
 /** A valid path starts with the commander and ends with the sender. It has nobody twice, and not the receiver (BG1). */
 export function isPath(path: Path, sender: number, { self, n, m }: General): boolean {
@@ -38,30 +38,30 @@ export function isPath(path: Path, sender: number, { self, n, m }: General): boo
     generals[0] === commander &&
     generals.at(-1) === sender &&
     generals.length <= m + 1 &&
-    generals.every((one, i) => one < n && one !== self && generals.indexOf(one) === i)
+    generals.every((index, i) => index < n && index !== self && generals.indexOf(index) === i)
   );
 }
 
 /** The generals to whom an order is relayed: everybody else who is not on its path (BG2, BG5). */
-export function othersThan(path: Path, { self, n }: General): number[] {
-  const all = Array.from({ length: n }, (_, i) => i);
-  return all.filter((one) => one !== self && !path.includes(`${one}`));
+export function relayTargets(path: Path, { self, n }: General): number[] {
+  const indices = Array.from({ length: n }, (_, i) => i);
+  return indices.filter((index) => index !== self && !path.includes(`${index}`));
 }
 
 /** The paths on which a lieutenant expects an oral order in this round (BG1). */
-export function pathsOf(round: number, place: General): Path[] {
+export function pathsOf(round: number, general: General): Path[] {
   if (round === 1) return [`${commander}`];
-  return pathsOf(round - 1, place).flatMap((path) =>
-    othersThan(path, place).map((one) => `${path}${one}`),
+  return pathsOf(round - 1, general).flatMap((path) =>
+    relayTargets(path, general).map((index) => `${path}${index}`),
   );
 }
 
 /** The order received on `path`. A missing order counts as retreat (BG3). */
-export const orderOn = (path: Path, heard: readonly Heard[]): Order =>
-  heard.find((one) => one.path === path)?.order ?? retreat;
+export const orderOn = (path: Path, received: readonly ReceivedOrder[]): Order =>
+  received.find((entry) => entry.path === path)?.order ?? retreat;
 
 /** The order that more than half of the votes name; a tie is retreat (§3; BG4). `own` is what the general received itself. */
-export function majority(own: Order, others: readonly Order[], _place: General): Order {
+export function majority(own: Order, others: readonly Order[], _general: General): Order {
   const votes = [own, ...others];
   return 2 * votes.filter((vote) => vote === attack).length > votes.length ? attack : retreat;
 }
@@ -69,26 +69,28 @@ export function majority(own: Order, others: readonly Order[], _place: General):
 /** The recursion of OM(m): the majority of the order on `path` and the values of all paths that extend it (BG4). */
 export function valueOf(
   path: Path,
-  heard: readonly Heard[],
-  place: General,
+  received: readonly ReceivedOrder[],
+  general: General,
   rules = { orderOn, majority },
 ): Order {
-  const own = rules.orderOn(path, heard);
-  if (path.length > place.m) return own;
-  const others = othersThan(path, place).map((one) => valueOf(path + one, heard, place, rules));
-  return rules.majority(own, others, place);
+  const own = rules.orderOn(path, received);
+  if (path.length > general.m) return own;
+  const others = relayTargets(path, general).map((index) =>
+    valueOf(path + index, received, general, rules),
+  );
+  return rules.majority(own, others, general);
 }
 
 /** An order with k signatures counts until round k ends, which leaves a round to relay it (BG5). */
 export const isInTime = (path: Path, round: number): boolean => path.length >= round;
 
 /** Only an order that the general does not know yet is relayed (BG5). */
-export const isNews = (order: Order, heard: readonly Heard[]): boolean =>
-  heard.every((one) => one.order !== order);
+export const isNewOrder = (order: Order, received: readonly ReceivedOrder[]): boolean =>
+  received.every((entry) => entry.order !== order);
 
 /** Obey the only signed order (BG6). With none, or with both, retreat. */
-export function choice(heard: readonly Heard[]): Order {
-  return heard.length > 0 && heard.every(({ order }) => order === attack) ? attack : retreat;
+export function choice(received: readonly ReceivedOrder[]): Order {
+  return received.length > 0 && received.every(({ order }) => order === attack) ? attack : retreat;
 }
 
 /**
@@ -101,10 +103,10 @@ export const witnessesNeeded = ({ n, m }: General): number => Math.min(m + 1, n 
  * The timer of oral round 2 starts once this many generals have sent their message, this one included. Then m + 1 loyal
  * ones have sent to everybody, so all loyal lieutenants start their timers within 3Δ (BG7).
  */
-export const speakersNeeded = ({ n, m }: General): number => n - m;
+export const sendersNeeded = ({ n, m }: General): number => n - m;
 
 /** How far a general is in one instance. */
-export interface Progress {
+export interface InstanceStatus {
   readonly number: number;
   /** The round timer; `null` while none runs. */
   readonly timer: string | null;
@@ -115,22 +117,26 @@ export interface Progress {
  * How many open instances the generals on `path` may begin by themselves; they may all be traitors (BG9). A loyal
  * commander has at most two open. A loyal lieutenant relays what its own quota allows, and delays can double that.
  */
-export const shareOf = (path: Path): number => 4 * path.length;
+export const quotaOf = (path: Path): number => 4 * path.length;
 
 /** The highest of these instances that is decided; 0 for none. */
-export const newestDecided = (all: readonly Progress[]): number =>
-  all.findLast(({ decision }) => decision !== null)?.number ?? 0;
+export const newestDecided = (instances: readonly InstanceStatus[]): number =>
+  instances.findLast(({ decision }) => decision !== null)?.number ?? 0;
 
 /** Whether an instance counts against a quota. One without a running timer counts until a higher one is decided (BG9). */
-export const isOpen = ({ number, timer }: Progress, decided: number): boolean =>
+export const isOpen = ({ number, timer }: InstanceStatus, decided: number): boolean =>
   timer !== null || number > decided;
 
 /**
  * Whether an order is too old to come from a loyal general (BG9). A loyal commander's order arrives before the timer of
  * any higher instance starts. A loyal lieutenant's relay arrives before any higher instance is decided.
  */
-export function isOvertaken(number: number, path: Path, all: readonly Progress[]): boolean {
-  const higher = all.filter((one) => one.number > number);
+export function isSuperseded(
+  number: number,
+  path: Path,
+  instances: readonly InstanceStatus[],
+): boolean {
+  const higher = instances.filter((instance) => instance.number > number);
   const isDirect = path.length === 1;
   return higher.some(({ timer, decision }) => decision !== null || (isDirect && timer !== null));
 }
@@ -140,16 +146,16 @@ export const instancesKept = (n: number): number => 32 * n;
 
 /** The rules that a planted bug or the page *Three generals* may replace. */
 export const rules = {
-  depthFor,
+  relayDepthFor,
   isPath,
   orderOn,
   majority,
   isInTime,
-  isNews,
+  isNewOrder,
   choice,
   witnessesNeeded,
-  speakersNeeded,
-  shareOf,
+  sendersNeeded,
+  quotaOf,
   instancesKept,
 };
 export type Rules = typeof rules;

@@ -31,14 +31,14 @@ export interface Setting {
   readonly m: number;
 }
 
-export const settingOf = (on: readonly string[] = []): Setting => ({
-  isSigned: on.includes(signedOrders.name),
-  m: on.includes(twoLiars.name) ? 2 : 1,
+export const settingOf = (enabled: readonly string[] = []): Setting => ({
+  isSigned: enabled.includes(signedOrders.name),
+  m: enabled.includes(twoLiars.name) ? 2 : 1,
 });
 
 /** How many of `n` generals may lie or fail. Oral orders need n ≥ 3m + 1. */
-export function tolerated(n: number, on: readonly string[] = []): number {
-  const { isSigned, m } = settingOf(on);
+export function traitorsTolerated(n: number, enabled: readonly string[] = []): number {
+  const { isSigned, m } = settingOf(enabled);
   return isSigned || n > 3 * m ? m : 0;
 }
 

@@ -18,14 +18,14 @@ import { generalsMax, messagesIn } from './setting.ts';
 import { nextInstance, type GeneralsState, type Instance } from './state.ts';
 
 const pathSchema = v.pipe(textSchema(roundsMax), v.regex(/^[0-9]*$/));
-const heardSchema = v.strictObject({ path: pathSchema, order: v.nullable(bitSchema) });
+const receivedSchema = v.strictObject({ path: pathSchema, order: v.nullable(bitSchema) });
 
 /** The newest instance of a general, and all that it received there. */
 export const detailSchema = v.strictObject({
   /** Δ: the bound on message delay that this epoch assumes. */
   delayTicks: integerSchema,
   instance: integerSchema,
-  heard: v.pipe(v.array(heardSchema), v.maxLength(generalsMax ** 2)),
+  heard: v.pipe(v.array(receivedSchema), v.maxLength(generalsMax ** 2)),
 });
 export type GeneralsDetail = Frozen<v.InferOutput<typeof detailSchema>>;
 
@@ -40,29 +40,29 @@ const resultOf = ({ number, heard, decision, round }: Instance) => ({
 });
 
 /** The generals whose oral messages of this round have not come. */
-function missingIn({ round, heard }: Instance, { place, voters }: Readonly<GeneralsState>) {
-  const missing = pathsOf(round, place)
-    .filter((path) => heard.every((one) => one.path !== path))
+function missingSenders({ round, heard }: Instance, { general, voters }: Readonly<GeneralsState>) {
+  const missing = pathsOf(round, general)
+    .filter((path) => heard.every((entry) => entry.path !== path))
     .map((path) => generalsOn(path).at(-1));
   return voters.filter((_, i) => missing.includes(i));
 }
 
 export function summarize(state: Readonly<GeneralsState>): ReplicaSummary {
-  const { instances, voters, place, isSigned } = state;
+  const { instances, voters, general, isSigned } = state;
   const newest = instances.at(-1);
   const current = newest?.decision === null ? newest : undefined;
   const next = Math.min(limits.integerMax, (newest?.number ?? 0) + 1);
   const open = current
     ? resultOf(current)
     : { instance: next, input: null, decision: null, phase: 0 };
-  const past = instances.filter((one) => one !== current).slice(-limits.instancesKept);
-  const isListening = current && !isSigned && place.self !== commander;
-  const waitsFor = isListening ? missingIn(current, state) : [];
+  const past = instances.filter((entry) => entry !== current).slice(-limits.instancesKept);
+  const awaitsOrders = current && !isSigned && general.self !== commander;
+  const waitsFor = awaitsOrders ? missingSenders(current, state) : [];
   const wantsInput = nextInstance(state) !== null;
   const decided = newestDecided(instances);
   const heard = newest?.heard.map(({ path, order }) => ({ path, order })) ?? [];
   return {
-    role: place.self === commander ? 'leader' : 'follower',
+    role: general.self === commander ? 'leader' : 'follower',
     term: newest?.round ?? 0,
     leader: voters[commander] ?? null,
     votedFor: null,
@@ -89,7 +89,7 @@ export const summarizeMessage = ({ order, path }: OrderMessage): MessageSummary 
   heavy: true,
 });
 
-const upTo = (rounds: number) => (n: number) =>
+const countsUpTo = (rounds: number) => (n: number) =>
   Object.fromEntries([1, 2, 3].slice(0, rounds).map((round) => [round, messagesIn(round, n)]));
 
 export const counts: Counts<OrderMessage> = {
@@ -100,8 +100,8 @@ export const counts: Counts<OrderMessage> = {
   ],
   apart: [],
   formulas: [
-    { title: 'of OM(2)', text: '(n − 1)(1 + (n − 2)²)', perDecision: upTo(3) },
-    { title: 'of OM(1) or SM', text: '(n − 1)²', perDecision: upTo(2) },
+    { title: 'of OM(2)', text: '(n − 1)(1 + (n − 2)²)', perDecision: countsUpTo(3) },
+    { title: 'of OM(1) or SM', text: '(n − 1)²', perDecision: countsUpTo(2) },
   ],
   decided: ({ commitIndex }) => commitIndex,
   sorter: () => ({ begin: () => undefined, sort: (_, { path }) => `${path.length}` }),

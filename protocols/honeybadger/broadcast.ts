@@ -3,7 +3,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { mayAnswer, sendAnswer } from '#protocols/shared/kit/answers.ts';
 import { notYetSigned, toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { othersThan } from '#protocols/shared/slots/state.ts';
-import { echoedWrite, readiedWrite } from './durable.ts';
+import { echoedWrite, readyWrite } from './durable.ts';
 import {
   digestOfPayload,
   instanceOf,
@@ -11,7 +11,7 @@ import {
   type BroadcastStatement,
   type FetchBatch,
   type Payload,
-  type Position,
+  type ProposalId,
 } from './messages.ts';
 import {
   note,
@@ -20,15 +20,15 @@ import {
   send,
   slotAt,
   type Badger,
-  type Held,
+  type SignedPayload,
   type Proposal,
 } from './state.ts';
 
 /** Sends this replica's own batch to all (Figure 2; HBR2). Its ECHO is on the disk first, so it proposes only once. */
 export function broadcast(badger: Badger, proposal: Proposal, payload: Payload): void {
-  const held = { digest: digestOfPayload(payload), payload, signature: notYetSigned };
-  persistEchoed(badger, proposal, held);
-  send(badger, othersThan(badger.state), valOf(badger, proposal, held));
+  const batch = { digest: digestOfPayload(payload), payload, signature: notYetSigned };
+  persistEchoed(badger, proposal, batch);
+  send(badger, othersThan(badger.state), valMessage(badger, proposal, batch));
   sendEcho(badger, proposal, badger.state.setting.voters);
 }
 
@@ -61,37 +61,38 @@ function onVal(
   if (signer !== proposerOf(state, proposal)) return refuse('not-proposer');
   if (digest !== digestOfPayload(message.payload)) return refuse('wrong-digest');
 
-  const held = { digest, payload: message.payload, signature };
+  const batch = { digest, payload: message.payload, signature };
   if (rules.mayEcho(proposal)) {
-    persistEchoed(badger, proposal, held);
+    persistEchoed(badger, proposal, batch);
     sendEcho(badger, proposal, voters);
   } else {
     refuse('second-batch');
   }
 
-  const isAwaited = !proposal.delivered && digest === rules.deliverable(proposal, voters.length);
+  const isAwaited =
+    !proposal.delivered && digest === rules.digestToDeliver(proposal, voters.length);
   if (!isAwaited) return advanceBroadcast(badger, proposal);
-  if (proposal.asked.size > 0) note(badger, { note: 'batchFetched', n, of: signer });
-  deliver(badger, proposal, held);
+  if (proposal.askedPeers.size > 0) note(badger, { note: 'batchFetched', n, of: signer });
+  deliver(badger, proposal, batch);
 }
 
 /** An ECHO promises the batch to all who ask for it (HBR3), also after a restart. */
-function persistEchoed({ effects }: Badger, proposal: Proposal, held: Held): void {
-  proposal.echoed = held;
-  effects.push({ type: 'persist', writes: [echoedWrite(proposal, held)] });
+function persistEchoed({ effects }: Badger, proposal: Proposal, batch: SignedPayload): void {
+  proposal.echoed = batch;
+  effects.push({ type: 'persist', writes: [echoedWrite(proposal, batch)] });
 }
 
 /** Sends READY, delivers, or fetches the batch, as far as the votes allow (Figure 2; HBR2, HBR3). */
 export function advanceBroadcast(badger: Badger, proposal: Proposal): void {
   const { state, rules, effects } = badger;
   const { voters } = state.setting;
-  const ready = proposal.readied === null ? rules.readyFor(proposal, voters.length) : null;
+  const ready = proposal.readyDigest === null ? rules.readyFor(proposal, voters.length) : null;
   if (ready !== null) {
-    proposal.readied = ready;
-    effects.push({ type: 'persist', writes: [readiedWrite(proposal, ready)] });
+    proposal.readyDigest = ready;
+    effects.push({ type: 'persist', writes: [readyWrite(proposal, ready)] });
     sendReady(badger, proposal, voters);
   }
-  const wanted = proposal.delivered ? null : rules.deliverable(proposal, voters.length);
+  const wanted = proposal.delivered ? null : rules.digestToDeliver(proposal, voters.length);
   if (wanted === proposal.echoed?.digest) deliver(badger, proposal, proposal.echoed);
   askForBatches(badger, proposal, wanted);
 }
@@ -101,14 +102,14 @@ export function advanceBroadcast(badger: Badger, proposal: Proposal): void {
  * any batch that differs from its own copy, because two signed VALs prove that the proposer equivocated.
  */
 function askForBatches(badger: Badger, proposal: Proposal, wanted: string | null): void {
-  const { n, proposer, echoed, echoes, asked } = proposal;
+  const { n, proposer, echoed, echoes, askedPeers } = proposal;
   for (const [id, digest] of echoes) {
     if (digest === echoed?.digest) continue;
-    const mayCompare = echoed !== null && !asked.has(id);
+    const mayCompare = echoed !== null && !askedPeers.has(id);
     if (digest !== wanted && !mayCompare) continue;
-    const why = digest === wanted ? 'to deliver' : 'to compare';
-    if (asked.get(id) === why) continue;
-    asked.set(id, why);
+    const purpose = digest === wanted ? 'to deliver' : 'to compare';
+    if (askedPeers.get(id) === purpose) continue;
+    askedPeers.set(id, purpose);
     send(badger, [id], { type: 'FETCH-BATCH', n, proposer, digest });
   }
 }
@@ -117,32 +118,32 @@ function askForBatches(badger: Badger, proposal: Proposal, wanted: string | null
  * Sends the batch that this replica has echoed to a replica that lacks it. Our addition: in the paper, the ECHOs carry
  * the batch in an erasure code (HBR3).
  */
-export function onFetchBatch(badger: Badger, from: ReplicaId, asked: FetchBatch): void {
-  const proposal = proposalAt(badger.state, asked);
-  if (proposal?.echoed?.digest === asked.digest) giveBatch(badger, proposal, from);
+export function onFetchBatch(badger: Badger, from: ReplicaId, request: FetchBatch): void {
+  const proposal = proposalAt(badger.state, request);
+  if (proposal?.echoed?.digest === request.digest) sendBatch(badger, proposal, from);
 }
 
 /** Sends the echoed batch. The rate limit allows two requests in a period: one to compare, and one to deliver (K11). */
-export function giveBatch(badger: Badger, proposal: Proposal, to: ReplicaId): void {
+export function sendBatch(badger: Badger, proposal: Proposal, to: ReplicaId): void {
   if (!proposal.echoed) return;
   if (!mayAnswer(badger, to, `batch ${instanceOf(proposal)}`, 2)) return;
-  sendAnswer(badger, to, valOf(badger, proposal, proposal.echoed));
+  sendAnswer(badger, to, valMessage(badger, proposal, proposal.echoed));
 }
 
-function deliver(badger: Badger, proposal: Proposal, held: Held): void {
-  proposal.delivered = held;
+function deliver(badger: Badger, proposal: Proposal, batch: SignedPayload): void {
+  proposal.delivered = batch;
   slotAt(badger.state, proposal.n).delivered.push(proposal);
 }
 
 /** Sends its ECHO and its READY again, unchanged. */
-export function repeatVotes(badger: Badger, proposal: Proposal, to: readonly ReplicaId[]): void {
+export function resendVotes(badger: Badger, proposal: Proposal, to: readonly ReplicaId[]): void {
   sendEcho(badger, proposal, to);
   sendReady(badger, proposal, to);
 }
 
 function statementOn(
   badger: Badger,
-  position: Position,
+  position: ProposalId,
   kind: BroadcastStatement['kind'],
   digest: string,
 ): Signed<BroadcastStatement> {
@@ -154,8 +155,8 @@ function statementOn(
   });
 }
 
-function valOf(badger: Badger, proposal: Proposal, held: Held): BroadcastMessage {
-  const { digest, payload, signature } = held;
+function valMessage(badger: Badger, proposal: Proposal, batch: SignedPayload): BroadcastMessage {
+  const { digest, payload, signature } = batch;
   const { body } = statementOn(badger, proposal, 'VAL', digest);
   const statement = { body, signer: proposerOf(badger.state, proposal), signature };
   return { type: 'VAL', statement, payload };
@@ -168,7 +169,7 @@ function sendEcho(badger: Badger, proposal: Proposal, to: readonly ReplicaId[]):
 }
 
 function sendReady(badger: Badger, proposal: Proposal, to: readonly ReplicaId[]): void {
-  if (proposal.readied === null) return;
-  const statement = statementOn(badger, proposal, 'READY', proposal.readied);
+  if (proposal.readyDigest === null) return;
+  const statement = statementOn(badger, proposal, 'READY', proposal.readyDigest);
   send(badger, to, { type: 'READY', statement });
 }

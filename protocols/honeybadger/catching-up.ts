@@ -7,38 +7,38 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import { type Batch, firstBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { digestOf } from '#protocols/shared/slots/messages.ts';
 import { sendDecision } from '#protocols/shared/slots/helping.ts';
-import type { Executed } from './messages.ts';
-import type { Badger, BadgerState, ToldPart } from './state.ts';
+import type { ExecutedReport } from './messages.ts';
+import type { Badger, BadgerState, ReportedPart } from './state.ts';
 
 /** A lagging replica asks once in each period of the rate limit. It is served for two, as the first may be nearly over. */
-const periodsFollowed = 2;
+const subscriptionPeriods = 2;
 
 /**
  * A replica that was behind has been sent all executed slots. It has dropped the messages of the slots that run now. So it
  * also gets each new slot for a while, until it is near enough to keep their messages (HBR10).
  */
-export function addFollower({ followers }: BadgerState, id: ReplicaId): void {
-  followers.set(id, periodsFollowed);
+export function addSubscriber({ subscribers }: BadgerState, id: ReplicaId): void {
+  subscribers.set(id, subscriptionPeriods);
 }
 
 /** Sends the slot that was just executed to the replicas that are catching up. */
-export function sendToFollowers(badger: Badger): void {
-  const { followers, executed } = badger.state;
-  for (const id of followers.keys()) sendDecision(badger, id, executed);
+export function sendToSubscribers(badger: Badger): void {
+  const { subscribers, executed } = badger.state;
+  for (const id of subscribers.keys()) sendDecision(badger, id, executed);
 }
 
 /** Renews the quota of answers, and stops sending slots to replicas that no longer ask. Our addition (K11, HBR14). */
 export function onPeriodEnd(state: BadgerState): void {
   state.answered.clear();
-  for (const [id, periods] of state.followers) {
-    if (periods > 1) state.followers.set(id, periods - 1);
-    else state.followers.delete(id);
+  for (const [id, periods] of state.subscribers) {
+    if (periods > 1) state.subscribers.set(id, periods - 1);
+    else state.subscribers.delete(id);
   }
 }
 
 /** Splits a slot's requests into parts that each fit one message. All replicas split a slot in the same way. */
-export function inParts(n: number, batch: Batch): Executed[] {
-  const parts: Executed[] = [];
+export function splitIntoParts(n: number, batch: Batch): ExecutedReport[] {
+  const parts: ExecutedReport[] = [];
   let rest = batch;
   do {
     const requests = firstBatch(rest);
@@ -52,27 +52,27 @@ export function inParts(n: number, batch: Batch): Executed[] {
  * Learns a part of a missed slot once f + 1 replicas have sent the same one. Our addition (HBR14). Until then it keeps
  * only one digest for each sender (K11).
  */
-export function onExecuted(badger: Badger, from: ReplicaId, message: Executed): void {
+export function onExecuted(badger: Badger, from: ReplicaId, message: ExecutedReport): void {
   const { state, rules } = badger;
   const { n, part, isLast, requests } = message;
   if (n <= state.executed || n > state.executed + limits.slotsPerAnswerMax) return;
-  const parts = state.told.get(n) ?? [];
-  state.told.set(n, parts);
-  const told = parts[part] ?? { digests: new Map(), confirmed: null };
-  parts[part] = told;
-  if (told.digests.has(from)) return;
+  const parts = state.reports.get(n) ?? [];
+  state.reports.set(n, parts);
+  const report = parts[part] ?? { digests: new Map(), confirmed: null };
+  parts[part] = report;
+  if (report.digests.has(from)) return;
 
   const digest = `${digestOf(requests)} ${isLast}`;
-  told.digests.set(from, digest);
-  if (digest !== rules.confirmed(told, state.setting.voters.length)) return;
+  report.digests.set(from, digest);
+  if (digest !== rules.confirmedDigest(report, state.setting.voters.length)) return;
 
-  told.confirmed = message;
+  report.confirmed = message;
   const batch = joinParts(parts);
-  if (batch) state.learned.set(n, batch);
+  if (batch) state.learnedBatches.set(n, batch);
 }
 
 /** The requests of a slot, once all its parts are confirmed. */
-function joinParts(parts: readonly (ToldPart | undefined)[]): Batch | null {
+function joinParts(parts: readonly (ReportedPart | undefined)[]): Batch | null {
   const batches: Batch[] = [];
   for (const part of parts) {
     if (!part?.confirmed) return null;
@@ -83,8 +83,8 @@ function joinParts(parts: readonly (ToldPart | undefined)[]): Batch | null {
 }
 
 /** Deletes the peers' reports about slots that have executed by now. */
-export function forgetExecuted({ told, learned, executed }: BadgerState): void {
-  for (const bySlot of [told, learned]) {
+export function forgetExecuted({ reports, learnedBatches, executed }: BadgerState): void {
+  for (const bySlot of [reports, learnedBatches]) {
     for (const n of bySlot.keys()) if (n <= executed) bySlot.delete(n);
   }
 }

@@ -13,64 +13,68 @@ import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { digits, putWrite, readStored, type Stored } from '#protocols/shared/slots/durable.ts';
 import { loadStable } from '#protocols/shared/slots/replica.ts';
-import { instanceOf, payloadSchema, type Position, positionOf } from './messages.ts';
-import { type Badger, type Held, slotAt } from './state.ts';
+import { instanceOf, payloadSchema, type ProposalId, proposalIdOf } from './messages.ts';
+import { type Badger, type SignedPayload, slotAt } from './state.ts';
 
 export const slotPrefixes = ['echoed/', 'readied/', 'executed/'];
 
-export const keyOf = (what: 'echoed' | 'readied', { n, proposer }: Position): string =>
-  `${what}/${digits(n)}/${proposer}`;
+export const keyOf = (record: 'echoed' | 'readied', { n, proposer }: ProposalId): string =>
+  `${record}/${digits(n)}/${proposer}`;
 
-export const echoedWrite = (at: Position, held: Held): Write => putWrite(keyOf('echoed', at), held);
+export const echoedWrite = (id: ProposalId, batch: SignedPayload): Write =>
+  putWrite(keyOf('echoed', id), batch);
 
-const heldSchema = v.strictObject({
+const signedPayloadSchema = v.strictObject({
   digest: digestSchema,
   payload: payloadSchema,
   signature: v.string(),
 });
 
-export const readiedWrite = (at: Position, digest: string): Write =>
-  putWrite(keyOf('readied', at), digest);
+export const readyWrite = (id: ProposalId, digest: string): Write =>
+  putWrite(keyOf('readied', id), digest);
 
 const executedKey = (n: number): string => `executed/${digits(n)}`;
 
 export const executedWrite = (n: number, batch: Batch): Write => putWrite(executedKey(n), batch);
 
 /** Deletes the agreements of all slots up to `n`. */
-export function noAgreementsWrite(n: number): Write {
+export function deleteAgreementsWrite(n: number): Write {
   const to = agreementKey(instanceOf({ n, proposer: limits.votersMax }));
   return { type: 'deleteRange', from: agreementKey(0), to };
 }
 
-type Recovered = { readonly ok: true; readonly stored: Stored };
+type RecoveredState = { readonly ok: true; readonly stored: Stored };
 
 /** Puts what is on the disk into the state. */
 export function recover(
   badger: Badger,
   durable: DurableState,
-): Recovered | { readonly ok: false; readonly error: string } {
-  const at = ({ n, proposer }: Position) =>
+): RecoveredState | { readonly ok: false; readonly error: string } {
+  const proposalAt = ({ n, proposer }: ProposalId) =>
     Number.isSafeInteger(n) ? slotAt(badger.state, n).proposals[proposer] : undefined;
-  const damaged = (what: string) => ({ ok: false, error: damage(what) }) as const;
+  const damaged = (record: string) => ({ ok: false, error: damage(record) }) as const;
   return readBack(() => {
     const stored = readStored(durable);
     if (!loadStable(badger, stored)) return damaged('stable');
     for (const [key, value] of durable) {
-      const [what, n, proposer] = key.split('/');
-      if (what !== 'echoed' && what !== 'readied') continue;
-      const proposal = at({ n: Number(n), proposer: Number(proposer) });
+      const [record, n, proposer] = key.split('/');
+      if (record !== 'echoed' && record !== 'readied') continue;
+      const proposal = proposalAt({ n: Number(n), proposer: Number(proposer) });
       if (!proposal) return damaged(key);
-      if (what === 'readied') proposal.readied = readAs(digestSchema, key, value);
-      else proposal.echoed = readAs(heldSchema, key, value);
+      if (record === 'readied') proposal.readyDigest = readAs(digestSchema, key, value);
+      else proposal.echoed = readAs(signedPayloadSchema, key, value);
     }
     for (let n = badger.state.stable.n + 1; durable.has(executedKey(n)); n++) {
       const key = executedKey(n);
-      badger.state.learned.set(n, readAs(v.array(signedRequestSchema), key, durable.get(key)));
+      badger.state.learnedBatches.set(
+        n,
+        readAs(v.array(signedRequestSchema), key, durable.get(key)),
+      );
     }
     const agreements = recoverAgreements(durable);
     if (!agreements) return damaged('agreement');
     for (const agreement of agreements) {
-      const proposal = at(positionOf(agreement.instance));
+      const proposal = proposalAt(proposalIdOf(agreement.instance));
       if (!proposal) return damaged('agreement');
       proposal.agreement = agreement;
     }

@@ -11,31 +11,31 @@ import { doubleCheckpoint } from '#protocols/shared/slots/evidence.ts';
 import { checkpointSchema } from '#protocols/shared/slots/messages.ts';
 import {
   broadcastSchema,
-  positionOf,
+  proposalIdOf,
   type BadgerStatement,
   type BroadcastStatement,
-  type Position,
+  type ProposalId,
 } from './messages.ts';
 import { detailOf } from './summary.ts';
 
-const isOfBroadcast = (body: BadgerStatement): body is BroadcastStatement =>
+const isBroadcastStatement = (body: BadgerStatement): body is BroadcastStatement =>
   body.kind === 'VAL' || body.kind === 'ECHO' || body.kind === 'READY';
 
-const placeOf = ({ n, proposer }: Position): string => `batch ${proposer + 1} of slot ${n}`;
+const batchLabel = ({ n, proposer }: ProposalId): string => `batch ${proposer + 1} of slot ${n}`;
 
 /** A key for detecting equivocation: an honest replica signs only one statement for each key. */
 export function topicOf(body: BadgerStatement): string {
-  if (isOfBroadcast(body)) return `${body.kind} ${body.n} ${body.proposer}`;
+  if (isBroadcastStatement(body)) return `${body.kind} ${body.n} ${body.proposer}`;
   if (body.kind === 'DECRYPT') return `${body.kind} ${body.instance} ${body.proposer}`;
   if (body.kind === 'CHECKPOINT') return `${body.kind} ${body.n}`;
   return agreement.topicOf(body);
 }
 
 /** Two statements of one broadcast with the same kind and different digests, or `null`. */
-function twoDigests(parts: readonly Signed<BadgerStatement>[]) {
+function conflictingDigests(parts: readonly Signed<BadgerStatement>[]) {
   const [a, b] = parts.map(({ body }) => body);
   if (!a || !b) return null;
-  if (!isOfBroadcast(a) || !isOfBroadcast(b)) return null;
+  if (!isBroadcastStatement(a) || !isBroadcastStatement(b)) return null;
   if (topicOf(a) !== topicOf(b) || a.digest === b.digest) return null;
   return { ...a, both: `${shortDigest(a.digest)} and ${shortDigest(b.digest)}` };
 }
@@ -45,8 +45,8 @@ const twoBatches: EvidenceKind<BadgerStatement> = {
   id: 'E1',
   title: 'two batches for one slot',
   convicts(parts) {
-    const two = twoDigests(parts);
-    return two?.kind === 'VAL' ? `proposed ${two.both} for slot ${two.n}` : null;
+    const conflict = conflictingDigests(parts);
+    return conflict?.kind === 'VAL' ? `proposed ${conflict.both} for slot ${conflict.n}` : null;
   },
 };
 
@@ -54,13 +54,15 @@ const twoBatches: EvidenceKind<BadgerStatement> = {
 const doubleVote: EvidenceKind<BadgerStatement> = {
   ...agreement.doubleVote,
   convicts(parts, verification) {
-    const two = twoDigests(parts);
-    if (!two) return agreement.doubleVote.convicts(parts, verification);
-    return two.kind === 'VAL' ? null : `sent ${two.kind} for ${two.both} as ${placeOf(two)}`;
+    const conflict = conflictingDigests(parts);
+    if (!conflict) return agreement.doubleVote.convicts(parts, verification);
+    return conflict.kind === 'VAL'
+      ? null
+      : `sent ${conflict.kind} for ${conflict.both} as ${batchLabel(conflict)}`;
   },
 };
 
-const watched = [twoBatches, doubleVote, doubleCheckpoint];
+const equivocationKinds = [twoBatches, doubleVote, doubleCheckpoint];
 const statement = v.union([
   broadcastSchema('VAL', 'ECHO', 'READY'),
   agreementSchema,
@@ -70,25 +72,25 @@ const statement = v.union([
 
 export const accountability: Accountability<BadgerStatement> = {
   ...withoutCertificates<BadgerStatement>(
-    { statement, kinds: [...watched, agreement.falseShare], topicOf },
-    watched,
+    { statement, kinds: [...equivocationKinds, agreement.falseShare], topicOf },
+    equivocationKinds,
   ),
   subjectOf(body) {
-    if (!isOfBroadcast(body)) return null;
+    if (!isBroadcastStatement(body)) return null;
     const act = body.kind === 'VAL' ? 'proposal' : 'vote';
-    return { act, place: placeOf(body), digest: shortDigest(body.digest) };
+    return { act, place: batchLabel(body), digest: shortDigest(body.digest) };
   },
   wordsFor(body) {
     if (body.kind !== 'AUX' && body.kind !== 'CONF' && body.kind !== 'DECIDED') return null;
     const values = body.kind === 'CONF' ? body.values : [body.value];
     const votes = values.map((value) => (value ? 'yes' : 'no')).join(' and ');
-    const when = body.kind === 'DECIDED' ? '' : `, in round ${body.round}`;
-    return `${votes} to ${placeOf(positionOf(body.instance))}${when}`;
+    const roundText = body.kind === 'DECIDED' ? '' : `, in round ${body.round}`;
+    return `${votes} to ${batchLabel(proposalIdOf(body.instance))}${roundText}`;
   },
   proposalsIn(summary) {
     const { n, proposals } = detailOf(summary) ?? { n: 0, proposals: [] };
     return proposals.flatMap(({ digest, batch, isReceived }, proposer) =>
-      batch === null ? [] : { place: placeOf({ n, proposer }), digest, batch, isReceived },
+      batch === null ? [] : { place: batchLabel({ n, proposer }), digest, batch, isReceived },
     );
   },
 };

@@ -27,13 +27,13 @@ import {
 /** A batch on the wire: its ciphertext, or the batch itself if it is empty or encryption is off. */
 export type Payload = string | Batch;
 
-export const isSealed = (payload: Payload): payload is string => typeof payload === 'string';
+export const isEncrypted = (payload: Payload): payload is string => typeof payload === 'string';
 
 export const digestOfPayload = (payload: Payload): string =>
-  isSealed(payload) ? sha256Hex(payload) : digestOf(payload);
+  isEncrypted(payload) ? sha256Hex(payload) : digestOf(payload);
 
 /** Names one reliable broadcast, and the agreement about it. */
-export interface Position {
+export interface ProposalId {
   readonly n: number;
   /** The proposer's index in the roster. */
   readonly proposer: number;
@@ -41,14 +41,14 @@ export interface Position {
 
 /** Agreements are numbered by slot and proposer: 302 is about the batch of proposer 2 in slot 3. */
 const instancesPerSlot = 100;
-export const instanceOf = ({ n, proposer }: Position): number => n * instancesPerSlot + proposer;
-export const positionOf = (instance: number): Position => ({
+export const instanceOf = ({ n, proposer }: ProposalId): number => n * instancesPerSlot + proposer;
+export const proposalIdOf = (instance: number): ProposalId => ({
   n: Math.floor(instance / instancesPerSlot),
   proposer: instance % instancesPerSlot,
 });
 
 /** A step of the broadcast. VAL proposes a batch, ECHO confirms its receipt, and READY votes to deliver it (HBR2). */
-export interface BroadcastStatement extends Position {
+export interface BroadcastStatement extends ProposalId {
   readonly kind: 'VAL' | 'ECHO' | 'READY';
   readonly digest: string;
 }
@@ -69,10 +69,10 @@ export type BroadcastMessage =
   | { readonly type: 'ECHO' | 'READY'; readonly statement: Signed<BroadcastStatement> };
 
 /** Requests a missing batch. The response is the VAL with this digest, as its proposer signed it (HBR3). */
-export type FetchBatch = Position & { readonly type: 'FETCH-BATCH'; readonly digest: string };
+export type FetchBatch = ProposalId & { readonly type: 'FETCH-BATCH'; readonly digest: string };
 
 /** Reports a part of the requests that the sender executed in slot `n`. It is never relayed, so it is unsigned (HBR14). */
-export interface Executed {
+export interface ExecutedReport {
   readonly type: 'EXECUTED';
   readonly n: number;
   /** The index of this part, from 0. A slot has at most as many parts as batches. */
@@ -102,7 +102,7 @@ export type BadgerMessage =
   /** A share for each encrypted batch of the common subset (HBR7). */
   | { readonly type: 'SHARES'; readonly shares: readonly Signed<CiphertextLabel>[] }
   | FetchBatch
-  | Executed
+  | ExecutedReport
   | Status
   | SlotMessage;
 
@@ -110,15 +110,15 @@ export const payloadSchema: v.GenericSchema<unknown, Payload> = v.union([
   ciphertextSchema,
   batchSchema,
 ]);
-const position = { n: sequenceSchema, proposer: integerSchema };
-const instances = v.pipe(
+const proposalIdFields = { n: sequenceSchema, proposer: integerSchema };
+const instancesSchema = v.pipe(
   v.array(integerSchema),
   v.maxLength(limits.slotsInWindowMax * limits.votersMax),
 );
 
 export const broadcastSchema = (...kinds: readonly BroadcastStatement['kind'][]) =>
   signedSchema<BroadcastStatement>(
-    v.strictObject({ kind: v.picklist(kinds), ...position, digest: digestSchema }),
+    v.strictObject({ kind: v.picklist(kinds), ...proposalIdFields, digest: digestSchema }),
   );
 
 export const messageSchema: v.GenericSchema<unknown, BadgerMessage> = v.variant('type', [
@@ -131,7 +131,7 @@ export const messageSchema: v.GenericSchema<unknown, BadgerMessage> = v.variant(
   v.strictObject({ type: v.literal('READY'), statement: broadcastSchema('READY') }),
   ...agreementMessageSchemas,
   v.strictObject({ type: v.literal('SHARES'), shares: voters(decryptionShareSchema) }),
-  v.strictObject({ type: v.literal('FETCH-BATCH'), ...position, digest: digestSchema }),
+  v.strictObject({ type: v.literal('FETCH-BATCH'), ...proposalIdFields, digest: digestSchema }),
   v.strictObject({
     type: v.literal('EXECUTED'),
     n: sequenceSchema,
@@ -143,8 +143,8 @@ export const messageSchema: v.GenericSchema<unknown, BadgerMessage> = v.variant(
     type: v.literal('STATUS'),
     stable: integerSchema,
     executed: integerSchema,
-    undelivered: instances,
-    running: instances,
+    undelivered: instancesSchema,
+    running: instancesSchema,
     hasRequests: v.boolean(),
     asksBack: v.boolean(),
   }),

@@ -13,15 +13,15 @@ import { executeSlot } from '#protocols/shared/slots/execution.ts';
 import { digestOf } from '#protocols/shared/slots/messages.ts';
 import { othersThan } from '#protocols/shared/slots/state.ts';
 import { broadcast } from './broadcast.ts';
-import { forgetExecuted, sendToFollowers } from './catching-up.ts';
+import { forgetExecuted, sendToSubscribers } from './catching-up.ts';
 import { executedWrite } from './durable.ts';
-import { isSealed, type Payload, type Position } from './messages.ts';
+import { isEncrypted, type Payload, type ProposalId } from './messages.ts';
 import { updatePauses } from './pauses.ts';
 import {
   hasMissed,
   isBatch,
   note,
-  placeOf,
+  ownIndex,
   proposalAt,
   proposerOf,
   send,
@@ -31,12 +31,12 @@ import {
   type Slot,
 } from './state.ts';
 
-const labelOf = ({ n, proposer }: Position): CiphertextLabel => ({
+const labelOf = ({ n, proposer }: ProposalId): CiphertextLabel => ({
   kind: 'DECRYPT',
   instance: n,
   proposer,
 });
-export const positionIn = ({ instance, proposer }: CiphertextLabel): Position => ({
+export const proposalIdIn = ({ instance, proposer }: CiphertextLabel): ProposalId => ({
   n: instance,
   proposer,
 });
@@ -53,40 +53,40 @@ export function beginSlot(badger: Badger): void {
   // An honest replica that sends messages for slot n + 2 has executed slot n, so a batch would come too late (HBR10).
   if (hasMissed(state, n + 2)) return;
   const slot = slotAt(state, n);
-  if (slot.own !== null) return;
+  if (slot.ownBatch !== null) return;
   // After a restart, only the disk knows that this replica has proposed.
-  if (slot.proposals[placeOf(state)]?.echoed !== null) return;
+  if (slot.proposals[ownIndex(state)]?.echoed !== null) return;
   const waiting = [...state.requests.inTurn()];
   if (rules.fitsOneBatch(waiting, state.setting)) return encryptBatch(badger, slot, waiting);
-  slot.own = 'drawing';
+  slot.ownBatch = 'drawing';
   effects.push({ type: 'ask', job: { type: 'flip', below: 2 ** 32 } });
 }
 
 /** Draws its own batch with the random number that the host has returned (Figure 1, step 1; HBR1). */
-export function onDrawn(badger: Badger, seed: number): void {
+export function onRandomSeed(badger: Badger, seed: number): void {
   const { state, rules } = badger;
   const slot = state.slots.get(state.executed + 1);
-  if (slot?.own !== 'drawing') return;
+  if (slot?.ownBatch !== 'drawing') return;
   encryptBatch(badger, slot, rules.drawBatch([...state.requests.inTurn()], seed, state.setting));
 }
 
 /** Has the host encrypt its own batch (Figure 1, step 1; HBR1). An empty batch hides nothing, and leaves at once. */
 function encryptBatch(badger: Badger, slot: Slot, batch: Batch): void {
   const { state, effects } = badger;
-  const own = { n: slot.n, proposer: placeOf(state) };
-  slot.own = batch;
+  const ownId = { n: slot.n, proposer: ownIndex(state) };
+  slot.ownBatch = batch;
   note(badger, { note: 'proposed', n: slot.n, batch: summarizeBatch(batch) });
-  if (batch.length === 0 || !state.setting.encrypts) return propose(badger, own, batch);
-  effects.push({ type: 'ask', job: { type: 'encrypt', body: labelOf(own), batch } });
+  if (batch.length === 0 || !state.setting.encrypts) return propose(badger, ownId, batch);
+  effects.push({ type: 'ask', job: { type: 'encrypt', body: labelOf(ownId), batch } });
 }
 
 /**
  * Gives its own batch to its broadcast (Figure 1, step 2). The slot may have ended while the host encrypted. The
  * requests then wait for the next one.
  */
-export function propose(badger: Badger, own: Position, payload: Payload): void {
-  const proposal = proposalAt(badger.state, own);
-  if (own.n > badger.state.executed && proposal?.echoed === null) {
+export function propose(badger: Badger, ownId: ProposalId, payload: Payload): void {
+  const proposal = proposalAt(badger.state, ownId);
+  if (ownId.n > badger.state.executed && proposal?.echoed === null) {
     broadcast(badger, proposal, payload);
   }
 }
@@ -102,7 +102,7 @@ export function advanceSlot(badger: Badger, slot: Slot): void {
 function agreeOnSubset(badger: Badger, slot: Slot): void {
   const { rules, party } = badger;
   for (const { agreement } of slot.delivered) giveInput(party, agreement, 1);
-  if (rules.stopsWaiting(slot)) {
+  if (rules.mayVoteZero(slot)) {
     for (const { agreement } of slot.proposals) giveInput(party, agreement, 0);
   }
   slot.subset = rules.subsetOf(slot);
@@ -111,14 +111,14 @@ function agreeOnSubset(badger: Badger, slot: Slot): void {
 
 /** Sends its decryption shares to all, once the subset is fixed and delivered (Figure 1, step 3; HBR7). */
 function releaseShares(badger: Badger, slot: Slot): void {
-  const due = badger.rules.releasable(slot).filter(({ isReleased }) => !isReleased);
-  for (const proposal of due) proposal.isReleased = true;
+  const due = badger.rules.decryptableBatches(slot).filter(({ isShareSent }) => !isShareSent);
+  for (const proposal of due) proposal.isShareSent = true;
   sendShares(badger, due, badger.state.setting.voters);
 }
 
 function noteSubset(badger: Badger, { n, proposals }: Slot, subset: readonly Proposal[]): void {
-  const without = proposals.filter((proposal) => !subset.includes(proposal));
-  const ids = without.map((proposal) => proposerOf(badger.state, proposal));
+  const excluded = proposals.filter((proposal) => !subset.includes(proposal));
+  const ids = excluded.map((proposal) => proposerOf(badger.state, proposal));
   note(badger, { note: 'subsetAgreed', n, batches: subset.length, without: ids });
 }
 
@@ -133,9 +133,9 @@ export function sendShares(
   const { self } = badger.state;
   const shares: Signed<CiphertextLabel>[] = [];
   for (const proposal of proposals) {
-    if (!proposal.isReleased) continue;
-    const held = proposal.delivered ?? proposal.echoed;
-    if (!held || !isSealed(held.payload)) continue;
+    if (!proposal.isShareSent) continue;
+    const batch = proposal.delivered ?? proposal.echoed;
+    if (!batch || !isEncrypted(batch.payload)) continue;
     shares.push(proposal.shares.get(self) ?? sayWithShare(self, labelOf(proposal)));
   }
   if (shares.length > 0) send(badger, to, { type: 'SHARES', shares });
@@ -151,17 +151,19 @@ export function onShare(proposal: Proposal, share: Signed<CiphertextLabel>): voi
  * signatures of the clients inside.
  */
 function decryptBatch({ state, effects }: Badger, proposal: Proposal): void {
-  const { delivered, opened } = proposal;
-  if (opened !== null || !delivered) return;
+  const { delivered, decrypted } = proposal;
+  if (decrypted !== null || !delivered) return;
   const { payload } = delivered;
-  if (!isSealed(payload)) {
-    proposal.opened = payload;
+  if (!isEncrypted(payload)) {
+    proposal.decrypted = payload;
     return;
   }
-  const needed = sharesNeeded(state.setting.voters.length);
-  const shares = [...proposal.shares.values()].filter((share) => share !== null).slice(0, needed);
-  if (shares.length < needed) return;
-  proposal.opened = 'asked';
+  const threshold = sharesNeeded(state.setting.voters.length);
+  const shares = [...proposal.shares.values()]
+    .filter((share) => share !== null)
+    .slice(0, threshold);
+  if (shares.length < threshold) return;
+  proposal.decrypted = 'asked';
   effects.push({ type: 'ask', job: { type: 'decrypt', shares, ciphertext: payload } });
 }
 
@@ -170,16 +172,20 @@ function decryptBatch({ state, effects }: Badger, proposal: Proposal): void {
  * empty result means that the ciphertext was invalid, or held a forged request.
  */
 export function onDecrypted(badger: Badger, proposal: Proposal, batch: Batch): void {
-  proposal.opened = batch;
+  proposal.decrypted = batch;
   if (batch.length > 0) return;
   note(badger, { note: 'garbageIgnored', n: proposal.n, of: proposerOf(badger.state, proposal) });
 }
 
 /** Discards the shares that the host found false, so that others are tried (Figure 1, step 3; HBR7). */
-export function onFalseShares(badger: Badger, proposal: Proposal, of: readonly ReplicaId[]): void {
-  for (const signer of of) proposal.shares.set(signer, null);
-  proposal.opened = null;
-  note(badger, { note: 'sharesRefused', n: proposal.n, of, secret: 'batch' });
+export function onFalseShares(
+  badger: Badger,
+  proposal: Proposal,
+  signers: readonly ReplicaId[],
+): void {
+  for (const signer of signers) proposal.shares.set(signer, null);
+  proposal.decrypted = null;
+  note(badger, { note: 'sharesRefused', n: proposal.n, of: signers, secret: 'batch' });
 }
 
 /** Executes the slots that follow `executed`, as far as their requests are known. */
@@ -187,7 +193,7 @@ export function executeReady(badger: Badger): void {
   const { state, rules, context, effects } = badger;
   while (state.stopped === null && rules.isInWindow(state.executed + 1, state)) {
     const n = state.executed + 1;
-    const batch = state.learned.get(n) ?? requestsOf(badger, n);
+    const batch = state.learnedBatches.get(n) ?? requestsOf(badger, n);
     if (!batch) return;
     const slot = slotAt(state, n);
     slot.executed = batch;
@@ -198,8 +204,8 @@ export function executeReady(badger: Badger): void {
     effects.push({ type: 'persist', writes: [executedWrite(n, batch)] });
     forgetExecuted(state);
     updatePauses(badger, slot);
-    forwardLeftOut(badger, slot);
-    sendToFollowers(badger);
+    forwardOmitted(badger, slot);
+    sendToSubscribers(badger);
     checkpointIfDue(badger);
   }
 }
@@ -208,31 +214,32 @@ export function executeReady(badger: Badger): void {
 function requestsOf(badger: Badger, n: number): Batch | null {
   const slot = badger.state.slots.get(n);
   if (!slot?.subset) return null;
-  const batches = badger.rules.inOrder(slot).map(({ opened }) => opened);
-  return batches.every(isBatch) ? newAmong(badger, batches.flat()) : null;
+  const batches = badger.rules.executionOrder(slot).map(({ decrypted }) => decrypted);
+  return batches.every(isBatch) ? deduplicate(badger, batches.flat()) : null;
 }
 
 /**
  * Forwards the requests that were left out twice in a row, so that the others propose them. Our addition (HBR16): while
  * the others have work, the batch of a slower replica is always late.
  */
-function forwardLeftOut(badger: Badger, slot: Slot): void {
+function forwardOmitted(badger: Badger, slot: Slot): void {
   const { state } = badger;
-  if (!isBatch(slot.own)) return;
-  const waiting = slot.own.filter((request) => state.requests.has(request));
-  const leftOut = new Map<string, number>();
-  for (const key of waiting.map(requestKey)) leftOut.set(key, (state.leftOut.get(key) ?? 0) + 1);
-  state.leftOut = leftOut;
-  const due = waiting.filter((request) => leftOut.get(requestKey(request)) === 2);
+  if (!isBatch(slot.ownBatch)) return;
+  const waiting = slot.ownBatch.filter((request) => state.requests.has(request));
+  const counts = new Map<string, number>();
+  for (const key of waiting.map(requestKey))
+    counts.set(key, (state.omissionCounts.get(key) ?? 0) + 1);
+  state.omissionCounts = counts;
+  const due = waiting.filter((request) => counts.get(requestKey(request)) === 2);
   forwardTo(badger, othersThan(state), due);
 }
 
 /** Removes duplicates and requests that earlier slots executed. All replicas have the same client table (HBR8). */
-function newAmong({ context }: Badger, requests: Batch): Batch {
-  const first = new Map<string, SignedRequest>();
+function deduplicate({ context }: Badger, requests: Batch): Batch {
+  const unique = new Map<string, SignedRequest>();
   for (const request of requests) {
     const key = requestKey(request);
-    if (!first.has(key) && context.service.outcomeOf(request) === null) first.set(key, request);
+    if (!unique.has(key) && context.service.outcomeOf(request) === null) unique.set(key, request);
   }
-  return [...first.values()];
+  return [...unique.values()];
 }

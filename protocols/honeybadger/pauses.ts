@@ -18,7 +18,7 @@ export function updatePauses(badger: Badger, slot: Slot): void {
   const executed = new Set(slot.executed?.map(requestKey));
   for (const proposal of slot.proposals) {
     const id = proposerOf(state, proposal);
-    const requests = isBatch(proposal.opened) ? proposal.opened : [];
+    const requests = isBatch(proposal.decrypted) ? proposal.decrypted : [];
     if (requests.some((request) => executed.has(requestKey(request)))) {
       state.emptySlots.delete(id);
       state.pauses.delete(id);

@@ -15,14 +15,14 @@ import { badgerEvents, type BadgerNote } from './events.ts';
 import { accountability } from './evidence.ts';
 import { type BadgerMessage, messageSchema } from './messages.ts';
 import { pauseTimer } from './pauses.ts';
-import { repeatTimer } from './repeating.ts';
+import { resendTimer } from './retransmission.ts';
 import { createReplica } from './replica.ts';
-import { inClear, realCoins } from './setting.ts';
+import { noEncryption, realCoins } from './setting.ts';
 import type { BadgerState } from './state.ts';
 import { counts, detailSchema, summarize, summarizeMessage } from './summary.ts';
 
 /** For each message type: its abbreviation in diagrams, and what its sender does. */
-const meanings: Readonly<Record<string, readonly [string, string]>> = {
+const messageTexts: Readonly<Record<string, readonly [string, string]>> = {
   VAL: ['V', 'proposes its batch'],
   ECHO: ['E', 'has got a batch'],
   READY: ['R', 'is ready to deliver a batch'],
@@ -35,7 +35,7 @@ const meanings: Readonly<Record<string, readonly [string, string]>> = {
   CHECKPOINT: ['CP', 'signs its state after a slot'],
 };
 
-const repairs: Readonly<Record<string, string>> = {
+const repairTexts: Readonly<Record<string, string>> = {
   STATUS: 'asks you to repeat',
   EXECUTED: 'tells you what it has executed',
 };
@@ -66,20 +66,20 @@ const terms: Terms = {
   withoutLeader: () => 'The others go on at once.',
   pace: ({ electionTicksMin }) =>
     `No timer decides anything. Lost messages are repeated after ${seconds(electionTicksMin / 2)} without progress.`,
-  letters: Object.entries(meanings).map(([message, [letters, does]]) => ({
+  letters: Object.entries(messageTexts).map(([message, [letters, action]]) => ({
     message,
     letters,
     name: message.toLowerCase(),
-    means: `its sender ${does}`,
+    means: `its sender ${action}`,
   })),
   legend: {
     leader: null,
     candidate: null,
     follower: 'Replica, with its slot. It waits for no leader, so it has no arc',
   },
-  says: ({ name }) => meanings[name]?.[1] ?? repairs[name],
+  says: ({ name }) => messageTexts[name]?.[1] ?? repairTexts[name],
   timers: {
-    [repeatTimer]: { does: 'Ask for lost messages' },
+    [resendTimer]: { does: 'Ask for lost messages' },
     [pauseTimer]: { does: 'Shorten the pauses after empty slots' },
     [answersTimer]: { does: 'Reset the answer quota' },
   },
@@ -106,7 +106,7 @@ export const honeyBadger: Protocol<BadgerMessage, BadgerState, BadgerNote> = {
   quorum: (n) => n - faultsTolerated(n),
   // A command may wait for two slots. Each waits for the slowest of n agreements, whose number of rounds is random.
   unluckyTicks: ({ flightTicks }) => 100 * flightTicks,
-  switches: [realCoins, inClear],
+  switches: [realCoins, noEncryption],
   repliesNeeded: (n) => faultsTolerated(n) + 1,
   reads: () => [],
   operations: [],

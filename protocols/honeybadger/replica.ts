@@ -23,32 +23,38 @@ import { onSlotMessage, resumeSigning } from '#protocols/shared/slots/replica.ts
 import { type Ordering, othersThan, stopSigning } from '#protocols/shared/slots/state.ts';
 import { onFetchTimeout, updateTransfer } from '#protocols/shared/slots/transfer.ts';
 import { onProbeTimeout, probeTimer } from '#protocols/shared/kit/probes.ts';
-import { onBroadcast, onFetchBatch, repeatVotes } from './broadcast.ts';
-import { addFollower, forgetExecuted, inParts, onExecuted, onPeriodEnd } from './catching-up.ts';
-import { noAgreementsWrite, recover, slotPrefixes } from './durable.ts';
+import { onBroadcast, onFetchBatch, resendVotes } from './broadcast.ts';
+import {
+  addSubscriber,
+  forgetExecuted,
+  splitIntoParts,
+  onExecuted,
+  onPeriodEnd,
+} from './catching-up.ts';
+import { deleteAgreementsWrite, recover, slotPrefixes } from './durable.ts';
 import type { BadgerNote } from './events.ts';
-import { type BadgerMessage, type Position, positionOf } from './messages.ts';
+import { type BadgerMessage, type ProposalId, proposalIdOf } from './messages.ts';
 import {
   advanceSlot,
   beginSlot,
   executeReady,
   onDecrypted,
-  onDrawn,
+  onRandomSeed,
   onFalseShares,
   onShare,
-  positionIn,
+  proposalIdIn,
   propose,
 } from './ordering.ts';
 import { onPauseTimeout, pauseTimer } from './pauses.ts';
 import {
   askIfBehind,
-  onRepeatTimeout,
+  onResendTimeout,
   onStatus,
   raiseSlot,
-  repeatTimer,
+  resendTimer,
   sendStatus,
   updateTimer,
-} from './repeating.ts';
+} from './retransmission.ts';
 import * as honestRules from './rules.ts';
 import { type Options, settingOf } from './setting.ts';
 import {
@@ -71,17 +77,17 @@ export function createReplica(
   const { self, voters, switches = [] } = context;
   const state = initialState(self, settingOf(voters, switches, options));
   // Copied for speed: in a bundle, each access to a module namespace calls a getter.
-  const own = { ...rules };
+  const rulesCopy = { ...rules };
   const badger: Badger = {
     state,
     context,
-    rules: own,
+    rules: rulesCopy,
     effects: [],
     ordering: orderingOf(() => badger),
     party: {
       self,
       voters,
-      rules: own,
+      rules: rulesCopy,
       confirms: true,
       fixesCoins: state.setting.fixesCoins,
       emit: (effect) => emitFromAgreement(badger, effect),
@@ -115,22 +121,22 @@ function orderingOf(badger: () => Badger): Ordering<Decision> {
     leader: () => null,
     decided(n) {
       const batch = badger().state.slots.get(n)?.executed;
-      return batch ? inParts(n, batch) : null;
+      return batch ? splitIntoParts(n, batch) : null;
     },
     askForStatus: (id) => sendStatus(badger(), [id], 'ask'),
     lacksProofs: true,
-    onAllSent: (asker) => addFollower(badger().state, asker),
+    onAllSent: (asker) => addSubscriber(badger().state, asker),
     bytesOf: (parts) => slotBytes + bytesOfBatch(parts.flatMap(({ requests }) => requests)),
     forget(n) {
       const { state, effects } = badger();
       // Screens still show slot `n`.
       for (const key of state.slots.keys()) if (key < n) state.slots.delete(key);
-      effects.push({ type: 'persist', writes: [noAgreementsWrite(n)] });
+      effects.push({ type: 'persist', writes: [deleteAgreementsWrite(n)] });
     },
     onRestored() {
       const { state } = badger();
       forgetExecuted(state);
-      state.askedAt = null;
+      state.lastAskedSlot = null;
     },
     executeReady: () => executeReady(badger()),
   };
@@ -144,7 +150,7 @@ function emitFromAgreement(badger: Badger, effect: Parameters<Party['emit']>[0])
   }
   if (effect.note.note !== 'sharesRefused') return;
   const { instance, of } = effect.note;
-  note(badger, { note: 'sharesRefused', n: positionOf(instance).n, of, secret: 'coin' });
+  note(badger, { note: 'sharesRefused', n: proposalIdOf(instance).n, of, secret: 'coin' });
 }
 
 function handle(badger: Badger, event: Event<BadgerMessage>): void {
@@ -165,7 +171,7 @@ function handle(badger: Badger, event: Event<BadgerMessage>): void {
       if (event.timer === fetchTimer) onFetchTimeout(badger);
       if (event.timer === probeTimer) onProbeTimeout(badger, badger.state.turns);
       if (event.timer === pauseTimer) onPauseTimeout(badger);
-      if (event.timer === repeatTimer) onRepeatTimeout(badger);
+      if (event.timer === resendTimer) onResendTimeout(badger);
       return;
     case 'wake':
       return onWake(badger);
@@ -199,7 +205,7 @@ function onReceive(badger: Badger, from: ReplicaId, message: BadgerMessage): voi
     case 'READY': {
       const { signer, body } = message.statement;
       const proposal = admitStatement(badger, signer, body);
-      return updateProposal(badger, proposal, (one) => onBroadcast(badger, one, message));
+      return updateProposal(badger, proposal, (target) => onBroadcast(badger, target, message));
     }
     case 'BVAL':
     case 'AUX':
@@ -207,15 +213,15 @@ function onReceive(badger: Badger, from: ReplicaId, message: BadgerMessage): voi
     case 'COIN':
     case 'DECIDED': {
       const { signer, body } = message.statement;
-      const proposal = admitStatement(badger, signer, positionOf(body.instance));
+      const proposal = admitStatement(badger, signer, proposalIdOf(body.instance));
       return updateProposal(badger, proposal, ({ agreement }) =>
         onAgreementMessage(party, agreement, message),
       );
     }
     case 'SHARES':
       for (const share of message.shares) {
-        const proposal = admitStatement(badger, share.signer, positionIn(share.body));
-        updateProposal(badger, proposal, (one) => onShare(one, share));
+        const proposal = admitStatement(badger, share.signer, proposalIdIn(share.body));
+        updateProposal(badger, proposal, (target) => onShare(target, share));
       }
       return;
     case 'FETCH-BATCH':
@@ -229,18 +235,14 @@ function onReceive(badger: Badger, from: ReplicaId, message: BadgerMessage): voi
   }
 }
 
-/** Notes that `signer` knows of a slot. Returns the proposal at `position` if this replica keeps that slot (HBR10). */
-function admitStatement(
-  badger: Badger,
-  signer: ReplicaId,
-  position: Position,
-): Proposal | undefined {
+/** Notes that `signer` knows of a slot. Returns the proposal `id` if this replica keeps that slot (HBR10). */
+function admitStatement(badger: Badger, signer: ReplicaId, id: ProposalId): Proposal | undefined {
   const { state, rules } = badger;
-  const { n, proposer } = position;
+  const { n, proposer } = id;
   if (!state.setting.voters.includes(signer)) return undefined;
-  raiseSlot(state.heard, signer, n);
+  raiseSlot(state.peerSlots, signer, n);
   if (!rules.keepsSlot(n, state)) {
-    raiseSlot(state.missed, signer, n);
+    raiseSlot(state.missedSlots, signer, n);
     return undefined;
   }
   if (n <= state.stable.n) return undefined;
@@ -251,10 +253,10 @@ function admitStatement(
 function updateProposal(
   badger: Badger,
   proposal: Proposal | undefined,
-  act: (one: Proposal) => void,
+  update: (target: Proposal) => void,
 ) {
   if (!proposal || proposal.n <= badger.state.stable.n) return;
-  act(proposal);
+  update(proposal);
   advanceSlot(badger, slotAt(badger.state, proposal.n));
 }
 
@@ -265,21 +267,25 @@ function onAnswer(badger: Badger, answer: JobResult): void {
   const { state, party } = badger;
   const coin = coinNameIn(answer);
   if (coin) {
-    const proposal = proposalAt(state, positionOf(coin.instance));
+    const proposal = proposalAt(state, proposalIdOf(coin.instance));
     return updateProposal(badger, proposal, ({ agreement }) => onCoin(party, agreement, answer));
   }
   switch (answer.type) {
     case 'flipped':
-      return onDrawn(badger, answer.value);
+      return onRandomSeed(badger, answer.value);
     case 'encrypted':
-      return propose(badger, positionIn(answer.body), answer.ciphertext);
+      return propose(badger, proposalIdIn(answer.body), answer.ciphertext);
     case 'decrypted': {
-      const proposal = proposalAt(state, positionIn(answer.body));
-      return updateProposal(badger, proposal, (one) => onDecrypted(badger, one, answer.batch));
+      const proposal = proposalAt(state, proposalIdIn(answer.body));
+      return updateProposal(badger, proposal, (target) =>
+        onDecrypted(badger, target, answer.batch),
+      );
     }
     case 'falseShares': {
-      const proposal = proposalAt(state, positionIn(answer.body as CiphertextLabel));
-      return updateProposal(badger, proposal, (one) => onFalseShares(badger, one, answer.signers));
+      const proposal = proposalAt(state, proposalIdIn(answer.body as CiphertextLabel));
+      return updateProposal(badger, proposal, (target) =>
+        onFalseShares(badger, target, answer.signers),
+      );
     }
   }
 }
@@ -296,7 +302,7 @@ function onStart(badger: Badger, durable: DurableState): void {
   note(badger, { note: 'recovered', stable: state.stable.n, slots: state.slots.size });
   if (!resumeSigning(badger, recovered.stored)) return;
   for (const proposal of [...state.slots.values()].flatMap(({ proposals }) => proposals)) {
-    repeatVotes(badger, proposal, [state.self]);
+    resendVotes(badger, proposal, [state.self]);
     repeatStatements(party, proposal.agreement, [state.self]);
   }
   executeReady(badger);

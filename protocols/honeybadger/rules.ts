@@ -14,7 +14,7 @@ import {
   requestKey,
 } from '#protocols/shared/kit/requests/signed-batch.ts';
 import type { Setting } from './setting.ts';
-import type { BadgerState, Proposal, Slot, ToldPart } from './state.ts';
+import type { BadgerState, Proposal, Slot, ReportedPart } from './state.ts';
 
 export * from '#protocols/shared/kit/agreement/rules.ts';
 export * from '#protocols/shared/slots/rules.ts';
@@ -41,19 +41,19 @@ export function fitsOneBatch(waiting: Batch, { requestsPerSlot, voters }: Settin
  * @param seed a secret random number from the host
  */
 export function drawBatch(waiting: Batch, seed: number, setting: Setting): Batch {
-  const first = waiting.slice(0, setting.requestsPerSlot);
-  const shuffled = first
+  const candidates = waiting.slice(0, setting.requestsPerSlot);
+  const shuffled = candidates
     .map((request) => ({ request, lot: sha256Hex(`${seed} ${requestKey(request)}`) }))
     .toSorted((a, b) => (a.lot < b.lot ? -1 : 1))
     .map(({ request }) => request);
   const drawn: SignedRequest[] = [];
-  for (const { client } of first) {
-    const place = shuffled.findIndex((request) => ownerOf(request.client) === ownerOf(client));
-    const next = shuffled.splice(place, 1);
+  for (const { client } of candidates) {
+    const index = shuffled.findIndex((request) => ownerOf(request.client) === ownerOf(client));
+    const next = shuffled.splice(index, 1);
     if (!fitsOneBatch([...drawn, ...next], setting)) break;
     drawn.push(...next);
   }
-  return first.filter((request) => drawn.includes(request));
+  return candidates.filter((request) => drawn.includes(request));
 }
 
 /** Whether the proposer claims to have a command for this slot (HBR10). Votes and empty batches claim nothing. */
@@ -84,13 +84,16 @@ export function keepsSlot(n: number, { slots, executed }: BadgerState): boolean 
 
 // Reliable broadcast (Bracha, 1987).
 
-/** The digest that at least `needed` replicas have named, or `null`. */
-export function namedBy(needed: number, votes: ReadonlyMap<ReplicaId, string>): string | null {
-  if (votes.size < needed) return null;
+/** The digest that at least `threshold` replicas have named, or `null`. */
+export function digestWithVotes(
+  threshold: number,
+  votes: ReadonlyMap<ReplicaId, string>,
+): string | null {
+  if (votes.size < threshold) return null;
   const counts = new Map<string, number>();
   for (const digest of votes.values()) {
     counts.set(digest, (counts.get(digest) ?? 0) + 1);
-    if (counts.get(digest) === needed) return digest;
+    if (counts.get(digest) === threshold) return digest;
   }
   return null;
 }
@@ -108,15 +111,17 @@ export function mayEcho({ echoed }: Proposal): boolean {
  * This amplification lets all deliver, even if a Byzantine replica has echoed only to some.
  */
 export function readyFor({ echoes, readies }: Proposal, n: number): string | null {
-  return namedBy(byzantineQuorum(n), echoes) ?? namedBy(faultsTolerated(n) + 1, readies);
+  return (
+    digestWithVotes(byzantineQuorum(n), echoes) ?? digestWithVotes(faultsTolerated(n) + 1, readies)
+  );
 }
 
 /**
  * The digest to deliver (Figure 2; HBR2). Of 2f + 1 READY, f + 1 are honest, and make every honest replica send its
  * own.
  */
-export function deliverable({ readies }: Proposal, n: number): string | null {
-  return namedBy(2 * faultsTolerated(n) + 1, readies);
+export function digestToDeliver({ readies }: Proposal, n: number): string | null {
+  return digestWithVotes(2 * faultsTolerated(n) + 1, readies);
 }
 
 // The common subset (Ben-Or, Kelmer and Rabin, 1994).
@@ -125,9 +130,9 @@ export function deliverable({ readies }: Proposal, n: number): string | null {
  * Once n − f agreements have output 1, a replica inputs 0 to the rest (Figure 4; HBR5). n − f deliveries would not be
  * enough: each replica may have delivered different batches, and then too few agreements would output 1.
  */
-export function stopsWaiting({ proposals }: Slot): boolean {
-  const taken = proposals.filter(({ agreement }) => agreement.decided?.value === 1);
-  return taken.length >= proposals.length - faultsTolerated(proposals.length);
+export function mayVoteZero({ proposals }: Slot): boolean {
+  const accepted = proposals.filter(({ agreement }) => agreement.decided?.value === 1);
+  return accepted.length >= proposals.length - faultsTolerated(proposals.length);
 }
 
 /**
@@ -143,17 +148,17 @@ export function subsetOf({ proposals }: Slot): readonly Proposal[] | null {
  * The batches that this replica helps to decrypt (Figure 1, step 3; HBR7). S is fixed by then, so nobody can choose by
  * their content.
  */
-export function releasable({ subset }: Slot): readonly Proposal[] {
+export function decryptableBatches({ subset }: Slot): readonly Proposal[] {
   if (subset === null) return [];
   return subset.every(({ delivered }) => delivered !== null) ? subset : [];
 }
 
 /** The batches of the subset execute in the roster order of their proposers, which all replicas share (HBR8). */
-export function inOrder({ subset }: Slot): readonly Proposal[] {
+export function executionOrder({ subset }: Slot): readonly Proposal[] {
   return subset ?? [];
 }
 
 /** The digest that f + 1 peers report. One of them is honest, and all honest replicas execute the same (HBR14). */
-export function confirmed({ digests }: ToldPart, n: number): string | null {
-  return namedBy(faultsTolerated(n) + 1, digests);
+export function confirmedDigest({ digests }: ReportedPart, n: number): string | null {
+  return digestWithVotes(faultsTolerated(n) + 1, digests);
 }

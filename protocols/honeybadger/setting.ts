@@ -12,7 +12,7 @@ export const realCoins: Switch = {
     'A slot takes twice the messages, three times the delays, and a pairing check for each coin.',
 };
 
-export const inClear: Switch = {
+export const noEncryption: Switch = {
   name: 'no-encryption',
   title: 'No encryption',
   gives: 'Batches travel as they are: one message delay less, and nothing to decrypt.',
@@ -43,7 +43,7 @@ export function settingOf(
     checkpointEvery,
     window: 2 * checkpointEvery,
     requestsPerSlot: options.requestsPerSlot ?? limits.requestsPerMessageMax,
-    encrypts: !switches.includes(inClear.name),
+    encrypts: !switches.includes(noEncryption.name),
     fixesCoins: !switches.includes(realCoins.name),
   };
 }

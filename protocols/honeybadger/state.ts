@@ -15,15 +15,15 @@ import type { BadgerNote } from './events.ts';
 import {
   instanceOf,
   type BadgerMessage,
-  type Executed,
+  type ExecutedReport,
   type Payload,
-  type Position,
+  type ProposalId,
 } from './messages.ts';
 import type { Rules } from './rules.ts';
 import type { Setting } from './setting.ts';
 
 /** The content of a VAL. */
-export interface Held {
+export interface SignedPayload {
   readonly digest: string;
   readonly payload: Payload;
   /** The proposer's signature. A replica stores its own batch unsigned, and its host signs each copy that it sends. */
@@ -31,28 +31,28 @@ export interface Held {
 }
 
 /** The batch of one proposer in one slot: its broadcast, the agreement about it, and its decryption. */
-export interface Proposal extends Position {
+export interface Proposal extends ProposalId {
   /** Durable. The batch that this replica has echoed, or proposed if it is the proposer. */
-  echoed: Held | null;
+  echoed: SignedPayload | null;
   /** Whether the proposer has said in a STATUS that requests wait for this slot (HBR10). */
   hasRequests: boolean;
   /** Durable. The digest of its READY. */
-  readied: string | null;
+  readyDigest: string | null;
   /** The digest in each signer's first ECHO. This replica's own counts once it is durable (K4). */
   readonly echoes: Map<ReplicaId, string>;
   readonly readies: Map<ReplicaId, string>;
   /** The replicas that it has asked for their batch (HBR3), and why. */
-  readonly asked: Map<ReplicaId, 'to compare' | 'to deliver'>;
+  readonly askedPeers: Map<ReplicaId, 'to compare' | 'to deliver'>;
   /** The output of the broadcast. It never changes. */
-  delivered: Held | null;
+  delivered: SignedPayload | null;
   /** Decides whether the batch is in the subset. It outputs 1 only if an honest replica has delivered it (HBI3). */
   agreement: Agreement;
   /** Whether this replica has released its decryption share. */
-  isReleased: boolean;
+  isShareSent: boolean;
   /** Each signer's first decryption share; `null` if that share was invalid. */
   readonly shares: Map<ReplicaId, Signed<CiphertextLabel> | null>;
   /** The decrypted requests; `asked` while the host decrypts them. */
-  opened: Batch | 'asked' | null;
+  decrypted: Batch | 'asked' | null;
 }
 
 /** One run of the common subset protocol. The paper calls it an epoch. */
@@ -63,7 +63,7 @@ export interface Slot {
   /** The proposals whose broadcast has delivered, in the order of their delivery here. */
   readonly delivered: Proposal[];
   /** Its own batch; `drawing` while the host draws a random number for it. */
-  own: Batch | 'drawing' | null;
+  ownBatch: Batch | 'drawing' | null;
   /** The common subset S, in the order of the roster; `null` until all agreements have an output (HBR6). */
   subset: readonly Proposal[] | null;
   /** Durable. The requests that this slot executed, in order. */
@@ -71,13 +71,13 @@ export interface Slot {
 }
 
 /** The messages that report a slot's requests. They carry no proof, so f + 1 replicas must send the same (HBR14). */
-export type Decision = readonly Executed[];
+export type Decision = readonly ExecutedReport[];
 
 /** The peers' reports about one part of a slot that this replica has not executed (HBR14). */
-export interface ToldPart {
+export interface ReportedPart {
   /** The digest of each sender's first report. */
   readonly digests: Map<ReplicaId, string>;
-  confirmed: Executed | null;
+  confirmed: ExecutedReport | null;
 }
 
 export interface BadgerState extends SlotState<Decision> {
@@ -85,29 +85,29 @@ export interface BadgerState extends SlotState<Decision> {
   /** The slots from the stable checkpoint up to `executed + 2`, and any recovered from disk. */
   readonly slots: Map<number, Slot>;
   /** The highest slot that each peer has reported. A false report harms only its sender. */
-  readonly heard: Map<ReplicaId, number>;
+  readonly peerSlots: Map<ReplicaId, number>;
   /** For each peer, the highest slot for which this replica has missed or dropped its messages (HBR12). */
-  readonly missed: Map<ReplicaId, number>;
+  readonly missedSlots: Map<ReplicaId, number>;
   /** The progress when the retransmission timer was set; `null` if it does not run (HBR12). */
   progressAtTimer: string | null;
   /** How often in a row the retransmission timer expired without progress. */
   idleTimeouts: number;
 
   /** The peers' reports of missed slots, by slot and part, up to `limits.slotsPerAnswerMax` slots after `executed`. */
-  readonly told: Map<number, (ToldPart | undefined)[]>;
+  readonly reports: Map<number, (ReportedPart | undefined)[]>;
   /** The requests of slots after `executed`, from f + 1 others or from the disk. */
-  readonly learned: Map<number, Batch>;
+  readonly learnedBatches: Map<number, Batch>;
   /** `executed` when this replica last asked because it was behind; `null`: it may ask at once. */
-  askedAt: number | null;
+  lastAskedSlot: number | null;
   /** The replicas that are behind and get each new slot, and for how many more periods (HBR14). */
-  readonly followers: Map<ReplicaId, number>;
+  readonly subscribers: Map<ReplicaId, number>;
 
   /** For each peer, how many slots it has requested that stayed empty, since its last command (HBR15). */
   readonly emptySlots: Map<ReplicaId, number>;
   /** The rate-limited peers, with the periods that remain. This replica begins no slot at their request. */
   readonly pauses: Map<ReplicaId, number>;
   /** For the requests of its last batch that still wait: how often in a row they were left out (HBR16). */
-  leftOut: ReadonlyMap<string, number>;
+  omissionCounts: ReadonlyMap<string, number>;
 }
 
 export type BadgerEffect = Effect<BadgerMessage, BadgerNote>;
@@ -125,17 +125,17 @@ export interface Badger extends SlotsCore<Decision> {
 export function initialState(self: ReplicaId, setting: Setting): BadgerState {
   return {
     slots: new Map(),
-    heard: new Map(),
-    missed: new Map(),
+    peerSlots: new Map(),
+    missedSlots: new Map(),
     progressAtTimer: null,
     idleTimeouts: 0,
-    told: new Map(),
-    learned: new Map(),
-    askedAt: null,
-    followers: new Map(),
+    reports: new Map(),
+    learnedBatches: new Map(),
+    lastAskedSlot: null,
+    subscribers: new Map(),
     emptySlots: new Map(),
     pauses: new Map(),
-    leftOut: new Map(),
+    omissionCounts: new Map(),
     ...initialSlotState<Decision>(self, setting),
     setting,
   };
@@ -151,42 +151,42 @@ export function slotAt({ slots, setting }: BadgerState, n: number): Slot {
   return slot;
 }
 
-function newProposal(position: Position): Proposal {
+function newProposal(position: ProposalId): Proposal {
   return {
     n: position.n,
     proposer: position.proposer,
     echoed: null,
     hasRequests: false,
-    readied: null,
+    readyDigest: null,
     echoes: new Map(),
     readies: new Map(),
-    asked: new Map(),
+    askedPeers: new Map(),
     delivered: null,
     agreement: newAgreement(instanceOf(position)),
-    isReleased: false,
+    isShareSent: false,
     shares: new Map(),
-    opened: null,
+    decrypted: null,
   };
 }
 
-export const proposalAt = ({ slots }: BadgerState, at: Position): Proposal | undefined =>
-  slots.get(at.n)?.proposals[at.proposer];
+export const proposalAt = ({ slots }: BadgerState, id: ProposalId): Proposal | undefined =>
+  slots.get(id.n)?.proposals[id.proposer];
 
-export const proposerOf = ({ setting }: BadgerState, { proposer }: Position): ReplicaId =>
+export const proposerOf = ({ setting }: BadgerState, { proposer }: ProposalId): ReplicaId =>
   setting.voters[proposer] as ReplicaId;
 
 /** Whether the value is a batch, and not a placeholder for one that the host still draws or decrypts. */
 export const isBatch = (batch: Batch | string | null): batch is Batch => Array.isArray(batch);
 
-export const placeOf = ({ self, setting }: BadgerState): number => setting.voters.indexOf(self);
+export const ownIndex = ({ self, setting }: BadgerState): number => setting.voters.indexOf(self);
 
 /** Whether this replica has missed messages for slot `n` or later from f + 1 peers, of which one is honest. */
-export function hasMissed({ missed, setting }: BadgerState, n: number): boolean {
-  return [...missed.values()].filter((last) => last >= n).length >= weakQuorumOf(setting);
+export function hasMissed({ missedSlots, setting }: BadgerState, n: number): boolean {
+  return [...missedSlots.values()].filter((last) => last >= n).length >= weakQuorumOf(setting);
 }
 
-export function note({ effects }: Badger, told: BadgerNote): void {
-  effects.push({ type: 'note', note: told });
+export function note({ effects }: Badger, content: BadgerNote): void {
+  effects.push({ type: 'note', note: content });
 }
 
 export function send({ effects }: Badger, to: readonly ReplicaId[], message: BadgerMessage): void {

@@ -22,7 +22,7 @@ import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
 import { historyOf } from '#protocols/shared/slots/execution.ts';
 import { voters } from '#protocols/shared/slots/messages.ts';
 import { summarizeSlotMessage } from '#protocols/shared/slots/summary.ts';
-import { type BadgerMessage, isSealed, positionOf } from './messages.ts';
+import { type BadgerMessage, isEncrypted, proposalIdOf } from './messages.ts';
 import type { BadgerState, Proposal } from './state.ts';
 
 const bit = v.nullable(v.picklist([0, 1]));
@@ -88,18 +88,20 @@ export function summarize(state: Readonly<BadgerState>): ReplicaSummary {
 /** The number of votes for the most frequent digest. */
 function largestCount(votes: ReadonlyMap<ReplicaId, string>): number {
   const digests = [...votes.values()];
-  const sizes = [...new Set(digests)].map((one) => digests.filter((other) => other === one).length);
+  const sizes = [...new Set(digests)].map(
+    (digest) => digests.filter((other) => other === digest).length,
+  );
   return Math.max(0, ...sizes);
 }
 
 function summarizeProposal(proposal: Proposal): ProposalSummary {
-  const { echoed, delivered, agreement, opened } = proposal;
-  const held = delivered ?? echoed;
-  const readable = held && !isSealed(held.payload) ? held.payload : opened;
+  const { echoed, delivered, agreement, decrypted } = proposal;
+  const batch = delivered ?? echoed;
+  const readable = batch && !isEncrypted(batch.payload) ? batch.payload : decrypted;
   const [first] = agreement.said;
   return {
-    digest: shortDigest(held?.digest ?? ''),
-    isReceived: held !== null && held.digest === echoed?.digest,
+    digest: shortDigest(batch?.digest ?? ''),
+    isReceived: batch !== null && batch.digest === echoed?.digest,
     echoes: largestCount(proposal.echoes),
     readies: largestCount(proposal.readies),
     isDelivered: delivered !== null,
@@ -107,7 +109,7 @@ function summarizeProposal(proposal: Proposal): ProposalSummary {
     round: agreement.round,
     output: agreement.decided?.value ?? null,
     shares: [...proposal.shares.values()].filter((share) => share !== null).length,
-    isSealed: held !== null && isSealed(held.payload),
+    isSealed: batch !== null && isEncrypted(batch.payload),
     batch: readable === null || readable === 'asked' ? null : summarizeBatch(readable),
   };
 }
@@ -125,7 +127,7 @@ export function summarizeMessage(message: BadgerMessage): MessageSummary {
     case 'CONF':
     case 'COIN':
     case 'DECIDED': {
-      const { n } = positionOf(message.statement.body.instance);
+      const { n } = proposalIdOf(message.statement.body.instance);
       return { name, term: n, shape: 'granted', heavy: true };
     }
     case 'SHARES':
@@ -156,17 +158,17 @@ export function messagesPerSlot(
   rounds: number,
   coins: number,
 ): MessageCounts<BadgerMessage> {
-  const once = n * (n - 1);
-  const forEach = n * n * (n - 1);
+  const allToAll = n * (n - 1);
+  const allInstances = n * n * (n - 1);
   return {
-    VAL: once,
-    ECHO: forEach,
-    READY: forEach,
-    BVAL: rounds * forEach,
-    AUX: rounds * forEach,
-    ...(coins > 0 && { CONF: coins * forEach, COIN: coins * forEach }),
-    DECIDED: forEach,
-    SHARES: once,
+    VAL: allToAll,
+    ECHO: allInstances,
+    READY: allInstances,
+    BVAL: rounds * allInstances,
+    AUX: rounds * allInstances,
+    ...(coins > 0 && { CONF: coins * allInstances, COIN: coins * allInstances }),
+    DECIDED: allInstances,
+    SHARES: allToAll,
   };
 }
 
@@ -174,13 +176,13 @@ const kinds = Object.keys(messagesPerSlot(1, 1, 1));
 
 /** Classifies messages for counting. A statement that answers a STATUS or a fetch counts as a retransmission. */
 function sorter(): CountSorter<BadgerMessage> {
-  let isAsked = false;
+  let isResponse = false;
   return {
     begin(cause) {
-      isAsked = cause?.message.type === 'STATUS' || cause?.message.type === 'FETCH-BATCH';
+      isResponse = cause?.message.type === 'STATUS' || cause?.message.type === 'FETCH-BATCH';
     },
     sort(_, { type }) {
-      if (kinds.includes(type)) return isAsked ? 'again' : type;
+      if (kinds.includes(type)) return isResponse ? 'again' : type;
       return type === 'CHECKPOINT' ? 'checkpoint' : 'help';
     },
   };

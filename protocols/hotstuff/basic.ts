@@ -30,8 +30,8 @@ export function committedBy(certified: Node, phase: Phase): Node | null {
 
 /** Prepare phase: a leader waits for n − f NEW-VIEWs. The leader of view 1 waits for none. */
 export function mayPropose({ view, newViews, setting }: HotStuffState): boolean {
-  const heard = [...newViews.values()].filter((entered) => entered === view);
-  return view === 1 || heard.length >= quorumOf(setting);
+  const senders = [...newViews.values()].filter((entered) => entered === view);
+  return view === 1 || senders.length >= quorumOf(setting);
 }
 
 /** Whether a block with commands was prepared in a view that failed, and is not committed yet. */

@@ -28,7 +28,7 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import { statementBytesMax, bytesOfBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { firstThatFit, sizeOf } from '#protocols/shared/kit/answer-sizes.ts';
 import { awaitAnswer, type Probe, takeProbe } from '#protocols/shared/kit/probes.ts';
-import { digestOf, type Node, saidIn } from './certificates.ts';
+import { digestOf, type Node, voteBodies } from './certificates.ts';
 import { makeStable, keepDigest } from './execution.ts';
 import { installWrites } from './durable.ts';
 import type {
@@ -39,18 +39,18 @@ import type {
   Certificate,
   Block,
 } from './messages.ts';
-import { addBlock, isOfPhase, onCertified } from './ordering.ts';
+import { addBlock, isValidQC, onCertified } from './ordering.ts';
 import { type Snapshot, parseState } from './setting.ts';
 import {
   type HotStuff,
   send,
   note,
-  type Fetching,
-  findHelper,
+  type BlockFetch,
+  pickFetchPeer,
   type StableCheckpoint,
-  findHead,
-  missingIn,
-  nextHelper,
+  updateHead,
+  missingBlockQC,
+  nextFetchPeer,
   type OfferedCheckpoint,
   othersThan,
 } from './state.ts';
@@ -72,7 +72,10 @@ function offerStable(hotStuff: HotStuff, to: ReplicaId, above: number): void {
 }
 
 function stateAbove({ state }: HotStuff, above: number): StableCheckpoint | null {
-  return [state.offered, state.stable].find((held) => held && held.height > above) ?? null;
+  return (
+    [state.offered, state.stable].find((checkpoint) => checkpoint && checkpoint.height > above) ??
+    null
+  );
 }
 
 /**
@@ -93,14 +96,14 @@ export function onStable(
   if (height <= committed.height || !admitOffer(fetching.downloads, from, height)) return;
   const isProven =
     certificate.block === digestOf(block, state.setting) &&
-    isOfPhase(hotStuff, certificate, rules.phases[0]);
+    isValidQC(hotStuff, certificate, rules.phases[0]);
   if (!isProven) return note(hotStuff, { note: 'stateRefused', height, from });
   fetching.offers.set(from, { ...checkpoint, block, certificate });
   send(hotStuff, [from], { type: 'FETCH-STATE', height, pieces: [] });
 }
 
-function askForPieces(hotStuff: HotStuff, questions: readonly PieceQuestion[]): void {
-  for (const { to, checkpoint, pieces } of questions) {
+function requestChunks(hotStuff: HotStuff, requests: readonly PieceQuestion[]): void {
+  for (const { to, checkpoint, pieces } of requests) {
     send(hotStuff, [to], { type: 'FETCH-STATE', height: checkpoint, pieces });
   }
 }
@@ -112,7 +115,7 @@ export function onFetchState(
   { height, pieces }: FetchState,
 ): void {
   const { state } = hotStuff;
-  const offer = [state.offered, state.stable].find((held) => held?.height === height);
+  const offer = [state.offered, state.stable].find((checkpoint) => checkpoint?.height === height);
   if (!offer) return offerStable(hotStuff, from, height);
   state.offered ??= offer;
   const { snapshot } = offer;
@@ -141,14 +144,14 @@ export function onStatePieces(
   if (!fetching || proof?.height !== height) return;
   fetching.offers.delete(from);
   if (height <= committed.height) return;
-  if (!rules.isVouchedFor(pieceDigests, proof)) {
+  if (!rules.matchesCheckpoint(pieceDigests, proof)) {
     return note(hotStuff, { note: 'stateRefused', height, from });
   }
   const { downloads } = fetching;
   if (!isFetching(downloads, height)) note(hotStuff, { note: 'stateFetched', height, from });
   const offer = { checkpoint: height, proof, pieceDigests };
   const own = stable?.snapshot ?? null;
-  askForPieces(hotStuff, takeOffer(downloads, { from, offer, others: othersThan(state), own }));
+  requestChunks(hotStuff, takeOffer(downloads, { from, offer, others: othersThan(state), own }));
 }
 
 /**
@@ -169,14 +172,14 @@ export function onStateData(
     case 'false':
       return note(hotStuff, { note: 'stateRefused', height, from });
     case 'incomplete':
-      return askForPieces(hotStuff, outcome.questions);
+      return requestChunks(hotStuff, outcome.questions);
     case 'whole':
-      state.helper = fastestSource(downloads, state.setting.voters) ?? state.helper;
+      state.fetchPeer = fastestSource(downloads, state.setting.voters) ?? state.fetchPeer;
       dropDownloadsUpTo(downloads, height);
-      install(hotStuff, outcome.proof, outcome.state, from);
+      installState(hotStuff, outcome.proof, outcome.state, from);
       fetching.failures = 0;
       fetching.takesState = false;
-      beginTurn(hotStuff, fetching, findHelper(state));
+      switchPeer(hotStuff, fetching, pickFetchPeer(state));
       return askForBlocks(hotStuff, fetching, state.committed.height);
   }
 }
@@ -185,14 +188,14 @@ export function onStateData(
  * Installs everything in one step, on the disk too. After an earlier crash the old state is intact, and fetching starts
  * again.
  */
-function install(
+function installState(
   hotStuff: HotStuff,
   offer: OfferedCheckpoint,
-  whole: Pieces,
+  chunks: Pieces,
   from: ReplicaId,
 ): void {
   const { height, digest } = offer;
-  const snapshot = { height, digest, ...whole };
+  const snapshot = { height, digest, ...chunks };
   if (!restoreState(hotStuff, snapshot)) return;
   const stable: StableCheckpoint = { ...offer, snapshot };
   makeStable(hotStuff, stable);
@@ -203,28 +206,28 @@ function install(
 /** Restores `snapshot`, whose block becomes the root of the tree. Returns `false` if the snapshot is malformed. */
 export function restoreState(hotStuff: HotStuff, snapshot: Snapshot): boolean {
   const { state, rules, context, effects } = hotStuff;
-  const read = parseState(snapshot);
-  if (!read) return false;
-  const { block: digest, height, view, justifyView, commandHeight, index } = read;
+  const parsed = parseState(snapshot);
+  if (!parsed) return false;
+  const { block: digest, height, view, justifyView, commandHeight, index } = parsed;
   const { service } = context;
   const wasStopped = service.stopped;
-  service.resume(read.service);
+  service.resume(parsed.service);
   const root = { digest, view, height, justifyView, commandHeight };
   state.offered = null;
   state.root = { ...root, block: null, parent: null, committedHeight: height };
   state.committed = state.root;
   state.nodes.clear();
   state.nodes.set(digest, state.root);
-  findHead(state);
+  updateHead(state);
   state.index = index;
-  state.fruitlessViews = rules.fruitlessAfterCommit(state);
+  state.failedViews = rules.failuresAfterCommit(state);
   keepDigest(state, snapshot);
   effects.push({ type: 'restore', index });
   if (state.head) onCertified(hotStuff, state.head, state.highQC);
   state.requests.deleteAnswered(service);
-  if (read.service.stoppedAt !== null && !wasStopped) {
-    const at = read.service.stoppedAt;
-    note(hotStuff, { note: 'epochEnded', index: at, digest: service.digest() });
+  if (parsed.service.stoppedAt !== null && !wasStopped) {
+    const stopIndex = parsed.service.stoppedAt;
+    note(hotStuff, { note: 'epochEnded', index: stopIndex, digest: service.digest() });
   }
   return true;
 }
@@ -238,7 +241,7 @@ export function restoreState(hotStuff: HotStuff, snapshot: Snapshot): boolean {
 export function updateFetch(hotStuff: HotStuff): void {
   const { state } = hotStuff;
   const { fetching, committed } = state;
-  const missing = state.stopped === null ? missingIn(state) : null;
+  const missing = state.stopped === null ? missingBlockQC(state) : null;
   if (!missing) {
     if (fetching) endTurns(hotStuff, state.turns);
     state.fetching = null;
@@ -249,74 +252,78 @@ export function updateFetch(hotStuff: HotStuff): void {
     block: missing.block,
     above: committed.height,
     failures: 0,
-    reached: null,
+    reachedHeight: null,
     takesState: true,
-    piecesAtTurn: 0,
+    chunksAtStart: 0,
     offers: new Map(),
     downloads: noDownloads(),
   };
-  beginTurn(hotStuff, state.fetching, findHelper(state));
+  switchPeer(hotStuff, state.fetching, pickFetchPeer(state));
   askForBlocks(hotStuff, state.fetching, committed.height);
 }
 
-function beginTurn(hotStuff: HotStuff, fetching: Fetching, helper: ReplicaId): void {
+function switchPeer(hotStuff: HotStuff, fetching: BlockFetch, peer: ReplicaId): void {
   const { state } = hotStuff;
-  state.helper = helper;
-  fetching.piecesAtTurn = downloadProgress(fetching.downloads, state.setting.voters);
+  state.fetchPeer = peer;
+  fetching.chunksAtStart = downloadProgress(fetching.downloads, state.setting.voters);
   startTurn(hotStuff, state.turns);
 }
 
 /** Requests blocks even during a state transfer: perhaps only a Byzantine replica offers that state. */
-function askForBlocks(hotStuff: HotStuff, fetching: Fetching, above: number): void {
+function askForBlocks(hotStuff: HotStuff, fetching: BlockFetch, above: number): void {
   const { state } = hotStuff;
-  const missing = missingIn(state);
+  const missing = missingBlockQC(state);
   if (!missing) return;
   const { block } = missing;
   fetching.block = block;
   fetching.above = above;
-  fetching.reached = null;
-  state.helper = findHelper(state);
-  if (hasGiven(fetching.downloads, state.helper)) return;
-  note(hotStuff, { note: 'blocksFetched', from: state.helper, height: above });
+  fetching.reachedHeight = null;
+  state.fetchPeer = pickFetchPeer(state);
+  if (hasGiven(fetching.downloads, state.fetchPeer)) return;
+  note(hotStuff, { note: 'blocksFetched', from: state.fetchPeer, height: above });
   const { takesState } = fetching;
-  send(hotStuff, [state.helper], {
+  send(hotStuff, [state.fetchPeer], {
     type: 'FETCH',
     block,
     above,
     size: state.turns.size,
     takesState,
   });
-  awaitAnswer(hotStuff, state.turns, state.helper);
+  awaitAnswer(hotStuff, state.turns, state.fetchPeer);
 }
 
 /** Moves on to the next peer, and requests outstanding chunks again. Our addition (C13, K23). */
 export function onFetchTimeout(hotStuff: HotStuff): void {
   const { fetching, turns } = hotStuff.state;
   if (!fetching) return;
-  askForPieces(hotStuff, askAfterTimeout(fetching.downloads));
+  requestChunks(hotStuff, askAfterTimeout(fetching.downloads));
   if (extendTurn(hotStuff, turns)) return;
-  if (!hasNewPieces(hotStuff, fetching)) backOff(hotStuff, turns);
-  askNextHelper(hotStuff, fetching);
+  if (!hasNewChunks(hotStuff, fetching)) backOff(hotStuff, turns);
+  askNextPeer(hotStuff, fetching);
 }
 
 /** Asks the next peer at once if a probe shows a lost response, except during a state transfer. Our addition (K24). */
 export function onProbe(hotStuff: HotStuff, from: ReplicaId, probe: Probe): void {
   const { fetching, turns } = hotStuff.state;
   const isLost = takeProbe(hotStuff, turns, from, probe);
-  if (isLost && fetching && isIdle(fetching.downloads)) askNextHelper(hotStuff, fetching);
+  if (isLost && fetching && isIdle(fetching.downloads)) askNextPeer(hotStuff, fetching);
 }
 
 /** The missing block may be on another branch, so each further failure asks from a lower height (C13). */
-function askNextHelper(hotStuff: HotStuff, fetching: Fetching): void {
+function askNextPeer(hotStuff: HotStuff, fetching: BlockFetch): void {
   const { state } = hotStuff;
-  const lower = fetching.above - Math.floor(2 ** (fetching.failures - 1));
-  if (!hasNewPieces(hotStuff, fetching)) fetching.failures++;
-  beginTurn(hotStuff, fetching, nextHelper(state));
-  askForBlocks(hotStuff, fetching, Math.max(state.committed.height, fetching.reached ?? lower));
+  const lowerHeight = fetching.above - Math.floor(2 ** (fetching.failures - 1));
+  if (!hasNewChunks(hotStuff, fetching)) fetching.failures++;
+  switchPeer(hotStuff, fetching, nextFetchPeer(state));
+  askForBlocks(
+    hotStuff,
+    fetching,
+    Math.max(state.committed.height, fetching.reachedHeight ?? lowerHeight),
+  );
 }
 
-function hasNewPieces({ state }: HotStuff, { downloads, piecesAtTurn }: Fetching): boolean {
-  return downloadProgress(downloads, state.setting.voters) > piecesAtTurn;
+function hasNewChunks({ state }: HotStuff, { downloads, chunksAtStart }: BlockFetch): boolean {
+  return downloadProgress(downloads, state.setting.voters) > chunksAtStart;
 }
 
 /**
@@ -357,7 +364,7 @@ export function onFetch(
 
 /** An upper bound for the size of a block in a message. */
 function bytesOfBlock({ batch, justify }: Block): number {
-  return bytesOfBatch(batch) + saidIn(justify).length * statementBytesMax;
+  return bytesOfBatch(batch) + voteBodies(justify).length * statementBytesMax;
 }
 
 /** The blocks above `height` up to `tip`, lowest first, as far as they are kept. */
@@ -382,29 +389,29 @@ export function onBlocks(
   const { state, rules } = hotStuff;
   const { fetching } = state;
   if (!fetching) return;
-  const isProof = (qc: Certificate | null, digest: string): boolean =>
-    qc?.block === digest && isOfPhase(hotStuff, qc, rules.phases[0]);
+  const certifies = (qc: Certificate | null, digest: string): boolean =>
+    qc?.block === digest && isValidQC(hotStuff, qc, rules.phases[0]);
   let last: Node | null = null;
   const added: Block[] = [];
   for (const [i, block] of blocks.entries()) {
     const digest = digestOf(block, state.setting);
     const parent = state.nodes.get(block.justify.block);
-    if (!parent || !isProof(block.justify, parent.digest)) break;
+    if (!parent || !certifies(block.justify, parent.digest)) break;
     if (block.height !== parent.height + 1 || block.view <= parent.view) break;
     const certificate = blocks[i + 1]?.justify ?? lastQC;
-    if (digest !== fetching.block && !isProof(certificate, digest)) break;
+    if (digest !== fetching.block && !certifies(certificate, digest)) break;
     if (!state.nodes.has(digest)) added.push(block);
     last = addBlock(hotStuff, block, { parent, digest });
   }
   if (!last) return note(hotStuff, { note: 'blocksRefused', from });
   if (added.length > 0) {
     fetching.failures = 0;
-    fetching.reached = last.height;
+    fetching.reachedHeight = last.height;
   }
   // A response to an older request triggers no new one: two requests in flight would fetch each block twice (K24).
   const isAwaited = blocks[0]?.height === fetching.above + 1;
-  if (!isAwaited || !missingIn(state)) return;
+  if (!isAwaited || !missingBlockQC(state)) return;
   countAnswer(state.turns, sizeOf(added));
-  if (state.turns.isEnding) beginTurn(hotStuff, fetching, nextHelper(state));
-  askForBlocks(hotStuff, fetching, Math.max(last.height, fetching.reached ?? 0));
+  if (state.turns.isEnding) switchPeer(hotStuff, fetching, nextFetchPeer(state));
+  askForBlocks(hotStuff, fetching, Math.max(last.height, fetching.reachedHeight ?? 0));
 }

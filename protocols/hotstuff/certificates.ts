@@ -29,23 +29,23 @@ import type { Setting } from './setting.ts';
 
 // The votes in a certificate, in either form: a list, or an aggregate.
 
-type Forming = Pick<Setting, 'voters' | 'certificates'>;
+type CertificateSetting = Pick<Setting, 'voters' | 'certificates'>;
 
 export function isAggregated(votes: CertifyingVotes): votes is Aggregate<Vote> {
   return !Array.isArray(votes);
 }
 
 /** The bodies of a certificate's votes: all equal in a valid certificate, none in the genesis certificate. */
-export function saidIn({ votes }: Pick<Certificate, 'votes'>): readonly Vote[] {
+export function voteBodies({ votes }: Pick<Certificate, 'votes'>): readonly Vote[] {
   return isAggregated(votes) ? [votes.body] : votes.map(({ body }) => body);
 }
 
 /** The body that all these votes share; `null` if they differ or there are none. */
-export function agreedIn(votes: CertifyingVotes): Vote | null {
+export function commonVote(votes: CertifyingVotes): Vote | null {
   if (isAggregated(votes)) return votes.body;
   const first = votes[0]?.body;
   if (!first) return null;
-  for (const { body } of votes) if (!countTogether(body, first)) return null;
+  for (const { body } of votes) if (!votesMatch(body, first)) return null;
   return first;
 }
 
@@ -63,35 +63,38 @@ export function signersOf(
 }
 
 /** The signers of these votes as a bitmap: bit i stands for the i-th voter. */
-export function signersIn(votes: CertifyingVotes, setting: Pick<Setting, 'places'>): number {
-  return isAggregated(votes) ? votes.signers : signersAmong(votes, setting);
+export function signerBitmap(votes: CertifyingVotes, setting: Pick<Setting, 'places'>): number {
+  return isAggregated(votes) ? votes.signers : bitmapOf(votes, setting);
 }
 
 /** The signers as a bitmap (K10). 0 if any signer is not a voter or signed twice: then none of them counts. */
-export function signersAmong(
+export function bitmapOf(
   statements: readonly Signed[],
-  { places }: Pick<Setting, 'places'>,
+  { voterIndex }: Pick<Setting, 'places'>,
 ): number {
   let signers = 0;
   for (const { signer } of statements) {
-    const place = places.get(signer);
-    if (place === undefined || ((signers >>> place) & 1) === 1) return 0;
-    signers |= 1 << place;
+    const index = voterIndex.get(signer);
+    if (index === undefined || ((signers >>> index) & 1) === 1) return 0;
+    signers |= 1 << index;
   }
   return signers;
 }
 
 /** Whether a certificate is a list or an aggregate, as the epoch demands. The host checks only its signatures. */
-export function isInForm(
+export function hasEpochForm(
   { votes }: Pick<Certificate, 'votes'>,
-  { voters, certificates }: Forming,
+  { voters, certificates }: CertificateSetting,
 ): boolean {
   if (isAggregated(votes)) return certificates === 'aggregate' && isBitmap(votes.signers, voters);
   return certificates === 'list';
 }
 
 /** Whether a vote has the right form: it must carry a BLS share exactly if certificates are aggregates. */
-export function isCountable({ share }: Signed<Vote>, { certificates }: Forming): boolean {
+export function isCountable(
+  { share }: Signed<Vote>,
+  { certificates }: CertificateSetting,
+): boolean {
   return (share !== undefined) === (certificates === 'aggregate');
 }
 
@@ -99,7 +102,7 @@ export function isCountable({ share }: Signed<Vote>, { certificates }: Forming):
 export function countableVote(
   self: ReplicaId,
   vote: Vote,
-  { certificates }: Forming,
+  { certificates }: CertificateSetting,
 ): Signed<Vote> {
   return certificates === 'aggregate' ? sayWithShare(self, vote) : toBeSigned(self, vote);
 }
@@ -109,7 +112,7 @@ export function countableVote(
 export type Votes = Statements<HotStuffStatement>;
 
 /** The commit rule of one variant, in terms of votes alone. */
-export interface Chain {
+export interface CommitRule {
   /**
    * How many certificates of consecutive views are needed to commit. 1 if views have phases: the last phase commits.
    */
@@ -119,21 +122,21 @@ export interface Chain {
 }
 
 /** Three certified blocks of consecutive views commit the lowest (C6). */
-export const threeChain: Chain = {
+export const threeChain: CommitRule = {
   length: 3,
   committedView: ({ view, justifyView, lockView }) =>
     lockView > 0 && justifyView === view - 1 && lockView === view - 2 ? lockView : null,
 };
 
 /** Two certified blocks of consecutive views commit the lower one (C10). */
-export const twoChain: Chain = {
+export const twoChain: CommitRule = {
   length: 2,
   committedView: ({ view, justifyView }) =>
     justifyView > 0 && justifyView === view - 1 ? justifyView : null,
 };
 
 /** The commit certificate commits its own block (Algorithm 2, decide phase). */
-export const phased: Chain = {
+export const threePhase: CommitRule = {
   length: 1,
   committedView: ({ phase, view }) => (phase === 'commit' ? view : null),
 };
@@ -149,15 +152,15 @@ export function certificateProblem(votes: Votes, { voters }: VerificationContext
     if (!voters.includes(signer)) return 'a signer is not on the roster';
     signers.add(signer);
   }
-  const needed = byzantineQuorum(voters.length);
-  return signers.size < needed ? `${signers.size} signers, and it takes ${needed}` : null;
+  const threshold = byzantineQuorum(voters.length);
+  return signers.size < threshold ? `${signers.size} signers, and it takes ${threshold}` : null;
 }
 
 /**
  * Two certificates conflict if they certify different blocks in one view and phase, or if the later one does not extend
  * the block that the earlier one commits (CI2, CI7).
  */
-export function conflictOf(chain: Chain, first: Votes, second: Votes): string | null {
+export function conflictOf(chain: CommitRule, first: Votes, second: Votes): string | null {
   const a = voteOf(first);
   const b = voteOf(second);
   if (!a || !b) return null;
@@ -175,7 +178,7 @@ export function conflictOf(chain: Chain, first: Votes, second: Votes): string | 
  * earlier commit is of view c. Then the other branch has a different block of view c, or it skips view c.
  */
 export function decisionOf(
-  chain: Chain,
+  chain: CommitRule,
   certificates: readonly Votes[],
   { digest }: SlotDigest,
 ): readonly Votes[] {
@@ -185,9 +188,9 @@ export function decisionOf(
   if (executed === undefined) return [];
   while (level.length > 0) {
     decision.push(...level);
-    const said = level.flatMap((votes) => voteOf(votes) ?? []);
-    if (said.some((vote) => (chain.committedView(vote) ?? 0) >= executed)) break;
-    const views = new Set(said.map(({ view }) => view));
+    const bodies = level.flatMap((votes) => voteOf(votes) ?? []);
+    if (bodies.some((vote) => (chain.committedView(vote) ?? 0) >= executed)) break;
+    const views = new Set(bodies.map(({ view }) => view));
     level = certificates.filter((votes) => {
       return views.has(voteOf(votes)?.justifyView ?? 0) && !decision.includes(votes);
     });
@@ -196,12 +199,12 @@ export function decisionOf(
 }
 
 /** A key that is equal for all votes that can form one certificate. */
-export function decidedBy({ phase, view, block, justifyView, lockView }: Vote): string {
+export function tallyKey({ phase, view, block, justifyView, lockView }: Vote): string {
   return `${phase} ${view} ${block} ${justifyView} ${lockView}`;
 }
 
-/** Whether both votes have the same key ({@link decidedBy}). */
-export function countTogether(a: Vote, b: Vote): boolean {
+/** Whether both votes have the same key ({@link tallyKey}). */
+export function votesMatch(a: Vote, b: Vote): boolean {
   if (a.phase !== b.phase || a.view !== b.view || a.block !== b.block) return false;
   return a.justifyView === b.justifyView && a.lockView === b.lockView;
 }
@@ -228,8 +231,8 @@ export function digestOf(block: Block, roster: Roster): string {
 let lastDigester = digesterFor(null);
 
 function digesterFor(checkpoint: Checkpoint | null) {
-  const named = checkpoint ? `${checkpoint.height} ${checkpoint.digest}` : 'none';
-  return { checkpoint, digestOf: digester(`synod/hotstuff/block/6 ${named}`, writeBlock) };
+  const label = checkpoint ? `${checkpoint.height} ${checkpoint.digest}` : 'none';
+  return { checkpoint, digestOf: digester(`synod/hotstuff/block/6 ${label}`, writeBlock) };
 }
 
 function isSameCheckpoint(a: Checkpoint | null, b: Checkpoint | null): boolean {
@@ -241,10 +244,10 @@ function writeBlock(out: Writer, block: Block, roster: Roster): void {
   integerBlock.write(out, view);
   integerBlock.write(out, height);
   // 0 for a proposer that is not on the roster. No replica votes for such a block.
-  integerBlock.write(out, 1 + (roster.places.get(proposer) ?? -1));
+  integerBlock.write(out, 1 + (roster.voterIndex.get(proposer) ?? -1));
   integerBlock.write(out, justify.view);
   writeHex(out, justify.block);
-  integerBlock.write(out, signersIn(justify.votes, roster));
+  integerBlock.write(out, signerBitmap(justify.votes, roster));
   writeBatch(out, batch);
 }
 
@@ -311,15 +314,15 @@ export function nodeOf(
 
 /** The ancestor of `node` at `height`, itself included; `null` if it is not kept. */
 export function ancestorAt(node: Node, height: number): Node | null {
-  let at: Node | null = node;
-  while (at && at.height > height) at = at.parent;
-  return at?.height === height ? at : null;
+  let cursor: Node | null = node;
+  while (cursor && cursor.height > height) cursor = cursor.parent;
+  return cursor?.height === height ? cursor : null;
 }
 
 /** The nodes above `ancestor` up to `node`, ascending; `null` if it is no ancestor. */
 export function pathFrom(ancestor: Node, node: Node): Node[] | null {
   const path: Node[] = [];
-  let at: Node | null = node;
-  for (; at && at.height > ancestor.height; at = at.parent) path.push(at);
-  return at === ancestor ? path.reverse() : null;
+  let cursor: Node | null = node;
+  for (; cursor && cursor.height > ancestor.height; cursor = cursor.parent) path.push(cursor);
+  return cursor === ancestor ? path.reverse() : null;
 }

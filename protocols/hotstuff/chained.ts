@@ -35,8 +35,8 @@ export function committedBy(certified: Node): Node | null {
   const middle = certified.parent;
   const first = middle?.parent;
   if (!first) return null;
-  const follow = certified.view === middle.view + 1 && middle.view === first.view + 1;
-  return follow ? first : null;
+  const areConsecutive = certified.view === middle.view + 1 && middle.view === first.view + 1;
+  return areConsecutive ? first : null;
 }
 
 /** A leader may propose as soon as it enters its view. Only basic HotStuff waits for NEW-VIEWs. */

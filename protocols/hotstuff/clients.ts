@@ -4,7 +4,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { RequestOutcome } from '#protocols/shared/contract/service/sessions.ts';
 import { firstBatch, type Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { leaderOf } from './rules.ts';
-import { beginningOf, type HotStuff, note, othersThan } from './state.ts';
+import { viewEntryBlock, type HotStuff, note, othersThan } from './state.ts';
 import type { Node } from './certificates.ts';
 import {
   hasClientSignature,
@@ -29,8 +29,8 @@ export function onRequest(hotStuff: HotStuff, messages: readonly ClientMessage[]
 /** Answers executed requests again, and queues the rest. Returns those that were not queued before. */
 function enqueue(hotStuff: HotStuff, requests: readonly SignedRequest[]): SignedRequest[] {
   const { context, state } = hotStuff;
-  const fresh: SignedRequest[] = [];
-  const tooMany: SignedRequest[] = [];
+  const newRequests: SignedRequest[] = [];
+  const overflow: SignedRequest[] = [];
   for (const request of requests) {
     const outcome = context.service.outcomeOf(request);
     if (outcome !== null) {
@@ -40,20 +40,20 @@ function enqueue(hotStuff: HotStuff, requests: readonly SignedRequest[]): Signed
     if (state.requests.has(request)) continue;
     if (state.requests.hasRoomFor(request, context.service)) {
       state.requests.add(request, context.service);
-      fresh.push(request);
+      newRequests.push(request);
     } else {
-      tooMany.push(request);
+      overflow.push(request);
     }
   }
-  refuse(hotStuff, tooMany, 'overloaded');
-  return fresh;
+  refuse(hotStuff, overflow, 'overloaded');
+  return newRequests;
 }
 
 /**
  * Queues forwarded requests, and those of a proposed block, since the block may be abandoned (C18). Requests that have
  * executed get no reply here, since their clients did not ask this replica.
  */
-export function waitForBatch({ state, context }: HotStuff, batch: Batch): void {
+export function trackRequests({ state, context }: HotStuff, batch: Batch): void {
   const { requests } = state;
   for (const request of batch) {
     if (requests.has(request) || context.service.outcomeOf(request) !== null) continue;
@@ -68,19 +68,19 @@ export function forwardAgain(hotStuff: HotStuff): void {
 }
 
 /** Whether any request waits. Drops those that have executed, or that their client gave up. */
-export function hasWaiting({ state, context }: HotStuff): boolean {
+export function hasPendingRequests({ state, context }: HotStuff): boolean {
   return !state.requests.unanswered(context.service).next().done;
 }
 
 /** The batch for a block on `parent`: waiting requests that are in no uncommitted block below it (C17). */
-export function batchUpon(parent: Node, { state, context }: HotStuff): Batch {
-  const taken: Batch[] = [];
+export function nextBatchOn(parent: Node, { state, context }: HotStuff): Batch {
+  const proposed: Batch[] = [];
   for (let node: Node | null = parent; node?.block; node = node.parent) {
     if (node.height <= state.committed.height) break;
-    taken.push(node.block.batch);
+    proposed.push(node.block.batch);
   }
   return firstBatch(
-    state.requests.unanswered(context.service, taken),
+    state.requests.unanswered(context.service, proposed),
     state.setting.voters.length - 1,
   );
 }
@@ -111,5 +111,5 @@ function refuse(
   }
 }
 
-export const leaderNow = (state: HotStuff['state']): ReplicaId =>
-  leaderOf(state.view, beginningOf(state), state.setting);
+export const currentLeader = (state: HotStuff['state']): ReplicaId =>
+  leaderOf(state.view, viewEntryBlock(state), state.setting);

@@ -56,15 +56,18 @@ export function blockWrite(block: Block, digest: string): Write {
  * checkpoint.
  */
 export function stableWrites(stable: StableCheckpoint): Write[] {
-  return withBlocksFrom(stable, digits(stable.height + 1));
+  return checkpointWrites(stable, digits(stable.height + 1));
 }
 
 /** The writes that install a transferred state. They delete all blocks: those above the state are fetched again. */
 export function installWrites(stable: StableCheckpoint): Write[] {
-  return withBlocksFrom(stable, '~');
+  return checkpointWrites(stable, '~');
 }
 
-function withBlocksFrom({ block, certificate, snapshot }: StableCheckpoint, from: string): Write[] {
+function checkpointWrites(
+  { block, certificate, snapshot }: StableCheckpoint,
+  from: string,
+): Write[] {
   const { pieces } = snapshot;
   return [
     { type: 'deleteRange', from: stablePrefix, to: `${stablePrefix}~` },
@@ -89,7 +92,7 @@ const safetySchema = v.strictObject({
   highTC: v.nullable(timeoutCertificateSchema),
 });
 
-export type Safety = v.InferOutput<typeof safetySchema>;
+export type SafetyRecord = v.InferOutput<typeof safetySchema>;
 
 const stableSchema = v.strictObject({
   block: blockSchema,
@@ -97,11 +100,11 @@ const stableSchema = v.strictObject({
   pieces: v.pipe(integerSchema, v.maxValue(limits.statePiecesMax)),
 });
 
-export interface Recovered {
+export interface RecoveredState {
   readonly ok: true;
   readonly stable: StableCheckpoint | null;
   /** `null` if the replica has never voted or timed out. */
-  readonly safety: Safety | null;
+  readonly safety: SafetyRecord | null;
   readonly proposal: Proposal | null;
   /** The stored blocks with their digests, by ascending height. */
   readonly blocks: readonly { readonly block: Block; readonly digest: string }[];
@@ -110,11 +113,11 @@ export interface Recovered {
 }
 
 /** Reads back what the writes above left. */
-export function recover(durable: DurableState): Recovered | { ok: false; error: string } {
+export function recover(durable: DurableState): RecoveredState | { ok: false; error: string } {
   return readBack(() => readAll(durable));
 }
 
-function readAll(durable: DurableState): Recovered {
+function readAll(durable: DurableState): RecoveredState {
   const keys = [...durable.keys()].filter((key) => key.startsWith(blockPrefix)).sort();
   return {
     ok: true,

@@ -19,11 +19,11 @@ import {
   type Vote,
   voteSchema,
 } from './messages.ts';
-import { certificatesOf, rotationOf } from './setting.ts';
+import { certificateFormOf, rotationOf } from './setting.ts';
 import { leaderOf } from './rules.ts';
 import {
-  type Chain,
-  decidedBy,
+  type CommitRule,
+  tallyKey,
   decisionOf,
   conflictOf,
   type Votes,
@@ -38,34 +38,36 @@ import { shortDigest as short } from '#protocols/shared/kit/encoding/digest.ts';
 // `../shared/byzantine/README.md`. Silence, slowness, order and unsigned messages never convict. A vote and a timeout of one
 // view are honest in one order only, but nobody can prove the order.
 
-type Part = Signed<HotStuffStatement>;
-type Kind = EvidenceKind<HotStuffStatement>;
+type SignedStatement = Signed<HotStuffStatement>;
+type Offence = EvidenceKind<HotStuffStatement>;
 type Body<K extends HotStuffStatement['kind']> = Extract<HotStuffStatement, { kind: K }>;
 
 /** The bodies of two statements of one signer, in the order of their views. */
-function twoOf(parts: readonly Part[]): [HotStuffStatement, HotStuffStatement] | null {
+function pairByView(
+  parts: readonly SignedStatement[],
+): [HotStuffStatement, HotStuffStatement] | null {
   const [a, b] = twoByOneSigner(parts) ?? [];
   if (!a || !b) return null;
   return a.view <= b.view ? [a, b] : [b, a];
 }
 
 /** The bodies of two different statements of one kind and one view. */
-function twoOfOneView<K extends HotStuffStatement['kind']>(
-  parts: readonly Part[],
+function pairInOneView<K extends HotStuffStatement['kind']>(
+  parts: readonly SignedStatement[],
   kind: K,
 ): [Body<K>, Body<K>] | null {
-  const [first, second] = twoOf(parts) ?? [];
+  const [first, second] = pairByView(parts) ?? [];
   if (first?.kind !== kind || second?.kind !== kind) return null;
   if (first.view !== second.view || sayTheSame(first, second)) return null;
   return [first as Body<K>, second as Body<K>];
 }
 
 /** A leader proposes once per view, and stores the proposal before it sends it (H1). */
-const doubleProposal: Kind = {
+const doubleProposal: Offence = {
   id: 'E1',
   title: 'two proposals in one view',
   convicts(parts) {
-    const [first, second] = twoOfOneView(parts, 'PROPOSAL') ?? [];
+    const [first, second] = pairInOneView(parts, 'PROPOSAL') ?? [];
     if (!first || !second) return null;
     return `proposed ${short(first.block)} and ${short(second.block)} in view ${first.view}`;
   },
@@ -75,11 +77,11 @@ const doubleProposal: Kind = {
  * An honest replica signs one vote in each view and phase, and stores it first (C3, C11). Votes of different phases may
  * differ: after voting to prepare one block, it may pre-commit another that a quorum prepared.
  */
-const doubleVote: Kind = {
+const doubleVote: Offence = {
   id: 'E2',
   title: 'two votes in one view',
   convicts(parts) {
-    const [first, second] = twoOfOneView(parts, 'VOTE') ?? [];
+    const [first, second] = pairInOneView(parts, 'VOTE') ?? [];
     if (!first || !second || first.phase !== second.phase) return null;
     const { view, block } = first;
     if (block === second.block) return `told two stories of ${short(block)} in view ${view}`;
@@ -96,12 +98,12 @@ const doubleVote: Kind = {
  * In basic HotStuff, the vote to commit locks (HI8), and only the vote to prepare checks safeNode: an honest replica
  * follows a quorum that prepared against its lock.
  */
-function lockViolation({ length }: Chain): Kind {
+function lockViolation({ length }: CommitRule): Offence {
   return {
     id: length === 1 ? 'E9' : 'E10',
     title: 'a vote against its own lock',
     convicts(parts) {
-      const [first, second] = twoOf(parts) ?? [];
+      const [first, second] = pairByView(parts) ?? [];
       if (first?.kind !== 'VOTE' || second?.kind !== 'VOTE') return null;
       if (!isAgainstLock(first, second)) return null;
       const locked = `was locked on view ${first.lockView} when it voted in view ${first.view}`;
@@ -112,8 +114,8 @@ function lockViolation({ length }: Chain): Kind {
 
 /** Whether the later vote `second` violates the lock that its signer declared in `first`. */
 function isAgainstLock(first: Vote, second: Vote): boolean {
-  const asksSafeNode = second.phase === 'generic' || second.phase === 'prepare';
-  return asksSafeNode && first.view < second.view && second.justifyView < first.lockView;
+  const checksSafeNode = second.phase === 'generic' || second.phase === 'prepare';
+  return checksSafeNode && first.view < second.view && second.justifyView < first.lockView;
 }
 
 /**
@@ -121,41 +123,41 @@ function isAgainstLock(first: Vote, second: Vote): boolean {
  * of every block it voted for, and every certificate it named. It signs one timeout per view, and none for a view that
  * it knows has ended. In basic HotStuff, a prepare certificate ends no view.
  */
-function lyingTimeout({ length }: Chain): Kind {
+function lyingTimeout({ length }: CommitRule): Offence {
   return {
     id: 'E11',
     title: 'a timeout that hides what its signer knew',
     convicts(parts) {
-      const [only] = parts;
-      if (parts.length === 1 && only?.body.kind === 'TIMEOUT') {
-        const { view, highView } = only.body;
+      const [statement] = parts;
+      if (parts.length === 1 && statement?.body.kind === 'TIMEOUT') {
+        const { view, highView } = statement.body;
         if (length === 1 || highView < view) return null;
         return `gave up view ${view}, and knew that view ${highView} ended`;
       }
-      const [first, second] = twoOf(parts) ?? [];
+      const [first, second] = pairByView(parts) ?? [];
       if (!first || !second) return null;
-      const knew = knownBy(first, second);
-      if (knew === null) return null;
-      const gaveUp = second.kind === 'TIMEOUT' ? second : first;
-      const named = gaveUp.kind === 'TIMEOUT' ? gaveUp.highView : 0;
-      return `knew a certificate of view ${knew}, and gave up view ${gaveUp.view} as if ${named} were the highest`;
+      const knownView = hiddenQCView(first, second);
+      if (knownView === null) return null;
+      const timeout = second.kind === 'TIMEOUT' ? second : first;
+      const claimedView = timeout.kind === 'TIMEOUT' ? timeout.highView : 0;
+      return `knew a certificate of view ${knownView}, and gave up view ${timeout.view} as if ${claimedView} were the highest`;
     },
   };
 }
 
 /** If one statement is a timeout that hides a certificate which the other proves known: the view of that certificate. */
-function knownBy(a: HotStuffStatement, b: HotStuffStatement): number | null {
-  return hiddenBy(a, b) ?? hiddenBy(b, a);
+function hiddenQCView(a: HotStuffStatement, b: HotStuffStatement): number | null {
+  return viewHiddenBy(a, b) ?? viewHiddenBy(b, a);
 }
 
-function hiddenBy(shown: HotStuffStatement, timeout: HotStuffStatement): number | null {
-  if (timeout.kind !== 'TIMEOUT' || shown.kind === 'PROPOSAL') return null;
-  const knew = shown.kind === 'VOTE' ? knownTo(shown) : shown.highView;
-  return shown.view <= timeout.view && timeout.highView < knew ? knew : null;
+function viewHiddenBy(statement: HotStuffStatement, timeout: HotStuffStatement): number | null {
+  if (timeout.kind !== 'TIMEOUT' || statement.kind === 'PROPOSAL') return null;
+  const knownView = statement.kind === 'VOTE' ? highViewKnownTo(statement) : statement.highView;
+  return statement.view <= timeout.view && timeout.highView < knownView ? knownView : null;
 }
 
 /** The view of the highest certificate that the voter must know. A vote in a later phase implies the prepare QC (HI4). */
-function knownTo({ phase, view, justifyView }: Vote): number {
+function highViewKnownTo({ phase, view, justifyView }: Vote): number {
   return phase === 'generic' || phase === 'prepare' ? justifyView : view;
 }
 
@@ -163,7 +165,7 @@ function knownTo({ phase, view, justifyView }: Vote): number {
  * A leader shows timeouts only with a certificate as high as any that they name, and signs the views of both (C8).
  * Everyone refuses a proposal whose signed views do not match what comes with the block (`reasonToRefuseProposal`).
  */
-const unjustifiedProposal: Kind = {
+const unjustifiedProposal: Offence = {
   id: 'E12',
   title: 'a proposal on less than its timeouts name',
   convicts(parts) {
@@ -176,7 +178,7 @@ const unjustifiedProposal: Kind = {
 };
 
 /** Where leaders take turns, the leader depends on the view alone (H1). */
-const proposalByOther: Kind = {
+const proposalByNonLeader: Offence = {
   id: 'E13',
   title: 'a proposal in a view of another leader',
   convicts(parts, { voters, switches }) {
@@ -195,13 +197,14 @@ const proposalByOther: Kind = {
  * own signature (E17). The vote's signature covers the share, so nobody else can have added a false one. Where
  * certificates are lists, a share means nothing and convicts nobody.
  */
-const falseShare: Kind = {
+const falseShare: Offence = {
   id: 'E17',
   title: 'a vote with a false share',
   convicts(parts, { switches, falseShares }) {
     const [part] = parts;
     if (parts.length !== 1 || part?.body.kind !== 'VOTE' || part.share === undefined) return null;
-    if (certificatesOf(switches) !== 'aggregate' || falseShares([part]).length === 0) return null;
+    if (certificateFormOf(switches) !== 'aggregate' || falseShares([part]).length === 0)
+      return null;
     const { view, block } = part.body;
     return `voted for ${short(block)} in view ${view} with a share that is none of its key`;
   },
@@ -217,14 +220,14 @@ const statementSchema: v.GenericSchema<unknown, Signed<HotStuffStatement>> = v.u
 ]);
 
 /** The accountability of the variant whose commit rule is `chain`. */
-export function accountabilityOf(chain: Chain): Accountability<HotStuffStatement> {
+export function accountabilityOf(chain: CommitRule): Accountability<HotStuffStatement> {
   const kinds = [
     doubleProposal,
     doubleVote,
     ...(chain.length === 2 ? [] : [lockViolation(chain)]),
     lyingTimeout(chain),
     unjustifiedProposal,
-    proposalByOther,
+    proposalByNonLeader,
   ];
   return {
     statement: statementSchema,
@@ -241,11 +244,11 @@ export function accountabilityOf(chain: Chain): Accountability<HotStuffStatement
         return { place: `view ${view}`, digest, batch, isReceived: heard };
       }),
     createWatch: (verification) => new StatementWatch(watchRulesOf(kinds), verification),
-    decidedBy: (body) => (body.kind === 'VOTE' ? decidedBy(body) : null),
+    decidedBy: (body) => (body.kind === 'VOTE' ? tallyKey(body) : null),
     decisionOf: (certificates, slot) => decisionOf(chain, certificates, slot),
     certificateProblem,
     conflictOf: (first, second) => conflictOf(chain, first, second),
-    whoLied: whoLiedIn(chain, kinds),
+    whoLied: culpritFinder(chain, kinds),
   };
 }
 
@@ -258,7 +261,8 @@ function watchRulesOf(
     topicOf: (body) => `${body.kind} ${body.view}${body.kind === 'VOTE' ? ` ${body.phase}` : ''}`,
     isLarge: () => false,
     rivalsAmong: ({ kind }) => (kind === 'PROPOSAL' ? 'none' : 'small'),
-    areRivals: (kept, seen) => knownBy(kept, seen) !== null || areVotesAgainstLock(kept, seen),
+    areRivals: (earlier, later) =>
+      hiddenQCView(earlier, later) !== null || areVotesAgainstLock(earlier, later),
   };
 }
 
@@ -273,23 +277,23 @@ type Statements = readonly Signed<HotStuffStatement>[];
  * The search for the culprits after a fork: it compares the votes of two contradicting certificates, signer by signer,
  * with each other and with the timeouts in the transcript.
  */
-function whoLiedIn(
-  chain: Chain,
+function culpritFinder(
+  chain: CommitRule,
   kinds: readonly EvidenceKind<HotStuffStatement>[],
 ): (
   certificates: readonly [Votes, Votes],
-  atHand: Iterable<Signed<HotStuffStatement>>,
+  transcript: Iterable<Signed<HotStuffStatement>>,
   verification: VerificationContext,
 ) => ForkVerdict<HotStuffStatement> {
-  return (certificates, atHand, verification) => {
-    const statements = [...atHand];
+  return (certificates, transcript, verification) => {
+    const statements = [...transcript];
     const findings = new FoundEvidence(kinds, verification);
-    const among = [...certificates, ...certificatesAmong(statements, verification)];
-    for (const [first, second] of conflictsAmong(chain, among, certificates)) {
-      findings.against(first, second);
-      findings.against([...first, ...second], statements.filter(isTimeout));
-      const what = conflictOf(chain, first, second) ?? '';
-      if (findings.areEnough) return findings.named(`two certificates part at ${what}`);
+    const candidates = [...certificates, ...certificatesAmong(statements, verification)];
+    for (const [first, second] of conflictsAmong(chain, candidates, certificates)) {
+      findings.crossCheck(first, second);
+      findings.crossCheck([...first, ...second], statements.filter(isTimeout));
+      const conflict = conflictOf(chain, first, second) ?? '';
+      if (findings.areEnough) return findings.verdict(`two certificates part at ${conflict}`);
     }
     return findings.cannotTell();
   };
@@ -297,7 +301,7 @@ function whoLiedIn(
 
 /** Yields conflicting pairs of certificates: first the given pair, then all others, the earliest first. */
 function* conflictsAmong(
-  chain: Chain,
+  chain: CommitRule,
   all: readonly Votes[],
   [first, second]: readonly [Votes, Votes],
 ): Generator<readonly [Votes, Votes]> {
@@ -314,15 +318,15 @@ function* conflictsAmong(
 
 /** The certificates that can be formed from the votes among these statements. */
 function certificatesAmong(statements: Statements, verification: VerificationContext): Votes[] {
-  const equal = new Map<string, Map<string, Signed<HotStuffStatement>>>();
+  const matching = new Map<string, Map<string, Signed<HotStuffStatement>>>();
   for (const statement of statements) {
     const { body, signer } = statement;
     if (body.kind !== 'VOTE') continue;
-    const key = decidedBy(body);
-    const votes = equal.get(key) ?? new Map<string, Signed<HotStuffStatement>>();
-    equal.set(key, votes.set(signer, statement));
+    const key = tallyKey(body);
+    const votes = matching.get(key) ?? new Map<string, Signed<HotStuffStatement>>();
+    matching.set(key, votes.set(signer, statement));
   }
-  const certificates = [...equal.values()].map((votes) => [...votes.values()]);
+  const certificates = [...matching.values()].map((votes) => [...votes.values()]);
   return certificates.filter((votes) => certificateProblem(votes, verification) === null);
 }
 
@@ -345,12 +349,12 @@ class FoundEvidence {
   }
 
   get areEnough(): boolean {
-    const needed = faultsTolerated(this.#verification.voters.length) + 1;
-    return this.#byMember.size >= needed;
+    const threshold = faultsTolerated(this.#verification.voters.length) + 1;
+    return this.#byMember.size >= threshold;
   }
 
   /** Compares each statement of `first` with each statement of `second` by the same signer. */
-  against(first: Statements, second: Statements): void {
+  crossCheck(first: Statements, second: Statements): void {
     for (const a of first) {
       if (this.#byMember.has(a.signer)) continue;
       for (const b of second) if (a.signer === b.signer) this.#add([a, b]);
@@ -366,7 +370,7 @@ class FoundEvidence {
     }
   }
 
-  named(because: string): ForkVerdict<HotStuffStatement> {
+  verdict(because: string): ForkVerdict<HotStuffStatement> {
     return { verdict: 'liars', evidence: [...this.#byMember.values()], because };
   }
 

@@ -5,7 +5,7 @@ import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { stableWrites, stoppedWrite } from './durable.ts';
 import type { Certificate, Checkpoint } from './messages.ts';
 import {
-  findHead,
+  updateHead,
   type HotStuff,
   type HotStuffState,
   note,
@@ -36,29 +36,29 @@ export function executedAbove({ committed }: Readonly<HotStuffState>, n: number)
 // Checkpoints (C14, C15): taken every K blocks, stable once a certified block names them. Then old blocks are deleted.
 
 /** How many snapshots wait to become stable. If a long branch commits at once, the older ones are dropped. */
-const snapshotsHeld = 2;
+const snapshotsMax = 2;
 /** How many of its own checkpoint digests a replica keeps to check proposals. Honest leaders name no older one. */
-const digestsHeld = 8;
+const digestsMax = 8;
 
 /** Takes a snapshot of the state after every K-th block. Called after `node` is executed. */
 function takeCheckpoint({ state, context }: HotStuff, node: Node): void {
   if (node.height % state.setting.checkpointEvery !== 0) return;
   const snapshot = snapshotOf(node, state.index, context.service);
-  evictOldest(state.snapshots, snapshotsHeld - 1);
+  evictOldest(state.snapshots, snapshotsMax - 1);
   state.snapshots.set(node.height, snapshot);
   keepDigest(state, snapshot);
 }
 
 /** Keeps the digest of its own checkpoint, to check the blocks that name it (C15). */
 export function keepDigest({ checkpoints }: HotStuffState, { height, digest }: Checkpoint): void {
-  evictOldest(checkpoints, digestsHeld - 1);
+  evictOldest(checkpoints, digestsMax - 1);
   checkpoints.set(height, digest);
 }
 
 /** The checkpoint that a block on `parent` names. All replicas that may vote for the block have executed that much. */
 export function checkpointFor(parent: Node, { state, rules }: HotStuff): Checkpoint | null {
-  const every = state.setting.checkpointEvery;
-  const height = Math.floor(rules.provenCommittedHeight(parent, state) / every) * every;
+  const interval = state.setting.checkpointEvery;
+  const height = Math.floor(rules.provenCommittedHeight(parent, state) / interval) * interval;
   const digest = state.checkpoints.get(height);
   return digest === undefined ? null : { height, digest };
 }
@@ -71,15 +71,15 @@ export function stabilizeCheckpoint(
 ): void {
   const { state } = hotStuff;
   const { block } = certified;
-  const named = block?.checkpoint;
-  if (!named || named.height <= (state.stable?.height ?? 0)) return;
-  const own = state.snapshots.get(named.height);
-  if (!own) return;
-  const { height, digest } = own;
-  if (digest !== named.digest) {
+  const claimed = block?.checkpoint;
+  if (!claimed || claimed.height <= (state.stable?.height ?? 0)) return;
+  const ownSnapshot = state.snapshots.get(claimed.height);
+  if (!ownSnapshot) return;
+  const { height, digest } = ownSnapshot;
+  if (digest !== claimed.digest) {
     return stopSigning(hotStuff, `a quorum has another state at height ${height}`);
   }
-  const stable: StableCheckpoint = { height, digest, block, certificate, snapshot: own };
+  const stable: StableCheckpoint = { height, digest, block, certificate, snapshot: ownSnapshot };
   makeStable(hotStuff, stable);
   prune(hotStuff);
   hotStuff.effects.push({ type: 'persist', writes: stableWrites(stable) });
@@ -100,7 +100,7 @@ export function makeStable({ state }: HotStuff, stable: StableCheckpoint): void 
 
 /** Deletes all blocks except the lowest kept one and its descendants (C14). */
 function prune({ state, rules }: HotStuff): void {
-  const root = ancestorAt(state.committed, rules.keptFrom(state));
+  const root = ancestorAt(state.committed, rules.lowestKeptHeight(state));
   if (!root || root === state.root) return;
   root.parent = null;
   state.root = root;
@@ -111,7 +111,7 @@ function prune({ state, rules }: HotStuff): void {
     node.parent = null;
     state.nodes.delete(digest);
   }
-  findHead(state);
+  updateHead(state);
 }
 
 /** Commits `node` and all its ancestors, and executes them, oldest first (Algorithm 4, onCommit; C7). */
@@ -119,14 +119,14 @@ export function commit(hotStuff: HotStuff, node: Node): void {
   const { state, rules } = hotStuff;
   if (state.stopped !== null) return;
   if (node.height <= state.committed.height) {
-    const kept = ancestorAt(state.committed, node.height);
-    if (kept && kept !== node) return stopForConflict(hotStuff, node);
+    const ancestor = ancestorAt(state.committed, node.height);
+    if (ancestor && ancestor !== node) return stopForConflict(hotStuff, node);
     return;
   }
   const path = pathFrom(state.committed, node);
   if (!path) return stopForConflict(hotStuff, node);
   state.committed = node;
-  state.fruitlessViews = rules.fruitlessAfterCommit(state);
+  state.failedViews = rules.failuresAfterCommit(state);
   for (const next of path) {
     executeBatch(hotStuff, next.block?.batch ?? []);
     takeCheckpoint(hotStuff, next);

@@ -214,8 +214,8 @@ const transferSchemas = [
 /** Views start at 1. View 0 belongs to the genesis block, and has no votes. */
 const viewSchema = v.pipe(integerSchema, v.minValue(1));
 
-const voters = <T>(of: v.GenericSchema<unknown, T>) =>
-  v.pipe(v.array(of), v.maxLength(limits.votersMax));
+const perVoter = <T>(schema: v.GenericSchema<unknown, T>) =>
+  v.pipe(v.array(schema), v.maxLength(limits.votersMax));
 
 export const proposalSchema: v.GenericSchema<unknown, Proposal> = v.strictObject({
   kind: v.literal('PROPOSAL'),
@@ -248,10 +248,10 @@ export const certificateSchema: v.GenericSchema<unknown, Certificate> = v.strict
   phase: phaseSchema,
   view: integerSchema,
   block: digestSchema,
-  votes: v.union([voters(signedVoteSchema), aggregateSchema(voteSchema)]),
+  votes: v.union([perVoter(signedVoteSchema), aggregateSchema(voteSchema)]),
 });
 
-export const timeoutCertificateSchema: v.GenericSchema<unknown, TimeoutCertificate> = voters(
+export const timeoutCertificateSchema: v.GenericSchema<unknown, TimeoutCertificate> = perVoter(
   signedSchema(timeoutSchema),
 );
 
@@ -325,12 +325,12 @@ export function proposalFor(
     view,
     block,
     justifyView: justify.view,
-    highView: highestNamed(tc),
+    highView: highQCViewOf(tc),
   };
 }
 
 /** The highest view of a certificate that these timeouts name; 0 if there are none. */
-export function highestNamed(tc: TimeoutCertificate | null): number {
+export function highQCViewOf(tc: TimeoutCertificate | null): number {
   let highest = 0;
   for (const { body } of tc ?? []) highest = Math.max(highest, body.highView);
   return highest;

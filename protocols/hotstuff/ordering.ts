@@ -5,22 +5,22 @@ import type { Relevance } from '#protocols/shared/contract/protocol.ts';
 import type { JobResult } from '#protocols/shared/contract/replica.ts';
 import { toBeSigned, sayTheSame, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import {
-  countTogether,
-  decidedBy,
+  votesMatch,
+  tallyKey,
   digestOf,
   type Node,
   nodeOf,
   countableVote,
 } from './certificates.ts';
 import { checkpointFor, stabilizeCheckpoint, commit } from './execution.ts';
-import { batchUpon, waitForBatch } from './clients.ts';
+import { nextBatchOn, trackRequests } from './clients.ts';
 import { blockWrite, proposalWrite, safetyWrite } from './durable.ts';
 import type { ProposalRefusal, VoteRefusal } from './events.ts';
 import {
   type Block,
   type Certificate,
   type CertifyingVotes,
-  highestNamed,
+  highQCViewOf,
   type HotStuffMessage,
   type Phase,
   type Proposal,
@@ -31,12 +31,12 @@ import {
 } from './messages.ts';
 import { leaderOf, replacesVote } from './rules.ts';
 import {
-  beginningOf,
-  findHead,
-  endingOf,
+  viewEntryBlock,
+  updateHead,
+  viewEndingQC,
   type HotStuff,
   type HotStuffState,
-  missingIn,
+  missingBlockQC,
   note,
   othersThan,
   send,
@@ -57,13 +57,13 @@ export function proposeIfDue(hotStuff: HotStuff): void {
   const { state, rules } = hotStuff;
   const { view, self, setting, head: parent } = state;
   if (state.stopped !== null) return;
-  if (state.proposed >= view || state.lastVoted >= view) return;
-  if (!parent || missingIn(state)) return;
-  if (leaderOf(view, beginningOf(state), setting) !== self) return;
+  if (state.proposedView >= view || state.lastVoted >= view) return;
+  if (!parent || missingBlockQC(state)) return;
+  if (leaderOf(view, viewEntryBlock(state), setting) !== self) return;
   if (!rules.mayPropose(state)) return;
   // A leader must not extend a lower certificate than its TC names. That would convict it (C8, E12).
-  if (highestNamed(state.highTC) > state.highQC.view) return;
-  const batch = batchUpon(parent, hotStuff);
+  if (highQCViewOf(state.highTC) > state.highQC.view) return;
+  const batch = nextBatchOn(parent, hotStuff);
   if (batch.length === 0 && !rules.needsEmptyBlock(parent, state)) return;
 
   const block: Block = {
@@ -76,7 +76,7 @@ export function proposeIfDue(hotStuff: HotStuff): void {
   };
   const digest = digestOf(block, setting);
   const body = proposalFor(block, digest, state.highTC);
-  state.proposed = view;
+  state.proposedView = view;
   hotStuff.effects.push({ type: 'persist', writes: [proposalWrite(body)] });
   addBlock(hotStuff, block, { parent, digest });
   note(hotStuff, { note: 'proposed', view, commands: batch.length });
@@ -99,12 +99,12 @@ export function onProposal(hotStuff: HotStuff, message: ProposalMessage): void {
   const { statement, block, tc, decided } = message;
   const reason = reasonToRefuse(hotStuff, message);
   if (reason !== null) return refuseProposal(hotStuff, statement, reason);
-  const ended = block.view - 1;
+  const endedView = block.view - 1;
   if (decided) learnCertificate(hotStuff, decided);
   learnCertificate(hotStuff, block.justify);
-  if (tc) learnTimeouts(hotStuff, tc, ended);
+  if (tc) learnTimeouts(hotStuff, tc, endedView);
   // A block of a view that is over matters only if it is the certified one, and missing here.
-  const isMissing = missingIn(state)?.block === statement.body.block;
+  const isMissing = missingBlockQC(state)?.block === statement.body.block;
   if (block.view === state.view || isMissing) processProposal(hotStuff, message);
 }
 
@@ -114,7 +114,7 @@ function reasonToRefuse(hotStuff: HotStuff, message: ProposalMessage): ProposalR
   if (statement.signer !== block.proposer) return 'not-leader';
   const { phase, view } = block.justify;
   if (phase !== rules.phases[0] && view > 0) return 'no-certificate';
-  if (decided && !isOfPhase(hotStuff, decided, 'commit')) return 'no-certificate';
+  if (decided && !isValidQC(hotStuff, decided, 'commit')) return 'no-certificate';
   const digest = digestOf(block, state.setting);
   return rules.reasonToRefuseProposal(statement, { block, digest }, message, state);
 }
@@ -128,15 +128,15 @@ function processProposal(hotStuff: HotStuff, message: ProposalMessage): void {
   const { justify } = block;
   const parent = justify === state.highQC ? state.head : state.nodes.get(justify.block);
   if (!parent) return suspendProposal(hotStuff, message);
-  if (!rules.mayStandOn(parent, block, state.setting)) {
+  if (!rules.mayExtend(parent, block, state.setting)) {
     return refuseProposal(hotStuff, statement, 'not-leader');
   }
   const isCurrent = block.view === state.view;
-  if (isCurrent && state.heard) {
-    if (state.heard.digest !== digest) refuseProposal(hotStuff, statement, 'second-block');
+  if (isCurrent && state.firstProposal) {
+    if (state.firstProposal.digest !== digest) refuseProposal(hotStuff, statement, 'second-block');
     return;
   }
-  if (isCurrent) state.heard = { view: block.view, digest, statement, isTold: false };
+  if (isCurrent) state.firstProposal = { view: block.view, digest, statement, isRelayed: false };
   const node = addBlock(hotStuff, block, { parent, digest });
   node.heard = true;
   if (isCurrent) voteFor(hotStuff, node, tc);
@@ -175,7 +175,7 @@ function refuseProposal(
 type PhaseMessage = Extract<HotStuffMessage, { type: 'PRE-COMMIT' | 'COMMIT' | 'DECIDE' }>;
 
 /** The phase of the certificate in each message. The message asks for the votes of the next phase, if there is one. */
-const shownBy: Readonly<Record<PhaseMessage['type'], Phase>> = {
+const qcPhaseOf: Readonly<Record<PhaseMessage['type'], Phase>> = {
   'PRE-COMMIT': 'prepare',
   COMMIT: 'pre-commit',
   DECIDE: 'commit',
@@ -185,10 +185,10 @@ const shownBy: Readonly<Record<PhaseMessage['type'], Phase>> = {
 function announceCertificate(hotStuff: HotStuff, certificate: Certificate): void {
   const { state } = hotStuff;
   const { phase, view } = certificate;
-  const leader = leaderOf(view, beginningOf(state), state.setting);
+  const leader = leaderOf(view, viewEntryBlock(state), state.setting);
   if (view !== state.view || leader !== state.self) return;
-  for (const type of Object.keys(shownBy) as PhaseMessage['type'][]) {
-    if (shownBy[type] === phase) send(hotStuff, state.setting.voters, { type, certificate });
+  for (const type of Object.keys(qcPhaseOf) as PhaseMessage['type'][]) {
+    if (qcPhaseOf[type] === phase) send(hotStuff, state.setting.voters, { type, certificate });
   }
 }
 
@@ -202,20 +202,20 @@ export function onPhase(hotStuff: HotStuff, from: ReplicaId, message: PhaseMessa
   const { state, rules } = hotStuff;
   const { certificate } = message;
   const { view, block } = certificate;
-  const shownPhase = shownBy[message.type];
+  const qcPhase = qcPhaseOf[message.type];
   const hasPhases = rules.phases[0] === 'prepare';
-  const isValid = hasPhases && view !== 0 && isOfPhase(hotStuff, certificate, shownPhase);
+  const isValid = hasPhases && view !== 0 && isValidQC(hotStuff, certificate, qcPhase);
   if (!isValid) return note(hotStuff, { note: 'certificateRefused', from });
 
-  const nextPhase = rules.phases[rules.phases.indexOf(shownPhase) + 1];
+  const nextPhase = rules.phases[rules.phases.indexOf(qcPhase) + 1];
   if (!nextPhase) return learnCertificate(hotStuff, certificate);
   if (view !== state.view) return;
   // A replica that missed the prepare certificate must not lock: its lock would be above its `highQC` (HI4).
-  if (shownPhase !== 'prepare' && !isSameBlock(state.highQC, certificate)) return;
+  if (qcPhase !== 'prepare' && !isSameBlock(state.highQC, certificate)) return;
 
   learnCertificate(hotStuff, certificate);
   const node = state.nodes.get(block);
-  if (node && rules.mayVoteNext(nextPhase, state)) giveVote(hotStuff, node, nextPhase);
+  if (node && rules.mayVoteNext(nextPhase, state)) castVote(hotStuff, node, nextPhase);
 }
 
 const isSameBlock = (a: Certificate, b: Certificate): boolean =>
@@ -247,11 +247,11 @@ function voteFor(hotStuff: HotStuff, node: Node, tc: TimeoutCertificate | null):
   }
   if (!rules.mayVouchFor(node, state)) return withholdVote(hotStuff, node, 'other-state');
   if (!rules.mayVote(node, tc, state)) return withholdVote(hotStuff, node, 'locked');
-  giveVote(hotStuff, node, rules.phases[0]);
+  castVote(hotStuff, node, rules.phases[0]);
 }
 
 /** Persists the vote, the lock and the highest certificate in one write, and then sends the vote (C3). */
-function giveVote(hotStuff: HotStuff, node: Node, phase: Phase): void {
+function castVote(hotStuff: HotStuff, node: Node, phase: Phase): void {
   const { state, effects } = hotStuff;
   const { block, view, digest, justifyView, parent } = node;
   if (!block || !parent || state.stopped !== null) return;
@@ -277,9 +277,9 @@ function lockViewOf({ rules }: HotStuff, node: Node, phase: Phase): number {
 /** Sends a vote to the leader that counts it. */
 export function sendVote(hotStuff: HotStuff, vote: Vote, node: Node): void {
   const { state, rules } = hotStuff;
-  const counting = rules.countingView(vote);
-  const beginning = counting === vote.view ? beginningOf(state) : node;
-  const leader = leaderOf(counting, beginning, state.setting);
+  const collectorView = rules.collectorViewOf(vote);
+  const entryBlock = collectorView === vote.view ? viewEntryBlock(state) : node;
+  const leader = leaderOf(collectorView, entryBlock, state.setting);
   const statement = countableVote(state.self, vote, state.setting);
   send(hotStuff, [leader], { type: 'VOTE', statement });
 }
@@ -297,7 +297,7 @@ export function onVote(hotStuff: HotStuff, vote: Signed<Vote>): void {
   const { state, rules } = hotStuff;
   const { body, signer } = vote;
   if (!rules.mayCountVote(vote, state)) return;
-  showProposalIfOther(hotStuff, body);
+  relayIfConflicting(hotStuff, body);
   if (!rules.replacesVote(vote, state.votes.get(signer))) return;
   state.votes.set(signer, vote);
   certifyIfQuorum(hotStuff, vote);
@@ -309,13 +309,13 @@ export function onVote(hotStuff: HotStuff, vote: Signed<Vote>): void {
  */
 function certifyIfQuorum(hotStuff: HotStuff, vote: Signed<Vote>): void {
   const { state, rules, effects } = hotStuff;
-  const votes = rules.votesWith(vote, state.votes, state.setting);
-  if (!votes || isCounted(vote.body, state)) return;
+  const votes = rules.quorumMatching(vote, state.votes, state.setting);
+  if (!votes || isCertified(vote.body, state)) return;
   // A leader that lost its prepare certificate in a crash must not lock above its `highQC` (HI4).
   if (vote.body.phase === 'pre-commit' && state.highQC.view < vote.body.view) return;
-  if (state.setting.certificates === 'list') return onCounted(hotStuff, vote.body, votes);
-  if (state.asked && sayTheSame(state.asked, vote.body)) return;
-  state.asked = vote.body;
+  if (state.setting.certificates === 'list') return onQuorum(hotStuff, vote.body, votes);
+  if (state.aggregating && sayTheSame(state.aggregating, vote.body)) return;
+  state.aggregating = vote.body;
   effects.push({ type: 'ask', job: { type: 'aggregate', shares: votes } });
 }
 
@@ -326,9 +326,9 @@ export function onAnswer(hotStuff: HotStuff, answer: JobResult): void {
   if (state.stopped !== null) return;
   // The cast is safe: this core asks its host to aggregate only votes.
   const vote = (answer.type === 'aggregate' ? answer.aggregate.body : answer.body) as Vote;
-  if (state.asked && sayTheSame(state.asked, vote)) state.asked = null;
+  if (state.aggregating && sayTheSame(state.aggregating, vote)) state.aggregating = null;
   if (answer.type === 'falseShares') return onFalseShares(hotStuff, vote, answer.signers);
-  if (!isCounted(vote, state)) onCounted(hotStuff, vote, answer.aggregate as Aggregate<Vote>);
+  if (!isCertified(vote, state)) onQuorum(hotStuff, vote, answer.aggregate as Aggregate<Vote>);
 }
 
 /**
@@ -338,7 +338,7 @@ export function onAnswer(hotStuff: HotStuff, answer: JobResult): void {
 function onFalseShares(hotStuff: HotStuff, vote: Vote, signers: readonly ReplicaId[]): void {
   const { state } = hotStuff;
   for (const signer of signers) {
-    state.falseSharers.add(signer);
+    state.badShareSigners.add(signer);
     state.votes.delete(signer);
     note(hotStuff, { note: 'shareRefused', from: signer, view: vote.view });
   }
@@ -350,7 +350,7 @@ function onFalseShares(hotStuff: HotStuff, vote: Vote, signers: readonly Replica
  * Makes the certificate from a quorum of votes, and learns it (Algorithm 4, onReceiveVote). In basic HotStuff, the
  * leader also sends it to all (Algorithm 2).
  */
-function onCounted(hotStuff: HotStuff, { phase, view, block }: Vote, votes: CertifyingVotes): void {
+function onQuorum(hotStuff: HotStuff, { phase, view, block }: Vote, votes: CertifyingVotes): void {
   const certificate: Certificate = { phase, view, block, votes };
   note(hotStuff, { note: 'certified', phase, view, block });
   announceCertificate(hotStuff, certificate);
@@ -358,7 +358,7 @@ function onCounted(hotStuff: HotStuff, { phase, view, block }: Vote, votes: Cert
 }
 
 /** Whether the certificate exists already: further votes change nothing. */
-function isCounted({ phase, view }: Vote, { highQC, lock }: HotStuff['state']): boolean {
+function isCertified({ phase, view }: Vote, { highQC, lock }: HotStuff['state']): boolean {
   if (phase === 'commit') return false;
   if (phase === 'pre-commit') return lock.view >= view;
   return highQC.view >= view;
@@ -368,16 +368,16 @@ function isCounted({ phase, view }: Vote, { highQC, lock }: HotStuff['state']): 
 // replica that sees votes for another block therefore relays its own copy, which completes the evidence (E1).
 
 /** Relays the received proposal if a certificate or a vote is for another block. It does so at most once in a view. */
-function showProposalIfOther(
+function relayIfConflicting(
   hotStuff: HotStuff,
   voted: Readonly<Pick<Vote, 'view' | 'block'>>,
 ): void {
   const { state } = hotStuff;
-  const { heard } = state;
-  if (!heard || heard.isTold) return;
-  if (heard.view !== voted.view || heard.digest === voted.block) return;
-  state.heard = { ...heard, isTold: true };
-  const message: HotStuffMessage = { type: 'HEARD', statement: heard.statement };
+  const { firstProposal } = state;
+  if (!firstProposal || firstProposal.isRelayed) return;
+  if (firstProposal.view !== voted.view || firstProposal.digest === voted.block) return;
+  state.firstProposal = { ...firstProposal, isRelayed: true };
+  const message: HotStuffMessage = { type: 'HEARD', statement: firstProposal.statement };
   send(hotStuff, othersThan(state), message);
 }
 
@@ -395,20 +395,20 @@ function relevanceOfVote(state: Readonly<HotStuffState>, vote: Signed<Vote>): Re
   const { body, signer } = vote;
   const { setting, view } = state;
   if (!setting.voters.includes(signer)) return 'needed';
-  if (state.falseSharers.has(signer)) return 'settled';
+  if (state.badShareSigners.has(signer)) return 'settled';
   const known = knownCertificate(state, body);
   if (known?.view === body.view) return known.block === body.block ? 'settled' : 'needed';
-  const isOver = body.phase === 'generic' ? body.view < (known?.view ?? 0) : body.view < view;
-  if (isOver) return 'settled';
-  const held = state.votes.get(signer);
-  if (!replacesVote(vote, held)) {
-    return held && countTogether(held.body, body) ? 'settled' : 'needed';
+  const isStale = body.phase === 'generic' ? body.view < (known?.view ?? 0) : body.view < view;
+  if (isStale) return 'settled';
+  const existing = state.votes.get(signer);
+  if (!replacesVote(vote, existing)) {
+    return existing && votesMatch(existing.body, body) ? 'settled' : 'needed';
   }
   let wanted = quorumOf(setting);
   for (const other of state.votes.values()) {
-    if (countTogether(other.body, body)) wanted--;
+    if (votesMatch(other.body, body)) wanted--;
   }
-  return { countsFor: decidedBy(body), wanted };
+  return { countsFor: tallyKey(body), wanted };
 }
 
 /** The highest block known to be certified in the vote's phase, by its certificate or by the lock. */
@@ -429,13 +429,13 @@ function knownCertificate(
 export function learnCertificate(hotStuff: HotStuff, qc: Certificate): void {
   const { state, rules } = hotStuff;
   // This runs for a known certificate too, because the leader's conflicting block may have arrived after it.
-  showProposalIfOther(hotStuff, qc);
+  relayIfConflicting(hotStuff, qc);
   // This certificate was processed when it was learned, or when its block arrived.
   if (qc === state.highQC) return;
   const { phase, view } = qc;
   if (phase === rules.phases[0] && view > state.highQC.view) {
     state.highQC = qc;
-    findHead(state);
+    updateHead(state);
   }
   if (phase === 'commit' && view > (state.decided?.view ?? 0)) state.decided = qc;
   if (rules.endsView(qc)) {
@@ -461,9 +461,9 @@ export function learnTimeouts(hotStuff: HotStuff, tc: TimeoutCertificate, view: 
 /** Adopts the certificates of another replica (C23). `false` if one is invalid. */
 export function learnSync(hotStuff: HotStuff, { highQC, decided, highTC }: SyncInfo): boolean {
   const { rules, state } = hotStuff;
-  if (!isOfPhase(hotStuff, highQC, rules.phases[0])) return false;
+  if (!isValidQC(hotStuff, highQC, rules.phases[0])) return false;
   if (decided !== null) {
-    if (!isOfPhase(hotStuff, decided, 'commit')) return false;
+    if (!isValidQC(hotStuff, decided, 'commit')) return false;
     learnCertificate(hotStuff, decided);
   }
   if (highTC !== null) {
@@ -478,24 +478,25 @@ export function learnSync(hotStuff: HotStuff, { highQC, decided, highTC }: SyncI
 }
 
 /** Whether `qc` is a valid certificate of this phase, or that of genesis. */
-export function isOfPhase({ rules, state }: HotStuff, qc: Certificate, phase: Phase): boolean {
+export function isValidQC({ rules, state }: HotStuff, qc: Certificate, phase: Phase): boolean {
   return (qc.phase === phase || qc.view === 0) && rules.isCertificate(qc, state.setting);
 }
 
 function enterView(hotStuff: HotStuff, view: number, by: 'certificate' | 'timeouts'): void {
   const { state } = hotStuff;
   state.view = view;
-  state.heard = null;
+  state.firstProposal = null;
   state.suspended = null;
-  note(hotStuff, { note: 'viewEntered', view, leader: leaderKnown(state), by });
+  note(hotStuff, { note: 'viewEntered', view, leader: knownLeader(state), by });
 }
 
 /** The leader of the current view; `null` where that depends on a block that is not here yet. */
-export function leaderKnown(state: Readonly<HotStuffState>): ReplicaId | null {
+export function knownLeader(state: Readonly<HotStuffState>): ReplicaId | null {
   const { view, setting } = state;
-  const beginning = beginningOf(state);
-  const needsBlock = setting.rotation.type === 'reputation' && endingOf(state)?.view === view - 1;
-  return needsBlock && !beginning ? null : leaderOf(view, beginning, setting);
+  const entryBlock = viewEntryBlock(state);
+  const needsBlock =
+    setting.rotation.type === 'reputation' && viewEndingQC(state)?.view === view - 1;
+  return needsBlock && !entryBlock ? null : leaderOf(view, entryBlock, setting);
 }
 
 /** Called after every step. Basic HotStuff: on entering a view, sends its highest certificates to the leader (H5). */
@@ -505,7 +506,7 @@ export function sendNewView(hotStuff: HotStuff): void {
   if (rules.phases.length === 1) return;
   if (state.newViewSentFor >= view || state.stopped !== null) return;
   state.newViewSentFor = view;
-  const leader = leaderOf(view, beginningOf(state), setting);
+  const leader = leaderOf(view, viewEntryBlock(state), setting);
   send(hotStuff, [leader], { type: 'NEW-VIEW', view, sync: syncInfoOf(state) });
 }
 
@@ -536,10 +537,10 @@ export function addBlock(
   const committed = rules.committedBy(parent, phase);
   const node = nodeOf(block, digest, { parent, committed });
   state.nodes.set(digest, node);
-  state.newest.push(node);
-  if (state.newest.length > blocksMax) state.newest.shift();
+  state.newestBlocks.push(node);
+  if (state.newestBlocks.length > blocksMax) state.newestBlocks.shift();
   effects.push({ type: 'persist', writes: [blockWrite(block, digest)] });
-  waitForBatch(hotStuff, block.batch);
+  trackRequests(hotStuff, block.batch);
   const { highQC, decided } = state;
   if (highQC.block === digest) state.head = node;
   if (block.justify !== highQC) onCertified(hotStuff, parent, block.justify);

@@ -6,9 +6,9 @@ import { probeTimer } from '#protocols/shared/kit/probes.ts';
 import type { Outage } from '#protocols/shared/contract/display/outage.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
-import { type Chain, countableVote } from './certificates.ts';
-import { leaderKnown, learnSync, learnTimeouts, onVote } from './ordering.ts';
-import { forwardAgain, hasWaiting } from './clients.ts';
+import { type CommitRule, countableVote } from './certificates.ts';
+import { knownLeader, learnSync, learnTimeouts, onVote } from './ordering.ts';
+import { forwardAgain, hasPendingRequests } from './clients.ts';
 import { safetyWrite } from './durable.ts';
 import type { HotStuffMessage, SyncInfo, Timeout } from './messages.ts';
 import { rotationOf } from './setting.ts';
@@ -49,7 +49,7 @@ export function updateViewTimer(hotStuff: HotStuff): void {
   if (state.timedView === state.view) return;
   state.timedView = state.view;
   const { electionTicksMin, electionTicksMax } = context.timing;
-  const factor = rules.timerFactor(state);
+  const factor = rules.backoffFactor(state);
   effects.push({
     type: 'setTimer',
     timer: timers.view,
@@ -63,27 +63,29 @@ export function updateViewTimer(hotStuff: HotStuff): void {
  * chained variants the view before it does too, since that leader should count its votes (C27). There is no backoff
  * meanwhile (C25). With leaders by reputation, this holds until the absent ones are skipped.
  */
-export function waitTicks({ voters, absent, timing, switches }: Outage, chain: Chain): Ticks {
+export function waitTicks({ voters, absent, timing, switches }: Outage, chain: CommitRule): Ticks {
   const rotation = rotationOf(switches);
   const viewsLed = rotation.type === 'round-robin' ? rotation.views : 1;
-  const isLost = voters.flatMap((id) => Array<boolean>(viewsLed).fill(absent.has(id)));
+  const isLeaderAbsent = voters.flatMap((id) => Array<boolean>(viewsLed).fill(absent.has(id)));
   const timeoutsFrom = (first: number): number => {
     let timeouts = 0;
     let certifiedInARow = 0;
-    const end = first + 2 * isLost.length;
+    const end = first + 2 * isLeaderAbsent.length;
     for (let view = first; view < end && certifiedInARow < chain.length; view++) {
-      const isAbsent = isLost[view % isLost.length];
-      const isUncounted = chain.length > 1 && isLost[(view + 1) % isLost.length];
+      const isAbsent = isLeaderAbsent[view % isLeaderAbsent.length];
+      const isUncounted = chain.length > 1 && isLeaderAbsent[(view + 1) % isLeaderAbsent.length];
       if (isAbsent || isUncounted) timeouts++;
       certifiedInARow = isAbsent ? 0 : certifiedInARow + 1;
     }
     return timeouts;
   };
-  return Math.max(...isLost.map((_, view) => timeoutsFrom(view))) * timing.electionTicksMax;
+  return Math.max(...isLeaderAbsent.map((_, view) => timeoutsFrom(view))) * timing.electionTicksMax;
 }
 
 function hasWork(hotStuff: HotStuff): boolean {
-  return hotStuff.state.fetching !== null || hasWaiting(hotStuff) || isUnsettled(hotStuff);
+  return (
+    hotStuff.state.fetching !== null || hasPendingRequests(hotStuff) || hasUnprovenCommit(hotStuff)
+  );
 }
 
 /**
@@ -91,7 +93,7 @@ function hasWork(hotStuff: HotStuff): boolean {
  * this replica knows of the commit from elsewhere, because a peer that does not must not time out alone. Uncertified
  * blocks are ignored, since some replicas may not have seen them.
  */
-function isUnsettled({ state, rules }: HotStuff): boolean {
+function hasUnprovenCommit({ state, rules }: HotStuff): boolean {
   const { head } = state;
   if (!head) return false;
   const { commandHeight } = head;
@@ -114,9 +116,9 @@ export function updateLaggardTimer({ state, effects, context }: HotStuff): void 
 }
 
 /** The voters that last reported a lower view than this replica. A false report harms only its sender. */
-function laggards({ self, setting, positions }: HotStuffState): ReplicaId[] {
-  const heard = positions.get(self) ?? 0;
-  return setting.voters.filter((id) => (positions.get(id) ?? 0) < heard);
+function laggards({ self, setting, peerViews }: HotStuffState): ReplicaId[] {
+  const ownView = peerViews.get(self) ?? 0;
+  return setting.voters.filter((id) => (peerViews.get(id) ?? 0) < ownView);
 }
 
 // How replicas enter a view and leave it together (C20 to C24).
@@ -127,21 +129,21 @@ function laggards({ self, setting, positions }: HotStuffState): ReplicaId[] {
  */
 export function onViewTimeout(hotStuff: HotStuff): void {
   const { timeout, view } = hotStuff.state;
-  if (timeout?.view !== view) return giveUp(hotStuff, 'late');
+  if (timeout?.view !== view) return timeOutView(hotStuff, 'late');
   sendTimeout(hotStuff, timeout);
   forwardAgain(hotStuff);
 }
 
 /** Stores and sends a timeout. From now on the replica gives no vote in this view (C9). */
-function giveUp(hotStuff: HotStuff, reason: 'late' | 'others'): void {
+function timeOutView(hotStuff: HotStuff, reason: 'late' | 'others'): void {
   const { state, effects } = hotStuff;
   const { view, highQC } = state;
   const timeout: Timeout = { kind: 'TIMEOUT', view, highView: highQC.view };
   state.timeout = timeout;
   state.lastVoted = Math.max(state.lastVoted, view);
-  state.fruitlessViews++;
+  state.failedViews++;
   effects.push({ type: 'persist', writes: [safetyWrite(state)] });
-  note(hotStuff, { note: 'timedOut', view, leader: leaderKnown(state), reason });
+  note(hotStuff, { note: 'timedOut', view, leader: knownLeader(state), reason });
   sendTimeout(hotStuff, timeout);
   if (reason === 'late') forwardAgain(hotStuff);
 }
@@ -152,12 +154,12 @@ function giveUp(hotStuff: HotStuff, reason: 'late' | 'others'): void {
 export function sendTimeout(hotStuff: HotStuff, timeout: Timeout): void {
   const { state } = hotStuff;
   const { self, vote, highQC, setting } = state;
-  const isWanted = vote?.phase === 'generic' && vote.view > highQC.view;
+  const shouldSend = vote?.phase === 'generic' && vote.view > highQC.view;
   send(hotStuff, setting.voters, {
     type: 'TIMEOUT',
     statement: toBeSigned(self, timeout),
     sync: syncInfoOf(state),
-    vote: isWanted ? countableVote(self, vote, setting) : null,
+    vote: shouldSend ? countableVote(self, vote, setting) : null,
   });
 }
 
@@ -177,8 +179,8 @@ export function onTimeoutMessage(
   if (vote) onVote(hotStuff, vote);
   answerSync(hotStuff, from, { sync, view: statement.body.view });
   const { signer } = statement;
-  const held = state.timeouts.get(signer);
-  if (rules.replacesTimeout(statement, held)) state.timeouts.set(signer, statement);
+  const existing = state.timeouts.get(signer);
+  if (rules.replacesTimeout(statement, existing)) state.timeouts.set(signer, statement);
 }
 
 /**
@@ -189,12 +191,12 @@ export function updateTimeouts(hotStuff: HotStuff): void {
   const { state, rules } = hotStuff;
   if (state.stopped !== null) return;
   for (;;) {
-    const tc = rules.timeoutsWith(state.view, state);
+    const tc = rules.timeoutQuorum(state.view, state);
     if (!tc) break;
     learnTimeouts(hotStuff, tc, state.view);
   }
   if (state.timeout?.view !== state.view && rules.mustJoinTimeout(state)) {
-    giveUp(hotStuff, 'others');
+    timeOutView(hotStuff, 'others');
   }
 }
 
@@ -205,14 +207,14 @@ function answerSync(
   { sync, view, asks = false }: { sync: SyncInfo; view: number; asks?: boolean },
 ): void {
   const { state } = hotStuff;
-  notePosition(hotStuff, from, view);
-  const isWanted =
+  recordPeerView(hotStuff, from, view);
+  const shouldSend =
     asks ||
     view < state.view ||
     sync.highQC.view < state.highQC.view ||
     (sync.decided?.view ?? 0) < (state.decided?.view ?? 0);
-  const what = `sync ${state.view} ${state.highQC.view}`;
-  if (isWanted && mayAnswer(hotStuff, from, what)) sendSync(hotStuff, [from]);
+  const rateLimitKey = `sync ${state.view} ${state.highQC.view}`;
+  if (shouldSend && mayAnswer(hotStuff, from, rateLimitKey)) sendSync(hotStuff, [from]);
 }
 
 /**
@@ -233,9 +235,9 @@ function sendSync(hotStuff: HotStuff, to: readonly ReplicaId[], asks = false): v
 }
 
 /** Records the highest view that a replica has reported. */
-export function notePosition({ state }: HotStuff, id: ReplicaId, view: number): void {
-  if (!state.setting.voters.includes(id) || view <= (state.positions.get(id) ?? 0)) return;
-  state.positions.set(id, view);
+export function recordPeerView({ state }: HotStuff, id: ReplicaId, view: number): void {
+  if (!state.setting.voters.includes(id) || view <= (state.peerViews.get(id) ?? 0)) return;
+  state.peerViews.set(id, view);
 }
 
 /**
@@ -245,13 +247,13 @@ export function notePosition({ state }: HotStuff, id: ReplicaId, view: number): 
 export function onLaggardsTimeout(hotStuff: HotStuff): void {
   const { state } = hotStuff;
   state.awaitsLaggards = false;
-  const late = laggards(state);
+  const lagging = laggards(state);
   // If the chain is active again, its normal messages bring these replicas up to date.
-  if (state.timedView === null && late.length > 0) sendSync(hotStuff, late, true);
+  if (state.timedView === null && lagging.length > 0) sendSync(hotStuff, lagging, true);
 }
 
 /** Sends sync info to all after a restart or a sleep. Peers that are ahead respond with theirs. */
-export function askForNews(hotStuff: HotStuff): void {
+export function broadcastSync(hotStuff: HotStuff): void {
   sendSync(hotStuff, othersThan(hotStuff.state));
 }
 

@@ -16,7 +16,7 @@ import { byzantineQuorum, faultsTolerated } from '#protocols/shared/contract/quo
 import { executedAbove } from './execution.ts';
 import { hotStuffEvents, type HotStuffNote } from './events.ts';
 import { accountabilityOf } from './evidence.ts';
-import { type Chain, phased, threeChain, twoChain } from './certificates.ts';
+import { type CommitRule, threePhase, threeChain, twoChain } from './certificates.ts';
 import { type HotStuffMessage, messageSchema } from './messages.ts';
 import { relevanceOf } from './ordering.ts';
 import { timers, waitTicks } from './pacemaker.ts';
@@ -24,27 +24,27 @@ import { createReplica } from './replica.ts';
 import type { Rules } from './rules.ts';
 import type { HotStuffState } from './state.ts';
 import { chainCounts, detailSchema, phaseCounts, summarize, summarizeMessage } from './summary.ts';
-import { certificatesOf, switches } from './setting.ts';
+import { certificateFormOf, switches } from './setting.ts';
 
-const block = {
+const blockLetter = {
   message: 'PROPOSAL',
   letters: 'B',
   name: 'block',
   means: 'the leader of a view proposes it',
 } as const;
-const timeout = {
+const timeoutLetter = {
   message: 'TIMEOUT',
   letters: 'T',
   name: 'timeout',
   means: 'its sender gives up on a view',
 } as const;
-const sync = {
+const syncLetter = {
   message: 'SYNC',
   letters: 'S',
   name: 'sync info',
   means: 'the highest certificates, for a replica that is behind',
 } as const;
-const heard = {
+const relayLetter = {
   message: 'HEARD',
   letters: 'H',
   name: 'heard',
@@ -53,21 +53,21 @@ const heard = {
 
 /** The abbreviations of messages in diagrams of chained HotStuff and Jolteon. */
 const chainLetters: readonly LetterMeaning[] = [
-  block,
+  blockLetter,
   {
     message: 'VOTE',
     letters: 'V',
     name: 'vote',
     means: 'for a block, to the leader of the next view',
   },
-  timeout,
-  sync,
-  heard,
+  timeoutLetter,
+  syncLetter,
+  relayLetter,
 ];
 
 /** The abbreviations of messages in diagrams of basic HotStuff. */
 const phaseLetters: readonly LetterMeaning[] = [
-  block,
+  blockLetter,
   { message: 'VOTE', letters: 'V', name: 'vote', means: 'of one phase, to the leader of the view' },
   {
     message: 'PRE-COMMIT',
@@ -93,12 +93,12 @@ const phaseLetters: readonly LetterMeaning[] = [
     name: 'new-view',
     means: 'to the next leader: the certificates of its sender',
   },
-  timeout,
-  sync,
-  heard,
+  timeoutLetter,
+  syncLetter,
+  relayLetter,
 ];
 
-const shared: Omit<Terms, 'letters'> = {
+const sharedTerms: Omit<Terms, 'letters'> = {
   ...byzantineTerms,
   roles: {
     leader: 'leader',
@@ -158,18 +158,18 @@ const shared: Omit<Terms, 'letters'> = {
 };
 
 /** The words on screens for chained HotStuff and Jolteon. */
-const chainTerms: Terms = { ...shared, letters: chainLetters };
+const chainTerms: Terms = { ...sharedTerms, letters: chainLetters };
 
 /** The words on screens for basic HotStuff. */
-const phaseTerms: Terms = { ...shared, letters: phaseLetters };
+const phaseTerms: Terms = { ...sharedTerms, letters: phaseLetters };
 
 export type HotStuffProtocol = Protocol<HotStuffMessage, HotStuffState, HotStuffNote>;
 
 /** What differs between the three variants. */
-interface Form {
+interface VariantOptions {
   readonly rules: Rules;
   /** How certificates commit, for forensics. */
-  readonly chain: Chain;
+  readonly chain: CommitRule;
   /** Defaults to the message counts of the chained variants. */
   readonly counts?: Counts<HotStuffMessage>;
   readonly terms?: Terms;
@@ -179,7 +179,7 @@ interface Form {
   readonly harness: 'hotStuffHarness' | 'basicHotStuffHarness' | 'jolteonHarness';
 }
 
-function protocolOf(name: string, title: string, options: Form): HotStuffProtocol {
+function protocolOf(name: string, title: string, options: VariantOptions): HotStuffProtocol {
   const { rules, chain, counts = chainCounts, terms = chainTerms, guide, harness } = options;
   const [formTitle, why] = options.form;
   return {
@@ -202,7 +202,7 @@ function protocolOf(name: string, title: string, options: Form): HotStuffProtoco
     quorum: byzantineQuorum,
     waitTicks: (outage) => waitTicks(outage, chain),
     switches,
-    sharing: (on) => certificatesOf(on) === 'aggregate',
+    sharing: (enabled) => certificateFormOf(enabled) === 'aggregate',
     // Among f + 1 equal replies, at least one is from an honest replica (H8).
     repliesNeeded: (n) => faultsTolerated(n) + 1,
     reads: () => [],
@@ -232,7 +232,7 @@ export const hotStuff = protocolOf('hotstuff', 'HotStuff', {
 export const basicHotStuff = protocolOf('basichotstuff', 'Basic HotStuff', {
   form: ['Basic', 'Each view decides one block, in three phases of votes that its leader counts.'],
   rules: basicRules,
-  chain: phased,
+  chain: threePhase,
   counts: phaseCounts,
   terms: phaseTerms,
   guide: 'basicHotStuffGuide',

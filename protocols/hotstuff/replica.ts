@@ -30,13 +30,13 @@ import {
   restoreState,
   updateFetch,
 } from './catching-up.ts';
-import { onRequest, waitForBatch } from './clients.ts';
-import { recover, type Recovered } from './durable.ts';
+import { onRequest, trackRequests } from './clients.ts';
+import { recover, type RecoveredState } from './durable.ts';
 import type { HotStuffNote } from './events.ts';
 import type { HotStuffMessage } from './messages.ts';
 import {
-  askForNews,
-  notePosition,
+  broadcastSync,
+  recordPeerView,
   onLaggardsTimeout,
   onSync,
   onTimeoutMessage,
@@ -47,11 +47,11 @@ import {
   updateViewTimer,
   timers,
 } from './pacemaker.ts';
-import { certificatesOf, type HotStuffOptions, rotationOf, settingOf } from './setting.ts';
+import { certificateFormOf, type HotStuffOptions, rotationOf, settingOf } from './setting.ts';
 import type { Rules } from './rules.ts';
 import { endedView, type HotStuff, type HotStuffState, initialState, note } from './state.ts';
 
-type Received = Extract<Event<HotStuffMessage>, { type: 'receive' }>;
+type ReceiveEvent = Extract<Event<HotStuffMessage>, { type: 'receive' }>;
 
 /** `rules` choose the variant of HotStuff; `options` override the switches. */
 export function createReplica(
@@ -60,8 +60,11 @@ export function createReplica(
   options: Partial<HotStuffOptions> = {},
 ): Replica<HotStuffMessage, HotStuffState, HotStuffNote> {
   const { voters, switches } = context;
-  const chosen = { rotation: rotationOf(switches), certificates: certificatesOf(switches) };
-  const state = initialState(context, settingOf(voters, { ...chosen, ...options }));
+  const fromSwitches = {
+    rotation: rotationOf(switches),
+    certificates: certificateFormOf(switches),
+  };
+  const state = initialState(context, settingOf(voters, { ...fromSwitches, ...options }));
   // Copied, since in a bundle each access to a module's namespace calls a getter.
   const hotStuff: HotStuff = { state, context, rules: { ...rules }, effects: [] };
   let started = false;
@@ -74,7 +77,7 @@ export function createReplica(
       if (event.type === 'unverified') {
         // A vote that came too late to count still shows how far its sender is. It has no other effect.
         const { from, message } = event;
-        if (message.type === 'VOTE') notePosition(hotStuff, from, message.statement.body.view);
+        if (message.type === 'VOTE') recordPeerView(hotStuff, from, message.statement.body.view);
         return hotStuff.effects;
       }
       handle(hotStuff, event);
@@ -136,7 +139,7 @@ function onTimeout(hotStuff: HotStuff, timer: string): void {
  * Dispatches a message to its handler (Algorithms 2 and 4, the pacemaker, and catching up). A statement counts for its
  * signer, whoever delivers it: the host has checked the signature (K9).
  */
-function onReceive(hotStuff: HotStuff, { from, message }: Received): void {
+function onReceive(hotStuff: HotStuff, { from, message }: ReceiveEvent): void {
   if (hotStuff.state.stopped !== null) return;
   switch (message.type) {
     case 'PROPOSAL':
@@ -148,7 +151,7 @@ function onReceive(hotStuff: HotStuff, { from, message }: Received): void {
     case 'NEW-VIEW':
       return onNewView(hotStuff, from, message);
     case 'VOTE':
-      notePosition(hotStuff, message.statement.signer, message.statement.body.view);
+      recordPeerView(hotStuff, message.statement.signer, message.statement.body.view);
       return onVote(hotStuff, message.statement);
     case 'TIMEOUT':
       return onTimeoutMessage(hotStuff, from, message);
@@ -158,7 +161,7 @@ function onReceive(hotStuff: HotStuff, { from, message }: Received): void {
       // The runtime checks this message for equivocation. The core ignores it.
       return;
     case 'REQUEST':
-      return waitForBatch(hotStuff, message.requests);
+      return trackRequests(hotStuff, message.requests);
     case 'FETCH':
       return answerFromHistory(hotStuff, from, () => onFetch(hotStuff, from, message));
     case 'PROBE':
@@ -194,20 +197,20 @@ function onStart(hotStuff: HotStuff, durable: DurableState): void {
     state.stopped = recovered.stopped;
     return note(hotStuff, { note: 'assumptionBroken', text: recovered.stopped });
   }
-  sendAgain(hotStuff, recovered);
-  askForNews(hotStuff);
+  resendStatements(hotStuff, recovered);
+  broadcastSync(hotStuff);
 }
 
 /** Restores the stable checkpoint. Returns `false` if the state on disk does not match its certified digest. */
-function restoreStable(hotStuff: HotStuff, { stable }: Recovered): boolean {
+function restoreStable(hotStuff: HotStuff, { stable }: RecoveredState): boolean {
   if (!stable) return true;
-  if (!hotStuff.rules.isVouchedFor(stable.snapshot.pieceDigests, stable)) return false;
+  if (!hotStuff.rules.matchesCheckpoint(stable.snapshot.pieceDigests, stable)) return false;
   makeStable(hotStuff, stable);
   return restoreState(hotStuff, stable.snapshot);
 }
 
 /** Restores the vote, the lock and the view, and rebuilds the tree. That executes the committed blocks again. */
-function restoreTree(hotStuff: HotStuff, { safety, proposal, blocks }: Recovered): void {
+function restoreTree(hotStuff: HotStuff, { safety, proposal, blocks }: RecoveredState): void {
   const { state } = hotStuff;
   if (safety) {
     state.lastVoted = safety.lastVoted;
@@ -224,17 +227,17 @@ function restoreTree(hotStuff: HotStuff, { safety, proposal, blocks }: Recovered
   }
   if (safety?.decided) learnCertificate(hotStuff, safety.decided);
   if (safety) learnCertificate(hotStuff, safety.highQC);
-  state.proposed = proposal?.view ?? 0;
+  state.proposedView = proposal?.view ?? 0;
 }
 
 /** Repeats the block, the vote and the timeout of the view that it was in. */
-function sendAgain(hotStuff: HotStuff, { proposal }: Recovered): void {
+function resendStatements(hotStuff: HotStuff, { proposal }: RecoveredState): void {
   const { state } = hotStuff;
   const { view, vote, timeout, nodes } = state;
   const block = proposal && nodes.get(proposal.block)?.block;
   if (block && proposal.view === view) sendProposal(hotStuff, proposal, block);
-  const voted = vote && nodes.get(vote.block);
-  if (voted && vote.view >= view - 1) sendVote(hotStuff, vote, voted);
+  const votedBlock = vote && nodes.get(vote.block);
+  if (votedBlock && vote.view >= view - 1) sendVote(hotStuff, vote, votedBlock);
   if (timeout?.view === view) sendTimeout(hotStuff, timeout);
 }
 
@@ -246,5 +249,5 @@ function onWake(hotStuff: HotStuff): void {
   state.awaitsLaggards = false;
   state.answered.clear();
   onFetchTimeout(hotStuff);
-  askForNews(hotStuff);
+  broadcastSync(hotStuff);
 }

@@ -11,14 +11,14 @@ import type { Service } from '#protocols/shared/contract/service/service.ts';
 import type { RequestOutcome } from '#protocols/shared/contract/service/sessions.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import {
-  agreedIn,
+  commonVote,
   isCountable,
   isEmpty,
-  isInForm,
-  signersAmong,
-  signersIn,
+  hasEpochForm,
+  bitmapOf,
+  signerBitmap,
   signersOf,
-  countTogether,
+  votesMatch,
   genesisDigest,
   ancestorAt,
   type Node,
@@ -29,7 +29,7 @@ import {
   type Block,
   type Certificate,
   type Checkpoint,
-  highestNamed,
+  highQCViewOf,
   type Phase,
   type Proposal,
   type Timeout,
@@ -80,10 +80,10 @@ const viewMax = limits.integerMax - 1;
 export function isCertificate(qc: Certificate, setting: Setting): boolean {
   const { phase, view, block, votes } = qc;
   if (view === 0) return phase === 'generic' && block === genesisDigest && isEmpty(votes);
-  if (view > viewMax || !isInForm(qc, setting)) return false;
-  const vote = agreedIn(votes);
+  if (view > viewMax || !hasEpochForm(qc, setting)) return false;
+  const vote = commonVote(votes);
   if (vote?.phase !== phase || vote.view !== view || vote.block !== block) return false;
-  return isQuorum(signersIn(votes, setting), setting);
+  return isQuorum(signerBitmap(votes, setting), setting);
 }
 
 /**
@@ -97,7 +97,7 @@ export function viewEndedBy(
 ): number | null {
   const view = tc[0]?.body.view;
   if (view === undefined || view > viewMax) return null;
-  if (!isQuorum(signersAmong(tc, setting), setting)) return null;
+  if (!isQuorum(bitmapOf(tc, setting), setting)) return null;
   return tc.every(({ body }) => body.view === view && body.highView <= highView) ? view : null;
 }
 
@@ -114,35 +114,35 @@ function isQuorum(signers: number, setting: Setting): boolean {
 }
 
 /** The votes that make a certificate with `vote`, in the order of the voters; `null` while they are too few. */
-export function votesWith(
+export function quorumMatching(
   { body: vote }: Signed<Vote>,
   votes: ReadonlyMap<ReplicaId, Signed<Vote>>,
   setting: Setting,
 ): readonly Signed<Vote>[] | null {
   const quorum = quorumOf(setting);
   let count = 0;
-  for (const { body } of votes.values()) if (countTogether(body, vote)) count++;
+  for (const { body } of votes.values()) if (votesMatch(body, vote)) count++;
   if (count < quorum) return null;
-  const equal: Signed<Vote>[] = [];
+  const matching: Signed<Vote>[] = [];
   for (const id of setting.voters) {
     const other = votes.get(id);
-    if (other && countTogether(other.body, vote)) equal.push(other);
+    if (other && votesMatch(other.body, vote)) matching.push(other);
   }
-  return equal.slice(0, quorum);
+  return matching.slice(0, quorum);
 }
 
 /** A replica keeps one timeout of each voter: the first one of the voter's highest view (K10, K11). */
 export function replacesTimeout(
   { body }: Signed<Timeout>,
-  held: Signed<Timeout> | undefined,
+  existing: Signed<Timeout> | undefined,
 ): boolean {
-  return held === undefined || body.view > held.body.view;
+  return existing === undefined || body.view > existing.body.view;
 }
 
 /** A replica keeps one vote of each voter: the first one of the voter's highest view and phase (K10, K11). */
-export function replacesVote({ body }: Signed<Vote>, held: Signed<Vote> | undefined): boolean {
-  if (held === undefined || body.view > held.body.view) return true;
-  return body.view === held.body.view && isLaterPhase(body.phase, held.body.phase);
+export function replacesVote({ body }: Signed<Vote>, existing: Signed<Vote> | undefined): boolean {
+  if (existing === undefined || body.view > existing.body.view) return true;
+  return body.view === existing.body.view && isLaterPhase(body.phase, existing.body.phase);
 }
 
 /**
@@ -152,7 +152,7 @@ export function replacesVote({ body }: Signed<Vote>, held: Signed<Vote> | undefi
 export function mayCountVote(vote: Signed<Vote>, state: HotStuffState): boolean {
   const { signer } = vote;
   const { phase, view } = vote.body;
-  if (!state.setting.voters.includes(signer) || state.falseSharers.has(signer)) return false;
+  if (!state.setting.voters.includes(signer) || state.badShareSigners.has(signer)) return false;
   if (!isCountable(vote, state.setting)) return false;
   return phase === 'generic' ? view > state.highQC.view : view >= state.view;
 }
@@ -160,11 +160,11 @@ export function mayCountVote(vote: Signed<Vote>, state: HotStuffState): boolean 
 // ── Phases ──────────────────────────────────────────────────────────────────────────────────────────────────────────
 
 /** All phases, in the order in which a view passes through them. */
-const order: readonly Phase[] = ['generic', 'prepare', 'pre-commit', 'commit'];
+const phaseOrder: readonly Phase[] = ['generic', 'prepare', 'pre-commit', 'commit'];
 
-/** Whether `phase` comes after `than` within one view (Algorithm 2). */
-export function isLaterPhase(phase: Phase, than: Phase): boolean {
-  return order.indexOf(phase) > order.indexOf(than);
+/** Whether `phase` comes after `other` within one view (Algorithm 2). */
+export function isLaterPhase(phase: Phase, other: Phase): boolean {
+  return phaseOrder.indexOf(phase) > phaseOrder.indexOf(other);
 }
 
 /** In a view, a replica votes once in each phase, in order, and never after its timeout (H1, C9). */
@@ -179,7 +179,7 @@ export function endsView({ phase }: Certificate): boolean {
 }
 
 /** The view whose leader counts the vote: in the chained variants, the next view (C27). */
-export function countingView({ phase, view }: Pick<Vote, 'phase' | 'view'>): number {
+export function collectorViewOf({ phase, view }: Pick<Vote, 'phase' | 'view'>): number {
   return phase === 'generic' ? view + 1 : view;
 }
 
@@ -202,22 +202,23 @@ export function reasonToRefuseProposal(
   { setting }: HotStuffState,
 ): ProposalRefusal | null {
   const { view } = body;
-  const isOfBlock = body.block === digest && view === block.view;
-  const isOfProof = body.justifyView === block.justify.view && body.highView === highestNamed(tc);
-  if (!isOfBlock || !isOfProof || block.justify.view >= view) return 'other-block';
+  const matchesBlock = body.block === digest && view === block.view;
+  const matchesProof =
+    body.justifyView === block.justify.view && body.highView === highQCViewOf(tc);
+  if (!matchesBlock || !matchesProof || block.justify.view >= view) return 'other-block';
   if (!isCertificate(block.justify, setting)) return 'no-certificate';
-  const ending = endsView(block.justify) ? block.justify : decided;
+  const endingQC = endsView(block.justify) ? block.justify : decided;
   const isEndedByCertificate =
-    ending?.view === view - 1 &&
-    endsView(ending) &&
-    (ending === block.justify || isCertificate(ending, setting));
+    endingQC?.view === view - 1 &&
+    endsView(endingQC) &&
+    (endingQC === block.justify || isCertificate(endingQC, setting));
   if (isEndedByCertificate) return null;
   const isEndedByTimeouts = tc !== null && viewEndedBy(tc, block.justify, setting) === view - 1;
   return isEndedByTimeouts ? null : 'unproven-view';
 }
 
 /** A block must be the child of the block that it certifies, and the leader of its view must have proposed it (H1, C1). */
-export function mayStandOn(parent: Node, block: Block, setting: Setting): boolean {
+export function mayExtend(parent: Node, block: Block, setting: Setting): boolean {
   if (block.justify.block !== parent.digest || block.justify.view !== parent.view) return false;
   if (block.height !== parent.height + 1 || block.view <= parent.view) return false;
   const certified = parent.view === block.view - 1 ? parent : null;
@@ -238,30 +239,30 @@ export function safeNode(node: Node, lock: LockedBlock): boolean {
 }
 
 function extendsLock(node: Node, lock: LockedBlock): boolean {
-  let at: Node | null = node;
-  while (at && at.view > lock.view) at = at.parent;
-  return at?.digest === lock.block;
+  let cursor: Node | null = node;
+  while (cursor && cursor.view > lock.view) cursor = cursor.parent;
+  return cursor?.digest === lock.block;
 }
 
 // ── Views ───────────────────────────────────────────────────────────────────────────────────────────────────────────
 
 /** If f + 1 replicas timed out in this view, one is honest, so this replica joins them: Bracha's amplification (C22). */
 export function mustJoinTimeout({ timeouts, view, setting }: HotStuffState): boolean {
-  return timeoutsFor(view, timeouts) >= weakQuorumOf(setting);
+  return countTimeouts(view, timeouts) >= weakQuorumOf(setting);
 }
 
 /** The certificate that a quorum of timeouts for `view` makes, or `null` (C20). */
-export function timeoutsWith(
+export function timeoutQuorum(
   view: number,
   { timeouts, setting }: HotStuffState,
 ): TimeoutCertificate | null {
   const quorum = quorumOf(setting);
-  if (timeoutsFor(view, timeouts) < quorum) return null;
+  if (countTimeouts(view, timeouts) < quorum) return null;
   return [...timeouts.values()].filter(({ body }) => body.view === view).slice(0, quorum);
 }
 
 /** Counts the timeouts for `view`. It runs after every step, so it allocates nothing. */
-function timeoutsFor(view: number, timeouts: ReadonlyMap<ReplicaId, Signed<Timeout>>): number {
+function countTimeouts(view: number, timeouts: ReadonlyMap<ReplicaId, Signed<Timeout>>): number {
   let count = 0;
   for (const { body } of timeouts.values()) if (body.view === view) count++;
   return count;
@@ -271,18 +272,18 @@ function timeoutsFor(view: number, timeouts: ReadonlyMap<ReplicaId, Signed<Timeo
  * How much longer than usual a view lasts (C25). f leaders may be down, and each costs its own views and the one whose
  * votes it should have counted. Only further views without a commit show that the timer is too short.
  */
-export function timerFactor({ fruitlessViews, setting }: HotStuffState): number {
+export function backoffFactor({ failedViews, setting }: HotStuffState): number {
   const { rotation, voters } = setting;
   const viewsLed = rotation.type === 'round-robin' ? rotation.views : 1;
-  const expected = faultsTolerated(voters.length) * (viewsLed + 1) + 1;
-  return 2 ** Math.min(Math.floor(fruitlessViews / expected), doublingsMax);
+  const viewsPerDoubling = faultsTolerated(voters.length) * (viewsLed + 1) + 1;
+  return 2 ** Math.min(Math.floor(failedViews / viewsPerDoubling), doublingsMax);
 }
 
 /** Caps the exponential backoff, so that an attacker cannot slow a cluster down for ever (C25). */
 const doublingsMax = 5;
 
 /** The count of failed views after a commit. A commit resets the backoff, while a new view does not (C25). */
-export function fruitlessAfterCommit(_state: HotStuffState): number {
+export function failuresAfterCommit(_state: HotStuffState): number {
   return 0;
 }
 
@@ -304,18 +305,18 @@ export type Rotation =
   | { readonly type: 'round-robin'; readonly views: number }
   | { readonly type: 'reputation' };
 
-type Leading = Pick<Setting, 'voters' | 'rotation'>;
+type LeaderSetting = Pick<Setting, 'voters' | 'rotation'>;
 
 /**
  * The leader of `view`. `certified` is the block of the view before if its certificate is what begins `view`, and
  * `null` if timeouts do.
  */
-export function leaderOf(view: number, certified: Node | null, setting: Leading): ReplicaId {
+export function leaderOf(view: number, certified: Node | null, setting: LeaderSetting): ReplicaId {
   const { voters, rotation } = setting;
   if (rotation.type === 'round-robin') {
     return voters[Math.floor(view / rotation.views) % voters.length] as ReplicaId;
   }
-  const candidates = certified ? reputable(certified, setting) : voters;
+  const candidates = certified ? reputableLeaders(certified, setting) : voters;
   return candidates[view % candidates.length] as ReplicaId;
 }
 
@@ -324,7 +325,7 @@ export function leaderOf(view: number, certified: Node | null, setting: Leading)
  * without the last f proposers. After two rounds of leaders without a commit, all voters: otherwise signers that have
  * gone since would be chosen again and again.
  */
-function reputable(certified: Node, setting: Leading): readonly ReplicaId[] {
+function reputableLeaders(certified: Node, setting: LeaderSetting): readonly ReplicaId[] {
   const { voters } = setting;
   const committed = ancestorAt(certified, certified.committedHeight);
   if (!committed || certified.view - committed.view > 2 * voters.length) return voters;
@@ -348,12 +349,12 @@ function lastProposers(tip: Node, count: number): ReplicaId[] {
 
 /** A vote vouches for the checkpoint that the block names, so the voter must have the same one (C15). */
 export function mayVouchFor({ block }: Node, { checkpoints }: HotStuffState): boolean {
-  const named = block?.checkpoint;
-  return !named || checkpoints.get(named.height) === named.digest;
+  const claimed = block?.checkpoint;
+  return !claimed || checkpoints.get(claimed.height) === claimed.digest;
 }
 
 /** Whether the checkpoint's digest is that of these chunks (C15). */
-export function isVouchedFor(
+export function matchesCheckpoint(
   pieceDigests: readonly string[],
   { digest }: Pick<Checkpoint, 'digest'>,
 ): boolean {
@@ -366,7 +367,7 @@ export { isPiece } from '#protocols/shared/kit/certified-state.ts';
  * The lowest height that is not pruned (C14). It is one checkpoint interval below the stable checkpoint, so that a
  * replica that lags a little needs no state transfer. Blocks above a state that peers are fetching stay too.
  */
-export function keptFrom({ stable, offered, setting }: HotStuffState): number {
+export function lowestKeptHeight({ stable, offered, setting }: HotStuffState): number {
   const height = (stable?.height ?? 0) - setting.checkpointEvery;
   return Math.max(0, Math.min(height, offered?.height ?? height));
 }

@@ -19,13 +19,13 @@ import type { Node } from './certificates.ts';
 // What an epoch of HotStuff may turn on: who leads which view (C28), and the form of certificates.
 
 /** The number of consecutive views that a steady leader leads. */
-const viewsKept = 4;
+const viewsPerLeader = 4;
 
-const steady: Switch = {
+const steadyLeaders: Switch = {
   name: 'steady-leaders',
   title: 'Steady leaders',
-  gives: `Each leads ${viewsKept} views in a row. If one is down, the others still commit between its turns.`,
-  costs: `A slow or lying leader has ${viewsKept} views in a row, too.`,
+  gives: `Each leads ${viewsPerLeader} views in a row. If one is down, the others still commit between its turns.`,
+  costs: `A slow or lying leader has ${viewsPerLeader} views in a row, too.`,
   excludes: ['reputation'],
 };
 
@@ -48,24 +48,24 @@ const aggregates: Switch = {
     'Checking a certificate takes milliseconds, not a fraction of one. A false share is found only when the whole fails.',
 };
 
-export const switches: readonly Switch[] = [steady, reputation, aggregates];
+export const switches: readonly Switch[] = [steadyLeaders, reputation, aggregates];
 
 /** Certificates are lists of signed votes, unless the switch for aggregates is on. */
-export function certificatesOf(on: readonly string[] = []): CertificateForm {
-  return on.includes(aggregates.name) ? 'aggregate' : 'list';
+export function certificateFormOf(enabled: readonly string[] = []): CertificateForm {
+  return enabled.includes(aggregates.name) ? 'aggregate' : 'list';
 }
 
 /** The leader changes with each view, unless a switch chooses steady leaders or reputation. */
-export function rotationOf(on: readonly string[] = []): Rotation {
-  if (on.includes(reputation.name)) return { type: 'reputation' };
-  return { type: 'round-robin', views: on.includes(steady.name) ? viewsKept : 1 };
+export function rotationOf(enabled: readonly string[] = []): Rotation {
+  if (enabled.includes(reputation.name)) return { type: 'reputation' };
+  return { type: 'round-robin', views: enabled.includes(steadyLeaders.name) ? viewsPerLeader : 1 };
 }
 
 export interface Setting {
   /** The voters, in the order of the roster. */
   readonly voters: readonly ReplicaId[];
   /** Each voter's index in `voters`. */
-  readonly places: ReadonlyMap<ReplicaId, number>;
+  readonly voterIndex: ReadonlyMap<ReplicaId, number>;
   readonly rotation: Rotation;
   readonly certificates: CertificateForm;
   /** K: blocks between two checkpoints (C14). */
@@ -85,12 +85,12 @@ export function settingOf(
     checkpointEvery = limits.blocksPerCheckpoint,
   }: Partial<HotStuffOptions>,
 ): Setting {
-  const places = new Map(voters.map((id, place) => [id, place]));
-  return { voters, places, rotation, certificates, checkpointEvery };
+  const places = new Map(voters.map((id, index) => [id, index]));
+  return { voters, voterIndex: places, rotation, certificates, checkpointEvery };
 }
 
 /** Takes checkpoints as often as the test world asks for snapshots, so that short runs have many. 0: the default. */
-export function checkpointing({ every }: ScriptWorld['snapshots']): Partial<HotStuffOptions> {
+export function checkpointOptions({ every }: ScriptWorld['snapshots']): Partial<HotStuffOptions> {
   return every === 0 ? {} : { checkpointEvery: every };
 }
 
@@ -148,8 +148,8 @@ export function snapshotOf(node: Node, index: number, service: Service): Snapsho
 
 /** The snapshot at `height` that consists of these chunks, with its digests. */
 export function snapshotFrom(height: number, pieces: readonly string[]): Snapshot {
-  const held = withDigests(pieces);
-  return { height, digest: stateDigest(held.pieceDigests), ...held };
+  const chunks = withDigests(pieces);
+  return { height, digest: stateDigest(chunks.pieceDigests), ...chunks };
 }
 
 /** Parses the state in a snapshot's chunks; `null` if it is malformed. */

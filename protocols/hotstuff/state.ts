@@ -24,7 +24,7 @@ import type {
 import { endsView, type LockedBlock, type Rules } from './rules.ts';
 
 /** A proposal of the current view whose parent is not here yet (C12). */
-interface Suspended {
+interface SuspendedProposal {
   readonly statement: Signed<Proposal>;
   readonly block: Block;
   readonly tc: TimeoutCertificate | null;
@@ -41,7 +41,7 @@ export interface StableCheckpoint extends Checkpoint {
 /** A checkpoint that another replica offers, with its proof (C15). */
 export type OfferedCheckpoint = Omit<StableCheckpoint, 'snapshot'>;
 
-export interface Fetching {
+export interface BlockFetch {
   /** The digest of the requested block, which is certified but missing here. */
   block: string;
   /** The blocks above this height are requested. */
@@ -49,11 +49,11 @@ export interface Fetching {
   /** Fetch attempts that have brought nothing, since the last new block or state. */
   failures: number;
   /** The height of the last new block received since the current request; `null` if there is none. */
-  reached: number | null;
+  reachedHeight: number | null;
   /** Whether a snapshot is welcome instead of blocks. Only the first is, or a replica might never catch up under load. */
   takesState: boolean;
   /** The progress of the state transfer when the current peer was first asked. */
-  piecesAtTurn: number;
+  chunksAtStart: number;
   /** Each peer's last offered checkpoint, until its list of chunk digests arrives. */
   readonly offers: Map<ReplicaId, OfferedCheckpoint>;
   /** The state transfers in progress. Peers send a state if they have pruned the requested blocks (C15). */
@@ -85,12 +85,12 @@ export interface HotStuffState {
   /** Durable. The last timeout that this replica signed. */
   timeout: Timeout | null;
   /** Durable. View of its last proposal; 0 before the first. */
-  proposed: number;
+  proposedView: number;
 
   /** By digest: all blocks whose ancestors are here too, down to the lowest one that is kept. */
   readonly nodes: Map<string, Node>;
   /** The last {@link blocksMax} blocks, in the order of their arrival, for screens. */
-  readonly newest: Node[];
+  readonly newestBlocks: Node[];
   /** The last {@link tcsMax} timeout certificates that moved this replica to a new view, for screens. */
   readonly newestTCs: TimeoutCertificate[];
   /** The lowest block that is kept; committed. */
@@ -111,14 +111,14 @@ export interface HotStuffState {
   /** Commands executed so far. */
   index: number;
   /** The first proposal received in `view`, and whether it was relayed to expose an equivocating leader. */
-  heard: {
+  firstProposal: {
     readonly view: number;
     readonly digest: string;
     readonly statement: Signed<Proposal>;
-    readonly isTold: boolean;
+    readonly isRelayed: boolean;
   } | null;
   /** At most one proposal, of `view`, that waits for its parent (C12). */
-  suspended: Suspended | null;
+  suspended: SuspendedProposal | null;
 
   /** In basic HotStuff: the last view whose leader got a NEW-VIEW from this replica. */
   newViewSentFor: number;
@@ -127,26 +127,26 @@ export interface HotStuffState {
   /** Each voter's vote of its highest view. Keeping only one bounds the memory (K11). */
   readonly votes: Map<ReplicaId, Signed<Vote>>;
   /** The vote whose shares the host is combining; `null` if there is none. */
-  asked: Vote | null;
+  aggregating: Vote | null;
   /** Voters that signed a false share. No honest voter does, so their votes no longer count here. */
-  readonly falseSharers: Set<ReplicaId>;
+  readonly badShareSigners: Set<ReplicaId>;
   /** Each voter's first timeout of its highest view (K11). */
   readonly timeouts: Map<ReplicaId, Signed<Timeout>>;
 
   /** Requests known and not executed. Those of abandoned branches are among them (C18). */
   readonly requests: RequestPool;
   /** The highest view that each voter has reported, including this replica. */
-  readonly positions: Map<ReplicaId, number>;
+  readonly peerViews: Map<ReplicaId, number>;
   /** Whether the timer for polling lagging replicas is running. */
   awaitsLaggards: boolean;
   /** The view for which the timer runs; `null` if it does not. */
   timedView: number | null;
   /** Views that ended in timeouts since the last commit (C25). */
-  fruitlessViews: number;
+  failedViews: number;
   /** `null` unless a certified block is missing (C13). */
-  fetching: Fetching | null;
+  fetching: BlockFetch | null;
   /** The replica that is asked for missing blocks, or was asked last (K23). */
-  helper: ReplicaId;
+  fetchPeer: ReplicaId;
   readonly turns: Turns;
   /** Recent responses to each peer, for the rate limit (K11). */
   readonly answered: Answered;
@@ -178,9 +178,9 @@ export function initialState({ self }: ReplicaContext, setting: Setting): HotStu
     vote: null,
     lock: { view: 0, block: genesis.digest },
     timeout: null,
-    proposed: 0,
+    proposedView: 0,
     nodes: new Map([[genesis.digest, genesis]]),
-    newest: [],
+    newestBlocks: [],
     newestTCs: [],
     root: genesis,
     committed: genesis,
@@ -189,21 +189,21 @@ export function initialState({ self }: ReplicaContext, setting: Setting): HotStu
     snapshots: new Map(),
     checkpoints: new Map(),
     index: 0,
-    heard: null,
+    firstProposal: null,
     suspended: null,
     newViewSentFor: 1,
     newViews: new Map(),
     votes: new Map(),
-    asked: null,
-    falseSharers: new Set(),
+    aggregating: null,
+    badShareSigners: new Set(),
     timeouts: new Map(),
     requests: new RequestPool(),
-    positions: new Map(),
+    peerViews: new Map(),
     awaitsLaggards: false,
     timedView: null,
-    fruitlessViews: 0,
+    failedViews: 0,
     fetching: null,
-    helper: self,
+    fetchPeer: self,
     turns: initialTurns(),
     answered: new Map(),
   };
@@ -214,48 +214,48 @@ export function othersThan({ self, setting }: Readonly<HotStuffState>): ReplicaI
 }
 
 /** Looks up the block of `highQC`. Must be called whenever that certificate changes or blocks are pruned. */
-export function findHead(state: HotStuffState): void {
+export function updateHead(state: HotStuffState): void {
   state.head = state.nodes.get(state.highQC.block) ?? null;
 }
 
 /** The certificate whose missing block is needed next; `null` if none is missing. */
-export function missingIn(state: Readonly<HotStuffState>): Certificate | null {
+export function missingBlockQC(state: Readonly<HotStuffState>): Certificate | null {
   const { nodes, highQC, head, decided } = state;
   if (decided && !nodes.has(decided.block)) return decided;
   return head ? null : highQC;
 }
 
 /** The other replicas that voted for the missing block: the honest ones have it. */
-function holdersIn(state: Readonly<HotStuffState>): ReplicaId[] {
-  const missing = missingIn(state);
+function blockHolders(state: Readonly<HotStuffState>): ReplicaId[] {
+  const missing = missingBlockQC(state);
   return missing ? signersOf(missing, state.setting).filter((id) => id !== state.self) : [];
 }
 
 /** The next peer, in round-robin order, that holds the missing block. */
-export function nextHelper(state: Readonly<HotStuffState>): ReplicaId {
-  return helperAfter(state.helper, state.setting.voters, holdersIn(state));
+export function nextFetchPeer(state: Readonly<HotStuffState>): ReplicaId {
+  return helperAfter(state.fetchPeer, state.setting.voters, blockHolders(state));
 }
 
 /** The current peer if it holds the missing block, otherwise the next one that does. */
-export function findHelper(state: Readonly<HotStuffState>): ReplicaId {
-  return holdersIn(state).includes(state.helper) ? state.helper : nextHelper(state);
+export function pickFetchPeer(state: Readonly<HotStuffState>): ReplicaId {
+  return blockHolders(state).includes(state.fetchPeer) ? state.fetchPeer : nextFetchPeer(state);
 }
 
 /** The highest certificate that ended a view, `null` if there is none yet. */
-export function endingOf({ highQC, decided }: Pick<SyncInfo, 'highQC' | 'decided'>) {
+export function viewEndingQC({ highQC, decided }: Pick<SyncInfo, 'highQC' | 'decided'>) {
   return decided ?? (endsView(highQC) ? highQC : null);
 }
 
 /** The block whose certificate began the current view: `null` if timeouts did, or it is not here. */
-export function beginningOf(state: Readonly<HotStuffState>): Node | null {
-  const ending = endingOf(state);
-  if (ending?.view !== state.view - 1) return null;
-  return ending === state.highQC ? state.head : (state.nodes.get(ending.block) ?? null);
+export function viewEntryBlock(state: Readonly<HotStuffState>): Node | null {
+  const endingQC = viewEndingQC(state);
+  if (endingQC?.view !== state.view - 1) return null;
+  return endingQC === state.highQC ? state.head : (state.nodes.get(endingQC.block) ?? null);
 }
 
 /** The highest view that these certificates prove to have ended. */
 export function endedView(sync: SyncInfo): number {
-  return Math.max(endingOf(sync)?.view ?? 0, sync.highTC?.[0]?.body.view ?? 0);
+  return Math.max(viewEndingQC(sync)?.view ?? 0, sync.highTC?.[0]?.body.view ?? 0);
 }
 
 /** The certificates that bring another replica to this one's view (C23). */
@@ -267,6 +267,6 @@ export function send(hotStuff: HotStuff, to: readonly ReplicaId[], message: HotS
   hotStuff.effects.push({ type: 'send', to, message });
 }
 
-export function note(hotStuff: HotStuff, noted: HotStuffNote): void {
-  hotStuff.effects.push({ type: 'note', note: noted });
+export function note(hotStuff: HotStuff, content: HotStuffNote): void {
+  hotStuff.effects.push({ type: 'note', note: content });
 }

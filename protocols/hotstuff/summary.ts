@@ -27,7 +27,7 @@ import {
 import { signersOf, type Node } from './certificates.ts';
 import type { Certificate, HotStuffMessage, Timeout, Vote } from './messages.ts';
 import { isLaterPhase, leaderOf } from './rules.ts';
-import { beginningOf, type HotStuffState } from './state.ts';
+import { viewEntryBlock, type HotStuffState } from './state.ts';
 import { quorumOf } from './setting.ts';
 
 /** The most blocks in a summary: about as many as the picture of the tree can show. */
@@ -40,12 +40,12 @@ export const leadersMax = 4;
 /** The phase of a vote. The chained variants have only `generic` votes. */
 const phase = v.picklist(['generic', 'prepare', 'pre-commit', 'commit']);
 
-const step = { view: integerSchema, block: shortDigestSchema };
-const stepSchema = v.strictObject(step);
+const blockRefFields = { view: integerSchema, block: shortDigestSchema };
+const blockRefSchema = v.strictObject(blockRefFields);
 /** Identifies a block by its view and its short digest. */
-export type StepSummary = Frozen<v.InferOutput<typeof stepSchema>>;
+export type BlockRef = Frozen<v.InferOutput<typeof blockRefSchema>>;
 
-const votesSummarySchema = v.strictObject({ phase, ...step, signers: placesSchema });
+const votesSummarySchema = v.strictObject({ phase, ...blockRefFields, signers: placesSchema });
 /** Equal votes of several signers: a certificate, or what may become one. */
 export type VotesSummary = Frozen<v.InferOutput<typeof votesSummarySchema>>;
 
@@ -91,11 +91,11 @@ export const detailSchema = v.strictObject({
   /** The most recently received blocks, oldest first. */
   blocks: v.pipe(v.array(blockSchema), v.maxLength(blocksMax)),
   highQC: votesSummarySchema,
-  lock: stepSchema,
+  lock: blockRefSchema,
   /** The last block that it committed. */
-  committed: stepSchema,
+  committed: blockRefSchema,
   /** Its last vote; `null` before the first. */
-  vote: v.nullable(v.strictObject({ phase, ...step })),
+  vote: v.nullable(v.strictObject({ phase, ...blockRefFields })),
   /** The votes of the highest view that are no certificate yet, if it collects any. */
   collected: v.nullable(votesSummarySchema),
   /** The timeouts of the highest view for which the replica holds any. That view may be over. */
@@ -114,23 +114,22 @@ export function treeOf({ detail }: ReplicaSummary): TreeSummary | null {
   return (detail as TreeSummary | undefined) ?? null;
 }
 
-
 /** The log is the branch of the highest certificate up to its last block with commands; heights are its indices. */
 export function summarize(state: Readonly<HotStuffState>): ReplicaSummary {
   const { setting, stopped, committed, timeouts, self } = state;
   const { view, leader } = leadershipOf(state);
   const tip = state.head ?? committed;
-  const gaveUp = view === state.view && state.timeout?.view === view;
+  const hasTimedOut = view === state.view && state.timeout?.view === view;
   let role: ReplicaSummary['role'] = leader === self ? 'leader' : 'follower';
-  if (gaveUp) role = 'candidate';
+  if (hasTimedOut) role = 'candidate';
   if (stopped !== null) role = 'stopped';
   return {
     role,
     term: view,
-    leader: gaveUp ? null : leader,
+    leader: hasTimedOut ? null : leader,
     votedFor: null,
     votes: [...timeouts.values()].flatMap(({ body, signer }) =>
-      gaveUp && body.view === view ? [signer] : [],
+      hasTimedOut && body.view === view ? [signer] : [],
     ),
     commitIndex: committed.commandHeight,
     lastIndex: Math.max(committed.commandHeight, tip.commandHeight),
@@ -146,12 +145,12 @@ export function summarize(state: Readonly<HotStuffState>): ReplicaSummary {
 
 /** The view and the leader to show. While the chain is idle, this is the last proposer, although its view has ended. */
 function leadershipOf(state: Readonly<HotStuffState>): { view: number; leader: ReplicaId } {
-  const { view, setting, timedView, heard } = state;
-  const beginning = beginningOf(state);
-  if (beginning?.block && !heard && timedView === null) {
-    return { view: view - 1, leader: beginning.block.proposer };
+  const { view, setting, timedView, firstProposal } = state;
+  const entryBlock = viewEntryBlock(state);
+  if (entryBlock?.block && !firstProposal && timedView === null) {
+    return { view: view - 1, leader: entryBlock.block.proposer };
   }
-  return { view, leader: leaderOf(view, beginning, setting) };
+  return { view, leader: leaderOf(view, entryBlock, setting) };
 }
 
 /** The newest blocks up to `tip` as log entries, without the trailing empty blocks. */
@@ -175,34 +174,34 @@ function entriesUpTo(tip: Node): EntrySummary[] {
 
 export function summarizeMessage(message: HotStuffMessage): MessageSummary {
   const { type: name } = message;
-  const plain = { name, term: null, shape: 'request', heavy: true } as const;
+  const defaults = { name, term: null, shape: 'request', heavy: true } as const;
   switch (message.type) {
     case 'PROPOSAL':
-      return { ...plain, term: message.block.view, heavy: message.block.batch.length > 0 };
+      return { ...defaults, term: message.block.view, heavy: message.block.batch.length > 0 };
     case 'PRE-COMMIT':
     case 'COMMIT':
     case 'DECIDE':
-      return { ...plain, term: message.certificate.view };
+      return { ...defaults, term: message.certificate.view };
     case 'NEW-VIEW':
-      return { ...plain, term: message.view, heavy: false };
+      return { ...defaults, term: message.view, heavy: false };
     case 'VOTE':
       return { name, term: message.statement.body.view, shape: 'granted', heavy: true };
     case 'TIMEOUT':
-      return { ...plain, term: message.statement.body.view };
+      return { ...defaults, term: message.statement.body.view };
     case 'HEARD':
-      return { ...plain, term: message.statement.body.view };
+      return { ...defaults, term: message.statement.body.view };
     case 'SYNC':
-      return { ...plain, term: message.sync.highQC.view, heavy: false };
+      return { ...defaults, term: message.sync.highQC.view, heavy: false };
     case 'FETCH':
     case 'PROBE':
     case 'FETCH-STATE':
     case 'STABLE':
-      return { ...plain, heavy: false };
+      return { ...defaults, heavy: false };
     case 'REQUEST':
     case 'BLOCKS':
     case 'STATE':
     case 'DATA':
-      return plain;
+      return defaults;
   }
 }
 
@@ -217,61 +216,66 @@ function summarizeTree(state: State): TreeSummary {
     view,
     leaders: leadersFrom(state),
     blocks: blocksOf(state),
-    highQC: ballotOf(highQC, signersOf(highQC, setting), state),
-    lock: stepOf(lock),
-    committed: stepOf({ view: committed.view, block: committed.digest }),
-    vote: vote && { ...stepOf(vote), phase: vote.phase },
-    collected: collectedIn(state),
+    highQC: summarizeVotes(highQC, signersOf(highQC, setting), state),
+    lock: blockRefOf(lock),
+    committed: blockRefOf({ view: committed.view, block: committed.digest }),
+    vote: vote && { ...blockRefOf(vote), phase: vote.phase },
+    collected: pendingVotes(state),
     timeouts: latestTimeouts(state),
     tcs: newestTCs.map((tc) => timeoutsOf(tc, state)),
     resting: timedView === null,
   };
 }
 
-const stepOf = ({ view, block }: StepSummary): StepSummary => {
+const blockRefOf = ({ view, block }: BlockRef): BlockRef => {
   return { view, block: shortDigest(block) };
 };
 
 /** The roster indices of these signers, ascending and without duplicates. */
-function placesOf(signers: readonly ReplicaId[], { setting }: State): number[] {
-  return setting.voters.flatMap((id, place) => (signers.includes(id) ? [place] : []));
+function indicesOf(signers: readonly ReplicaId[], { setting }: State): number[] {
+  return setting.voters.flatMap((id, index) => (signers.includes(id) ? [index] : []));
 }
 
-function ballotOf(
+function summarizeVotes(
   { phase, view, block }: Pick<Vote, 'phase' | 'view' | 'block'>,
   signers: readonly ReplicaId[],
   state: State,
 ): VotesSummary {
-  return { phase, ...stepOf({ view, block }), signers: placesOf(signers, state) };
+  return { phase, ...blockRefOf({ view, block }), signers: indicesOf(signers, state) };
 }
 
 /** The upcoming leaders. With leaders by reputation, only the current one is known. */
 function leadersFrom(state: State): number[] {
   const { view, setting } = state;
-  const known = setting.rotation.type === 'round-robin' ? leadersMax : 1;
-  const beginning = beginningOf(state);
-  return Array.from({ length: known }, (_, ahead) =>
-    setting.voters.indexOf(leaderOf(view + ahead, ahead === 0 ? beginning : null, setting)),
+  const knownCount = setting.rotation.type === 'round-robin' ? leadersMax : 1;
+  const entryBlock = viewEntryBlock(state);
+  return Array.from({ length: knownCount }, (_, ahead) =>
+    setting.voters.indexOf(leaderOf(view + ahead, ahead === 0 ? entryBlock : null, setting)),
   );
 }
 
 // ── Blocks ──────────────────────────────────────────────────────────────────────────────────────────────────────────
 
 function blocksOf(state: State): BlockSummary[] {
-  const { committed, newest, highQC, decided } = state;
+  const { committed, newestBlocks, highQC, decided } = state;
   const certificates = new Map<string, Certificate>();
-  for (const { block } of newest) if (block) certificates.set(block.justify.block, block.justify);
+  for (const { block } of newestBlocks)
+    if (block) certificates.set(block.justify.block, block.justify);
   for (const qc of [highQC, decided]) if (qc) certificates.set(qc.block, qc);
   // Collects the newest committed blocks. The summary leaves out all that lies below them.
-  const done = new Set<Node>();
+  const committedNodes = new Set<Node>();
   let lowest: Node = committed;
-  for (let node: Node | null = committed; node && done.size < 2 * blocksMax; node = node.parent) {
-    done.add(node);
+  for (
+    let node: Node | null = committed;
+    node && committedNodes.size < 2 * blocksMax;
+    node = node.parent
+  ) {
+    committedNodes.add(node);
     lowest = node;
   }
-  return newest
+  return newestBlocks
     .filter(({ height }) => height >= lowest.height)
-    .map((node) => blockOf(node, done.has(node), certificates.get(node.digest), state));
+    .map((node) => blockOf(node, committedNodes.has(node), certificates.get(node.digest), state));
 }
 
 function blockOf(
@@ -290,7 +294,7 @@ function blockOf(
     proposer: block ? state.setting.voters.indexOf(block.proposer) : 0,
     batch: summarizeBatch(block?.batch ?? []),
     certificate: certificate
-      ? { phase: certificate.phase, signers: placesOf(signers, state) }
+      ? { phase: certificate.phase, signers: indicesOf(signers, state) }
       : null,
     committed,
     ...(heard && { heard }),
@@ -299,7 +303,7 @@ function blockOf(
 
 // ── Votes and timeouts ──────────────────────────────────────────────────────────────────────────────────────────────
 
-function collectedIn(state: State): VotesSummary | null {
+function pendingVotes(state: State): VotesSummary | null {
   let highest: Signed<Vote> | null = null;
   for (const vote of state.votes.values()) {
     if (isCertified(vote.body, state)) continue;
@@ -307,11 +311,11 @@ function collectedIn(state: State): VotesSummary | null {
   }
   if (!highest) return null;
   const { phase, view, block } = highest.body;
-  const equal = [...state.votes.values()].filter(
+  const matching = [...state.votes.values()].filter(
     ({ body }) => body.phase === phase && body.view === view && body.block === block,
   );
-  const signers = equal.map(({ signer }) => signer);
-  return ballotOf(highest.body, signers, state);
+  const signers = matching.map(({ signer }) => signer);
+  return summarizeVotes(highest.body, signers, state);
 }
 
 /** A certificate of this phase and view, or of a later one, is known. */
@@ -324,10 +328,10 @@ const isAfter = (a: Vote, b: Vote): boolean =>
   a.view > b.view || (a.view === b.view && isLaterPhase(a.phase, b.phase));
 
 function latestTimeouts(state: State): TimeoutsSummary | null {
-  const held = [...state.timeouts.values()];
-  const view = Math.max(0, ...held.map(({ body }) => body.view));
+  const timeouts = [...state.timeouts.values()];
+  const view = Math.max(0, ...timeouts.map(({ body }) => body.view));
   if (view === 0) return null;
-  const latest = held.filter(({ body }) => body.view === view);
+  const latest = timeouts.filter(({ body }) => body.view === view);
   return timeoutsOf(latest, state);
 }
 
@@ -335,7 +339,7 @@ function timeoutsOf(timeouts: readonly Signed<Timeout>[], state: State): Timeout
   const signers = timeouts.map(({ signer }) => signer);
   return {
     view: timeouts[0]?.body.view ?? 0,
-    signers: placesOf(signers, state),
+    signers: indicesOf(signers, state),
     highView: Math.max(0, ...timeouts.map(({ body }) => body.highView)),
   };
 }
@@ -344,7 +348,7 @@ function timeoutsOf(timeouts: readonly Signed<Timeout>[], state: State): Timeout
 // their way to all replicas are counted apart, and nothing is sent twice. Measured figures must equal these exactly.
 
 /** The occasions for which messages are counted. */
-type Occasion =
+type CountedEvent =
   /** One block of the chain, whatever its batch: 2(n - 1). The next leader counts its own vote without a message. */
   | 'block'
   /** One view of basic HotStuff: 8(n - 1), a NEW-VIEW to the next leader included. */
@@ -353,7 +357,7 @@ type Occasion =
   | 'timeout';
 
 /** The expected message counts for `n` voters that are all up. */
-export function messagesPer(occasion: Occasion, n: number): MessageCounts<HotStuffMessage> {
+export function messagesPer(occasion: CountedEvent, n: number): MessageCounts<HotStuffMessage> {
   const others = n - 1;
   switch (occasion) {
     case 'block':
@@ -378,7 +382,7 @@ export function messagesPer(occasion: Occasion, n: number): MessageCounts<HotStu
 /** No message concerns a view this far below the newest. */
 const rememberedViews = 256;
 
-class Sorter implements CountSorter<HotStuffMessage> {
+class MessageClassifier implements CountSorter<HotStuffMessage> {
   readonly #sent = new Map<string, Deduplicator>();
 
   begin(): void {
@@ -389,17 +393,17 @@ class Sorter implements CountSorter<HotStuffMessage> {
     const { type } = message;
     switch (type) {
       case 'PROPOSAL':
-        return this.#once(type, message.block.view, `${type} ${to}`);
+        return this.#classify(type, message.block.view, `${type} ${to}`);
       case 'VOTE': {
         const { view, phase } = message.statement.body;
-        return this.#once(type, view, `${type} ${phase} ${to}`);
+        return this.#classify(type, view, `${type} ${phase} ${to}`);
       }
       case 'PRE-COMMIT':
       case 'COMMIT':
       case 'DECIDE':
-        return this.#once(type, message.certificate.view, `${type} ${to}`);
+        return this.#classify(type, message.certificate.view, `${type} ${to}`);
       case 'NEW-VIEW':
-        return this.#once(type, message.view, `${type} ${to}`);
+        return this.#classify(type, message.view, `${type} ${to}`);
       case 'TIMEOUT':
         return 'timeout';
       case 'REQUEST':
@@ -417,10 +421,10 @@ class Sorter implements CountSorter<HotStuffMessage> {
     }
   }
 
-  #once(kind: string, view: number, stream: string): string {
-    const firsts = this.#sent.get(stream) ?? new Deduplicator(rememberedViews);
-    this.#sent.set(stream, firsts);
-    return firsts.admit(view) ? kind : 'again';
+  #classify(kind: string, view: number, stream: string): string {
+    const deduplicator = this.#sent.get(stream) ?? new Deduplicator(rememberedViews);
+    this.#sent.set(stream, deduplicator);
+    return deduplicator.admit(view) ? kind : 'again';
   }
 }
 
@@ -434,7 +438,7 @@ const apart: readonly CountedKind[] = [
 const kindsNamed = (...ids: readonly HotStuffMessage['type'][]): CountedKind[] =>
   ids.map((id) => ({ id, title: id }));
 
-const formula = (text: string, occasion: Occasion): CountFormula => ({
+const formula = (text: string, occasion: CountedEvent): CountFormula => ({
   title: 'of any batch',
   text,
   perDecision: (n) => messagesPer(occasion, n),
@@ -450,7 +454,7 @@ export const chainCounts: Counts<HotStuffMessage> = {
   apart,
   formulas: [formula('2(n − 1)', 'block')],
   decided,
-  sorter: () => new Sorter(),
+  sorter: () => new MessageClassifier(),
 };
 
 /** The message counts of basic HotStuff: three rounds of votes, each followed by its certificate. */
@@ -459,5 +463,5 @@ export const phaseCounts: Counts<HotStuffMessage> = {
   apart,
   formulas: [formula('8(n − 1)', 'decision')],
   decided,
-  sorter: () => new Sorter(),
+  sorter: () => new MessageClassifier(),
 };

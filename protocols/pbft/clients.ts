@@ -12,31 +12,31 @@ import { takeRequests } from '#protocols/shared/slots/clients.ts';
 import { committedOutcome } from '#protocols/shared/slots/state.ts';
 import { executedWrite } from './durable.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
-import { leads, type Pbft, type WaitingRead } from './state.ts';
+import { isActivePrimary, type Pbft, type WaitingRead } from './state.ts';
 import { primaryOf } from './setting.ts';
 
 /** Keeps the requests of this replica's own clients. A backup also forwards them to the primary (§4.1; P2, P3). */
 export function onRequest(pbft: Pbft, messages: readonly ClientMessage[]): void {
   onQueries(pbft, messages.filter(isQuery));
-  const fresh = takeRequests(pbft, messages);
-  if (!leads(pbft.state)) forward(pbft, fresh);
+  const newRequests = takeRequests(pbft, messages);
+  if (!isActivePrimary(pbft.state)) forwardToPrimary(pbft, newRequests);
 }
 
 /** Adds the requests of a proposed batch to the pending ones, so that the request timer covers them too (P14). */
-export function waitForBatch(pbft: Pbft, n: number, batch: Batch): void {
+export function trackRequests(pbft: Pbft, n: number, batch: Batch): void {
   const { requests, queue, executed } = pbft.state;
   // A new view proposes executed slots again. A request that the client table refused there has no outcome (T10).
   if (n <= executed) return;
   const { service } = pbft.context;
   for (const request of batch) {
     queue.delete(request);
-    const isOpen = committedOutcome(pbft, request) === null;
-    if (isOpen && requests.hasRoomFor(request, service)) requests.add(request, service);
+    const isPending = committedOutcome(pbft, request) === null;
+    if (isPending && requests.hasRoomFor(request, service)) requests.add(request, service);
   }
 }
 
 /** A backup forwards requests to the primary (P3). */
-export function forward(pbft: Pbft, requests: readonly SignedRequest[]): void {
+export function forwardToPrimary(pbft: Pbft, requests: readonly SignedRequest[]): void {
   const { state } = pbft;
   const primary = primaryOf(state.view, state.setting);
   if (primary !== state.self && state.active) forwardTo(pbft, [primary], requests);
@@ -53,11 +53,11 @@ function onQueries(pbft: Pbft, queries: readonly ClientQuery[]): void {
   if (queries.length === 0 || state.stopped !== null) return;
   if (!state.setting.readOnly) return;
   const { reads } = state;
-  const from = rules.readableFrom(state);
+  const minSlot = rules.minReadSlot(state);
   for (const query of queries) {
     const key = `${query.client} ${query.query}`;
     reads.delete(key);
-    reads.set(key, { query, from });
+    reads.set(key, { query, minSlot });
   }
   evictOldest(reads, limits.queriesWaitingMax);
   answerReads(pbft);
@@ -82,7 +82,7 @@ function answerRead({ state, context, effects }: Pbft, { query }: WaitingRead): 
 }
 
 /** Persists the last executed slot. After a restart, the replica answers no read until it has reached that slot again. */
-export function noteExecuted({ state, effects }: Pbft, n: number): void {
+export function persistExecuted({ state, effects }: Pbft, n: number): void {
   if (!state.setting.readOnly) return;
   effects.push({ type: 'persist', writes: [executedWrite(n)] });
 }

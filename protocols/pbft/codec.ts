@@ -28,13 +28,15 @@ import type {
 } from './messages.ts';
 
 const digest = hexBlock(32);
-const slot = { view: integerBlock, n: integerBlock, digest };
+const slotFields = { view: integerBlock, n: integerBlock, digest };
 
 const prePrepare = signedBlock(
-  strictRecordBlock<PrePrepare>({ kind: constant('PRE-PREPARE'), ...slot }),
+  strictRecordBlock<PrePrepare>({ kind: constant('PRE-PREPARE'), ...slotFields }),
 );
-const prepare = signedBlock(strictRecordBlock<Prepare>({ kind: constant('PREPARE'), ...slot }));
-const commit = signedBlock(strictRecordBlock<Commit>({ kind: constant('COMMIT'), ...slot }));
+const prepare = signedBlock(
+  strictRecordBlock<Prepare>({ kind: constant('PREPARE'), ...slotFields }),
+);
+const commit = signedBlock(strictRecordBlock<Commit>({ kind: constant('COMMIT'), ...slotFields }));
 const checkpoint = signedBlock(
   strictRecordBlock<Checkpoint>({ kind: constant('CHECKPOINT'), n: integerBlock, digest }),
 );
@@ -66,36 +68,36 @@ const newView = signedBlock(
 /** A NEW-VIEW may become evidence, which travels as JSON. So it must fit one message in that form too. */
 const boundedNewView: typeof newView = {
   write: (out, statement) => newView.write(out, statement),
-  read(from) {
-    const statement = newView.read(from);
-    if (JSON.stringify(statement).length > limits.messageBytesMax) from.fail('too large');
+  read(reader) {
+    const statement = newView.read(reader);
+    if (JSON.stringify(statement).length > limits.messageBytesMax) reader.fail('too large');
     return statement;
   },
 };
 
-const messageOf = <const Type extends string, S>(type: Type, statement: Codec<S>) =>
+const messageCodec = <const Type extends string, S>(type: Type, statement: Codec<S>) =>
   strictRecordBlock<{ type: Type; statement: S }>({ type: constant(type), statement });
 
-const bareViewChange = messageOf('VIEW-CHANGE', viewChange);
+const bareViewChange = messageCodec('VIEW-CHANGE', viewChange);
 const complaintCertificate = nullable(listBlock(complaint));
 
 const viewChangeMessage: Codec<ViewChangeMessage> = {
-  write(out, { complaints = null, ...bare }) {
-    bareViewChange.write(out, bare);
+  write(out, { complaints = null, ...message }) {
+    bareViewChange.write(out, message);
     complaintCertificate.write(out, complaints);
   },
-  read(from) {
-    const bare = bareViewChange.read(from);
-    const complaints = complaintCertificate.read(from);
-    return complaints ? { ...bare, complaints } : bare;
+  read(reader) {
+    const message = bareViewChange.read(reader);
+    const complaints = complaintCertificate.read(reader);
+    return complaints ? { ...message, complaints } : message;
   },
 };
 
 export const codec = variant<PbftMessage, 'type'>('type', [
-  ['PREPARE', messageOf('PREPARE', prepare)],
-  ['COMMIT', messageOf('COMMIT', commit)],
-  ['CHECKPOINT', messageOf('CHECKPOINT', checkpoint)],
-  ['COMPLAINT', messageOf('COMPLAINT', complaint)],
+  ['PREPARE', messageCodec('PREPARE', prepare)],
+  ['COMMIT', messageCodec('COMMIT', commit)],
+  ['CHECKPOINT', messageCodec('CHECKPOINT', checkpoint)],
+  ['COMPLAINT', messageCodec('COMPLAINT', complaint)],
   ['VIEW-CHANGE', viewChangeMessage],
-  ['NEW-VIEW', messageOf('NEW-VIEW', boundedNewView)],
+  ['NEW-VIEW', messageCodec('NEW-VIEW', boundedNewView)],
 ]);

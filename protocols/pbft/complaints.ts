@@ -8,18 +8,18 @@ import type { Complaint } from './messages.ts';
 import { sendToAll } from './ordering.ts';
 import { setViewTimer, timers } from './pacemaker.ts';
 import { primaryOf } from './setting.ts';
-import type { Overdue, Pbft } from './state.ts';
+import type { OverdueWait, Pbft } from './state.ts';
 
 /** Sends a complaint and restarts the timer. Each further timeout resends it, because it may be lost (P24). */
-export function complain(pbft: Pbft, overdue: Overdue): void {
+export function complain(pbft: Pbft, wait: OverdueWait): void {
   const { state, effects } = pbft;
-  const isChangingView = overdue === 'new view';
-  if (state.overdue === null) {
+  const isChangingView = wait === 'new view';
+  if (state.overdueWait === null) {
     const late = primaryOf(state.view, state.setting);
     const reason = isChangingView ? 'new-view-late' : 'request-late';
     effects.push({ type: 'note', note: { note: 'complained', late, reason } });
   }
-  state.overdue = overdue;
+  state.overdueWait = wait;
   sendComplaint(pbft);
   setViewTimer(pbft, isChangingView ? timers.newView : timers.request);
 }
@@ -33,8 +33,9 @@ export function sendComplaint(pbft: Pbft): void {
 
 /** Withdraws this replica's complaint once its wait is over (P26). If it returns `true`, the caller tells the others. */
 export function withdrawComplaintIfServed({ state, rules, effects }: Pbft): boolean {
-  if (state.overdue === null || state.stopped !== null || rules.isStillOverdue(state)) return false;
-  state.overdue = null;
+  if (state.overdueWait === null || state.stopped !== null || rules.isStillOverdue(state))
+    return false;
+  state.overdueWait = null;
   state.complaints.delete(state.self);
   effects.push({ type: 'note', note: { note: 'complaintWithdrawn' } });
   return true;

@@ -44,7 +44,7 @@ export function complaintsWrite(certificate: readonly Signed<Complaint>[]): Writ
 }
 
 /** Stores only the view changes (V) of this replica's own NEW-VIEW, because its pre-prepares (O) follow from them. */
-export function newViewSaidWrite({ view, viewChanges }: NewView): Write {
+export function ownNewViewWrite({ view, viewChanges }: NewView): Write {
   return putWrite('newViewSaid', { view, viewChanges });
 }
 
@@ -76,7 +76,7 @@ const writtenPrePrepareSchema: v.GenericSchema<unknown, Signed<PrePrepare>> = v.
   }),
 ]);
 
-const newViewSaidSchema = v.strictObject({
+const ownNewViewSchema = v.strictObject({
   view: integerSchema,
   viewChanges: v.array(signedSchema(viewChangeSchema)),
 });
@@ -88,24 +88,24 @@ export interface RecoveredSlot {
   readonly batches: Map<string, Batch>;
 }
 
-export interface Recovered extends Stored {
+export interface RecoveredState extends Stored {
   readonly ok: true;
   readonly view: number;
   readonly viewChange: ViewChange | null;
   readonly complaints: readonly Signed<Complaint>[] | null;
   readonly newView: Signed<NewView> | null;
-  readonly newViewSaid: Pick<NewView, 'view' | 'viewChanges'> | null;
+  readonly ownNewView: Pick<NewView, 'view' | 'viewChanges'> | null;
   readonly slots: ReadonlyMap<number, RecoveredSlot>;
   /** The last executed slot that was written; 0 if none was. */
   readonly executed: number;
 }
 
 /** Reads what the writes above left on disk. */
-export function recover(durable: DurableState): Recovered | { ok: false; error: string } {
+export function recover(durable: DurableState): RecoveredState | { ok: false; error: string } {
   return readBack(() => readAll(durable));
 }
 
-function readAll(durable: DurableState): Recovered {
+function readAll(durable: DurableState): RecoveredState {
   const slots = new Map<number, RecoveredSlot>();
   for (const [key, value] of durable) readSlot(key, value, slots);
   return {
@@ -115,7 +115,7 @@ function readAll(durable: DurableState): Recovered {
     viewChange: readAt(durable, viewChangeSchema, 'viewChange'),
     complaints: readAt(durable, complaintsSchema, 'complaints'),
     newView: readAt(durable, signedSchema(newViewSchema), 'newView'),
-    newViewSaid: readAt(durable, newViewSaidSchema, 'newViewSaid'),
+    ownNewView: readAt(durable, ownNewViewSchema, 'newViewSaid'),
     slots,
     executed: readAt(durable, integerSchema, 'executed') ?? 0,
   };

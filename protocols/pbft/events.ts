@@ -14,17 +14,17 @@ import {
 import { slotEvents } from '#protocols/shared/slots/events.ts';
 import { reasons } from './reasons.ts';
 
-const stranger = 'it has no vote';
+const notVoter = 'it has no vote';
 const notPrimary = 'it is not the primary of that view';
 /** View 0, in which every epoch begins, is not mentioned. */
-const laterView = countField('view 1', 'view #', '');
+const viewField = countField('view 1', 'view #', '');
 
 const events = {
   /** Emitted by the primary, also for slots that a new view proposes again. */
   proposed: event(
     'plain',
     {
-      view: laterView,
+      view: viewField,
       n: number,
       content: oneOfField({
         commands: 'proposes “{batch}” for slot {n}',
@@ -70,7 +70,7 @@ const events = {
       n: number,
       reason: oneOfField({
         'of-primary': 'its proposal is its vote',
-        stranger,
+        stranger: notVoter,
         'second-digest': 'it voted for something else in that slot before',
       }),
     },
@@ -120,7 +120,7 @@ const events = {
       from: replica,
       view: number,
       reason: oneOfField({
-        stranger,
+        stranger: notVoter,
         'unproven-checkpoint': 'it does not prove its checkpoint',
         'wrong-slot': 'it names the wrong slots',
         'unproven-prepared': 'it does not prove which slots are prepared',

@@ -65,7 +65,7 @@ const badViewChange: EvidenceKind<PbftStatement> = {
   title: 'a view change with an invalid certificate',
   convicts(parts, verification) {
     const [part] = parts;
-    if (!part || parts.length !== 1 || !isOf(part, 'VIEW-CHANGE')) return null;
+    if (!part || parts.length !== 1 || !hasKind(part, 'VIEW-CHANGE')) return null;
     const problem = viewChangeProblem(part, verification);
     return problem === null ? null : `moved to view ${part.body.view} with ${problem}`;
   },
@@ -77,7 +77,7 @@ const badNewView: EvidenceKind<PbftStatement> = {
   title: 'a new view that does not follow from its view changes',
   convicts(parts, verification) {
     const [part] = parts;
-    if (!part || parts.length !== 1 || !isOf(part, 'NEW-VIEW')) return null;
+    if (!part || parts.length !== 1 || !hasKind(part, 'NEW-VIEW')) return null;
     if (part.signer !== primaryOf(part.body.view, verification)) return null;
     const problem = newViewProblem(part, verification);
     return problem === null ? null : `began view ${part.body.view} with ${problem}`;
@@ -126,7 +126,7 @@ function signaturesProblem(
   return null;
 }
 
-function isOf<K extends PbftStatement['kind']>(
+function hasKind<K extends PbftStatement['kind']>(
   part: Signed<PbftStatement>,
   kind: K,
 ): part is Signed<Extract<PbftStatement, { kind: K }>> {
@@ -136,14 +136,14 @@ function isOf<K extends PbftStatement['kind']>(
 // The kinds of evidence against a replica of PBFT. Each comment says why no honest replica can produce it. E numbers
 // are those of `../shared/byzantine/README.md`. Silence, slowness, reordering and unsigned messages convict nobody.
 
-type Part = Signed<PbftStatement>;
-type Kind = EvidenceKind<PbftStatement>;
-type KindName = PbftStatement['kind'];
-type Slotted = Extract<PbftStatement, { digest: string }>;
+type SignedStatement = Signed<PbftStatement>;
+type Offence = EvidenceKind<PbftStatement>;
+type StatementKind = PbftStatement['kind'];
+type DigestStatement = Extract<PbftStatement, { digest: string }>;
 
 /** The bodies of two statements of the same signer and of this kind. */
-function twoOf<K extends KindName>(
-  parts: readonly Part[],
+function pairOfKind<K extends StatementKind>(
+  parts: readonly SignedStatement[],
   kind: K,
 ): [Extract<PbftStatement, { kind: K }>, Extract<PbftStatement, { kind: K }>] | null {
   const [first, second] = twoByOneSigner(parts) ?? [];
@@ -152,15 +152,15 @@ function twoOf<K extends KindName>(
   return [first as Body, second as Body];
 }
 
-const digestsOf = (first: Slotted, second: Slotted): string =>
+const digestsOf = (first: DigestStatement, second: DigestStatement): string =>
   `${short(first.digest)} and ${short(second.digest)}`;
 
 /** The primary assigns a sequence number once, and stores its pre-prepare before sending it (P4, PI7). */
-const doubleProposal: Kind = {
+const doubleProposal: Offence = {
   id: 'E1',
   title: 'two proposals for one slot',
   convicts(parts, verification) {
-    const [first, second] = twoOf(parts, 'PRE-PREPARE') ?? [];
+    const [first, second] = pairOfKind(parts, 'PRE-PREPARE') ?? [];
     if (!first || !second || !contradict(first, second)) return null;
     if (parts[0]?.signer !== primaryOf(first.view, verification)) return null;
     return `proposed ${digestsOf(first, second)} for slot ${first.n} in view ${first.view}`;
@@ -171,31 +171,31 @@ const doubleProposal: Kind = {
  * In each (v, n) a replica votes for one digest (PI7). It sends PREPARE (as primary: PRE-PREPARE) for one digest only,
  * and COMMIT only for what it prepared. So two votes of different kinds convict as well.
  */
-export const doubleVote: Kind = {
+export const doubleVote: Offence = {
   id: 'E2',
   title: 'two votes for one slot',
   convicts(parts, verification) {
     const [a, b] = twoByOneSigner(parts) ?? [];
     if (!a || !b) return null;
-    if (!isOfSlot(a) || !isOfSlot(b) || !contradict(a, b)) return null;
+    if (!isSlotStatement(a) || !isSlotStatement(b) || !contradict(a, b)) return null;
     const proposals = [a, b].filter(({ kind }) => kind === 'PRE-PREPARE').length;
     if (proposals === 2) return null;
     if (proposals === 1 && parts[0]?.signer !== primaryOf(a.view, verification)) return null;
     const { n, view } = a;
-    const what =
+    const votesText =
       a.kind === b.kind
         ? `${a.kind} for ${digestsOf(a, b)}`
         : `${a.kind} for ${short(a.digest)} and ${b.kind} for ${short(b.digest)}`;
-    return `signed ${what} in slot ${n} of view ${view}`;
+    return `signed ${votesText} in slot ${n} of view ${view}`;
   },
 };
 
 /** A NEW-VIEW is stored before it is first sent, and repeated unchanged (P17, P22). */
-const doubleNewView: Kind = {
+const doubleNewView: Offence = {
   id: 'E6',
   title: 'two new views of one view',
   convicts(parts, verification) {
-    const [first, second] = twoOf(parts, 'NEW-VIEW') ?? [];
+    const [first, second] = pairOfKind(parts, 'NEW-VIEW') ?? [];
     if (!first || !second) return null;
     if (first.view !== second.view || sayTheSame(first, second)) return null;
     if (parts[0]?.signer !== primaryOf(first.view, verification)) return null;
@@ -207,26 +207,26 @@ const doubleNewView: Kind = {
  * A replica that signs COMMIT(v, n, d) has prepared it (P8, P15). Every later view change of it must show that, until a
  * checkpoint covers n or a certificate of a higher view, with any digest, replaces it.
  */
-const omission: Kind = {
+const omittedPrepared: Offence = {
   id: 'E7',
   title: 'a view change that hides what was prepared',
   convicts(parts) {
     const commit = bodyOf(parts, 'COMMIT');
     const viewChange = bodyOf(parts, 'VIEW-CHANGE');
     if (parts.length !== 2 || !commit || !viewChange) return null;
-    if (parts[0]?.signer !== parts[1]?.signer || !hides(viewChange, commit)) return null;
+    if (parts[0]?.signer !== parts[1]?.signer || !omitsPrepared(viewChange, commit)) return null;
     const { view, n, digest } = commit;
-    const said = `signed COMMIT for ${short(digest)} in slot ${n} of view ${view}`;
-    return `${said}, and moved to view ${viewChange.view} as if it had not`;
+    const commitText = `signed COMMIT for ${short(digest)} in slot ${n} of view ${view}`;
+    return `${commitText}, and moved to view ${viewChange.view} as if it had not`;
   },
 };
 
 /** A replica sends one VIEW-CHANGE for each view, unchanged even after a restart (P22). */
-const doubleViewChange: Kind = {
+const doubleViewChange: Offence = {
   id: 'E8',
   title: 'two view changes to one view',
   convicts(parts) {
-    const [first, second] = twoOf(parts, 'VIEW-CHANGE') ?? [];
+    const [first, second] = pairOfKind(parts, 'VIEW-CHANGE') ?? [];
     if (!first || !second) return null;
     if (first.view !== second.view || sayTheSame(first, second)) return null;
     return `moved to view ${first.view} with two different VIEW-CHANGEs`;
@@ -234,30 +234,30 @@ const doubleViewChange: Kind = {
 };
 
 /** Whether the view change should show that the signer of `commit` prepared the slot, but does not. */
-function hides({ view, stable, prepared }: ViewChange, commit: Commit): boolean {
+function omitsPrepared({ view, stable, prepared }: ViewChange, commit: Commit): boolean {
   if (view <= commit.view || stable >= commit.n) return false;
   return !prepared.some(({ prePrepare: { body } }) => {
     return body.n === commit.n && body.view >= commit.view;
   });
 }
 
-type InSlot = Extract<PbftStatement, { view: number; digest: string }>;
+type SlotStatement = Extract<PbftStatement, { view: number; digest: string }>;
 
-function isOfSlot(body: PbftStatement): body is InSlot {
+function isSlotStatement(body: PbftStatement): body is SlotStatement {
   return 'view' in body && 'digest' in body;
 }
 
 /** Whether two statements name different digests for the same view and slot. */
-function contradict(first: InSlot, second: InSlot): boolean {
+function contradict(first: SlotStatement, second: SlotStatement): boolean {
   return first.view === second.view && first.n === second.n && first.digest !== second.digest;
 }
 
-function bodyOf<K extends KindName>(
-  parts: readonly Part[],
+function bodyOf<K extends StatementKind>(
+  parts: readonly SignedStatement[],
   kind: K,
 ): Extract<PbftStatement, { kind: K }> | null {
-  const found = parts.find(({ body }) => body.kind === kind);
-  return found ? (found.body as Extract<PbftStatement, { kind: K }>) : null;
+  const match = parts.find(({ body }) => body.kind === kind);
+  return match ? (match.body as Extract<PbftStatement, { kind: K }>) : null;
 }
 
 const statementSchema = signedSchema<PbftStatement>(
@@ -279,7 +279,7 @@ const kinds = [
   badNewView,
   badViewChange,
   doubleNewView,
-  omission,
+  omittedPrepared,
   doubleViewChange,
 ];
 
@@ -292,11 +292,11 @@ const watchRules: WatchRules<PbftStatement> = {
     if (kind === 'COMMIT') return 'large';
     return kind === 'VIEW-CHANGE' ? 'small' : 'none';
   },
-  areRivals: ({ kind: kept }, { kind: seen }) =>
-    kept === (seen === 'COMMIT' ? 'VIEW-CHANGE' : 'COMMIT'),
+  areRivals: ({ kind: earlier }, { kind: later }) =>
+    earlier === (later === 'COMMIT' ? 'VIEW-CHANGE' : 'COMMIT'),
 };
 
-export const placeOf = ({ n, view }: Pick<InSlot, 'n' | 'view'>): string =>
+export const slotLabel = ({ n, view }: Pick<SlotStatement, 'n' | 'view'>): string =>
   `slot ${n} in view ${view}`;
 
 export const pbftAccountability: Accountability<PbftStatement> = {
@@ -304,14 +304,14 @@ export const pbftAccountability: Accountability<PbftStatement> = {
   kinds,
   statementsIn,
   subjectOf(body) {
-    if (!isOfSlot(body)) return null;
+    if (!isSlotStatement(body)) return null;
     const act = body.kind === 'PRE-PREPARE' ? 'proposal' : 'vote';
-    return { act, place: placeOf(body), digest: short(body.digest) };
+    return { act, place: slotLabel(body), digest: short(body.digest) };
   },
   proposalsIn: (summary) =>
     (detailOf(summary)?.slots ?? []).flatMap((slot) => {
       const { digest, batch, missing, prePrepared: isReceived } = slot;
-      return digest === '' || missing ? [] : { place: placeOf(slot), digest, batch, isReceived };
+      return digest === '' || missing ? [] : { place: slotLabel(slot), digest, batch, isReceived };
     }),
   createWatch: (verification) => new StatementWatch(watchRules, verification),
   decidedBy: (body) => (body.kind === 'COMMIT' ? `${body.view} ${body.n} ${body.digest}` : null),
@@ -355,8 +355,8 @@ function certificateProblem(
     if (!voters.includes(signer)) return 'a signer is not on the roster';
     signers.add(signer);
   }
-  const needed = byzantineQuorum(voters.length);
-  return signers.size < needed ? `${signers.size} signers, and it takes ${needed}` : null;
+  const threshold = byzantineQuorum(voters.length);
+  return signers.size < threshold ? `${signers.size} signers, and it takes ${threshold}` : null;
 }
 
 /** Only one digest can be decided in a slot, in any view (PI1). */
@@ -374,7 +374,7 @@ type Statements = readonly Signed<PbftStatement>[];
 /** Names the culprits behind two contradicting commit certificates. The README's "After a fork" lists the cases. */
 function whoLied(
   certificates: readonly [DecisionCertificate<PbftStatement>, DecisionCertificate<PbftStatement>],
-  atHand: Iterable<Signed<PbftStatement>>,
+  transcript: Iterable<Signed<PbftStatement>>,
   verification: VerificationContext,
 ): ForkVerdict<PbftStatement> {
   const [one, another] = certificates;
@@ -395,38 +395,43 @@ function whoLied(
     for (const [a, b] of pairsBySigner(earlier, later)) findings.add([a, b]);
     return findings.verdict(`both certificates are of view ${decided.view}`, 'too few signed both');
   }
-  return whoLiedAcrossViews({ earlier, decided, until: other.view, atHand: [...atHand] }, findings);
+  return whoLiedAcrossViews(
+    { earlier, decided, laterView: other.view, transcript: [...transcript] },
+    findings,
+  );
 }
 
-interface AcrossViews {
+interface CrossViewFork {
   readonly earlier: DecisionCertificate<PbftStatement>;
   readonly decided: Commit;
   /** The view of the later certificate. */
-  readonly until: number;
-  readonly atHand: Statements;
+  readonly laterView: number;
+  readonly transcript: Statements;
 }
 
 /** Searches the NEW-VIEWs after the earlier decision for those that drop it, and convicts the signers behind them. */
 function whoLiedAcrossViews(
-  { earlier, decided, until, atHand }: AcrossViews,
+  { earlier, decided, laterView, transcript }: CrossViewFork,
   findings: FoundEvidence,
 ) {
   const { view, n } = decided;
-  const dropping = atHand
+  const droppingViews = transcript
     .filter(isNewView)
-    .filter(({ body }) => body.view > view && body.view <= until && dropsDecision(body, decided))
+    .filter(
+      ({ body }) => body.view > view && body.view <= laterView && dropsDecision(body, decided),
+    )
     .sort((a, b) => a.body.view - b.body.view);
-  for (const newView of dropping) {
+  for (const newView of droppingViews) {
     findings.add([newView]);
     const { viewChanges } = newView.body;
     for (const [commit, viewChange] of pairsBySigner(earlier, viewChanges)) {
       findings.add([commit, viewChange]);
     }
-    for (const certificate of rivalCertificates(viewChanges, decided)) {
-      findings.against(certificate, [...earlier, ...atHand]);
+    for (const certificate of conflictingPrepared(viewChanges, decided)) {
+      findings.crossCheck(certificate, [...earlier, ...transcript]);
     }
   }
-  const first = dropping.find((newView) => !findings.isBad(newView)) ?? dropping[0];
+  const first = droppingViews.find((newView) => !findings.isInvalid(newView)) ?? droppingViews[0];
   if (!first) {
     return cannotTell(findings, `no NEW-VIEW after view ${view} is known that gives up slot ${n}`);
   }
@@ -439,7 +444,7 @@ function whoLiedAcrossViews(
  * Certificates of the same view and slot with another digest. f + 1 replicas that prepared this digest also signed the
  * commit.
  */
-function rivalCertificates(
+function conflictingPrepared(
   viewChanges: NewView['viewChanges'],
   { view, n, digest }: Commit,
 ): readonly Statements[] {
@@ -471,7 +476,7 @@ class FoundEvidence {
   }
 
   add(parts: Statements): void {
-    for (const kind of [doubleVote, doubleProposal, badNewView, omission]) {
+    for (const kind of [doubleVote, doubleProposal, badNewView, omittedPrepared]) {
       const evidence = prove(kind, parts, this.#verification);
       if (evidence && !this.#byMember.has(evidence.accused)) {
         this.#byMember.set(evidence.accused, evidence);
@@ -480,19 +485,19 @@ class FoundEvidence {
   }
 
   /** Whether `newView` convicts its signer. */
-  isBad(newView: Signed<NewView>): boolean {
+  isInvalid(newView: Signed<NewView>): boolean {
     return badNewView.convicts([newView], this.#verification) !== null;
   }
 
   /** Compares each of `statements` with every statement in `transcript` by the same signer. */
-  against(statements: Statements, atHand: Statements): void {
-    for (const [a, b] of pairsBySigner(statements, atHand)) this.add([a, b]);
+  crossCheck(statements: Statements, transcript: Statements): void {
+    for (const [a, b] of pairsBySigner(statements, transcript)) this.add([a, b]);
   }
 
-  verdict(because: string, tooLittle: string): ForkVerdict<PbftStatement> {
-    const needed = faultsTolerated(this.#verification.voters.length) + 1;
+  verdict(because: string, ifTooFew: string): ForkVerdict<PbftStatement> {
+    const threshold = faultsTolerated(this.#verification.voters.length) + 1;
     const { evidence } = this;
-    if (evidence.length < needed) return cannotTell(this, tooLittle);
+    if (evidence.length < threshold) return cannotTell(this, ifTooFew);
     return { verdict: 'liars', evidence, because };
   }
 }

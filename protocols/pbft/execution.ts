@@ -7,7 +7,7 @@ import { checkpointIfDue } from '#protocols/shared/slots/checkpoints.ts';
 import { answer } from '#protocols/shared/slots/clients.ts';
 import { executeSlot, parseState } from '#protocols/shared/slots/execution.ts';
 import { type Snapshot, stopSigning } from '#protocols/shared/slots/state.ts';
-import { answerReads, noteExecuted } from './clients.ts';
+import { answerReads, persistExecuted } from './clients.ts';
 import type { Commit } from './messages.ts';
 import { batchOf, type Pbft, type PbftState, type Slot, slotAt } from './state.ts';
 
@@ -21,12 +21,12 @@ export function executeReady(pbft: Pbft): void {
     const batch = decision && batchOf(slot, decision.digest);
     if (!batch) break;
     const outcomes = confirmTentative(pbft, decision.digest);
-    const waiting = state.requests.size;
-    noteExecuted(pbft, slot.n);
+    const pendingBefore = state.requests.size;
+    persistExecuted(pbft, slot.n);
     executeSlot(pbft, decision.digest, batch, outcomes);
     // A waiting request was executed in this view, which is progress (P19).
-    if (state.requests.size < waiting && state.active) {
-      state.fruitlessViewChanges = rules.fruitlessAfterProgress(state);
+    if (state.requests.size < pendingBefore && state.active) {
+      state.failedViewChanges = rules.failuresAfterProgress(state);
     }
     if (rules.endsUngrantedWait(batch, state, pbft.context.service)) {
       state.requests.deleteAllOf(strangers);
@@ -46,8 +46,8 @@ export function onDecided(pbft: Pbft, commits: readonly Signed<Commit>[], batch:
   const { state, rules } = pbft;
   const [first] = commits;
   if (!first || !rules.isInWindow(first.body.n, state)) return true;
-  const held = state.slots.get(first.body.n);
-  if (held?.decision && batchOf(held, held.decision.digest)) return true;
+  const existing = state.slots.get(first.body.n);
+  if (existing?.decision && batchOf(existing, existing.decision.digest)) return true;
   const proven = rules.provenDecision(commits, batch, state);
   if (!proven) return false;
   const slot = slotAt(state, proven.n);
@@ -58,7 +58,7 @@ export function onDecided(pbft: Pbft, commits: readonly Signed<Commit>[], batch:
 }
 
 /** More than f Byzantine replicas can commit two batches in one slot. A replica that decided one of them stops signing. */
-export function contradicts(pbft: Pbft, slot: Slot, digest: string): boolean {
+export function stopIfForked(pbft: Pbft, slot: Slot, digest: string): boolean {
   if (!slot.decision || slot.decision.digest === digest) return false;
   stopSigning(pbft, `another batch than the committed one is proposed for slot ${slot.n}`);
   return true;
@@ -102,22 +102,22 @@ function endTentative(pbft: Pbft, committed: string | null): readonly RequestOut
   state.tentative = null;
   const { n, outcomes } = tentative;
   if (!rules.mustRollBack(tentative, committed)) return outcomes;
-  returnToCommitted(pbft);
+  restoreCommitted(pbft);
   effects.push({ type: 'restore', index: state.index });
   effects.push({ type: 'note', note: { note: 'rolledBack', n, count: outcomes.length } });
   return null;
 }
 
 /** Restores this replica's last own checkpoint and executes the committed slots after it again. */
-function returnToCommitted(pbft: Pbft): void {
+function restoreCommitted(pbft: Pbft): void {
   const { state, rules } = pbft;
   const { service } = pbft.context;
-  const from = lastCheckpoint(state);
-  const read = parseState(from.pieces);
-  if (!read) throw new Error('this replica cannot read its own checkpoint');
-  service.resume(read.service);
-  let { index } = read;
-  for (let n = from.n + 1; n <= state.executed; n++) {
+  const snapshot = lastCheckpoint(state);
+  const parsed = parseState(snapshot.pieces);
+  if (!parsed) throw new Error('this replica cannot read its own checkpoint');
+  service.resume(parsed.service);
+  let { index } = parsed;
+  for (let n = snapshot.n + 1; n <= state.executed; n++) {
     const slot = state.slots.get(n);
     const batch = slot?.decision ? batchOf(slot, slot.decision.digest) : null;
     if (!batch) throw new Error(`slot ${n} was executed, but its batch is missing`);
@@ -125,9 +125,9 @@ function returnToCommitted(pbft: Pbft): void {
   }
 }
 
-function lastCheckpoint({ snapshots, stableSnapshot, base }: PbftState): Snapshot {
+function lastCheckpoint({ snapshots, stableSnapshot, initialSnapshot }: PbftState): Snapshot {
   const own = [...snapshots.values()].sort((a, b) => b.n - a.n)[0];
-  const last = own ?? stableSnapshot ?? base;
+  const last = own ?? stableSnapshot ?? initialSnapshot;
   if (!last) throw new Error('there is no state to return to');
   return last;
 }

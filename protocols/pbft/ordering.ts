@@ -4,18 +4,18 @@ import type { Relevance } from '#protocols/shared/contract/protocol.ts';
 import { summarizeBatch } from '#protocols/shared/contract/display/summary.ts';
 import { toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { executeReady, executeTentatively, onDecided } from './execution.ts';
-import { waitForBatch } from './clients.ts';
+import { trackRequests } from './clients.ts';
 import { preparedWrite, prePrepareWrite } from './durable.ts';
 import { batchWrite, noBatchWrite } from '#protocols/shared/slots/durable.ts';
 import type { PrePrepareRefusal } from './events.ts';
 import type { Commit, PbftMessage, Prepare, PrePrepare } from './messages.ts';
 import { type Checkpoint, digestOf } from '#protocols/shared/slots/messages.ts';
 import { type Batch, firstBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
-import { isNear, isOverheard } from './rules.ts';
+import { isNear, isFromLeftView } from './rules.ts';
 import {
   batchOf,
-  type Early,
-  leads,
+  type EarlyPrePrepare,
+  isActivePrimary,
   type Pbft,
   type PbftState,
   type Slot,
@@ -42,7 +42,7 @@ function batchesInFlightMax({ setting: { voters } }: PbftState): number {
  */
 export function proposeWaiting(pbft: Pbft): void {
   const { state, rules, effects } = pbft;
-  if (!leads(state) || state.stopped !== null) return;
+  if (!isActivePrimary(state) || state.stopped !== null) return;
   while (state.queue.size > 0) {
     const n = Math.max(state.lastProposed, state.stable.n) + 1;
     if (!rules.isInWindow(n, state)) return;
@@ -103,10 +103,10 @@ export function onPrePrepare(pbft: Pbft, statement: Signed<PrePrepare>, batch: B
   if (isRepeat) return onBatch(pbft, n, batch);
   const reason = rules.reasonToRefusePrePrepare(statement, batch, state);
   if (reason !== null && rules.isEarly(statement.body, state)) {
-    return keepEarly(pbft, { statement, batch });
+    return bufferPrePrepare(pbft, { statement, batch });
   }
-  if (reason === 'other-view' && rules.isOverheard(statement.body, state)) {
-    return keepOverheard(pbft, statement.body, batch);
+  if (reason === 'other-view' && rules.isFromLeftView(statement.body, state)) {
+    return keepOldViewBatch(pbft, statement.body, batch);
   }
   if (reason !== null) return refusePrePrepare(pbft, statement, reason);
 
@@ -117,12 +117,12 @@ export function onPrePrepare(pbft: Pbft, statement: Signed<PrePrepare>, batch: B
     pbft.effects.push({ type: 'persist', writes: [prePrepareWrite(statement)] });
     sendPrepare(pbft, statement.body);
   }
-  waitForBatch(pbft, n, batch);
-  advance(pbft, slot);
+  trackRequests(pbft, n, batch);
+  advanceSlot(pbft, slot);
 }
 
 /** Keeps a batch of a view that this replica has left, in case the others decide it there (P13). */
-function keepOverheard(pbft: Pbft, body: PrePrepare, batch: Batch): void {
+function keepOldViewBatch(pbft: Pbft, body: PrePrepare, batch: Batch): void {
   const { state, rules } = pbft;
   if (!rules.isInWindow(body.n, state) || digestOf(batch) !== body.digest) return;
   const slot = slotAt(state, body.n);
@@ -131,25 +131,25 @@ function keepOverheard(pbft: Pbft, body: PrePrepare, batch: Batch): void {
 }
 
 /** Buffers an early pre-prepare. To bound memory, it keeps one per signer and slot: the first of the highest view. */
-function keepEarly({ state }: Pbft, proposal: Early): void {
+function bufferPrePrepare({ state }: Pbft, proposal: EarlyPrePrepare): void {
   const { signer, body } = proposal.statement;
   const key = `${signer} ${body.n}`;
-  const held = state.early.get(key)?.statement.body;
-  if (!held || held.view < body.view) state.early.set(key, proposal);
+  const existing = state.earlyPrePrepares.get(key)?.statement.body;
+  if (!existing || existing.view < body.view) state.earlyPrePrepares.set(key, proposal);
 }
 
 /** Handles the buffered pre-prepares whose view and window this replica has now reached. Called after every step. */
-export function takeUpEarly(pbft: Pbft): void {
+export function replayBuffered(pbft: Pbft): void {
   const { state, rules } = pbft;
   // Each accepted pre-prepare may make another one acceptable.
-  let before = Infinity;
-  while (state.early.size > 0 && state.early.size < before) {
-    before = state.early.size;
-    for (const [key, { statement, batch }] of state.early) {
+  let sizeBefore = Infinity;
+  while (state.earlyPrePrepares.size > 0 && state.earlyPrePrepares.size < sizeBefore) {
+    sizeBefore = state.earlyPrePrepares.size;
+    for (const [key, { statement, batch }] of state.earlyPrePrepares) {
       if (rules.isEarly(statement.body, state)) continue;
-      state.early.delete(key);
-      const isDone = statement.body.n <= state.stable.n || state.stopped !== null;
-      if (!isDone) onPrePrepare(pbft, statement, batch);
+      state.earlyPrePrepares.delete(key);
+      const isObsolete = statement.body.n <= state.stable.n || state.stopped !== null;
+      if (!isObsolete) onPrePrepare(pbft, statement, batch);
     }
   }
 }
@@ -166,14 +166,14 @@ function refusePrePrepare(
 
 /** Keeps `batch` and drops batches that nothing in the slot refers to any more (K11). */
 function keepBatch({ effects }: Pbft, slot: Slot, digest: string, batch: Batch): void {
-  const named = [
+  const referenced = [
     digest,
     slot.prePrepare?.body.digest,
     slot.prepared?.prePrepare.body.digest,
     slot.decision?.digest,
   ];
   for (const other of slot.batches.keys()) {
-    if (named.includes(other)) continue;
+    if (referenced.includes(other)) continue;
     slot.batches.delete(other);
     effects.push({ type: 'persist', writes: [noBatchWrite(slot.n, other)] });
   }
@@ -197,9 +197,9 @@ export function onBatch(pbft: Pbft, n: number, batch: Batch): void {
   keepBatch(pbft, slot, digest, batch);
   const { prePrepare } = slot;
   if (prePrepare?.body.digest === digest && state.active) {
-    waitForBatch(pbft, n, batch);
+    trackRequests(pbft, n, batch);
     if (prePrepare.signer !== state.self) sendPrepare(pbft, prePrepare.body);
-    advance(pbft, slot);
+    advanceSlot(pbft, slot);
   }
   executeReady(pbft);
 }
@@ -233,18 +233,18 @@ export function onPrepare(pbft: Pbft, prepare: Signed<Prepare>): void {
   const { state, rules } = pbft;
   if (!rules.mayCountPrepare(prepare, state)) return noteIgnored(pbft, prepare);
   const slot = slotAt(state, prepare.body.n);
-  const held = slot.prepares.get(prepare.signer);
-  if (!rules.replacesVote(prepare, held)) return noteSecondVote(pbft, prepare, held);
+  const existing = slot.prepares.get(prepare.signer);
+  if (!rules.replacesVote(prepare, existing)) return noteSecondVote(pbft, prepare, existing);
   slot.prepares.set(prepare.signer, prepare);
-  showProposal(pbft, slot, prepare);
-  advance(pbft, slot);
+  relayProposal(pbft, slot, prepare);
+  advanceSlot(pbft, slot);
 }
 
 /**
  * Not in the paper: a backup that prepares another digest is sent the proposal that this backup accepted. If the primary
  * signed both, that backup then has the evidence (E1). A view change would show only a proposal that prepared.
  */
-function showProposal(pbft: Pbft, slot: Slot, prepare: Signed<Prepare>): void {
+function relayProposal(pbft: Pbft, slot: Slot, prepare: Signed<Prepare>): void {
   const statement = slot.prePrepare;
   if (statement?.body.view !== prepare.body.view) return;
   if (statement.body.digest === prepare.body.digest) return;
@@ -261,20 +261,20 @@ export function onCommit(pbft: Pbft, commit: Signed<Commit>): void {
   const { state, rules } = pbft;
   if (!rules.mayCountCommit(commit, state)) return noteIgnored(pbft, commit);
   const slot = slotAt(state, commit.body.n);
-  const held = slot.commits.get(commit.signer);
-  if (!rules.replacesVote(commit, held)) return noteSecondVote(pbft, commit, held);
+  const existing = slot.commits.get(commit.signer);
+  if (!rules.replacesVote(commit, existing)) return noteSecondVote(pbft, commit, existing);
   slot.commits.set(commit.signer, commit);
-  if (rules.isOverheard(commit.body, state)) learnDecision(pbft, commit.body, slot);
-  else advance(pbft, slot);
+  if (rules.isFromLeftView(commit.body, state)) learnDecision(pbft, commit.body, slot);
+  else advanceSlot(pbft, slot);
 }
 
 /** Decides the slot if a quorum of commits proves it, without being in their view. */
 function learnDecision(pbft: Pbft, { view, digest }: PrePrepare | Commit, slot: Slot): void {
   const batch = batchOf(slot, digest);
-  const equal = [...slot.commits.values()].filter(
+  const matching = [...slot.commits.values()].filter(
     ({ body }) => body.view === view && body.digest === digest,
   );
-  if (batch && equal.length >= quorumOf(pbft.state.setting)) onDecided(pbft, equal, batch);
+  if (batch && matching.length >= quorumOf(pbft.state.setting)) onDecided(pbft, matching, batch);
 }
 
 /** Reports a PREPARE by the primary and votes of non-voters, but not late votes. */
@@ -294,10 +294,10 @@ export function noteIgnored(
 function noteSecondVote(
   pbft: Pbft,
   vote: Signed<Prepare | Commit>,
-  held: Signed<Prepare | Commit> | undefined,
+  existing: Signed<Prepare | Commit> | undefined,
 ): void {
   const { kind, view, n, digest } = vote.body;
-  if (held?.body.view !== view || held.body.digest === digest) return;
+  if (existing?.body.view !== view || existing.body.digest === digest) return;
   const note = {
     note: 'voteIgnored',
     from: vote.signer,
@@ -309,7 +309,7 @@ function noteSecondVote(
 }
 
 /** After a new vote or pre-prepare: sends COMMIT once prepared, and executes once committed (§4.2; P8 to P10). */
-export function advance(pbft: Pbft, slot: Slot): void {
+export function advanceSlot(pbft: Pbft, slot: Slot): void {
   const { state, rules } = pbft;
   const { prePrepare } = slot;
   if (!state.active || prePrepare?.body.view !== state.view) return;
@@ -362,25 +362,25 @@ export function relevanceOf(state: Readonly<PbftState>, message: PbftMessage): R
 function relevanceOfPrepare(state: PbftState, { body, signer }: Signed<Prepare>): Relevance {
   const { view, n, digest } = body;
   if (signer === primaryOf(view, state.setting)) return 'needed';
-  const general = relevanceOfVote(state, body, signer);
-  if (general !== null) return general;
+  const relevance = relevanceOfVote(state, body, signer);
+  if (relevance !== null) return relevance;
   const slot = state.slots.get(n);
   const prepared = slot?.prepared?.prePrepare.body;
   if (prepared?.view === view) return prepared.digest === digest ? 'settled' : 'needed';
-  const own = saysPrepare(state, slot, body) ? 1 : 0;
-  const held = slot ? equalVotes(slot.prepares, body, state.self) : 0;
-  return { countsFor: countsFor(body), wanted: quorumOf(state.setting) - 1 - own - held };
+  const ownVotes = sendsSamePrepare(state, slot, body) ? 1 : 0;
+  const received = slot ? countMatching(slot.prepares, body, state.self) : 0;
+  return { countsFor: tallyKey(body), wanted: quorumOf(state.setting) - 1 - ownVotes - received };
 }
 
 /** A slot needs a quorum of COMMITs. This replica's own is one of them, since it always sends that first (P9). */
 function relevanceOfCommit(state: PbftState, { body, signer }: Signed<Commit>): Relevance {
   const slot = state.slots.get(body.n);
-  if (isOverheard(body, state) && isNear(body.n, state) && !slot?.decision) return 'needed';
-  const general = relevanceOfVote(state, body, signer);
-  if (general !== null) return general;
+  if (isFromLeftView(body, state) && isNear(body.n, state) && !slot?.decision) return 'needed';
+  const relevance = relevanceOfVote(state, body, signer);
+  if (relevance !== null) return relevance;
   if (slot?.decision) return slot.decision.digest === body.digest ? 'settled' : 'needed';
-  const held = slot ? equalVotes(slot.commits, body, state.self) : 0;
-  return { countsFor: countsFor(body), wanted: quorumOf(state.setting) - 1 - held };
+  const received = slot ? countMatching(slot.commits, body, state.self) : 0;
+  return { countsFor: tallyKey(body), wanted: quorumOf(state.setting) - 1 - received };
 }
 
 /** The checks that PREPARE and COMMIT share. Returns `null` if the vote may count towards a quorum in this view. */
@@ -391,12 +391,12 @@ function relevanceOfVote(
 ): Relevance | null {
   if (!state.setting.voters.includes(signer)) return 'needed';
   if (view < state.view || n <= state.stable.n) return 'settled';
-  const counts = view === state.view && state.active && isNear(n, state);
-  return counts ? null : 'needed';
+  const mayCount = view === state.view && state.active && isNear(n, state);
+  return mayCount ? null : 'needed';
 }
 
 /** Whether this replica has sent the same PREPARE, or will. */
-function saysPrepare(
+function sendsSamePrepare(
   { self, setting }: PbftState,
   slot: Slot | undefined,
   { view, digest }: Prepare,
@@ -407,17 +407,17 @@ function saysPrepare(
   return accepted.digest === digest && slot !== undefined && batchOf(slot, digest) !== null;
 }
 
-function equalVotes(
+function countMatching(
   votes: ReadonlyMap<ReplicaId, Signed<Prepare | Commit>>,
   { view, digest }: Prepare | Commit,
   self: ReplicaId,
 ): number {
-  let equal = 0;
+  let matching = 0;
   for (const [id, { body }] of votes) {
-    if (id !== self && body.view === view && body.digest === digest) equal++;
+    if (id !== self && body.view === view && body.digest === digest) matching++;
   }
-  return equal;
+  return matching;
 }
 
-const countsFor = ({ kind, view, n, digest }: Prepare | Commit): string =>
+const tallyKey = ({ kind, view, n, digest }: Prepare | Commit): string =>
   `${kind} ${view} ${n} ${digest}`;

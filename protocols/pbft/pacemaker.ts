@@ -34,7 +34,7 @@ const statusDoublingsMax = 3;
 export function setViewTimer(pbft: Pbft, timer: string): void {
   const { effects, rules, state, context } = pbft;
   const { electionTicksMin, electionTicksMax } = context.timing;
-  const factor = rules.timerFactor(state);
+  const factor = rules.backoffFactor(state);
   effects.push({
     type: 'setTimer',
     timer,
@@ -64,8 +64,8 @@ export function disarmNewView({ state, effects }: Pbft): void {
 
 /** Ends the wait for the awaited request, if it runs (P14). */
 export function disarmRequest({ state, effects }: Pbft): void {
-  if (state.awaited === null) return;
-  state.awaited = null;
+  if (state.awaitedRequest === null) return;
+  state.awaitedRequest = null;
   effects.push({ type: 'cancelTimer', timer: timers.request });
 }
 
@@ -78,16 +78,16 @@ export function updateRequestTimer(pbft: Pbft): void {
   if (rules.isAwaitedDone(state)) disarmRequest(pbft);
   const isBackup = state.active && primaryOf(state.view, state.setting) !== state.self;
   if (!isBackup || state.stopped !== null) return disarmRequest(pbft);
-  if (state.awaited !== null) return;
-  state.awaited = nextInTurn(pbft);
-  if (state.awaited !== null) setViewTimer(pbft, timers.request);
+  if (state.awaitedRequest !== null) return;
+  state.awaitedRequest = nextPending(pbft);
+  if (state.awaitedRequest !== null) setViewTimer(pbft, timers.request);
 }
 
 /**
  * The next pending request, round robin over the members, or `null`. So a primary that censors one member is detected
  * even while it serves many requests of another.
  */
-function nextInTurn(pbft: Pbft): SignedRequest | null {
+function nextPending(pbft: Pbft): SignedRequest | null {
   const committed = { outcomeOf: (request: ClientRequest) => committedOutcome(pbft, request) };
   return pbft.state.requests.unanswered(committed).next().value ?? null;
 }
@@ -97,7 +97,7 @@ export function updateStatusTimer(pbft: Pbft): void {
   const { state, effects, context } = pbft;
   const isRunning = state.progressAtTimer !== null;
   if (isRunning || state.stopped !== null) return;
-  if (!isOutstanding(state)) return;
+  if (!hasOutstandingWork(state)) return;
   state.progressAtTimer = progressOf(state);
   const ticks = Math.ceil(context.timing.electionTicksMin / 2) * 2 ** state.idleTimeouts;
   effects.push({ type: 'setTimer', timer: timers.status, ticksMin: ticks, ticksMax: ticks });
@@ -105,25 +105,25 @@ export function updateStatusTimer(pbft: Pbft): void {
 
 /** The status timer has expired. Returns whether there was no progress since it was set: a message may be lost. */
 export function endStatusPeriod({ state }: Pbft): boolean {
-  const still = state.progressAtTimer === progressOf(state);
+  const isStalled = state.progressAtTimer === progressOf(state);
   state.progressAtTimer = null;
-  state.idleTimeouts = still ? Math.min(state.idleTimeouts + 1, statusDoublingsMax) : 0;
-  return still && isOutstanding(state);
+  state.idleTimeouts = isStalled ? Math.min(state.idleTimeouts + 1, statusDoublingsMax) : 0;
+  return isStalled && hasOutstandingWork(state);
 }
 
-function isOutstanding(state: PbftState): boolean {
-  return needsHelp(state) || laggards(state).length > 0;
+function hasOutstandingWork(state: PbftState): boolean {
+  return awaitsPeers(state) || laggards(state).length > 0;
 }
 
 /** Whether this replica waits for something from the others. */
-export function needsHelp(state: PbftState): boolean {
+export function awaitsPeers(state: PbftState): boolean {
   if (!state.active || state.requests.size > 0 || awaitsCheckpoint(state)) return true;
   if (state.slots.values().some((slot) => slot.n > state.executed)) return true;
-  return isLeftBehind(state);
+  return seesLaterView(state);
 }
 
 /** Whether another replica votes in a later view. */
-function isLeftBehind({ slots, view }: PbftState): boolean {
+function seesLaterView({ slots, view }: PbftState): boolean {
   for (const { prepares, commits } of slots.values()) {
     for (const { body } of prepares.values()) if (body.view > view) return true;
     for (const { body } of commits.values()) if (body.view > view) return true;
@@ -133,19 +133,19 @@ function isLeftBehind({ slots, view }: PbftState): boolean {
 
 /** The replicas that may be behind this one, judging by their messages. A complaint is such a sign (P26). */
 export function laggards(state: PbftState): ReplicaId[] {
-  const { self, setting, positions, complaints, view, active, executed } = state;
+  const { self, setting, peerProgress, complaints, view, active, executed } = state;
   if (!active) return [];
   return setting.voters.filter((id) => {
     if (id === self) return false;
     if ((complaints.get(id)?.body.view ?? 0) > view) return true;
-    const position = positions.get(id) ?? { view: 0, n: 0 };
+    const position = peerProgress.get(id) ?? { view: 0, n: 0 };
     return position.view < view || (position.view === view && position.n < executed);
   });
 }
 
 /** The highest slot that each peer has reported; `Infinity` for a peer in a later view. */
-export function slotsReached({ positions, view }: PbftState): number[] {
-  return [...positions.values()].map((other) => (other.view > view ? Infinity : other.n));
+export function peerSlots({ peerProgress, view }: PbftState): number[] {
+  return [...peerProgress.values()].map((other) => (other.view > view ? Infinity : other.n));
 }
 
 /** A text that changes whenever this replica makes progress. */

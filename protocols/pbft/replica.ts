@@ -26,9 +26,9 @@ import {
 import { executeReady, onDecided } from './execution.ts';
 import {
   batchOf,
-  decidedIn,
+  decisionMessageOf,
   initialState,
-  leads,
+  isActivePrimary,
   type Pbft,
   type PbftEffect,
   type PbftState,
@@ -39,7 +39,7 @@ import {
 } from './state.ts';
 import { onRequest } from './clients.ts';
 import { sendComplaint, withdrawComplaintIfServed } from './complaints.ts';
-import { recover, slotPrefixes, type Recovered, type RecoveredSlot } from './durable.ts';
+import { recover, slotPrefixes, type RecoveredState, type RecoveredSlot } from './durable.ts';
 import type { PbftNote } from './events.ts';
 import type { Decided, FetchBatch, PbftMessage, Status } from './messages.ts';
 import {
@@ -52,17 +52,17 @@ import {
   sendCommit,
   sendPrepare,
   sendToAll,
-  takeUpEarly,
+  replayBuffered,
 } from './ordering.ts';
-import { type PbftOptions, primaryOf, settingOf, switchedOn } from './setting.ts';
+import { type PbftOptions, primaryOf, settingOf, optionsOf } from './setting.ts';
 import {
   armNewView,
   laggards,
-  needsHelp,
+  awaitsPeers,
   endStatusPeriod,
   disarmNewView,
   disarmRequest,
-  slotsReached,
+  peerSlots,
   updateRequestTimer,
   updateStatusTimer,
   timers,
@@ -77,7 +77,7 @@ import {
   onRequestTimeout,
   onViewChange,
   ownViewChangeMessage,
-  passOnNewView,
+  relayNewView,
   requeueRequests,
   sendViewChange,
 } from './view-change.ts';
@@ -89,8 +89,8 @@ import { strangers } from '#protocols/shared/contract/service/rights.ts';
 import { bytesOfBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { onProbeTimeout } from '#protocols/shared/kit/probes.ts';
 
-type Received = Extract<Event<PbftMessage>, { type: 'receive' }>;
-type Unverified = Extract<Event<PbftMessage>, { type: 'unverified' }>;
+type ReceiveEvent = Extract<Event<PbftMessage>, { type: 'receive' }>;
+type UnverifiedEvent = Extract<Event<PbftMessage>, { type: 'unverified' }>;
 
 /** Creates a replica. Planted bugs and tests pass other `rules`, to show what breaks without one. */
 export function createReplica(
@@ -98,10 +98,10 @@ export function createReplica(
   rules: honestRules.Rules = honestRules,
   options: Partial<PbftOptions> = {},
 ): Replica<PbftMessage, PbftState, PbftNote> {
-  const setting = settingOf(context.voters, { ...options, ...switchedOn(context.switches) });
-  const beginning = { index: 0, history: emptyHistory };
-  const base = setting.tentative ? snapshotOf(0, beginning, context.service, rules) : null;
-  const state = initialState(context, setting, base);
+  const setting = settingOf(context.voters, { ...options, ...optionsOf(context.switches) });
+  const genesis = { index: 0, history: emptyHistory };
+  const initialSnapshot = setting.tentative ? snapshotOf(0, genesis, context.service, rules) : null;
+  const state = initialState(context, setting, initialSnapshot);
   // Copied for speed: in a bundle, each access to a module namespace calls a getter.
   const pbft: Pbft = {
     state,
@@ -119,11 +119,11 @@ export function createReplica(
       if (started === (event.type === 'start')) throw new Error('start comes first, and once');
       started = true;
       handle(pbft, event);
-      takeUpEarly(pbft);
+      replayBuffered(pbft);
       updateTransfer(pbft);
       proposeWaiting(pbft);
       updateRequestTimer(pbft);
-      if (withdrawComplaintIfServed(pbft)) askForNews(pbft);
+      if (withdrawComplaintIfServed(pbft)) broadcastStatus(pbft);
       updateStatusTimer(pbft);
       return effects;
     },
@@ -138,7 +138,7 @@ function orderingOf(state: PbftState, pbft: () => Pbft): Ordering<Decided> {
     leader: () => primaryOf(state.view, state.setting),
     decided(n) {
       const slot = slots.get(n);
-      return slot ? decidedIn(slot, pbft()) : null;
+      return slot ? decisionMessageOf(slot, pbft()) : null;
     },
     bytesOf: ({ batch, commits }) => bytesOfBatch(batch) + commits.length * statementBytesMax,
     forget(n) {
@@ -148,14 +148,14 @@ function orderingOf(state: PbftState, pbft: () => Pbft): Ordering<Decided> {
       state.tentative = null;
       state.lastProposed = Math.max(state.lastProposed, state.executed);
       // The skipped slots may have served a client without a grant (see `endsUngrantedWait`).
-      if (!leads(state)) state.requests.deleteAllOf(strangers);
+      if (!isActivePrimary(state)) state.requests.deleteAllOf(strangers);
     },
     executeReady: () => executeReady(pbft()),
     askForStatus(id) {
       pbft().effects.push({ type: 'send', to: [id], message: statusOf(state, 'ask') });
     },
     onWaiting(request) {
-      if (leads(state)) state.queue.add(request, pbft().context.service);
+      if (isActivePrimary(state)) state.queue.add(request, pbft().context.service);
     },
     onStopped() {
       disarmRequest(pbft());
@@ -209,7 +209,7 @@ function onTimeout(pbft: Pbft, timer: string): void {
  * Dispatches a message to its handler (§4.2 to §4.4). A statement counts for its signer, whoever sent it: the host has
  * checked the signature (K9).
  */
-function onReceive(pbft: Pbft, { from, message }: Received): void {
+function onReceive(pbft: Pbft, { from, message }: ReceiveEvent): void {
   if (pbft.state.stopped !== null) return;
   switch (message.type) {
     case 'REQUEST':
@@ -219,12 +219,12 @@ function onReceive(pbft: Pbft, { from, message }: Received): void {
       return onPrePrepare(pbft, message.statement, message.batch);
     case 'PREPARE': {
       const { body, signer } = message.statement;
-      notePosition(pbft, signer, body.view, body.n);
+      recordProgress(pbft, signer, body.view, body.n);
       return onPrepare(pbft, message.statement);
     }
     case 'COMMIT': {
       const { body, signer } = message.statement;
-      notePosition(pbft, signer, body.view, body.n);
+      recordProgress(pbft, signer, body.view, body.n);
       return onCommit(pbft, message.statement);
     }
     case 'CHECKPOINT':
@@ -236,7 +236,7 @@ function onReceive(pbft: Pbft, { from, message }: Received): void {
       return onComplaint(pbft, from, message.statement);
     case 'VIEW-CHANGE': {
       const { body, signer } = message.statement;
-      notePosition(pbft, signer, body.view, body.stable);
+      recordProgress(pbft, signer, body.view, body.stable);
       followComplaints(pbft, message);
       return onViewChange(pbft, message.statement);
     }
@@ -247,7 +247,7 @@ function onReceive(pbft: Pbft, { from, message }: Received): void {
     case 'BATCH':
       return onBatch(pbft, message.n, message.batch);
     case 'STATUS':
-      notePosition(pbft, from, message.view, message.executed);
+      recordProgress(pbft, from, message.view, message.executed);
       if (!message.complains) pbft.state.complaints.delete(from);
       return onStatus(pbft, from, message);
     case 'FETCH-BATCH':
@@ -261,18 +261,18 @@ function onReceive(pbft: Pbft, { from, message }: Received): void {
  * Handles a vote that arrived after its quorum and was not verified: records the sender's progress, and keeps the vote
  * for screens. Our addition, which saves signature checks.
  */
-function onUnverified(pbft: Pbft, { from, message }: Unverified): void {
+function onUnverified(pbft: Pbft, { from, message }: UnverifiedEvent): void {
   if (pbft.state.stopped !== null) return;
   if (message.type === 'CHECKPOINT') noteReached(pbft.state, from, message.statement.body.n);
   if (message.type !== 'PREPARE' && message.type !== 'COMMIT') return;
   const { statement } = message;
   const { kind, view, n } = statement.body;
-  notePosition(pbft, from, view, n);
-  const late = pbft.state.slots.get(n)?.late;
-  if (!late) return;
-  const held = late.findIndex(({ signer, body }) => signer === from && body.kind === kind);
-  if (held < 0) late.push(statement);
-  else late[held] = statement;
+  recordProgress(pbft, from, view, n);
+  const lateVotes = pbft.state.slots.get(n)?.lateVotes;
+  if (!lateVotes) return;
+  const index = lateVotes.findIndex(({ signer, body }) => signer === from && body.kind === kind);
+  if (index < 0) lateVotes.push(statement);
+  else lateVotes[index] = statement;
 }
 
 /**
@@ -293,16 +293,16 @@ function onStart(pbft: Pbft, durable: DurableState): void {
   } as const;
   effects.push({ type: 'note', note });
   if (!resumeSigning(pbft, recovered)) return;
-  if (state.active) sendAgain(pbft, recovered);
-  else sendViewChangeAgain(pbft, recovered);
-  askForNews(pbft);
+  if (state.active) resendVotes(pbft, recovered);
+  else resendViewChange(pbft, recovered);
+  broadcastStatus(pbft);
 }
 
 /** Restores the state from disk. `false` if the disk is damaged. */
-function restore(pbft: Pbft, recovered: Recovered): boolean {
+function restore(pbft: Pbft, recovered: RecoveredState): boolean {
   const { state } = pbft;
   if (!loadStable(pbft, recovered)) return false;
-  state.executedBefore = recovered.executed;
+  state.executedAtCrash = recovered.executed;
   restoreView(pbft, recovered);
   for (const slot of recovered.slots.values()) {
     if (!pbft.rules.isInWindow(slot.n, state)) return false;
@@ -311,23 +311,23 @@ function restore(pbft: Pbft, recovered: Recovered): boolean {
   return state.active || state.viewChange !== null;
 }
 
-function restoreView(pbft: Pbft, recovered: Recovered): void {
+function restoreView(pbft: Pbft, recovered: RecoveredState): void {
   const { state, rules } = pbft;
-  const { view, newView, viewChange, complaints, newViewSaid } = recovered;
+  const { view, newView, viewChange, complaints, ownNewView } = recovered;
   state.view = view;
   state.newView = newView;
   state.active = view === 0 || newView?.body.view === view;
   state.viewChange = !state.active && viewChange?.view === view ? viewChange : null;
   if (!state.active && complaints?.[0]?.body.view === view) state.complaintCertificate = complaints;
-  state.newViewSaid = newViewSaid?.view ?? 0;
+  state.newViewSentFor = ownNewView?.view ?? 0;
   if (!newView) return;
 
   state.minStable = rules.newViewPrePrepares(newView.body.viewChanges).minStable?.n ?? 0;
   state.lastProposed = state.minStable;
   if (!state.active) return;
   // The NEW-VIEW may propose slots beyond this replica's window. As primary it must not reuse their numbers.
-  const lastOfO = newView.body.prePrepares.at(-1)?.body.n ?? 0;
-  state.lastProposed = Math.max(state.lastProposed, lastOfO);
+  const lastReproposed = newView.body.prePrepares.at(-1)?.body.n ?? 0;
+  state.lastProposed = Math.max(state.lastProposed, lastReproposed);
 }
 
 function restoreSlot(state: PbftState, recovered: RecoveredSlot): void {
@@ -342,7 +342,7 @@ function restoreSlot(state: PbftState, recovered: RecoveredSlot): void {
 }
 
 /** Repeats this replica's pre-prepares or prepares, and its commits, in the current view. */
-function sendAgain(pbft: Pbft, { slots }: Recovered): void {
+function resendVotes(pbft: Pbft, { slots }: RecoveredState): void {
   const { state } = pbft;
   const { view, self, newView, setting } = state;
   if (newView && primaryOf(view, setting) === self) {
@@ -360,12 +360,12 @@ function sendAgain(pbft: Pbft, { slots }: Recovered): void {
   }
 }
 
-function sendViewChangeAgain(pbft: Pbft, { newViewSaid }: Recovered): void {
+function resendViewChange(pbft: Pbft, { ownNewView }: RecoveredState): void {
   const { state } = pbft;
   if (!state.viewChange) return;
   sendViewChange(pbft, state.viewChange);
-  if (newViewSaid?.view !== state.view) return;
-  const body = newViewOf(pbft, newViewSaid.view, newViewSaid.viewChanges);
+  if (ownNewView?.view !== state.view) return;
+  const body = newViewOf(pbft, ownNewView.view, ownNewView.viewChanges);
   sendToAll(pbft, { type: 'NEW-VIEW', statement: toBeSigned(state.self, body) });
 }
 
@@ -373,14 +373,14 @@ function sendViewChangeAgain(pbft: Pbft, { newViewSaid }: Recovered): void {
 function onWake(pbft: Pbft): void {
   const { state } = pbft;
   if (state.stopped !== null) return;
-  state.awaited = null;
+  state.awaitedRequest = null;
   state.progressAtTimer = null;
   state.answered.clear();
   if (state.awaitsNewView) {
     state.awaitsNewView = false;
     armNewView(pbft);
   }
-  askForNews(pbft);
+  broadcastStatus(pbft);
   onFetchTimeout(pbft);
   if (state.active) requeueRequests(pbft);
 }
@@ -392,30 +392,30 @@ function onWake(pbft: Pbft): void {
 function onStatusTimeout(pbft: Pbft): void {
   const { state, effects } = pbft;
   if (!endStatusPeriod(pbft)) {
-    const helper = helperIfLagging(state, slotsReached(state));
-    if (helper) effects.push({ type: 'send', to: [helper], message: statusOf(state, 'ask') });
+    const peer = helperIfLagging(state, peerSlots(state));
+    if (peer) effects.push({ type: 'send', to: [peer], message: statusOf(state, 'ask') });
     return;
   }
-  if (!needsHelp(state)) {
+  if (!awaitsPeers(state)) {
     effects.push({ type: 'send', to: laggards(state), message: statusOf(state, 'ask') });
     return;
   }
-  if (state.overdue !== null) sendComplaint(pbft);
-  askForNews(pbft);
+  if (state.overdueWait !== null) sendComplaint(pbft);
+  broadcastStatus(pbft);
   fetchMissing(pbft);
   catchUp(pbft);
   if (state.active) requeueRequests(pbft);
 }
 
 /** Sends STATUS to the others, since this replica may have missed messages. */
-function askForNews({ state, effects }: Pbft): void {
+function broadcastStatus({ state, effects }: Pbft): void {
   effects.push({ type: 'send', to: othersThan(state), message: statusOf(state, 'ask') });
 }
 
 function statusOf(state: PbftState, purpose: 'ask' | 'reply'): Status {
   const { view, active, stable, executed } = state;
-  const above = slotsInOrder(state).filter(({ n }) => n > executed);
-  const accepted = above.filter(({ prePrepare }) => prePrepare !== null);
+  const openSlots = slotsInOrder(state).filter(({ n }) => n > executed);
+  const accepted = openSlots.filter(({ prePrepare }) => prePrepare !== null);
   const prepared = accepted.filter((slot) => slot.prepared?.prePrepare.body.view === view);
   return {
     type: 'STATUS',
@@ -427,7 +427,7 @@ function statusOf(state: PbftState, purpose: 'ask' | 'reply'): Status {
     prepared: prepared.map(({ n }) => n),
     ...(!active && { viewChanges: seatsChangingView(state) }),
     reply: purpose === 'reply',
-    ...(state.overdue !== null && { complains: true }),
+    ...(state.overdueWait !== null && { complains: true }),
   };
 }
 
@@ -439,10 +439,10 @@ function onStatus(pbft: Pbft, from: ReplicaId, status: Status): void {
   const { state, effects } = pbft;
   if (!mayAnswer(pbft, from, 'status', limits.statusesAnsweredMax)) return;
   if (!status.reply) effects.push({ type: 'send', to: [from], message: statusOf(state, 'reply') });
-  const isLevel = sendMissing(pbft, from, status);
+  const isCaughtUp = sendMissing(pbft, from, status);
   repeatUnlessArriving(pbft, from, () => {
     sendView(pbft, from, status);
-    if (isLevel) sendOpenSlots(pbft, from, status);
+    if (isCaughtUp) sendOpenSlots(pbft, from, status);
   });
 }
 
@@ -452,7 +452,7 @@ function sendOpenSlots(pbft: Pbft, from: ReplicaId, status: Status): void {
   let bytes = 0;
   for (const slot of slotsInOrder(state)) {
     if (slot.n <= Math.max(status.executed, state.executed)) continue;
-    for (const message of missingOf(slot, status, pbft)) {
+    for (const message of missingMessages(slot, status, pbft)) {
       sendAnswer(pbft, from, message);
       if ('batch' in message) bytes += bytesOfBatch(message.batch);
     }
@@ -466,24 +466,25 @@ function sendView(pbft: Pbft, to: ReplicaId, status: Status): void {
   const { state, effects } = pbft;
   const { view, active, self, setting } = state;
   if (status.view > view || (status.view === view && status.active)) return;
-  if (active) return passOnNewView(pbft, to);
-  const own = state.viewChanges.get(self);
-  const hasIt = status.view === view && status.viewChanges?.includes(setting.voters.indexOf(self));
-  if (own?.body.view !== view || hasIt) return;
-  effects.push({ type: 'send', to: [to], message: ownViewChangeMessage(state, own) });
+  if (active) return relayNewView(pbft, to);
+  const ownViewChange = state.viewChanges.get(self);
+  const peerHasIt =
+    status.view === view && status.viewChanges?.includes(setting.voters.indexOf(self));
+  if (ownViewChange?.body.view !== view || peerHasIt) return;
+  effects.push({ type: 'send', to: [to], message: ownViewChangeMessage(state, ownViewChange) });
 }
 
 /** The messages that the sender of `status` lacks for a slot that it has not executed. */
-function missingOf(slot: Slot, status: Status, pbft: Pbft): PbftMessage[] {
+function missingMessages(slot: Slot, status: Status, pbft: Pbft): PbftMessage[] {
   const { state, rules } = pbft;
-  const decided = decidedIn(slot, pbft);
+  const decided = decisionMessageOf(slot, pbft);
   if (decided) return [decided];
   const { prePrepare } = slot;
   const isInSameView = state.active && status.active && status.view === state.view;
   if (!isInSameView || !prePrepare) return [];
   const messages: PbftMessage[] = [];
   const batch = batchOf(slot, prePrepare.body.digest);
-  if (batch && rules.mayPassOn(prePrepare.signer, state) && !status.prePrepared.includes(slot.n)) {
+  if (batch && rules.mayRelay(prePrepare.signer, state) && !status.prePrepared.includes(slot.n)) {
     messages.push({ type: 'PRE-PREPARE', statement: prePrepare, batch });
   }
   const prepare = slot.prepares.get(state.self);
@@ -503,13 +504,13 @@ function onFetchBatch(pbft: Pbft, from: ReplicaId, { n, digest }: FetchBatch): v
 }
 
 /** Records the view and slot that a peer has reached, according to its statements or its STATUS. */
-function notePosition({ state }: Pbft, id: ReplicaId, view: number, n: number): void {
+function recordProgress({ state }: Pbft, id: ReplicaId, view: number, n: number): void {
   if (id === state.self || !state.setting.voters.includes(id)) return;
-  const held = state.positions.get(id);
-  const isLater = !held || view > held.view || (view === held.view && n > held.n);
+  const existing = state.peerProgress.get(id);
+  const isLater = !existing || view > existing.view || (view === existing.view && n > existing.n);
   if (!isLater) return;
-  state.positions.set(id, { view, n });
-  if (state.idleTimeouts === 0 || n <= (held?.n ?? 0)) return;
+  state.peerProgress.set(id, { view, n });
+  if (state.idleTimeouts === 0 || n <= (existing?.n ?? 0)) return;
   // The others make progress, so this replica asks at the normal rate again.
   state.idleTimeouts = 0;
   state.progressAtTimer = null;

@@ -23,11 +23,11 @@ import {
 } from './messages.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import {
-  leads,
+  isActivePrimary,
   type PbftState,
   type Slot,
   slotsInOrder,
-  type Tentative,
+  type TentativeSlot,
   type WaitingRead,
 } from './state.ts';
 import { primaryOf, type Setting } from './setting.ts';
@@ -53,8 +53,8 @@ export function acceptsForwarded({ view, setting, self }: PbftState): boolean {
 
 /** Whether a refused pre-prepare may become acceptable, once this replica enters its view or moves its window (P5). */
 export function isEarly({ view, n }: PrePrepare, state: PbftState): boolean {
-  const isToCome = view > state.view || (view === state.view && !state.active);
-  return isNear(n, state) && (isToCome || !isInWindow(n, state));
+  const isFutureView = view > state.view || (view === state.view && !state.active);
+  return isNear(n, state) && (isFutureView || !isInWindow(n, state));
 }
 
 /**
@@ -90,7 +90,7 @@ export function mayCountPrepare(prepare: Signed<Prepare>, state: PbftState): boo
 
 /** Commits may arrive before their pre-prepare; they are kept until it arrives (P9). */
 export function mayCountCommit({ body, signer }: Signed<Commit>, state: PbftState): boolean {
-  if (body.view < state.view && !isOverheard(body, state)) return false;
+  if (body.view < state.view && !isFromLeftView(body, state)) return false;
   return state.setting.voters.includes(signer) && isNear(body.n, state);
 }
 
@@ -98,16 +98,16 @@ export function mayCountCommit({ body, signer }: Signed<Commit>, state: PbftStat
  * A replica that left a view sends no more votes in it (P13). The others may never follow. Until a later view begins,
  * the replica still learns their decisions there, since a quorum of commits proves them (§4.5.1).
  */
-export function isOverheard({ view }: PrePrepare | Commit, state: PbftState): boolean {
+export function isFromLeftView({ view }: PrePrepare | Commit, state: PbftState): boolean {
   return !state.active && view < state.view;
 }
 
 /** A replica keeps one vote of each signer: the first one of the signer's highest view (K10, K11). */
 export function replacesVote(
   vote: Signed<Prepare | Commit>,
-  held: Signed<Prepare | Commit> | undefined,
+  existing: Signed<Prepare | Commit> | undefined,
 ): boolean {
-  return held === undefined || vote.body.view > held.body.view;
+  return existing === undefined || vote.body.view > existing.body.view;
 }
 
 /**
@@ -115,9 +115,9 @@ export function replacesVote(
  * view, slot and digest (§4.2; P7).
  */
 export function isPrepared(slot: Slot, state: PbftState): boolean {
-  const needed = quorumOf(state.setting) - 1;
-  if (slot.prePrepare === null || slot.prepares.size < needed) return false;
-  return matchingPrepares(slot, state).length >= needed;
+  const threshold = quorumOf(state.setting) - 1;
+  if (slot.prePrepare === null || slot.prepares.size < threshold) return false;
+  return matchingPrepares(slot, state).length >= threshold;
 }
 
 /** The prepares that match the accepted pre-prepare, in the order of the voters. */
@@ -133,8 +133,8 @@ export function matchingPrepares(slot: Slot, { setting }: PbftState): Signed<Pre
 export function isCommittedLocal(slot: Slot, state: PbftState): boolean {
   const { prePrepare, prepared, commits } = slot;
   if (!prePrepare || prepared?.prePrepare.body.view !== prePrepare.body.view) return false;
-  const needed = quorumOf(state.setting);
-  return commits.size >= needed && matchingCommits(slot, state).length >= needed;
+  const threshold = quorumOf(state.setting);
+  return commits.size >= threshold && matchingCommits(slot, state).length >= threshold;
 }
 
 /** The commits that match the accepted pre-prepare, in the order of the voters. */
@@ -194,7 +194,7 @@ export function preparedAfterNewView(
 }
 
 /** The set P of a VIEW-CHANGE: for each slot above h, the prepared certificate of the highest view (P15, P16). */
-export function preparedToShow(state: PbftState): readonly PreparedCertificate[] {
+export function preparedToReport(state: PbftState): readonly PreparedCertificate[] {
   return slotsInOrder(state).flatMap(({ prepared }) => (prepared ? [prepared] : []));
 }
 
@@ -248,9 +248,9 @@ export function isPreparedCertificate(
 /** A replica keeps one VIEW-CHANGE of each signer: the first one for the signer's highest view (K11). */
 export function replacesViewChange(
   viewChange: Signed<ViewChange>,
-  held: Signed<ViewChange> | undefined,
+  existing: Signed<ViewChange> | undefined,
 ): boolean {
-  return held === undefined || viewChange.body.view > held.body.view;
+  return existing === undefined || viewChange.body.view > existing.body.view;
 }
 
 /**
@@ -274,8 +274,8 @@ export function mustAwaitNewView(
   viewChanges: Iterable<Signed<ViewChange>>,
   { view, setting }: { readonly view: number; readonly setting: Setting },
 ): boolean {
-  const asking = [...viewChanges].filter(({ body }) => body.view >= view);
-  return asking.length >= quorumOf(setting);
+  const supporters = [...viewChanges].filter(({ body }) => body.view >= view);
+  return supporters.length >= quorumOf(setting);
 }
 
 /** A quorum of view changes to `view`, the new primary's own first; `null` if there are too few (P17). */
@@ -286,13 +286,13 @@ export function newViewQuorum(
 ): readonly Signed<ViewChange>[] | null {
   const primary = primaryOf(view, setting);
   const order = [primary, ...setting.voters.filter((id) => id !== primary)];
-  const found = order.flatMap((id) => {
+  const matching = order.flatMap((id) => {
     const viewChange = viewChanges.get(id);
     return viewChange?.body.view === view ? [viewChange] : [];
   });
   const quorum = quorumOf(setting);
-  if (found[0]?.signer !== primary || found.length < quorum) return null;
-  return found.slice(0, quorum);
+  if (matching[0]?.signer !== primary || matching.length < quorum) return null;
+  return matching.slice(0, quorum);
 }
 
 /** What a NEW-VIEW proposes again: the slots above the highest stable checkpoint of V (P17). */
@@ -353,13 +353,15 @@ export function reasonToRefuseNewView(
     if (!isValidViewChange(viewChange, setting)) return 'invalid-view-change';
   }
   const { slots } = newViewPrePrepares(viewChanges);
-  const same = ({ n, digest }: (typeof slots)[number], i: number): boolean => {
+  const matchesPlan = ({ n, digest }: (typeof slots)[number], i: number): boolean => {
     const prePrepare = prePrepares[i];
     if (!prePrepare || prePrepare.signer !== signer) return false;
     const { body } = prePrepare;
     return body.view === view && body.n === n && body.digest === digest;
   };
-  return slots.length === prePrepares.length && slots.every(same) ? null : 'wrong-pre-prepares';
+  return slots.length === prePrepares.length && slots.every(matchesPlan)
+    ? null
+    : 'wrong-pre-prepares';
 }
 
 // The rules of timers (§4.5.2): what a replica waits for, and for how long.
@@ -371,13 +373,13 @@ const doublingsMax = 6;
  * The timers double with every f + 1 view changes that bring no progress (P19). f primaries in a row may be down or lie,
  * so only the next failure shows that the timers are too short.
  */
-export function timerFactor({ fruitlessViewChanges, setting }: PbftState): number {
-  return 2 ** Math.min(doublingsMax, Math.floor(fruitlessViewChanges / weakQuorumOf(setting)));
+export function backoffFactor({ failedViewChanges, setting }: PbftState): number {
+  return 2 ** Math.min(doublingsMax, Math.floor(failedViewChanges / weakQuorumOf(setting)));
 }
 
 /** The timer runs for one request, and stops only when that request executes (P14). */
-export function isAwaitedDone({ awaited, requests }: PbftState): boolean {
-  return awaited !== null && !requests.has(awaited);
+export function isAwaitedDone({ awaitedRequest, requests }: PbftState): boolean {
+  return awaitedRequest !== null && !requests.has(awaitedRequest);
 }
 
 /**
@@ -385,12 +387,12 @@ export function isAwaitedDone({ awaited, requests }: PbftState): boolean {
  * Sybil identities may have filled that quota at an honest primary. A real client sends its request again (P14, T10).
  */
 export function endsUngrantedWait(executed: Batch, state: PbftState, service: Service): boolean {
-  if (leads(state) || !state.requests.holdsAnyOf(strangers)) return false;
+  if (isActivePrimary(state) || !state.requests.holdsAnyOf(strangers)) return false;
   return executed.some(({ client }) => service.shareOf(client) === strangers);
 }
 
 /** The count of failed view changes after a pending request has executed: progress resets the backoff (P19). */
-export function fruitlessAfterProgress(_state: PbftState): number {
+export function failuresAfterProgress(_state: PbftState): number {
   return 0;
 }
 
@@ -404,10 +406,10 @@ export function fruitlessAfterProgress(_state: PbftState): number {
 export function mayCountComplaint(
   { body, signer }: Signed<Complaint>,
   from: ReplicaId,
-  { self, view, overdue, complaints, setting }: PbftState,
+  { self, view, overdueWait, complaints, setting }: PbftState,
 ): boolean {
   if (!setting.complaints || signer !== from || !setting.voters.includes(signer)) return false;
-  if (signer === self && overdue === null) return false;
+  if (signer === self && overdueWait === null) return false;
   return body.view > Math.max(view, complaints.get(signer)?.body.view ?? 0);
 }
 
@@ -428,8 +430,8 @@ export function isComplaintCertificate(
 }
 
 /** A complaint stands only while the wait that caused it goes on (P26). Other progress does not end it. */
-export function isStillOverdue({ overdue, awaited, awaitsNewView }: PbftState): boolean {
-  return overdue === 'new view' ? awaitsNewView : overdue === awaited;
+export function isStillOverdue({ overdueWait, awaitedRequest, awaitsNewView }: PbftState): boolean {
+  return overdueWait === 'new view' ? awaitsNewView : overdueWait === awaitedRequest;
 }
 
 // The rules of read-only requests (§5.1), which an epoch may turn on. They say from which state a replica
@@ -440,10 +442,10 @@ export function isStillOverdue({ overdue, awaited, awaitsNewView }: PbftState): 
  * that was rolled back here, or executed before a crash. So a read waits for the last such slot. The certificates show
  * which slots were executed tentatively, since they are kept (P15).
  */
-export function readableFrom({ setting, slots, executedBefore }: PbftState): number {
-  if (!setting.tentative) return executedBefore;
+export function minReadSlot({ setting, slots, executedAtCrash }: PbftState): number {
+  if (!setting.tentative) return executedAtCrash;
   const prepared = [...slots.values()].filter((slot) => slot.prepared !== null);
-  return Math.max(executedBefore, ...prepared.map(({ n }) => n));
+  return Math.max(executedAtCrash, ...prepared.map(({ n }) => n));
 }
 
 /**
@@ -452,7 +454,7 @@ export function readableFrom({ setting, slots, executedBefore }: PbftState): num
  */
 export function mayAnswerRead(read: WaitingRead, state: PbftState): boolean {
   if (state.tentative !== null) return false;
-  return state.executed >= read.from && state.index >= read.query.minIndex;
+  return state.executed >= read.minSlot && state.index >= read.query.minIndex;
 }
 
 /**
@@ -460,7 +462,7 @@ export function mayAnswerRead(read: WaitingRead, state: PbftState): boolean {
  * decisions from any other. Otherwise f replicas could stay behind for ever, and a client that needs 2f + 1 answers
  * would wait for ever (Berger, Reiser and Bessani, SRDS 2021).
  */
-export function mayPassOn(_signer: ReplicaId, _state: Pick<PbftState, 'self'>): boolean {
+export function mayRelay(_signer: ReplicaId, _state: Pick<PbftState, 'self'>): boolean {
   return true;
 }
 
@@ -489,6 +491,6 @@ export function isTentative({ index }: RequestOutcome, { index: committed }: Pbf
  *
  * @param committed digest of the committed batch; `null` if it is not known yet
  */
-export function mustRollBack({ digest }: Tentative, committed: string | null): boolean {
+export function mustRollBack({ digest }: TentativeSlot, committed: string | null): boolean {
   return digest !== committed;
 }

@@ -37,7 +37,7 @@ const complaints: Switch = {
 export const switches: readonly Switch[] = [tentative, readOnly, complaints];
 
 /** The options that these names of switches turn on. */
-export function switchedOn(
+export function optionsOf(
   names: readonly string[] = [],
 ): Pick<PbftOptions, 'tentative' | 'readOnly' | 'complaints'> {
   return {
@@ -51,13 +51,13 @@ export function switchedOn(
  * A client needs f + 1 equal replies, since one of them is honest (P1). With read-only requests it needs a quorum: a
  * write must reach f + 1 honest replicas, so that the quorum of every later read includes one of them.
  */
-export function repliesNeeded(n: number, on: readonly string[]): number {
-  return switchedOn(on).readOnly ? byzantineQuorum(n) : faultsTolerated(n) + 1;
+export function repliesNeeded(n: number, enabled: readonly string[]): number {
+  return optionsOf(enabled).readOnly ? byzantineQuorum(n) : faultsTolerated(n) + 1;
 }
 
 /** The unordered read modes that a client may use with these switches. */
-export function reads(on: readonly string[]): readonly ReadMode[] {
-  return switchedOn(on).readOnly ? ['quorum'] : [];
+export function reads(enabled: readonly string[]): readonly ReadMode[] {
+  return optionsOf(enabled).readOnly ? ['quorum'] : [];
 }
 
 export interface Setting extends SlotSetting {
@@ -87,10 +87,13 @@ const votesPerIntervalMax = 96;
 export function settingOf(voters: readonly ReplicaId[], options: Partial<PbftOptions>): Setting {
   const quorum = byzantineQuorum(voters.length);
   const slots = Math.floor(limits.messageBytesMax / (quorum * quorum * statementBytesMax));
-  const most = Math.floor(
+  const intervalMax = Math.floor(
     Math.min(slots / 2, limits.slotsInWindowMax / 2, votesPerIntervalMax / quorum),
   );
-  const checkpointEvery = Math.max(1, Math.min(options.checkpointEvery ?? most, most));
+  const checkpointEvery = Math.max(
+    1,
+    Math.min(options.checkpointEvery ?? intervalMax, intervalMax),
+  );
   const { tentative = false, readOnly = false, complaints = false } = options;
   return { voters, checkpointEvery, window: 2 * checkpointEvery, tentative, readOnly, complaints };
 }

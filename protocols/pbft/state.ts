@@ -52,17 +52,17 @@ export interface Slot {
   /** Set once the slot is committed-local, or another replica has sent a commit certificate for it. */
   decision: Decision | null;
   /** Votes that were no longer needed, the newest for each voter and kind. They are not verified and do not count. */
-  readonly late: Signed<Prepare | Commit>[];
+  readonly lateVotes: Signed<Prepare | Commit>[];
 }
 
 /** A pre-prepare that arrived before this replica entered its view, or before the window reached its slot. */
-export interface Early {
+export interface EarlyPrePrepare {
   readonly statement: Signed<PrePrepare>;
   readonly batch: Batch;
 }
 
 /** A slot that is executed but not committed: the service includes it, `executed` and `index` do not. */
-export interface Tentative {
+export interface TentativeSlot {
   readonly n: number;
   readonly digest: string;
   /** The results of its requests, in order. */
@@ -73,17 +73,17 @@ export interface Tentative {
 export interface WaitingRead {
   readonly query: ClientQuery;
   /** Every slot up to here must be executed first. */
-  readonly from: number;
+  readonly minSlot: number;
 }
 
 /** The view and slot that a peer has reported. They only steer retransmission, so a false report harms only its sender. */
-interface Position {
+interface PeerProgress {
   readonly view: number;
   readonly n: number;
 }
 
 /** The wait that has timed out: for a request to execute, or for a NEW-VIEW. */
-export type Overdue = SignedRequest | 'new view';
+export type OverdueWait = SignedRequest | 'new view';
 
 export interface PbftState extends SlotState<Decided> {
   readonly setting: Setting;
@@ -99,14 +99,14 @@ export interface PbftState extends SlotState<Decided> {
   /** Durable. This replica's own VIEW-CHANGE to `view`, never changed (P22); `null` while active. */
   viewChange: ViewChange | null;
   /** The last view for which this replica made a NEW-VIEW. It makes only one for each view (P22). */
-  newViewSaid: number;
+  newViewSentFor: number;
   /** How often each other voter has shown that it lacks a NEW-VIEW. */
-  readonly newViewQuestions: Map<ReplicaId, number>;
+  readonly newViewRequests: Map<ReplicaId, number>;
   /** Each signer's VIEW-CHANGE for its highest view. Keeping only one bounds the memory (K11). */
   readonly viewChanges: Map<ReplicaId, Signed<ViewChange>>;
 
   /** The wait that this replica currently complains about; `null` if there is none (P24). */
-  overdue: Overdue | null;
+  overdueWait: OverdueWait | null;
   /** Each signer's highest complaint, until it is withdrawn. Only complaints for views above `view` count (P26). */
   readonly complaints: Map<ReplicaId, Signed<Complaint>>;
   /** Durable. The f + 1 complaints that led to `viewChange` (P25); `null` if there is none, or it had another reason. */
@@ -115,29 +115,29 @@ export interface PbftState extends SlotState<Decided> {
   /** The slots between the watermarks (h < n <= H), and votes for a few slots above H (P11). */
   readonly slots: NumberTable<Slot>;
   /** Pre-prepares that wait for a later view or window, by signer and sequence number. */
-  readonly early: Map<string, Early>;
+  readonly earlyPrePrepares: Map<string, EarlyPrePrepare>;
   /** The highest sequence number that this replica assigned as primary of `view`. */
   lastProposed: number;
   /** The slot after `executed`, if it was executed tentatively. */
-  tentative: Tentative | null;
+  tentative: TentativeSlot | null;
   /** The state at the start of the epoch, if a rollback may need it. */
-  readonly base: Snapshot | null;
+  readonly initialSnapshot: Snapshot | null;
   /** For read-only requests: the last slot that was executed before a restart. */
-  executedBefore: number;
+  executedAtCrash: number;
   /** Reads that wait, by client and number. */
   readonly reads: Map<string, WaitingRead>;
 
   /** On the primary: requests that are in no pre-prepare of `view` yet. */
   queue: RequestPool;
   /** The request for which the timer runs (P14), `null` if none does. */
-  awaited: SignedRequest | null;
+  awaitedRequest: SignedRequest | null;
   /** Whether the timer that waits for the NEW-VIEW is running (P19). */
   awaitsNewView: boolean;
   /** View changes since the last progress: every f + 1 of them double the timers (P19). */
-  fruitlessViewChanges: number;
+  failedViewChanges: number;
 
   /** The highest view and slot that each peer has reported. */
-  readonly positions: Map<ReplicaId, Position>;
+  readonly peerProgress: Map<ReplicaId, PeerProgress>;
   /** The progress when the status timer was set; `null` if the timer does not run. */
   progressAtTimer: string | null;
   /** How often in a row the status timer expired without progress. */
@@ -157,7 +157,7 @@ export interface Pbft extends SlotsCore<Decided> {
 export function initialState(
   { self }: ReplicaContext,
   setting: Setting,
-  base: Snapshot | null,
+  initialSnapshot: Snapshot | null,
 ): PbftState {
   return {
     view: 0,
@@ -165,24 +165,24 @@ export function initialState(
     newView: null,
     minStable: 0,
     viewChange: null,
-    newViewSaid: 0,
-    newViewQuestions: new Map(),
+    newViewSentFor: 0,
+    newViewRequests: new Map(),
     viewChanges: new Map(),
-    overdue: null,
+    overdueWait: null,
     complaints: new Map(),
     complaintCertificate: null,
     slots: new NumberTable(),
-    early: new Map(),
+    earlyPrePrepares: new Map(),
     lastProposed: 0,
     tentative: null,
-    base,
-    executedBefore: 0,
+    initialSnapshot,
+    executedAtCrash: 0,
     reads: new Map(),
     queue: new RequestPool(),
-    awaited: null,
+    awaitedRequest: null,
     awaitsNewView: false,
-    fruitlessViewChanges: 0,
-    positions: new Map(),
+    failedViewChanges: 0,
+    peerProgress: new Map(),
     progressAtTimer: null,
     idleTimeouts: 0,
     ...initialSlotState<Decided>(self, setting),
@@ -191,7 +191,7 @@ export function initialState(
 }
 
 /** Whether this replica is the primary of an active view. */
-export function leads({ self, view, active, setting }: Readonly<PbftState>): boolean {
+export function isActivePrimary({ self, view, active, setting }: Readonly<PbftState>): boolean {
   return active && primaryOf(view, setting) === self;
 }
 
@@ -207,7 +207,7 @@ export function slotAt({ slots }: PbftState, n: number): Slot {
       commits: new Map(),
       prepared: null,
       decision: null,
-      late: [],
+      lateVotes: [],
     };
     slots.set(n, slot);
   }
@@ -225,11 +225,11 @@ export function slotsInOrder({ slots }: Readonly<PbftState>): Slot[] {
 }
 
 /** The decision of a slot with its proof; `null` if it is not decided, or may not be relayed. */
-export function decidedIn(slot: Slot, { state, rules }: Pbft): Decided | null {
+export function decisionMessageOf(slot: Slot, { state, rules }: Pbft): Decided | null {
   const { decision } = slot;
   const batch = decision && batchOf(slot, decision.digest);
   if (!batch) return null;
-  if (!decision.commits.every(({ signer }) => rules.mayPassOn(signer, state))) return null;
+  if (!decision.commits.every(({ signer }) => rules.mayRelay(signer, state))) return null;
   return { type: 'DECIDED', batch, commits: decision.commits };
 }
 

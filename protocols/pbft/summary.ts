@@ -85,24 +85,24 @@ export function summarize(state: Readonly<PbftState>): ReplicaSummary {
   const primary = primaryOf(view, setting);
   const slots = slotsInOrder(state);
   const accepted = slots.filter((slot) => slot.prePrepare ?? slot.decision);
-  const moving = [...state.viewChanges.values()].filter(({ body }) => body.view === view);
+  const viewChanges = [...state.viewChanges.values()].filter(({ body }) => body.view === view);
   return {
     role: roleOf(state),
     term: view,
     leader: active ? primary : null,
     votedFor: null,
-    votes: active ? [] : moving.map(({ signer }) => signer),
+    votes: active ? [] : viewChanges.map(({ signer }) => signer),
     commitIndex: executed,
     lastIndex: Math.max(executed, accepted.at(-1)?.n ?? 0),
     log: accepted.slice(-logTailMax).map((slot) => entryOf(slot, view)),
-    match: primary === self && active ? matchOf(state) : {},
+    match: primary === self && active ? matchIndices(state) : {},
     snapshotIndex: stable.n,
     configuration: { voters: setting.voters, votersOld: [], learners: [] },
     assumptionBroken: stopped,
     executed: { n: executed, history: historyOf(state) },
     detail: {
       quorum: quorumOf(setting),
-      slots: slots.slice(-logTailMax).map((slot) => rowOf(slot, state)),
+      slots: slots.slice(-logTailMax).map((slot) => summarizeSlot(slot, state)),
     } satisfies PbftDetail,
   };
 }
@@ -114,9 +114,9 @@ function roleOf(state: PbftState): ReplicaSummary['role'] {
 }
 
 /** The highest slot known of each other replica. */
-function matchOf({ self, setting, positions }: PbftState): ReplicaSummary['match'] {
+function matchIndices({ self, setting, peerProgress }: PbftState): ReplicaSummary['match'] {
   const others = setting.voters.filter((id) => id !== self);
-  return Object.fromEntries(others.map((id) => [id, positions.get(id)?.n ?? 0]));
+  return Object.fromEntries(others.map((id) => [id, peerProgress.get(id)?.n ?? 0]));
 }
 
 function entryOf(slot: Slot, view: number): EntrySummary {
@@ -138,7 +138,7 @@ function batchSummaryOf(slot: Slot, digest: string): BatchSummary {
   return batch ? summarizeBatch(batch) : { label: `#${shortDigest(digest)}` };
 }
 
-function rowOf(slot: Slot, state: PbftState): SlotSummary {
+function summarizeSlot(slot: Slot, state: PbftState): SlotSummary {
   const { n, prePrepare, prepared, decision } = slot;
   const digest = prePrepare?.body.digest ?? decision?.digest ?? prepared?.prePrepare.body.digest;
   // The commits of a decision may be of an earlier view.
@@ -159,8 +159,8 @@ function rowOf(slot: Slot, state: PbftState): SlotSummary {
 
 function votesOf(
   kind: 'PREPARE' | 'COMMIT',
-  counting: readonly Signed<Prepare | Commit>[],
-  { prePrepare, prepares, commits, late }: Slot,
+  matching: readonly Signed<Prepare | Commit>[],
+  { prePrepare, prepares, commits, lateVotes }: Slot,
   { setting }: PbftState,
 ): VotesSummary {
   const votes: Record<keyof VotesSummary, number[]> = {
@@ -169,43 +169,44 @@ function votesOf(
     late: [],
     conflicting: [],
   };
-  const held: ReadonlyMap<ReplicaId, Signed<Prepare | Commit>> = kind === 'PREPARE'
+  const bySigner: ReadonlyMap<ReplicaId, Signed<Prepare | Commit>> = kind === 'PREPARE'
     ? prepares
     : commits;
   const isLate = (body: Prepare | Commit): boolean =>
     body.kind === kind && body.view === prePrepare?.body.view;
-  const counted = new Set(counting.map(({ signer }) => signer));
-  for (const [place, id] of setting.voters.entries()) {
-    const vote = held.get(id)?.body;
+  const counted = new Set(matching.map(({ signer }) => signer));
+  for (const [index, id] of setting.voters.entries()) {
+    const vote = bySigner.get(id)?.body;
     const conflicts =
       vote?.view === prePrepare?.body.view && vote?.digest !== prePrepare?.body.digest;
-    if (counted.has(id)) votes.counted.push(place);
-    else if (vote && conflicts) votes.conflicting.push(place);
-    else if (vote) votes.early.push(place);
-    else if (late.some((one) => one.signer === id && isLate(one.body))) votes.late.push(place);
+    if (counted.has(id)) votes.counted.push(index);
+    else if (vote && conflicts) votes.conflicting.push(index);
+    else if (vote) votes.early.push(index);
+    else if (lateVotes.some((lateVote) => lateVote.signer === id && isLate(lateVote.body)))
+      votes.late.push(index);
   }
   return votes;
 }
 
 export function summarizeMessage(message: PbftMessage): MessageSummary {
   const { type: name } = message;
-  const plain = { name, term: null, shape: 'request', heavy: true } as const;
+  const defaults = { name, term: null, shape: 'request', heavy: true } as const;
   switch (message.type) {
     case 'PRE-PREPARE':
     case 'COMPLAINT':
     case 'VIEW-CHANGE':
     case 'NEW-VIEW':
-      return { ...plain, term: message.statement.body.view };
+      return { ...defaults, term: message.statement.body.view };
     case 'PREPARE':
     case 'COMMIT':
       return { name, term: message.statement.body.view, shape: 'granted', heavy: true };
     case 'STATUS':
-      return { ...plain, term: message.view, heavy: false };
+      return { ...defaults, term: message.view, heavy: false };
     case 'FETCH-BATCH':
-      return { ...plain, heavy: false };
+      return { ...defaults, heavy: false };
     case 'DECIDED':
     case 'BATCH':
-      return plain;
+      return defaults;
     default:
       return summarizeSlotMessage(message);
   }
@@ -214,7 +215,7 @@ export function summarizeMessage(message: PbftMessage): MessageSummary {
 // How many messages fault-free PBFT sends between distinct replicas in theory, by kind. Clients' messages are counted
 // separately, and nothing is sent twice. Measured numbers must equal these exactly.
 
-type Occasion =
+type CountedEvent =
   /** One slot takes 2n(n - 1) messages, whatever the size of its batch (§4.2). */
   | 'decision'
   /** A checkpoint, every K slots, takes n(n - 1) messages (§4.3). */
@@ -223,7 +224,7 @@ type Occasion =
   | 'view change';
 
 /** The expected message counts for `n` voters. All are up, except the old primary in a view change. */
-export function messagesPer(occasion: Occasion, n: number): MessageCounts<PbftMessage> {
+export function messagesPer(occasion: CountedEvent, n: number): MessageCounts<PbftMessage> {
   const others = n - 1;
   switch (occasion) {
     case 'decision':
@@ -241,7 +242,7 @@ export function messagesPer(occasion: Occasion, n: number): MessageCounts<PbftMe
 /** No more messages are sent for slots this far below the newest. */
 const rememberedSlots = 2 * limits.slotsInWindowMax;
 
-class Sorter implements CountSorter<PbftMessage> {
+class MessageClassifier implements CountSorter<PbftMessage> {
   readonly #sent = new Map<string, Deduplicator>();
   #answersStatus = false;
 
@@ -258,9 +259,9 @@ class Sorter implements CountSorter<PbftMessage> {
       case 'PREPARE':
       case 'COMMIT': {
         const key = `${type} ${to}`;
-        const firsts = this.#sent.get(key) ?? new Deduplicator(rememberedSlots);
-        this.#sent.set(key, firsts);
-        return firsts.admit(message.statement.body.n) ? type : 'again';
+        const deduplicator = this.#sent.get(key) ?? new Deduplicator(rememberedSlots);
+        this.#sent.set(key, deduplicator);
+        return deduplicator.admit(message.statement.body.n) ? type : 'again';
       }
       case 'CHECKPOINT':
         return 'checkpoint';
@@ -307,5 +308,5 @@ export const counts: Counts<PbftMessage> = {
     },
   ],
   decided: ({ commitIndex }) => commitIndex,
-  sorter: () => new Sorter(),
+  sorter: () => new MessageClassifier(),
 };

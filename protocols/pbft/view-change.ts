@@ -3,13 +3,13 @@ import { mayAnswer } from '#protocols/shared/kit/answers.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
-import { contradicts, rollBack } from './execution.ts';
+import { stopIfForked, rollBack } from './execution.ts';
 import { learnProof } from '#protocols/shared/slots/checkpoints.ts';
-import { forward, waitForBatch } from './clients.ts';
+import { forwardToPrimary, trackRequests } from './clients.ts';
 import { collectComplaint, complain } from './complaints.ts';
 import {
   complaintsWrite,
-  newViewSaidWrite,
+  ownNewViewWrite,
   newViewWrite,
   prePrepareWrite,
   viewChangeWrite,
@@ -19,10 +19,10 @@ import type { ViewChangeReason } from './events.ts';
 import type { Complaint, NewView, PrePrepare, ViewChange, ViewChangeMessage } from './messages.ts';
 import { RequestPool } from '#protocols/shared/kit/requests/request-pool.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
-import { advance, missingBatches, noteProposed, sendPrepare, sendToAll } from './ordering.ts';
+import { advanceSlot, missingBatches, noteProposed, sendPrepare, sendToAll } from './ordering.ts';
 import {
   batchOf,
-  leads,
+  isActivePrimary,
   slotAt,
   slotsInOrder,
   type Pbft,
@@ -36,12 +36,12 @@ import { primaryOf } from './setting.ts';
 /** A backup that has waited too long for a request asks for the next view (§4.4; P14). */
 export function onRequestTimeout(pbft: Pbft): void {
   const { state } = pbft;
-  const { awaited } = state;
-  if (awaited === null) return;
+  const { awaitedRequest } = state;
+  if (awaitedRequest === null) return;
   // A request that its client abandoned never executes, so it must not cause a view change.
-  const isLate = state.active && committedOutcome(pbft, awaited) === null;
-  if (isLate && state.setting.complaints) return complain(pbft, awaited);
-  state.awaited = null;
+  const isLate = state.active && committedOutcome(pbft, awaitedRequest) === null;
+  if (isLate && state.setting.complaints) return complain(pbft, awaitedRequest);
+  state.awaitedRequest = null;
   if (isLate) startViewChange(pbft, state.view + 1, 'request-late');
 }
 
@@ -84,9 +84,9 @@ function startViewChange(
   rollBack(pbft);
   state.view = view;
   state.active = false;
-  state.fruitlessViewChanges++;
+  state.failedViewChanges++;
   state.viewChange = viewChangeTo(view, pbft);
-  state.overdue = null;
+  state.overdueWait = null;
   state.complaintCertificate = certificate;
   const late = primaryOf(view - 1, setting);
   const primary = primaryOf(view, setting);
@@ -100,7 +100,7 @@ function startViewChange(
 
 function viewChangeTo(view: number, { state, rules }: Pbft): ViewChange {
   const { n: stable, checkpoints } = state.stable;
-  const prepared = rules.preparedToShow(state);
+  const prepared = rules.preparedToReport(state);
   return { kind: 'VIEW-CHANGE', view, stable, checkpoints, prepared };
 }
 
@@ -126,8 +126,8 @@ export function onViewChange(pbft: Pbft, viewChange: Signed<ViewChange>): void {
   const { state, rules, effects } = pbft;
   const { body, signer } = viewChange;
   const { view } = body;
-  if (hasReached(state, view)) {
-    if (signer !== state.self) passOnNewView(pbft, signer);
+  if (hasReachedView(state, view)) {
+    if (signer !== state.self) relayNewView(pbft, signer);
     return;
   }
   if (!rules.replacesViewChange(viewChange, state.viewChanges.get(signer))) return;
@@ -144,7 +144,7 @@ export function onViewChange(pbft: Pbft, viewChange: Signed<ViewChange>): void {
 }
 
 /** Whether this replica has entered `view`, or is beyond it. */
-function hasReached(state: PbftState, view: number): boolean {
+function hasReachedView(state: PbftState, view: number): boolean {
   return view < state.view || (view === state.view && state.active);
 }
 
@@ -155,16 +155,16 @@ const newViewSenders = 3;
  * Sends the NEW-VIEW to a replica that lacks it (P22). It is the largest message, and that replica asks all peers. So
  * the peers respond in rotation, and a silent one costs only another request.
  */
-export function passOnNewView(pbft: Pbft, to: ReplicaId): void {
+export function relayNewView(pbft: Pbft, to: ReplicaId): void {
   const { state, effects } = pbft;
-  const { newView, active, self, setting, newViewQuestions } = state;
+  const { newView, active, self, setting, newViewRequests } = state;
   if (!active || !newView) return;
   if (!mayAnswer(pbft, to, 'new view', limits.newViewsAnsweredMax)) return;
   const { voters } = setting;
-  const asked = newViewQuestions.get(to) ?? 0;
-  newViewQuestions.set(to, asked + 1);
-  const turns = Math.floor((voters.length - 1) / newViewSenders);
-  if ((voters.indexOf(self) + voters.indexOf(to) + asked) % turns > 0) return;
+  const requestCount = newViewRequests.get(to) ?? 0;
+  newViewRequests.set(to, requestCount + 1);
+  const rotation = Math.floor((voters.length - 1) / newViewSenders);
+  if ((voters.indexOf(self) + voters.indexOf(to) + requestCount) % rotation > 0) return;
   effects.push({ type: 'send', to: [to], message: { type: 'NEW-VIEW', statement: newView } });
 }
 
@@ -172,8 +172,8 @@ export function passOnNewView(pbft: Pbft, to: ReplicaId): void {
 function considerViewChanges(pbft: Pbft): void {
   const { state, rules } = pbft;
   if (state.stopped !== null) return;
-  const joined = rules.viewToJoin(state.viewChanges.values(), state);
-  if (joined !== null) return startViewChange(pbft, joined, 'others-move');
+  const laterView = rules.viewToJoin(state.viewChanges.values(), state);
+  if (laterView !== null) return startViewChange(pbft, laterView, 'others-move');
   if (state.active) return;
   if (rules.mustAwaitNewView(state.viewChanges.values(), state)) armNewView(pbft);
   sendNewViewIfReady(pbft);
@@ -183,12 +183,12 @@ function considerViewChanges(pbft: Pbft): void {
 function sendNewViewIfReady(pbft: Pbft): void {
   const { state, rules, effects } = pbft;
   const { view, self, setting } = state;
-  if (primaryOf(view, setting) !== self || state.newViewSaid >= view) return;
+  if (primaryOf(view, setting) !== self || state.newViewSentFor >= view) return;
   const viewChanges = rules.newViewQuorum(state.viewChanges, view, setting);
   if (!viewChanges) return;
-  state.newViewSaid = view;
+  state.newViewSentFor = view;
   const body = newViewOf(pbft, view, viewChanges);
-  effects.push({ type: 'persist', writes: [newViewSaidWrite(body)] });
+  effects.push({ type: 'persist', writes: [ownNewViewWrite(body)] });
   const slots = body.prePrepares.length;
   effects.push({ type: 'note', note: { note: 'newViewSaid', view, slots } });
   sendToAll(pbft, { type: 'NEW-VIEW', statement: toBeSigned(self, body) });
@@ -218,7 +218,7 @@ export function onNewView(pbft: Pbft, newView: Signed<NewView>): void {
   const { state, rules, effects } = pbft;
   const { body, signer } = newView;
   const { view } = body;
-  if (hasReached(state, view)) return;
+  if (hasReachedView(state, view)) return;
   const reason = rules.reasonToRefuseNewView(newView, state.setting);
   if (reason !== null) {
     const note = { note: 'newViewRefused', from: signer, view, reason } as const;
@@ -253,7 +253,10 @@ function enterView(pbft: Pbft, newView: Signed<NewView>): void {
   });
   dropEarlierViews(pbft);
   const primary = primaryOf(view, state.setting);
-  effects.push({ type: 'note', note: { note: 'viewEntered', view, primary, leads: leads(state) } });
+  effects.push({
+    type: 'note',
+    note: { note: 'viewEntered', view, primary, leads: isActivePrimary(state) },
+  });
   const { minStable } = rules.newViewPrePrepares(viewChanges);
   state.minStable = minStable?.n ?? 0;
   // The checkpoint that the NEW-VIEW proves counts here too, and may move the window (P17).
@@ -283,7 +286,7 @@ function prepareAgain(pbft: Pbft, prePrepare: Signed<PrePrepare>): void {
   const { n, digest } = prePrepare.body;
   if (state.stopped !== null || !rules.isInWindow(n, state)) return;
   const slot = slotAt(state, n);
-  if (contradicts(pbft, slot, digest)) return;
+  if (stopIfForked(pbft, slot, digest)) return;
   slot.prePrepare = prePrepare;
   const batch = batchOf(slot, digest);
   if (prePrepare.signer === state.self) noteProposed(pbft, prePrepare.body, batch);
@@ -292,9 +295,9 @@ function prepareAgain(pbft: Pbft, prePrepare: Signed<PrePrepare>): void {
     effects.push({ type: 'send', to: othersThan(state), message });
     return;
   }
-  waitForBatch(pbft, n, batch);
+  trackRequests(pbft, n, batch);
   sendPrepare(pbft, prePrepare.body);
-  advance(pbft, slot);
+  advanceSlot(pbft, slot);
 }
 
 /** Asks the others again for batches that this replica still lacks (P18). */
@@ -310,11 +313,11 @@ export function fetchMissing({ state, effects }: Pbft): void {
 /** Resubmits pending requests that no open slot holds: the primary queues them, and backups forward them to it. */
 export function requeueRequests(pbft: Pbft): void {
   const { state } = pbft;
-  const open = state.slots.values().filter(({ n }) => n > state.executed);
-  const free = [...state.requests.inTurn(open.map(proposedIn))];
+  const openSlots = state.slots.values().filter(({ n }) => n > state.executed);
+  const unproposed = [...state.requests.inTurn(openSlots.map(proposedIn))];
   state.queue = new RequestPool();
-  if (!leads(state)) return forward(pbft, free);
-  for (const request of free) state.queue.add(request, pbft.context.service);
+  if (!isActivePrimary(state)) return forwardToPrimary(pbft, unproposed);
+  for (const request of unproposed) state.queue.add(request, pbft.context.service);
 }
 
 /** The batch that the slot's pre-prepare names; empty if it is not known. */

@@ -12,8 +12,8 @@ import { remindOthers } from '#protocols/shared/kit/requests/signed-requests.ts'
 import { weakQuorumOf } from '#protocols/shared/slots/setting.ts';
 import { othersThan } from '#protocols/shared/slots/state.ts';
 import { catchUp, helperIfLagging, transferProgress } from '#protocols/shared/slots/transfer.ts';
-import type { OfRound, Status } from './messages.ts';
-import { hasBegun, steps, waitingRequests } from './rounds.ts';
+import type { RoundStatement, Status } from './messages.ts';
+import { hasHeightBegun, steps, waitingRequests } from './rounds.ts';
 import { type Height, send, stepOf, type Tendermint, type TendermintState } from './state.ts';
 import { missingBatches } from './votes.ts';
 
@@ -24,40 +24,40 @@ export const statusTimer = 'status';
 const doublingsMax = 2;
 
 /** Records a peer's height. A peer that has precommitted a value counts as done: it asks for the decision itself. */
-export function notePosition(tm: Tendermint, id: ReplicaId, body: OfRound): void {
+export function recordProgress(tm: Tendermint, id: ReplicaId, body: RoundStatement): void {
   const { state } = tm;
   const { height } = body;
   const isLocked = body.kind === 'PRECOMMIT' && body.digest !== null;
-  const isNews = raisePosition(state, id, isLocked ? height : height - 1);
-  if (!isNews) return;
+  const isNew = raisePeerHeight(state, id, isLocked ? height : height - 1);
+  if (!isNew) return;
   if (height <= state.next.n) return;
-  if (state.askedBelow > state.current.n) return;
+  if (state.requestedBelow > state.current.n) return;
 
   // The statement is too far ahead to be kept, so this replica asks for the missed decisions at once (TM16).
-  state.askedBelow = Math.min(height, state.current.n + state.setting.window);
+  state.requestedBelow = Math.min(height, state.current.n + state.setting.window);
   sendStatus(tm, [id], 'ask');
 }
 
 /** Raises the known height of peer `id` to `n`. Returns whether that changed anything. */
-function raisePosition(state: TendermintState, id: ReplicaId, n: number): boolean {
-  if (n <= (state.positions.get(id) ?? 0)) return false;
+function raisePeerHeight(state: TendermintState, id: ReplicaId, n: number): boolean {
+  if (n <= (state.peerHeights.get(id) ?? 0)) return false;
   if (id === state.self || !state.setting.voters.includes(id)) return false;
-  state.positions.set(id, n);
+  state.peerHeights.set(id, n);
   return true;
 }
 
 /** Whether this replica waits for the others. While the timer of a step runs, that timer ends the wait. */
-function needsHelp(tm: Tendermint): boolean {
+function awaitsPeers(tm: Tendermint): boolean {
   const { state } = tm;
-  const { current, positions, running, setting } = state;
-  if (hasBegun(tm) && steps.every((step) => running[step] === null)) return true;
+  const { current, peerHeights, timerRounds, setting } = state;
+  if (hasHeightBegun(tm) && steps.every((step) => timerRounds[step] === null)) return true;
   if (awaitsCheckpoint(state) || missingBatches(current).length > 0) return true;
-  return [...positions.values()].filter((n) => n >= current.n).length >= weakQuorumOf(setting);
+  return [...peerHeights.values()].filter((n) => n >= current.n).length >= weakQuorumOf(setting);
 }
 
 /** The replicas that may have missed the last decision, and would not notice it on an idle chain. */
 function laggards(state: TendermintState): ReplicaId[] {
-  return othersThan(state).filter((id) => (state.positions.get(id) ?? 0) < state.executed);
+  return othersThan(state).filter((id) => (state.peerHeights.get(id) ?? 0) < state.executed);
 }
 
 /** A text that changes whenever this replica makes progress. */
@@ -74,7 +74,7 @@ export function updateStatusTimer(tm: Tendermint): void {
   const progress = progressOf(state);
   if (state.progressAtTimer === progress) return;
   if (state.progressAtTimer !== null) state.idleTimeouts = 0;
-  else if (!needsHelp(tm) && laggards(state).length === 0) return;
+  else if (!awaitsPeers(tm) && laggards(state).length === 0) return;
   state.progressAtTimer = progress;
   const ticks = Math.ceil(context.timing.electionTicksMin / 2) * 2 ** state.idleTimeouts;
   effects.push({ type: 'setTimer', timer: statusTimer, ticksMin: ticks, ticksMax: ticks });
@@ -87,19 +87,19 @@ export function updateStatusTimer(tm: Tendermint): void {
 export function onStatusTimeout(tm: Tendermint): void {
   const { state } = tm;
   const hasProgressed = state.progressAtTimer !== progressOf(state);
-  const isStuck = needsHelp(tm);
-  const behind = laggards(state);
+  const isStuck = awaitsPeers(tm);
+  const lagging = laggards(state);
   state.progressAtTimer = null;
-  state.askedBelow = 0;
-  if (hasProgressed || (!isStuck && behind.length === 0)) {
+  state.requestedBelow = 0;
+  if (hasProgressed || (!isStuck && lagging.length === 0)) {
     state.idleTimeouts = 0;
-    const helper = helperIfLagging(state, [...state.positions.values()]);
-    if (helper) sendStatus(tm, [helper], 'ask');
+    const peer = helperIfLagging(state, [...state.peerHeights.values()]);
+    if (peer) sendStatus(tm, [peer], 'ask');
     return;
   }
 
   state.idleTimeouts = Math.min(state.idleTimeouts + 1, doublingsMax);
-  if (!isStuck) return sendStatus(tm, behind, 'ask');
+  if (!isStuck) return sendStatus(tm, lagging, 'ask');
   const others = othersThan(state);
   sendStatus(tm, others, 'ask');
   remindOthers(tm, others, waitingRequests(tm));
@@ -134,14 +134,14 @@ export function sendStatus(
 export function onStatus(tm: Tendermint, from: ReplicaId, status: Status): void {
   const { state } = tm;
   const { current } = state;
-  raisePosition(state, from, status.height - 1);
+  raisePeerHeight(state, from, status.height - 1);
   if (!mayAnswer(tm, from, `status ${current.n}`, limits.statusesAnsweredMax)) return;
 
-  const isLevel = sendMissing(tm, from, { stable: status.stable, executed: status.height - 1 });
+  const isCaughtUp = sendMissing(tm, from, { stable: status.stable, executed: status.height - 1 });
   repeatUnlessArriving(tm, from, () => {
     if (status.height === current.n) {
       relay(tm, from, status);
-    } else if (status.height < current.n && isLevel) {
+    } else if (status.height < current.n && isCaughtUp) {
       relay(tm, from, { round: 0, hasProposal: false, lacksFrom: 0 });
     }
   });
@@ -152,23 +152,23 @@ export function onStatus(tm: Tendermint, from: ReplicaId, status: Status): void 
 function relay(
   tm: Tendermint,
   to: ReplicaId,
-  theirs: Pick<Status, 'round' | 'hasProposal' | 'lacksFrom'>,
+  peerStatus: Pick<Status, 'round' | 'hasProposal' | 'lacksFrom'>,
 ): void {
   const { n, round, entry, valid, rounds, batches } = tm.state.current;
-  const pass = (statements: Height['entry']): void => {
+  const sendRelay = (statements: Height['entry']): void => {
     if (statements.length > 0) send(tm, [to], { type: 'RELAY', statements });
   };
-  if (theirs.round < round) pass(entry);
-  if (valid && valid.round >= theirs.lacksFrom) pass(valid.prevotes);
-  const held = rounds.get(round);
-  if (!held || theirs.round > round) return;
-  const { proposal: statement, prevotes, precommits } = held;
+  if (peerStatus.round < round) sendRelay(entry);
+  if (valid && valid.round >= peerStatus.lacksFrom) sendRelay(valid.prevotes);
+  const roundState = rounds.get(round);
+  if (!roundState || peerStatus.round > round) return;
+  const { proposal: statement, prevotes, precommits } = roundState;
   const batch = statement && batches.get(statement.body.digest);
-  const isLacking = theirs.round < round || !theirs.hasProposal;
-  if (batch && isLacking && mayAnswer(tm, to, `proposal ${n} ${round}`)) {
+  const lacksProposal = peerStatus.round < round || !peerStatus.hasProposal;
+  if (batch && lacksProposal && mayAnswer(tm, to, `proposal ${n} ${round}`)) {
     send(tm, [to], { type: 'PROPOSAL', statement, batch });
   }
-  pass([...prevotes.values(), ...precommits.values()]);
+  sendRelay([...prevotes.values(), ...precommits.values()]);
 }
 
 /** Asks one signer for each missing batch, unless the proposal is still due (TM7). The status timer asks all. */
@@ -176,8 +176,8 @@ export function fetchMissing(tm: Tendermint): void {
   const { current, self } = tm.state;
   if (current.round === 0 && stepOf(current) === 'propose') return;
   for (const digest of missingBatches(current)) {
-    if (current.fetched.includes(digest)) continue;
-    current.fetched.push(digest);
+    if (current.requestedDigests.includes(digest)) continue;
+    current.requestedDigests.push(digest);
     const proofs = [...current.rounds.values()].map(({ proof }) => proof);
     const votes = current.precommits ?? proofs.find((proof) => proof?.digest === digest)?.prevotes;
     const holder = votes?.findLast(({ signer }) => signer !== self)?.signer;

@@ -25,14 +25,14 @@ import {
   proposalSchema,
   statementsSchema,
 } from './messages.ts';
-import { heightAt, type Tendermint, type Voting } from './state.ts';
+import { heightAt, type Tendermint, type VotingState } from './state.ts';
 
 export const slotPrefixes = ['batch/', 'decision/'] as const;
 
 /** Persists the round, the lock and the replica's own statements. Must be called before a statement is sent (K2). */
 export function storeVoting({ state, effects }: Tendermint): void {
   const { n, round, entry, said, locked, valid } = state.current;
-  const voting: Voting = { n, round, entry, said, locked, valid };
+  const voting: VotingState = { n, round, entry, said, locked, valid };
   effects.push({ type: 'persist', writes: [putWrite('voting', voting)] });
 }
 
@@ -43,7 +43,7 @@ export function storeBatch(
   digest: string,
   batch: Batch,
 ): void {
-  const stored = heightAt(state, n)?.stored;
+  const stored = heightAt(state, n)?.storedDigests;
   if (stored?.includes(digest)) return;
   stored?.push(digest);
   effects.push({ type: 'persist', writes: [batchWrite(n, digest, batch)] });
@@ -54,8 +54,8 @@ export function storeDecision({ effects }: Tendermint, n: number, { precommits }
   effects.push({ type: 'persist', writes: [putWrite(`decision/${digits(n)}`, precommits)] });
 }
 
-const lock = { round: integerSchema, digest: digestSchema };
-const votingSchema: v.GenericSchema<unknown, Voting> = v.strictObject({
+const lockFields = { round: integerSchema, digest: digestSchema };
+const votingSchema: v.GenericSchema<unknown, VotingState> = v.strictObject({
   n: integerSchema,
   round: integerSchema,
   entry: statementsSchema,
@@ -64,25 +64,25 @@ const votingSchema: v.GenericSchema<unknown, Voting> = v.strictObject({
     PREVOTE: v.nullable(prevoteSchema),
     PRECOMMIT: v.nullable(precommitSchema),
   }),
-  locked: v.nullable(v.strictObject(lock)),
-  valid: v.nullable(v.strictObject({ ...lock, prevotes: prevotesSchema })),
+  locked: v.nullable(v.strictObject(lockFields)),
+  valid: v.nullable(v.strictObject({ ...lockFields, prevotes: prevotesSchema })),
 });
 
-export interface Recovered extends Stored {
+export interface RecoveredState extends Stored {
   readonly ok: true;
   readonly decisions: ReadonlyMap<number, Decision>;
   /** The stored voting state; `null` if the stable checkpoint covers its height. */
-  readonly voting: Voting | null;
+  readonly voting: VotingState | null;
   /** By digest: the batches that `voting` names. */
   readonly batches: ReadonlyMap<string, Batch>;
 }
 
 /** Reads what the writes above left on the disk; an error if a record is damaged. */
-export function recover(durable: DurableState): Recovered | { ok: false; error: string } {
+export function recover(durable: DurableState): RecoveredState | { ok: false; error: string } {
   return readBack(() => readAll(durable));
 }
 
-function readAll(durable: DurableState): Recovered {
+function readAll(durable: DurableState): RecoveredState {
   const stored = readStored(durable);
   const batchAt = (n: number, digest: string): Batch => {
     const key = `batch/${digits(n)}/${digest}`;
@@ -96,11 +96,11 @@ function readAll(durable: DurableState): Recovered {
     const batch = batchAt(n, precommits[0]?.body.digest ?? '');
     decisions.set(n, { type: 'DECISION', batch, precommits });
   }
-  const written = readAt(durable, votingSchema, 'voting');
-  const voting = written && written.n > (stored.stable?.n ?? 0) ? written : null;
+  const storedVoting = readAt(durable, votingSchema, 'voting');
+  const voting = storedVoting && storedVoting.n > (stored.stable?.n ?? 0) ? storedVoting : null;
   const batches = new Map<string, Batch>();
-  for (const named of [voting?.said.PROPOSAL, voting?.locked, voting?.valid]) {
-    if (voting && named) batches.set(named.digest, batchAt(voting.n, named.digest));
+  for (const value of [voting?.said.PROPOSAL, voting?.locked, voting?.valid]) {
+    if (voting && value) batches.set(value.digest, batchAt(voting.n, value.digest));
   }
   return { ok: true, ...stored, decisions, voting, batches };
 }

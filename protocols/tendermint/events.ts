@@ -14,16 +14,16 @@ import {
 import { slotEvents } from '#protocols/shared/slots/events.ts';
 import { reasons } from './reasons.ts';
 
-const place = { height: number, round: number };
+const roundFields = { height: number, round: number };
 /** Round 0, in which most heights are decided, is not mentioned. */
-const laterRound = { height: number, round: countField('round 1', 'round #', '') };
+const laterRoundFields = { height: number, round: countField('round 1', 'round #', '') };
 const batch = commandsField('no command');
 const kinds = { PREVOTE: 'prevote', PRECOMMIT: 'precommit' };
 
 const events = {
   proposed: event(
     'plain',
-    { ...laterRound, validRound: optional(number), batch },
+    { ...laterRoundFields, validRound: optional(number), batch },
     '[In {round}, ]{who} proposes “{batch}” for height {height}[, with a proof from round {validRound}]',
     { decision: ['height', 'round'], rule: 'TM1' },
   ),
@@ -31,7 +31,7 @@ const events = {
     'warning',
     {
       from: replica,
-      ...place,
+      ...roundFields,
       reason: oneOfField({
         'not-proposer': 'it is not the proposer of that round',
         'second-digest': 'it proposed something else in that round before',
@@ -43,7 +43,7 @@ const events = {
   prevotedNil: event(
     'warning',
     {
-      ...place,
+      ...roundFields,
       proposer: replica,
       lockedRound: optional(number),
       reason: oneOfField({
@@ -67,20 +67,20 @@ const events = {
   ),
   lockOpened: event(
     'election',
-    { ...place, lockedRound: number, validRound: number, batch },
+    { ...roundFields, lockedRound: number, validRound: number, batch },
     '{who} prevotes “{batch}” although it is locked on another value: the proof from round {validRound} opens its lock of round {lockedRound}',
     { rule: 'TM4' },
   ),
   locked: event(
     'plain',
-    { ...laterRound, batch },
+    { ...laterRoundFields, batch },
     '{who} locks on “{batch}” for height {height}[ in {round}], and precommits it: a quorum prevoted it',
     { decision: ['height', 'round'], rule: 'TM7' },
   ),
   precommittedNil: event(
     'plain',
     {
-      ...place,
+      ...roundFields,
       reason: oneOfField({
         'quorum-nil': 'a quorum prevoted nil',
         'no-quorum': 'it saw no quorum for a value that it has[ within {waited}]',
@@ -92,7 +92,7 @@ const events = {
   roundBegan: event(
     'election',
     {
-      ...place,
+      ...roundFields,
       proposer: replica,
       reason: oneOfField({
         undecided: 'the round before decided nothing',
@@ -104,19 +104,19 @@ const events = {
   ),
   voteIgnored: event(
     'warning',
-    { from: replica, kind: oneOfField(kinds), ...place },
+    { from: replica, kind: oneOfField(kinds), ...roundFields },
     '{who} does not count a second {kind} of {from} for height {height}, round {round}',
     { rule: 'TM16' },
   ),
   signingRefused: event(
     'warning',
-    { kind: oneOfField({ PROPOSAL: 'proposal', ...kinds }), ...place },
+    { kind: oneOfField({ PROPOSAL: 'proposal', ...kinds }), ...roundFields },
     '{who} does not sign a second {kind} for height {height}, round {round}',
     { rule: 'TM18' },
   ),
   recovered: event(
     'plain',
-    { ...place, lockedRound: optional(number) },
+    { ...roundFields, lockedRound: optional(number) },
     '{who} is back in round {round} of height {height}[, with its lock of round {lockedRound}]',
     { rule: 'TM18' },
   ),

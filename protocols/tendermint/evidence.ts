@@ -18,7 +18,7 @@ import { type Signed, signedSchema } from '#protocols/shared/kit/signatures/sign
 import { doubleCheckpoint } from '#protocols/shared/slots/evidence.ts';
 import { checkpointSchema } from '#protocols/shared/slots/messages.ts';
 import {
-  type OfRound,
+  type RoundStatement,
   type Precommit,
   type Precommits,
   precommitSchema,
@@ -30,39 +30,41 @@ import {
 import { isCertificate, isProven, matches, proposerOf } from './rules.ts';
 import { detailOf, type HeightSummary } from './summary.ts';
 
-type Part = Signed<TendermintStatement>;
-type Kind = EvidenceKind<TendermintStatement>;
+type SignedStatement = Signed<TendermintStatement>;
+type Offence = EvidenceKind<TendermintStatement>;
 
 // The kinds of evidence. Each comment says why no honest replica can produce it. Silence, nil votes and late votes
 // convict nobody. Nor does proposing a new value, since nobody can prove that the proposer knew a valid value.
 
-const placeOf = ({ height, round }: Pick<OfRound, 'height' | 'round'>): string =>
+const roundLabel = ({ height, round }: Pick<RoundStatement, 'height' | 'round'>): string =>
   `height ${height}, round ${round}`;
 
-function valueOf(body: OfRound): string {
+function valueLabel(body: RoundStatement): string {
   if (body.digest === null) return 'nil';
   const validRound = body.kind === 'PRECOMMIT' ? null : body.validRound;
   return shortDigest(body.digest) + (validRound === null ? '' : ` (proof of round ${validRound})`);
 }
 
 /** The bodies of two statements of one signer, kind, height and round that differ in their value or in vr. */
-function contradiction(parts: readonly Part[]): [OfRound, OfRound] | null {
+function equivocationIn(
+  parts: readonly SignedStatement[],
+): [RoundStatement, RoundStatement] | null {
   const [a, b] = twoByOneSigner(parts) ?? [];
   if (!a || !b) return null;
   if (a.kind === 'CHECKPOINT' || b.kind !== a.kind) return null;
-  if (placeOf(a) !== placeOf(b)) return null;
+  if (roundLabel(a) !== roundLabel(b)) return null;
   const isSame = a.digest === b.digest && (a as Prevote).validRound === (b as Prevote).validRound;
   return isSame ? null : [a, b];
 }
 
 /** A proposal is on the disk before it is sent, and is repeated unchanged (TM18). */
-const doubleProposal: Kind = {
+const doubleProposal: Offence = {
   id: 'E1',
   title: 'two proposals for one round',
   convicts(parts) {
-    const [a, b] = contradiction(parts) ?? [];
+    const [a, b] = equivocationIn(parts) ?? [];
     if (a?.kind !== 'PROPOSAL' || !b) return null;
-    return `proposed ${valueOf(a)} and ${valueOf(b)} for ${placeOf(a)}`;
+    return `proposed ${valueLabel(a)} and ${valueLabel(b)} for ${roundLabel(a)}`;
   },
 };
 
@@ -70,30 +72,30 @@ const doubleProposal: Kind = {
  * An honest replica signs one vote of each kind in a round (TM18). Nil counts as a value. A prevote for one value and a
  * precommit for another are honest (TM7).
  */
-const doubleVote: Kind = {
+const doubleVote: Offence = {
   id: 'E2',
   title: 'two votes in one round',
   convicts(parts) {
-    const [a, b] = contradiction(parts) ?? [];
+    const [a, b] = equivocationIn(parts) ?? [];
     if (!a || !b || a.kind === 'PROPOSAL') return null;
-    return `signed ${a.kind} for ${valueOf(a)} and ${valueOf(b)} in ${placeOf(a)}`;
+    return `signed ${a.kind} for ${valueLabel(a)} and ${valueLabel(b)} in ${roundLabel(a)}`;
   },
 };
 
 /** Only the proposer of a round proposes (TM1). */
-const outOfTurn: Kind = {
+const proposalOutOfTurn: Offence = {
   id: 'E13',
   title: 'a proposal out of turn',
   convicts([part, second], verification) {
     if (second || part?.body.kind !== 'PROPOSAL') return null;
     const { body, signer } = part;
     if (signer === proposerOf(body.height, body.round, verification)) return null;
-    return `proposed for ${placeOf(body)}, where another replica is the proposer`;
+    return `proposed for ${roundLabel(body)}, where another replica is the proposer`;
   },
 };
 
 /** A precommit in round r locks its value, so an honest replica's later prevotes have `validRound` ≥ r (TM4, TM7). */
-const amnesia: Kind = {
+const amnesia: Offence = {
   id: 'E14',
   title: 'a vote against its own lock',
   convicts(parts) {
@@ -104,8 +106,8 @@ const amnesia: Kind = {
     const precommit = locked.body as Precommit;
     const prevote = later.body as Prevote;
     if (!breaksLock(prevote, precommit)) return null;
-    const lock = `locked on ${valueOf(precommit)} in ${placeOf(precommit)}`;
-    return `${lock}, and prevoted ${valueOf(prevote)} in round ${prevote.round} without a newer proof`;
+    const lock = `locked on ${valueLabel(precommit)} in ${roundLabel(precommit)}`;
+    return `${lock}, and prevoted ${valueLabel(prevote)} in round ${prevote.round} without a newer proof`;
   },
 };
 
@@ -117,20 +119,27 @@ function breaksLock(prevote: Prevote, { height, round, digest }: Precommit): boo
 }
 
 /** A proposer repeats a value only with the proof that it has checked, signatures included (TM1). */
-const falseProof: Kind = {
+const falseProof: Offence = {
   id: 'E15',
   title: 'a proposal with a false proof',
   convicts([part, second], verification) {
     if (second || part?.body.kind !== 'PROPOSAL') return null;
     const { body } = part;
     if (isProven(body, verification) && body.proof.every(verification.isSigned)) return null;
-    return `proposed ${valueOf(body)} for ${placeOf(body)}, and its proof is not valid`;
+    return `proposed ${valueLabel(body)} for ${roundLabel(body)}, and its proof is not valid`;
   },
 };
 
-const kinds = [doubleProposal, doubleVote, doubleCheckpoint, outOfTurn, amnesia, falseProof];
+const kinds = [
+  doubleProposal,
+  doubleVote,
+  doubleCheckpoint,
+  proposalOutOfTurn,
+  amnesia,
+  falseProof,
+];
 
-const statementsIn = (part: Part): Part[] =>
+const statementsIn = (part: SignedStatement): SignedStatement[] =>
   part.body.kind === 'PROPOSAL' ? [...part.body.proof, part] : [part];
 
 /** Only a prevote after round 0 can prove amnesia. Such prevotes are rare, so the equivocation check lists them apart. */
@@ -149,8 +158,8 @@ const watchRules: WatchRules<TendermintStatement> = {
     if (body.kind === 'PRECOMMIT') return 'large';
     return isLaterPrevote(body) ? 'small' : 'none';
   },
-  areRivals(kept, seen) {
-    const [prevote, precommit] = seen.kind === 'PREVOTE' ? [seen, kept] : [kept, seen];
+  areRivals(earlier, later) {
+    const [prevote, precommit] = later.kind === 'PREVOTE' ? [later, earlier] : [earlier, later];
     return (
       prevote.kind === 'PREVOTE' && precommit.kind === 'PRECOMMIT' && breaksLock(prevote, precommit)
     );
@@ -184,7 +193,7 @@ function whoLied(
     DecisionCertificate<TendermintStatement>,
     DecisionCertificate<TendermintStatement>,
   ],
-  atHand: Iterable<Part>,
+  transcript: Iterable<SignedStatement>,
   verification: VerificationContext,
 ): ForkVerdict<TendermintStatement> {
   const roundOf = (votes: DecisionCertificate<TendermintStatement>): number =>
@@ -199,34 +208,38 @@ function whoLied(
     };
   }
   const { height, round } = decided;
-  const prevotes = [...atHand]
+  const prevotes = [...transcript]
     .flatMap(statementsIn)
     .filter(
       (part): part is Signed<Prevote> =>
         part.body.kind === 'PREVOTE' && part.body.height === height,
     );
-  const ofRound = prevotes.filter(({ body }) => body.round === round);
-  const found = new Map<string, Evidence<TendermintStatement>>();
-  const compare = (kind: Kind, some: readonly Part[], others: readonly Part[]): void => {
-    for (const a of some) {
+  const roundPrevotes = prevotes.filter(({ body }) => body.round === round);
+  const bySigner = new Map<string, Evidence<TendermintStatement>>();
+  const compare = (
+    kind: Offence,
+    votes: readonly SignedStatement[],
+    others: readonly SignedStatement[],
+  ): void => {
+    for (const a of votes) {
       for (const b of others) {
-        if (a.signer !== b.signer || found.has(a.signer)) continue;
+        if (a.signer !== b.signer || bySigner.has(a.signer)) continue;
         const evidence = prove(kind, [a, b], verification);
-        if (evidence) found.set(a.signer, evidence);
+        if (evidence) bySigner.set(a.signer, evidence);
       }
     }
   };
   compare(doubleVote, earlier, later);
   compare(amnesia, earlier, prevotes);
-  compare(doubleVote, ofRound, ofRound);
-  const evidence = verification.voters.flatMap((id) => found.get(id) ?? []);
+  compare(doubleVote, roundPrevotes, roundPrevotes);
+  const evidence = verification.voters.flatMap((id) => bySigner.get(id) ?? []);
   if (evidence.length <= faultsTolerated(verification.voters.length)) {
     const because = `too few prevotes are known that go against the decision of round ${round}`;
     return {
       verdict: 'cannot tell',
       evidence,
       because,
-      grounds: proofAmong(ofRound, verification),
+      grounds: proofAmong(roundPrevotes, verification),
     };
   }
   if (round === roundOf(later))
@@ -244,10 +257,10 @@ function whoLied(
 function proofAmong(
   prevotes: readonly Signed<Prevote>[],
   verification: VerificationContext,
-): Part[] {
+): SignedStatement[] {
   for (const { body } of prevotes) {
-    const equal = prevotes.filter((other) => matches(other.body, body));
-    const proof = [...new Map(equal.map((vote) => [vote.signer, vote])).values()];
+    const matching = prevotes.filter((other) => matches(other.body, body));
+    const proof = [...new Map(matching.map((vote) => [vote.signer, vote])).values()];
     if (isCertificate(proof, verification)) return proof;
   }
   return [];
@@ -255,17 +268,17 @@ function proofAmong(
 
 /** The values of a height whose commands the replica holds, because they were proposed to it or decided. */
 function proposalsOfHeight(height: HeightSummary): HeldProposal[] {
-  const held: HeldProposal[] = [];
+  const proposals: HeldProposal[] = [];
   for (const { round, proposal } of height.rounds) {
-    const place = placeOf({ height: height.n, round });
+    const place = roundLabel({ height: height.n, round });
     for (const { letter, digest, batch } of height.values) {
       if (batch === null) continue;
       const isReceived = proposal?.value === letter;
       const isDecided = height.decided?.round === round && height.decided.value === letter;
-      if (isReceived || isDecided) held.push({ place, digest, batch, isReceived });
+      if (isReceived || isDecided) proposals.push({ place, digest, batch, isReceived });
     }
   }
-  return held;
+  return proposals;
 }
 
 export const tendermintAccountability: Accountability<TendermintStatement> = {
@@ -277,11 +290,11 @@ export const tendermintAccountability: Accountability<TendermintStatement> = {
   subjectOf(body) {
     if (body.kind === 'CHECKPOINT' || body.digest === null) return null;
     const act = body.kind === 'PROPOSAL' ? 'proposal' : 'vote';
-    return { act, place: placeOf(body), digest: shortDigest(body.digest) };
+    return { act, place: roundLabel(body), digest: shortDigest(body.digest) };
   },
   wordsFor: (body) =>
     body.kind !== 'CHECKPOINT' && body.digest === null
-      ? `for nothing (nil) in ${placeOf(body)}`
+      ? `for nothing (nil) in ${roundLabel(body)}`
       : null,
   proposalsIn: (summary) => (detailOf(summary)?.heights ?? []).flatMap(proposalsOfHeight),
   createWatch: (verification) => new StatementWatch(watchRules, verification),

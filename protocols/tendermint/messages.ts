@@ -47,12 +47,12 @@ export interface Precommit {
 }
 
 export type Vote = Prevote | Precommit;
-export type OfRound = Proposal | Vote;
+export type RoundStatement = Proposal | Vote;
 export type Prevotes = readonly Signed<Prevote>[];
 export type Precommits = readonly Signed<Precommit>[];
 
 /** Everything a replica of Tendermint signs. */
-export type TendermintStatement = OfRound | Checkpoint;
+export type TendermintStatement = RoundStatement | Checkpoint;
 
 /** A decided batch, with a quorum of precommits of one round. */
 export interface Decision {
@@ -80,24 +80,28 @@ export type TendermintMessage =
   /** `proof`: the prevotes that made the sender lock (TM14); empty for nil and in round 0. */
   | { readonly type: 'PRECOMMIT'; readonly statement: Signed<Precommit>; readonly proof: Prevotes }
   /** Statements of one round, relayed to a replica that may lack them (TM14). */
-  | { readonly type: 'RELAY'; readonly statements: readonly Signed<OfRound>[] }
+  | { readonly type: 'RELAY'; readonly statements: readonly Signed<RoundStatement>[] }
   | Decision
   | Status
   | { readonly type: 'FETCH-BATCH'; readonly height: number; readonly digest: string }
   | { readonly type: 'BATCH'; readonly batch: Batch }
   | SlotMessage;
 
-const place = { height: sequenceSchema, round: integerSchema };
+const roundFields = { height: sequenceSchema, round: integerSchema };
 const validRound = v.nullable(integerSchema);
-const voted = { ...place, digest: v.nullable(digestSchema) };
+const voteFields = { ...roundFields, digest: v.nullable(digestSchema) };
 
-export const prevoteSchema = v.strictObject({ kind: v.literal('PREVOTE'), ...voted, validRound });
-export const precommitSchema = v.strictObject({ kind: v.literal('PRECOMMIT'), ...voted });
+export const prevoteSchema = v.strictObject({
+  kind: v.literal('PREVOTE'),
+  ...voteFields,
+  validRound,
+});
+export const precommitSchema = v.strictObject({ kind: v.literal('PRECOMMIT'), ...voteFields });
 export const prevotesSchema = voters(signedSchema(prevoteSchema));
 export const precommitsSchema = voters(signedSchema(precommitSchema));
 export const proposalSchema = v.strictObject({
   kind: v.literal('PROPOSAL'),
-  ...place,
+  ...roundFields,
   digest: digestSchema,
   validRound,
   proof: prevotesSchema,
@@ -106,7 +110,9 @@ export const proposalSchema = v.strictObject({
 /** The statements of one round: at most a prevote and a precommit of each voter. */
 export const statementsSchema = v.pipe(
   v.array(
-    signedSchema<OfRound>(v.variant('kind', [proposalSchema, prevoteSchema, precommitSchema])),
+    signedSchema<RoundStatement>(
+      v.variant('kind', [proposalSchema, prevoteSchema, precommitSchema]),
+    ),
   ),
   v.maxLength(2 * limits.votersMax),
 );
@@ -127,7 +133,7 @@ export const messageSchema: v.GenericSchema<unknown, TendermintMessage> = v.vari
   v.strictObject({ type: v.literal('DECISION'), batch: batchSchema, precommits: precommitsSchema }),
   v.strictObject({
     type: v.literal('STATUS'),
-    ...place,
+    ...roundFields,
     hasProposal: v.boolean(),
     lacksFrom: integerSchema,
     stable: integerSchema,

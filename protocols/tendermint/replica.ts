@@ -22,7 +22,7 @@ import { onFetchTimeout, updateTransfer } from '#protocols/shared/slots/transfer
 import { onProbeTimeout, probeTimer } from '#protocols/shared/kit/probes.ts';
 import {
   fetchMissing,
-  notePosition,
+  recordProgress,
   onFetchBatch,
   onStatus,
   onStatusTimeout,
@@ -117,11 +117,11 @@ function handle(tm: Tendermint, event: Event<TendermintMessage>): void {
 function onReceive(tm: Tendermint, from: ReplicaId, message: TendermintMessage): void {
   switch (message.type) {
     case 'PROPOSAL':
-      notePosition(tm, message.statement.signer, message.statement.body);
+      recordProgress(tm, message.statement.signer, message.statement.body);
       return onProposal(tm, from, message);
     case 'PREVOTE':
     case 'PRECOMMIT':
-      notePosition(tm, message.statement.signer, message.statement.body);
+      recordProgress(tm, message.statement.signer, message.statement.body);
       if (message.type === 'PRECOMMIT') onProof(tm, message.proof);
       return onVote(tm, message.statement);
     case 'RELAY':
@@ -144,7 +144,7 @@ function onUnverified(tm: Tendermint, from: ReplicaId, message: TendermintMessag
   if (!('statement' in message)) return;
   const { body } = message.statement;
   if (body.kind === 'CHECKPOINT') noteReached(tm.state, from, body.n);
-  else notePosition(tm, from, body);
+  else recordProgress(tm, from, body);
 }
 
 /** Dispatches a timeout: the three step timers (Algorithm 1, lines 57 to 67), or our timers for retransmission. */
@@ -171,9 +171,11 @@ function onTimeout(tm: Tendermint, timer: string): void {
  */
 function onRequest(tm: Tendermint, messages: readonly ClientMessage[]): void {
   const { state } = tm;
-  const known = new Set(messages.filter((one) => !isQuery(one) && state.requests.has(one)));
-  const fresh = takeRequests(tm, messages).filter((request) => !known.has(request));
-  forwardTo(tm, othersThan(state), fresh);
+  const known = new Set(
+    messages.filter((message) => !isQuery(message) && state.requests.has(message)),
+  );
+  const newRequests = takeRequests(tm, messages).filter((request) => !known.has(request));
+  forwardTo(tm, othersThan(state), newRequests);
 }
 
 /**
@@ -196,11 +198,11 @@ function onStart(tm: Tendermint, durable: DurableState): void {
   if (voting?.n === current.n) {
     Object.assign(current, voting);
     for (const [digest, batch] of batches) current.batches.set(digest, batch);
-    current.stored.push(...batches.keys());
+    current.storedDigests.push(...batches.keys());
   }
   const { n: height, round, locked } = current;
   note(tm, { note: 'recovered', height, round, lockedRound: locked?.round ?? null });
-  sendAgain(tm);
+  resendStatements(tm);
 }
 
 /** After a sleep, lets the timers start anew and repeats its statements. Our addition (K13). */
@@ -208,12 +210,12 @@ function onWake(tm: Tendermint): void {
   cancelTimers(tm);
   tm.state.progressAtTimer = null;
   tm.state.answered.clear();
-  sendAgain(tm);
+  resendStatements(tm);
   onFetchTimeout(tm);
 }
 
 /** Repeats its statements of the round, unchanged, and asks for what it has missed (TM18). */
-function sendAgain(tm: Tendermint): void {
+function resendStatements(tm: Tendermint): void {
   const { PROPOSAL, PREVOTE, PRECOMMIT } = tm.state.current.said;
   for (const body of [PROPOSAL, PREVOTE, PRECOMMIT]) {
     if (body) sign(tm, body);

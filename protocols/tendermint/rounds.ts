@@ -11,7 +11,7 @@ import { storeBatch, storeDecision, storeVoting } from './durable.ts';
 import type { NilReason } from './events.ts';
 import type {
   Decision,
-  OfRound,
+  RoundStatement,
   Precommits,
   Prevotes,
   Proposal,
@@ -22,8 +22,8 @@ import {
   type Height,
   newHeight,
   note,
-  nothingSaid,
-  type Proof,
+  noStatements,
+  type ProofOfLock,
   type Round,
   roundAt,
   send,
@@ -31,7 +31,7 @@ import {
   stepOf,
   type Tendermint,
 } from './state.ts';
-import { onProof, onVote, speakersIn } from './votes.ts';
+import { onProof, onVote, onePerSigner } from './votes.ts';
 
 export const steps: readonly Step[] = ['propose', 'prevote', 'precommit'];
 
@@ -51,9 +51,9 @@ export function advance(tm: Tendermint): void {
     if (stepOf(height) === 'propose') {
       updateValid(tm);
       propose(tm);
-      if (round.proposal) answerProposal(tm, round.proposal.body);
+      if (round.proposal) prevoteOn(tm, round.proposal.body);
     }
-    if (stepOf(height) === 'prevote') answerPrevotes(tm, round);
+    if (stepOf(height) === 'prevote') precommitIfQuorum(tm, round);
     updateValid(tm);
 
     // A quorum of precommits decides (lines 49 to 51; TM11).
@@ -68,12 +68,12 @@ export function advance(tm: Tendermint): void {
  * Whether the current height has begun (TM17). Until then no timer runs. A vote of f replicas does not begin it, or
  * Byzantine replicas could keep an idle chain busy.
  */
-export function hasBegun(tm: Tendermint): boolean {
+export function hasHeightBegun(tm: Tendermint): boolean {
   const { current, setting } = tm.state;
   const round = current.rounds.get(0);
   if (current.round > 0 || current.valid || round?.proposal) return true;
   if (!waitingRequests(tm).next().done) return true;
-  return round !== undefined && speakersIn(round).length >= weakQuorumOf(setting);
+  return round !== undefined && onePerSigner(round).length >= weakQuorumOf(setting);
 }
 
 /** The pending requests, round robin over the members (K11). Drops those that their client has abandoned. */
@@ -90,7 +90,7 @@ function propose(tm: Tendermint): void {
   const { n, round, said, batches } = state.current;
   if (said.PROPOSAL) return;
   if (proposerOf(n, round, state.setting) !== state.self) return;
-  if (!hasBegun(tm)) return;
+  if (!hasHeightBegun(tm)) return;
   const valid = rules.valueToPropose(state.current);
   const batch =
     (valid && batches.get(valid.digest)) ??
@@ -107,7 +107,7 @@ function propose(tm: Tendermint): void {
 /**
  * Prevotes for the proposal if it is valid and the lock allows it, and otherwise for nil (lines 22 to 33; TM3 to TM6).
  */
-function answerProposal(tm: Tendermint, proposal: Proposal): void {
+function prevoteOn(tm: Tendermint, proposal: Proposal): void {
   const { state, rules } = tm;
   const { locked, batches } = state.current;
   const { height, round, digest, validRound } = proposal;
@@ -143,9 +143,9 @@ function prevoteNil(tm: Tendermint, reason: NilReason): void {
  * Locks and precommits a value that a quorum has prevoted (lines 36 to 43; TM7). After a quorum for nil, it precommits
  * nil (lines 44 to 46; TM8).
  */
-function answerPrevotes(tm: Tendermint, held: Round): void {
+function precommitIfQuorum(tm: Tendermint, roundState: Round): void {
   const { state, rules } = tm;
-  const { proof, prevotes } = held;
+  const { proof, prevotes } = roundState;
   const height = state.current;
   if (proof && rules.mayLock(proof, height)) {
     const { round, digest } = proof;
@@ -155,8 +155,8 @@ function answerPrevotes(tm: Tendermint, held: Round): void {
     note(tm, { note: 'locked', height: height.n, round, batch });
     return sign(tm, { kind: 'PRECOMMIT', height: height.n, round, digest });
   }
-  const nils = [...prevotes.values()].filter(({ body }) => body.digest === null);
-  if (nils.length >= rules.quorum(state.setting)) precommitNil(tm, 'quorum-nil');
+  const nilVotes = [...prevotes.values()].filter(({ body }) => body.digest === null);
+  if (nilVotes.length >= rules.quorum(state.setting)) precommitNil(tm, 'quorum-nil');
 }
 
 function precommitNil(tm: Tendermint, reason: 'quorum-nil' | 'no-quorum'): void {
@@ -170,14 +170,14 @@ function precommitNil(tm: Tendermint, reason: 'quorum-nil' | 'no-quorum'): void 
 /** Makes the value of the newest proof the valid value (lines 42 and 43; TM7). */
 function updateValid(tm: Tendermint): void {
   const { current } = tm.state;
-  const before = current.valid;
+  const oldValid = current.valid;
   for (const { proof } of current.rounds.values()) {
     if (proof && tm.rules.isNewerValid(proof, current)) setValid(tm, proof);
   }
-  if (current.valid !== before) storeVoting(tm);
+  if (current.valid !== oldValid) storeVoting(tm);
 }
 
-function setValid(tm: Tendermint, proof: Proof): void {
+function setValid(tm: Tendermint, proof: ProofOfLock): void {
   const { current } = tm.state;
   current.valid = proof;
   const batch = current.batches.get(proof.digest);
@@ -185,7 +185,7 @@ function setValid(tm: Tendermint, proof: Proof): void {
 }
 
 /** Signs a proposal or a vote, unless that would equivocate. Persists it, and then sends it to all voters (TM18, K2). */
-export function sign(tm: Tendermint, body: OfRound): void {
+export function sign(tm: Tendermint, body: RoundStatement): void {
   const { current, setting } = tm.state;
   const { kind, height, round } = body;
   if (!tm.rules.maySign(body, current.said))
@@ -198,7 +198,7 @@ export function sign(tm: Tendermint, body: OfRound): void {
 }
 
 /** The statement with what travels beside it: the batch of a proposal, or the proof behind a precommit (TM14). */
-function messageOf(tm: Tendermint, body: OfRound): TendermintMessage {
+function messageOf(tm: Tendermint, body: RoundStatement): TendermintMessage {
   const { self, current } = tm.state;
   switch (body.kind) {
     case 'PROPOSAL':
@@ -211,7 +211,7 @@ function messageOf(tm: Tendermint, body: OfRound): TendermintMessage {
       return { type: body.kind, statement: toBeSigned(self, body) };
     case 'PRECOMMIT': {
       const proof =
-        body.digest !== null && current.valid ? tm.rules.proofToHandOn(current.valid) : [];
+        body.digest !== null && current.valid ? tm.rules.proofToRelay(current.valid) : [];
       return { type: body.kind, statement: toBeSigned(self, body), proof };
     }
   }
@@ -222,33 +222,33 @@ function messageOf(tm: Tendermint, body: OfRound): TendermintMessage {
 /** Starts the timer of each step that is due, and cancels the others (lines 21, 34 and 47; TM6, TM9, TM10). */
 function updateTimers(tm: Tendermint, round: Round): void {
   const { state, rules } = tm;
-  const { current, running } = state;
-  const needed = rules.quorum(state.setting);
+  const { current, timerRounds } = state;
+  const threshold = rules.quorum(state.setting);
   for (const step of steps) {
-    const setFor = running[step];
-    if (setFor !== null && !rules.isTimerOf(setFor, current)) cancelTimer(tm, step);
-    if (rules.isTimerDue(step, current, round, needed)) startTimer(tm, step);
-    else if (running[step] === current.round) cancelTimer(tm, step);
+    const timerRound = timerRounds[step];
+    if (timerRound !== null && !rules.isTimerCurrent(timerRound, current)) cancelTimer(tm, step);
+    if (rules.isTimerDue(step, current, round, threshold)) startTimer(tm, step);
+    else if (timerRounds[step] === current.round) cancelTimer(tm, step);
   }
 }
 
 /** The proposer does not wait for itself, and nobody waits for a proposal while the chain is idle (TM17). */
 function startTimer(tm: Tendermint, step: Step): void {
-  const { current, running, setting, self } = tm.state;
-  if (running[step] !== null) return;
+  const { current, timerRounds, setting, self } = tm.state;
+  if (timerRounds[step] !== null) return;
   if (step === 'propose') {
     if (proposerOf(current.n, current.round, setting) === self) return;
-    if (!hasBegun(tm)) return;
+    if (!hasHeightBegun(tm)) return;
   }
-  running[step] = current.round;
+  timerRounds[step] = current.round;
   const ticks = tm.rules.timeoutOf(step, current.round, tm.context.timing, setting);
   tm.effects.push({ type: 'setTimer', timer: step, ticksMin: ticks, ticksMax: ticks });
 }
 
 function cancelTimer(tm: Tendermint, step: Step): void {
-  const { running } = tm.state;
-  if (running[step] === null) return;
-  running[step] = null;
+  const { timerRounds } = tm.state;
+  if (timerRounds[step] === null) return;
+  timerRounds[step] = null;
   tm.effects.push({ type: 'cancelTimer', timer: step });
 }
 
@@ -259,9 +259,9 @@ export function cancelTimers(tm: Tendermint): void {
 
 /** Gives up on a step: prevotes nil, precommits nil, or begins the next round (lines 57 to 67; TM6, TM9, TM10). */
 export function onStepTimeout(tm: Tendermint, step: Step): void {
-  const { current, running } = tm.state;
-  if (running[step] === null) return;
-  running[step] = null;
+  const { current, timerRounds } = tm.state;
+  if (timerRounds[step] === null) return;
+  timerRounds[step] = null;
   if (step === 'propose') return prevoteNil(tm, 'no-proposal');
   if (step === 'prevote') return precommitNil(tm, 'no-quorum');
   const { precommits } = roundAt(current, current.round);
@@ -273,25 +273,28 @@ function joinLaterRound(tm: Tendermint): void {
   const { current } = tm.state;
   for (const [number, round] of current.rounds) {
     if (number <= current.round) continue;
-    joinIfEnough(tm, speakersIn(round));
+    joinIfEnough(tm, onePerSigner(round));
     if (round.proof) joinIfEnough(tm, round.proof.prevotes);
   }
-  for (const { body } of current.far.values()) {
-    const ofRound = [...current.far.values()].filter((vote) => vote.body.round === body.round);
-    joinIfEnough(tm, ofRound);
+  for (const { body } of current.futureVotes.values()) {
+    const sameRound = [...current.futureVotes.values()].filter(
+      (vote) => vote.body.round === body.round,
+    );
+    joinIfEnough(tm, sameRound);
   }
 }
 
 /** Begins the round of `statements` if it is a later one, and enough distinct voters signed them. */
-function joinIfEnough(tm: Tendermint, statements: readonly Signed<OfRound>[]): void {
+function joinIfEnough(tm: Tendermint, statements: readonly Signed<RoundStatement>[]): void {
   const { current, setting } = tm.state;
   const number = statements[0]?.body.round ?? 0;
   if (number <= current.round) return;
-  const ofRound = statements.filter(
+  const sameRound = statements.filter(
     ({ body }) => body.height === current.n && body.round === number,
   );
-  const entry = setting.voters.flatMap((id) => ofRound.find(({ signer }) => signer === id) ?? []);
-  if (entry.length >= tm.rules.joinsAt(setting)) beginRound(tm, number, entry, 'others-ahead');
+  const entry = setting.voters.flatMap((id) => sameRound.find(({ signer }) => signer === id) ?? []);
+  if (entry.length >= tm.rules.roundSkipThreshold(setting))
+    beginRound(tm, number, entry, 'others-ahead');
 }
 
 /**
@@ -308,13 +311,13 @@ function beginRound(
   const { current, setting } = tm.state;
   current.round = round;
   current.entry = entry;
-  current.said = nothingSaid;
+  current.said = noStatements;
   storeVoting(tm);
   const proposer = proposerOf(current.n, round, setting);
   note(tm, { note: 'roundBegan', height: current.n, round, proposer, reason });
-  for (const [signer, vote] of current.far) {
+  for (const [signer, vote] of current.futureVotes) {
     if (!tm.rules.keepsRound(vote.body.round, current)) continue;
-    current.far.delete(signer);
+    current.futureVotes.delete(signer);
     onVote(tm, vote);
   }
 }
@@ -323,7 +326,7 @@ function beginRound(
  * Counts the statements that another replica relays: first as a whole, and then one by one. Our addition, in place of
  * the paper's gossip (TM13, TM14).
  */
-export function onRelay(tm: Tendermint, statements: readonly Signed<OfRound>[]): void {
+export function onRelay(tm: Tendermint, statements: readonly Signed<RoundStatement>[]): void {
   joinIfEnough(tm, statements);
   if (statements[0]?.body.kind === 'PREVOTE') onProof(tm, statements as Prevotes);
   for (const statement of statements) {

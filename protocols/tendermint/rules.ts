@@ -9,13 +9,13 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Timing } from '#protocols/shared/contract/timing.ts';
 import { sayTheSame, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { quorumOf, type SlotSetting, weakQuorumOf } from '#protocols/shared/slots/setting.ts';
-import type { OfRound, Precommits, Prevote, Prevotes, Proposal, Vote } from './messages.ts';
+import type { RoundStatement, Precommits, Prevote, Prevotes, Proposal, Vote } from './messages.ts';
 import {
   type Height,
   type Lock,
-  type Proof,
+  type ProofOfLock,
   type Round,
-  type Said,
+  type OwnStatements,
   type Step,
   stepOf,
 } from './state.ts';
@@ -60,7 +60,7 @@ export function isCertificate(votes: readonly Signed<Vote>[], setting: Voters): 
 // ── Proposing and prevoting ─────────────────────────────────────────────────────────────────────────────────────────
 
 /** A proposer repeats its valid value (lines 14 to 19; TM1). Only without one does it propose a new batch. */
-export function valueToPropose({ valid }: Height): Proof | null {
+export function valueToPropose({ valid }: Height): ProofOfLock | null {
   return valid;
 }
 
@@ -90,14 +90,14 @@ export function prevoteFor({ height, round, digest, validRound }: Proposal): Pre
 // ── Locking and precommitting ───────────────────────────────────────────────────────────────────────────────────────
 
 /** In step prevote, a replica locks on a proof of its current round, if it has the batch (lines 36 to 40; TM7). */
-export function mayLock(proof: Proof, height: Height): boolean {
+export function mayLock(proof: ProofOfLock, height: Height): boolean {
   return (
     proof.round === height.round && stepOf(height) === 'prevote' && height.batches.has(proof.digest)
   );
 }
 
 /** The new lock replaces the old one, with its round (lines 38 and 39; TM7). */
-export function lockOn({ round, digest }: Proof, _old: Lock | null): Lock {
+export function lockOn({ round, digest }: ProofOfLock, _old: Lock | null): Lock {
   return { round, digest };
 }
 
@@ -107,7 +107,7 @@ export function lockAfterNil(locked: Lock | null): Lock | null {
 }
 
 /** Every newer proof becomes the valid value, also after a precommit and from a past round (lines 42 and 43; TM7). */
-export function isNewerValid({ round, digest }: Proof, height: Height): boolean {
+export function isNewerValid({ round, digest }: ProofOfLock, height: Height): boolean {
   if (round <= (height.valid?.round ?? -1) || !height.batches.has(digest)) return false;
   if (round === height.round) return stepOf(height) !== 'propose';
   return round < height.round;
@@ -118,14 +118,14 @@ export function isNewerValid({ round, digest }: Proof, height: Height): boolean 
  * could complete each proof at one replica only, which would then refuse the next proposal. Round 0 needs none: a single
  * hidden lock ends when its holder proposes.
  */
-export function proofToHandOn({ round, prevotes }: Proof): Prevotes {
+export function proofToRelay({ round, prevotes }: ProofOfLock): Prevotes {
   return round === 0 ? [] : prevotes;
 }
 
 /** A replica signs one statement of each kind in a round (TM18). It may repeat that statement. */
-export function maySign(body: OfRound, said: Said): boolean {
-  const before = said[body.kind];
-  return before === null || sayTheSame(before, body);
+export function maySign(body: RoundStatement, signed: OwnStatements): boolean {
+  const previous = signed[body.kind];
+  return previous === null || sayTheSame(previous, body);
 }
 
 // ── Deciding, and changing rounds ───────────────────────────────────────────────────────────────────────────────────
@@ -143,25 +143,25 @@ export function keepsRound(round: number, height: Height): boolean {
 }
 
 /** One of f + 1 replicas in a later round is honest, so this replica joins them (line 55; TM12). */
-export function joinsAt(setting: Voters): number {
+export function roundSkipThreshold(setting: Voters): number {
   return weakQuorumOf(setting);
 }
 
 /** Whether the timer of `step` must run. Votes of any value count (lines 21, 34 and 47; TM6, TM9, TM10). */
-export function isTimerDue(step: Step, height: Height, round: Round, needed: number): boolean {
+export function isTimerDue(step: Step, height: Height, round: Round, threshold: number): boolean {
   switch (step) {
     case 'propose':
       return stepOf(height) === 'propose';
     case 'prevote':
-      return stepOf(height) === 'prevote' && round.prevotes.size >= needed;
+      return stepOf(height) === 'prevote' && round.prevotes.size >= threshold;
     case 'precommit':
-      return round.precommits.size >= needed;
+      return round.precommits.size >= threshold;
   }
 }
 
 /** Lines 57, 61 and 65: a timer belongs to the round that it was set for. */
-export function isTimerOf(setFor: number, { round }: Height): boolean {
-  return setFor === round;
+export function isTimerCurrent(timerRound: number, { round }: Height): boolean {
+  return timerRound === round;
 }
 
 /**

@@ -10,7 +10,7 @@ import { type SlotsCore, initialSlotState, type SlotState } from '#protocols/sha
 import type { NilReason, TendermintNote } from './events.ts';
 import type {
   Decision,
-  OfRound,
+  RoundStatement,
   Precommit,
   Precommits,
   Prevote,
@@ -30,7 +30,7 @@ export interface Lock {
 }
 
 /** A proof of lock (POL): a quorum of equal prevotes for a value. */
-export interface Proof extends Lock {
+export interface ProofOfLock extends Lock {
   readonly prevotes: Prevotes;
 }
 
@@ -42,47 +42,47 @@ export interface Round {
   readonly prevotes: Map<ReplicaId, Signed<Prevote>>;
   readonly precommits: Map<ReplicaId, Signed<Precommit>>;
   /** The round's proof of lock, collected from `prevotes` or received as a whole (TM13). */
-  proof: Proof | null;
+  proof: ProofOfLock | null;
   /** Why this replica prevoted nil, for screens. */
   refusal: NilReason | null;
 }
 
 /** This replica's statements in its current round (TM18). */
-export interface Said {
+export interface OwnStatements {
   readonly PROPOSAL: Proposal | null;
   readonly PREVOTE: Prevote | null;
   readonly PRECOMMIT: Precommit | null;
 }
 
-export const nothingSaid: Said = { PROPOSAL: null, PREVOTE: null, PRECOMMIT: null };
+export const noStatements: OwnStatements = { PROPOSAL: null, PREVOTE: null, PRECOMMIT: null };
 
 /** The durable part of a height. */
-export interface Voting {
+export interface VotingState {
   /** The height, from 1. */
   readonly n: number;
   /** The current round. It never decreases. */
   round: number;
   /** The statements that let this replica begin `round`: they let others begin it too (TM14). Empty in round 0. */
-  entry: readonly Signed<OfRound>[];
+  entry: readonly Signed<RoundStatement>[];
   /** What it has signed in `round`: at most one statement of each kind (TMI5). */
-  said: Said;
+  said: OwnStatements;
   /** For safety: the value that it precommitted last, and may have helped to decide. */
   locked: Lock | null;
   /** For liveness: the newest proof whose batch it has. It proposes this value. Never older than `locked`. */
-  valid: Proof | null;
+  valid: ProofOfLock | null;
 }
 
-export interface Height extends Voting {
+export interface Height extends VotingState {
   /** All past rounds, and the next few (TM16). */
   readonly rounds: Map<number, Round>;
   /** For rounds too far ahead for `rounds`: each signer's vote of its highest round (K11). */
-  readonly far: Map<ReplicaId, Signed<Vote>>;
+  readonly futureVotes: Map<ReplicaId, Signed<Vote>>;
   /** By digest: the batches of proposals, proofs and `precommits`. */
   readonly batches: Map<string, Batch>;
   /** Digests of the batches that are on the disk. */
-  readonly stored: string[];
+  readonly storedDigests: string[];
   /** Digests of the batches that this replica has asked for. */
-  readonly fetched: string[];
+  readonly requestedDigests: string[];
   /** A quorum of precommits for one value. It decides the height once the batch is here. */
   precommits: Precommits | null;
 }
@@ -97,12 +97,12 @@ export interface TendermintState extends SlotState<Decision> {
   /** Durable. The decisions above the stable checkpoint, by height. */
   readonly decisions: NumberTable<Decision>;
   /** For each step, the round for which its timer runs; `null` if it does not run. */
-  readonly running: Record<Step, number | null>;
+  readonly timerRounds: Record<Step, number | null>;
 
   /** For each other replica the last height that it has decided or is locked in, by its own statements. */
-  readonly positions: Map<ReplicaId, number>;
+  readonly peerHeights: Map<ReplicaId, number>;
   /** This replica has asked for the decisions below this height. */
-  askedBelow: number;
+  requestedBelow: number;
   /** The progress when the status timer was set; `null` if the timer does not run. */
   progressAtTimer: string | null;
   /** How often in a row the status timer expired without progress. */
@@ -120,8 +120,8 @@ export interface Tendermint extends SlotsCore<Decision> {
 
 /** @param checkpointEvery K: heights between two checkpoints */
 export function settingOf(voters: readonly ReplicaId[], checkpointEvery = Infinity): SlotSetting {
-  const every = Math.min(checkpointEvery, limits.slotsInWindowMax / 2);
-  return { voters, checkpointEvery: every, window: 2 * every };
+  const interval = Math.min(checkpointEvery, limits.slotsInWindowMax / 2);
+  return { voters, checkpointEvery: interval, window: 2 * interval };
 }
 
 export function initialState(self: ReplicaId, setting: SlotSetting): TendermintState {
@@ -130,9 +130,9 @@ export function initialState(self: ReplicaId, setting: SlotSetting): TendermintS
     next: newHeight(2),
     previous: null,
     decisions: new NumberTable(),
-    running: { propose: null, prevote: null, precommit: null },
-    positions: new Map(),
-    askedBelow: 0,
+    timerRounds: { propose: null, prevote: null, precommit: null },
+    peerHeights: new Map(),
+    requestedBelow: 0,
     progressAtTimer: null,
     idleTimeouts: 0,
     ...initialSlotState<Decision>(self, setting),
@@ -144,14 +144,14 @@ export function newHeight(n: number): Height {
     n,
     round: 0,
     entry: [],
-    said: nothingSaid,
+    said: noStatements,
     locked: null,
     valid: null,
     rounds: new Map(),
-    far: new Map(),
+    futureVotes: new Map(),
     batches: new Map(),
-    stored: [],
-    fetched: [],
+    storedDigests: [],
+    requestedDigests: [],
     precommits: null,
   };
 }
@@ -184,14 +184,14 @@ export function votesIn(round: Round, kind: Vote['kind']): Map<ReplicaId, Signed
 }
 
 /** The step follows from what the replica has signed in its round. */
-export function stepOf({ said }: Voting): Step {
+export function stepOf({ said }: VotingState): Step {
   if (said.PRECOMMIT) return 'precommit';
   if (said.PREVOTE) return 'prevote';
   return 'propose';
 }
 
-export function note({ effects }: Tendermint, told: TendermintNote): void {
-  effects.push({ type: 'note', note: told });
+export function note({ effects }: Tendermint, content: TendermintNote): void {
+  effects.push({ type: 'note', note: content });
 }
 
 export function send(

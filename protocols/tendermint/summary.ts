@@ -90,7 +90,7 @@ export function detailOf({ detail }: ReplicaSummary): TendermintDetail | null {
 
 /** The `term` of a summary is the height. */
 export function summarize(state: Readonly<TendermintState>): ReplicaSummary {
-  const { self, setting, stopped, executed, stable, current, previous, positions } = state;
+  const { self, setting, stopped, executed, stable, current, previous, peerHeights } = state;
   const leader = proposerOf(current.n, current.round, setting);
   const log = logOf(state);
   const others = setting.voters.filter((id) => id !== self);
@@ -105,14 +105,16 @@ export function summarize(state: Readonly<TendermintState>): ReplicaSummary {
     lastIndex: log.at(-1)?.index ?? executed,
     log,
     match:
-      leader === self ? Object.fromEntries(others.map((id) => [id, positions.get(id) ?? 0])) : {},
+      leader === self ? Object.fromEntries(others.map((id) => [id, peerHeights.get(id) ?? 0])) : {},
     snapshotIndex: stable.n,
     configuration: { voters: setting.voters, votersOld: [], learners: [] },
     assumptionBroken: stopped,
     executed: { n: executed, history: historyOf(state) },
     detail: {
       quorum: quorumOf(setting),
-      heights: (previous ? [previous, current] : [current]).map((one) => heightOf(one, state)),
+      heights: (previous ? [previous, current] : [current]).map((height) =>
+        heightOf(height, state),
+      ),
     } satisfies TendermintDetail,
   };
 }
@@ -125,8 +127,8 @@ function logOf({ decisions, executed, current }: Readonly<TendermintState>): Ent
   };
   const decided = decisions.entries().filter(([n]) => n <= executed);
   const log = decided.map(([n, { batch }]) => entryOf(n, batch));
-  const open = current.locked ?? current.rounds.get(current.round)?.proposal?.body;
-  const batch = open && current.batches.get(open.digest);
+  const pendingValue = current.locked ?? current.rounds.get(current.round)?.proposal?.body;
+  const batch = pendingValue && current.batches.get(pendingValue.digest);
   if (batch) log.push(entryOf(current.n, batch));
   return log.slice(-logTailMax);
 }
@@ -144,25 +146,25 @@ function heightOf(height: Height, { self, setting }: Readonly<TendermintState>):
   const valid = lockOf(height.valid);
   const decided = lockOf(height.precommits?.[0]?.body);
   /** The replica's own vote is shown at once, before its host has signed it. */
-  const row = (votes: ReadonlyMap<ReplicaId, Signed<Vote>>, own: Vote | null): string =>
+  const row = (votes: ReadonlyMap<ReplicaId, Signed<Vote>>, ownVote: Vote | null): string =>
     setting.voters
-      .map((id) => votes.get(id)?.body ?? (id === self ? own : null))
+      .map((id) => votes.get(id)?.body ?? (id === self ? ownVote : null))
       .map((vote) => (vote ? letterOf(vote.digest) : marks.none))
       .join('');
-  const shown = [...height.rounds].filter(([round]) => round <= height.round);
-  const rounds = shown
+  const shownRounds = [...height.rounds].filter(([round]) => round <= height.round);
+  const rounds = shownRounds
     .sort(([a], [b]) => a - b)
     .slice(-roundsShownMax)
     .map(([round, { proposal, prevotes, precommits, refusal }]) => {
-      const said = round === height.round ? height.said : null;
-      const proposed = proposal?.body ?? said?.PROPOSAL;
+      const signed = round === height.round ? height.said : null;
+      const proposed = proposal?.body ?? signed?.PROPOSAL;
       return {
         round,
         proposal: proposed
           ? { value: letterOf(proposed.digest), validRound: proposed.validRound }
           : null,
-        prevotes: row(prevotes, said?.PREVOTE ?? null),
-        precommits: row(precommits, said?.PRECOMMIT ?? null),
+        prevotes: row(prevotes, signed?.PREVOTE ?? null),
+        precommits: row(precommits, signed?.PRECOMMIT ?? null),
         refusal,
       };
     });
@@ -178,22 +180,22 @@ function heightOf(height: Height, { self, setting }: Readonly<TendermintState>):
 }
 
 export function summarizeMessage(message: TendermintMessage): MessageSummary {
-  const plain = { name: message.type, term: null, shape: 'request', heavy: true } as const;
+  const defaults = { name: message.type, term: null, shape: 'request', heavy: true } as const;
   switch (message.type) {
     case 'PROPOSAL':
-      return { ...plain, term: message.statement.body.height };
+      return { ...defaults, term: message.statement.body.height };
     case 'PREVOTE':
     case 'PRECOMMIT': {
       const { height, digest } = message.statement.body;
-      return { ...plain, term: height, shape: digest === null ? 'refused' : 'granted' };
+      return { ...defaults, term: height, shape: digest === null ? 'refused' : 'granted' };
     }
     case 'STATUS':
     case 'FETCH-BATCH':
-      return { ...plain, term: message.height, heavy: false };
+      return { ...defaults, term: message.height, heavy: false };
     case 'RELAY':
     case 'DECISION':
     case 'BATCH':
-      return plain;
+      return defaults;
     default:
       return summarizeSlotMessage(message);
   }
@@ -214,20 +216,20 @@ export function messagesPer(
 }
 
 /** A height needs one round. The votes for nil and the messages of later rounds are counted separately. */
-class Sorter implements CountSorter<TendermintMessage> {
+class MessageClassifier implements CountSorter<TendermintMessage> {
   /** By type and receiver: the last height that had such a message. */
   readonly #sent = new Map<string, number>();
-  #isHelping = false;
+  #answersStatus = false;
 
   begin(cause: Parameters<CountSorter<TendermintMessage>['begin']>[0]): void {
-    this.#isHelping = cause?.message.type === 'STATUS';
+    this.#answersStatus = cause?.message.type === 'STATUS';
   }
 
   sort(to: ReplicaId, message: TendermintMessage): string {
     const { type } = message;
     if (type === 'CHECKPOINT') return 'checkpoint';
     if (type === 'REQUEST') return 'client';
-    if (!('statement' in message) || this.#isHelping) return 'help';
+    if (!('statement' in message) || this.#answersStatus) return 'help';
     const { height, digest } = message.statement.body;
     if (digest === null) return 'nil';
     const key = `${type} ${to}`;
@@ -254,5 +256,5 @@ export const counts: Counts<TendermintMessage> = {
     },
   ],
   decided: ({ commitIndex }) => commitIndex,
-  sorter: () => new Sorter(),
+  sorter: () => new MessageClassifier(),
 };

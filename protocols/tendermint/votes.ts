@@ -7,7 +7,7 @@ import { relevanceOfCheckpoint } from '#protocols/shared/slots/checkpoints.ts';
 import { digestOf } from '#protocols/shared/slots/messages.ts';
 import { quorumOf } from '#protocols/shared/slots/setting.ts';
 import type {
-  OfRound,
+  RoundStatement,
   Precommits,
   Prevotes,
   Proposal,
@@ -27,13 +27,13 @@ import {
   votesIn,
 } from './state.ts';
 
-type Proposed = Extract<TendermintMessage, { type: 'PROPOSAL' }>;
+type ProposalMessage = Extract<TendermintMessage, { type: 'PROPOSAL' }>;
 
 /**
  * Keeps the first proposal of a round with its batch and its proof, for the rules of lines 22 and 28 (TM2). Any replica
  * may relay a proposal, but the proposer of its round must have signed it.
  */
-export function onProposal(tm: Tendermint, from: ReplicaId, message: Proposed): void {
+export function onProposal(tm: Tendermint, from: ReplicaId, message: ProposalMessage): void {
   const { state, rules } = tm;
   const { statement, batch } = message;
   const { body, signer } = statement;
@@ -43,8 +43,8 @@ export function onProposal(tm: Tendermint, from: ReplicaId, message: Proposed): 
     return noteRefused(tm, statement, 'not-proposer');
   }
   const round = roundAt(height, body.round);
-  const held = round.proposal?.body;
-  if (held && held.digest !== body.digest) {
+  const existing = round.proposal?.body;
+  if (existing && existing.digest !== body.digest) {
     noteRefused(tm, statement, 'second-digest');
     return onBatch(tm, batch);
   }
@@ -78,12 +78,12 @@ export function onVote(tm: Tendermint, vote: Signed<Vote>): void {
   const height = heightAt(state, body.height);
   if (!height) return;
   if (!state.setting.voters.includes(signer)) return;
-  if (!rules.keepsRound(body.round, height)) return keepFarVote(height, vote);
+  if (!rules.keepsRound(body.round, height)) return keepFutureVote(height, vote);
 
   const votes = votesIn(roundAt(height, body.round), body.kind);
-  const held = votes.get(signer)?.body;
-  if (held) {
-    if (matches(held, body)) return;
+  const existing = votes.get(signer)?.body;
+  if (existing) {
+    if (matches(existing, body)) return;
     return note(tm, {
       note: 'voteIgnored',
       from: signer,
@@ -94,14 +94,14 @@ export function onVote(tm: Tendermint, vote: Signed<Vote>): void {
   }
 
   votes.set(signer, vote);
-  if (body.kind === 'PREVOTE' && body.digest !== null) showProposal(tm, height, vote);
+  if (body.kind === 'PREVOTE' && body.digest !== null) relayProposal(tm, height, vote);
   certifyIfQuorum(tm, height, body);
 }
 
 /** Of the rounds that are too far ahead, a replica keeps only the highest vote of each signer (K11). */
-function keepFarVote(height: Height, vote: Signed<Vote>): void {
-  const highest = height.far.get(vote.signer)?.body.round ?? height.round;
-  if (vote.body.round > highest) height.far.set(vote.signer, vote);
+function keepFutureVote(height: Height, vote: Signed<Vote>): void {
+  const highest = height.futureVotes.get(vote.signer)?.body.round ?? height.round;
+  if (vote.body.round > highest) height.futureVotes.set(vote.signer, vote);
 }
 
 /** A vote for a value that completes a quorum makes a certificate: a proof of prevotes, or the deciding precommits. */
@@ -109,20 +109,20 @@ function certifyIfQuorum(tm: Tendermint, height: Height, vote: Vote): void {
   if (vote.digest === null) return;
   const round = roundAt(height, vote.round);
   const votes = votesIn(round, vote.kind);
-  const needed = tm.rules.quorum(tm.state.setting);
-  if (votes.size < needed) return;
-  const equal = [...votes.values()].filter((other) => matches(other.body, vote));
-  if (equal.length !== needed) return;
+  const threshold = tm.rules.quorum(tm.state.setting);
+  if (votes.size < threshold) return;
+  const matching = [...votes.values()].filter((other) => matches(other.body, vote));
+  if (matching.length !== threshold) return;
 
-  if (vote.kind === 'PRECOMMIT') height.precommits ??= equal as Precommits;
-  else round.proof ??= { round: vote.round, digest: vote.digest, prevotes: equal as Prevotes };
+  if (vote.kind === 'PRECOMMIT') height.precommits ??= matching as Precommits;
+  else round.proof ??= { round: vote.round, digest: vote.digest, prevotes: matching as Prevotes };
 }
 
 /**
  * Not in the paper: a replica that prevotes for another value is sent the proposal that this replica got. If the
  * proposer signed both, that replica then has the evidence (E1).
  */
-function showProposal(tm: Tendermint, height: Height, { body, signer }: Signed<Vote>): void {
+function relayProposal(tm: Tendermint, height: Height, { body, signer }: Signed<Vote>): void {
   const statement = height.rounds.get(body.round)?.proposal;
   if (!statement || statement.body.digest === body.digest) return;
   if (statement.signer === tm.state.self) return;
@@ -147,10 +147,10 @@ export function onProof(tm: Tendermint, prevotes: Prevotes): void {
 }
 
 /** One statement of each replica that has signed anything in the round (TM12). */
-export function speakersIn({ proposal, prevotes, precommits }: Round): Signed<OfRound>[] {
-  const all = new Map<ReplicaId, Signed<OfRound>>([...precommits, ...prevotes]);
-  if (proposal && !all.has(proposal.signer)) all.set(proposal.signer, proposal);
-  return [...all.values()];
+export function onePerSigner({ proposal, prevotes, precommits }: Round): Signed<RoundStatement>[] {
+  const bySigner = new Map<ReplicaId, Signed<RoundStatement>>([...precommits, ...prevotes]);
+  if (proposal && !bySigner.has(proposal.signer)) bySigner.set(proposal.signer, proposal);
+  return [...bySigner.values()];
 }
 
 /** The digests of the batches that the current height lacks: of its decision, and of proofs newer than `valid`. */
@@ -194,12 +194,12 @@ export function relevanceOf(
   if (body.height < current.n) return 'settled';
   const round = current.rounds.get(0);
   if (body.kind === 'PREVOTE' && round?.proof?.digest === body.digest) return 'settled';
-  const own = current.said[body.kind];
-  let held = own && matches(own, body) ? 1 : 0;
+  const ownVote = current.said[body.kind];
+  let count = ownVote && matches(ownVote, body) ? 1 : 0;
   for (const [signer, vote] of round ? votesIn(round, body.kind) : []) {
-    if (signer !== self && matches(vote.body, body)) held++;
+    if (signer !== self && matches(vote.body, body)) count++;
   }
   const validRound = body.kind === 'PREVOTE' ? body.validRound : null;
   const countsFor = `${body.kind} ${body.height} ${body.digest} ${validRound}`;
-  return { countsFor, wanted: quorumOf(setting) - held };
+  return { countsFor, wanted: quorumOf(setting) - count };
 }

@@ -7,7 +7,7 @@
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import { findLasso, type Lasso } from '#protocols/shared/checking/lasso.ts';
 import { otherThan, type Bit } from '#protocols/shared/contract/instances.ts';
-import { Cluster, type Create, type Move } from './cluster.ts';
+import { Cluster, type ReplicaFactory, type Move } from './cluster.ts';
 import { coinLie } from './lie-ids.ts';
 
 const a = 0;
@@ -17,7 +17,7 @@ const liar = 3;
 const honest = [a, b, c];
 /** The inputs of A, B, C and the Byzantine replica. */
 export const inputs: readonly Bit[] = [0, 0, 1, 0];
-export const plot = { what: coinLie.peekAtCoin, to: [c], with: [], when: null };
+export const attackBehaviour = { what: coinLie.peekAtCoin, to: [c], with: [], when: null };
 
 export const movesIn =
   (round: number) =>
@@ -28,7 +28,7 @@ export const movesIn =
   });
 
 /** The deliveries until the adversary has f + 1 coin shares. A and B have the estimate `v`. */
-export function beforeTheCoin(round: number, v: Bit): Move[] {
+export function movesBeforeCoin(round: number, v: Bit): Move[] {
   const move = movesIn(round);
   const w = otherThan(v);
   const exchange = (kind: string) => [
@@ -56,7 +56,7 @@ export function beforeTheCoin(round: number, v: Bit): Move[] {
 }
 
 /** The deliveries after that: C receives only votes for the value that the coin does not show. */
-export function afterTheCoin(round: number, coin: Bit): Move[] {
+export function movesAfterCoin(round: number, coin: Bit): Move[] {
   const move = movesIn(round);
   const from = (kind: string) =>
     [a, b, liar].map((sender) => move(sender, c, kind, otherThan(coin)));
@@ -67,7 +67,7 @@ export function afterTheCoin(round: number, coin: Bit): Move[] {
 const wavesMax = 7;
 
 /** Delivers all other messages of the round. Each wave delivers one message on every link. */
-export function theRest(round: number): Move[][] {
+export function remainingMoves(round: number): Move[][] {
   const all = [...honest, liar];
   const wave = all.flatMap((from) =>
     all.flatMap((to) => (from === to ? [] : { from, to, where: { round } })),
@@ -79,9 +79,13 @@ export class Attack {
   readonly cluster: Cluster;
   round = 0;
 
-  constructor(create: Create, coinOf: (round: number) => Bit, switches: readonly string[] = []) {
+  constructor(
+    create: ReplicaFactory,
+    coinOf: (round: number) => Bit,
+    switches: readonly string[] = [],
+  ) {
     this.cluster = new Cluster({ create, switches, coinOf: ({ round }) => coinOf(round) });
-    this.cluster.turn(liar, plot);
+    this.cluster.turn(liar, attackBehaviour);
     inputs.forEach((value, i) => this.cluster.propose(i, value));
   }
 
@@ -98,19 +102,19 @@ export class Attack {
   play(): string | null {
     const { cluster } = this;
     const round = ++this.round;
-    cluster.pick(beforeTheCoin(round, this.estimates[a] ?? 0));
+    cluster.pick(movesBeforeCoin(round, this.estimates[a] ?? 0));
     // The adversary knows only what the liar's host has told it.
     const coin = cluster.coinsKnownTo(liar).get(round);
-    if (coin !== undefined) cluster.pick(afterTheCoin(round, coin));
-    cluster.pick(theRest(round).flat());
+    if (coin !== undefined) cluster.pick(movesAfterCoin(round, coin));
+    cluster.pick(remainingMoves(round).flat());
     if (this.isDecided) return null;
     const open = honest.map((i) => cluster.summary(i).instances?.open);
-    const states = open.map((one) => ({ ...one, phase: (one?.phase ?? 0) - round }));
-    const underWay = cluster.packets.map(({ from, to, message }) => {
+    const states = open.map((instance) => ({ ...instance, phase: (instance?.phase ?? 0) - round }));
+    const inFlight = cluster.packets.map(({ from, to, message }) => {
       const body = 'statement' in message ? message.statement.body : { round };
       return [from, to, { ...body, round: body.round - round }];
     });
-    return JSON.stringify([states, underWay]);
+    return JSON.stringify([states, inFlight]);
   }
 }
 
@@ -127,7 +131,7 @@ export function lassoOf(...setting: ConstructorParameters<typeof Attack>): Lasso
 }
 
 /** A coin that never shows the estimate prevents every decision too. So only a loop with all three series counts. */
-export function findLivelock(create: Create): Violation | null {
+export function findLivelock(create: ReplicaFactory): Violation | null {
   if (!Object.values(coinSeries).every((coinOf) => lassoOf(create, coinOf))) return null;
   const text =
     'the same rounds repeat for ever, whatever the coins show, although every honest message arrives';

@@ -14,9 +14,9 @@ import { aloneWithTea } from './schedules.ts';
 
 type CoinBug = Bug<CoinMessage, CoinState, CoinNote>;
 type Description = Pick<CoinBug, 'name' | 'title' | 'seenIn'> & Partial<CoinBug>;
-type Around = (replica: CoinReplica) => CoinReplica['step'];
+type StepWrapper = (replica: CoinReplica) => CoinReplica['step'];
 
-function bug(description: Description, change: Partial<Rules> | Around): CoinBug {
+function bug(description: Description, change: Partial<Rules> | StepWrapper): CoinBug {
   const create: CoinBug['create'] = (context) => {
     if (typeof change !== 'function') return createReplica(context, { ...honest, ...change });
     const replica = createReplica(context);
@@ -26,12 +26,12 @@ function bug(description: Description, change: Partial<Rules> | Around): CoinBug
 }
 
 /** Names every coin as if it belonged to instance 1, so all instances get the same sequence of coins. */
-const oneNameForAll: Around = (replica) => {
-  const named = (share: Signed<CoinName>, instance: number) => ({
+const reusesCoins: StepWrapper = (replica) => {
+  const withInstance = (share: Signed<CoinName>, instance: number) => ({
     ...share,
     body: { ...share.body, instance },
   });
-  const inside = (event: Event<CoinMessage>): Event<CoinMessage> => {
+  const mapEvent = (event: Event<CoinMessage>): Event<CoinMessage> => {
     const { instance } = replica.state.open;
     if (event.type === 'answer' && event.answer.type === 'coin') {
       return { ...event, answer: { ...event.answer, body: { ...event.answer.body, instance } } };
@@ -39,23 +39,26 @@ const oneNameForAll: Around = (replica) => {
     if (event.type !== 'receive' || event.message.type !== 'COIN') return event;
     return {
       ...event,
-      message: { type: 'COIN', statement: named(event.message.statement, instance) },
+      message: { type: 'COIN', statement: withInstance(event.message.statement, instance) },
     };
   };
-  const outside = (effect: CoinEffect): CoinEffect => {
+  const mapEffect = (effect: CoinEffect): CoinEffect => {
     if (effect.type === 'ask' && effect.job.type === 'coin') {
       return {
         ...effect,
-        job: { type: 'coin', shares: effect.job.shares.map((one) => named(one, 1)) },
+        job: { type: 'coin', shares: effect.job.shares.map((share) => withInstance(share, 1)) },
       };
     }
     if (effect.type !== 'send' || effect.message.type !== 'COIN') return effect;
-    return { ...effect, message: { type: 'COIN', statement: named(effect.message.statement, 1) } };
+    return {
+      ...effect,
+      message: { type: 'COIN', statement: withInstance(effect.message.statement, 1) },
+    };
   };
-  return (event) => replica.step(inside(event)).map(outside);
+  return (event) => replica.step(mapEvent(event)).map(mapEffect);
 };
 
-const refusesRepeats: Around = (replica) => (event) => {
+const refusesRepeats: StepWrapper = (replica) => (event) => {
   if (event.type === 'receive' && event.message.type === 'AUX') {
     const { signer, body } = event.message.statement;
     const round = replica.state.agreements.get(body.instance)?.rounds.get(body.round);
@@ -80,7 +83,7 @@ export const bugs: readonly CoinBug[] = [
       title: 'The name of a coin lacks the instance, so yesterday’s coins predict today’s',
       seenIn: 'CC10 left out',
     },
-    oneNameForAll,
+    reusesCoins,
   ),
   bug(
     {

@@ -25,28 +25,28 @@ import type { CoinEffect } from '../replica.ts';
 import type { CoinState } from '../state.ts';
 import { coinLie } from './lie-ids.ts';
 
-type Kind = BehaviourKind<CoinMessage, CoinState, CoinNote>;
+type LieKind = BehaviourKind<CoinMessage, CoinState, CoinNote>;
 
 const send = sendAny<CoinMessage, CoinNote>;
 
 /** A point of the group that is nobody's share: the generator. */
-const nobodysShare =
+const invalidShare =
   '97f1d3a73197d7942695638c4fa9ac0fc3688c4f9774b905a14e3a3f171bac586c55e83ff97a1aeffb3af00adb22c6bb';
 
 /** The same statement for the other value. */
-function opposite(body: AgreementStatement): AgreementStatement {
+function oppositeVote(body: AgreementStatement): AgreementStatement {
   if (body.kind === 'CONF') return { ...body, values: [otherThan(body.values[0] ?? 0)] };
   return body.kind === 'COIN' ? body : { ...body, value: otherThan(body.value) };
 }
 
-const upToF = (safe: string, beyond: string) => (room: LiarsRoom) =>
+const forecastOf = (safe: string, beyond: string) => (room: LiarsRoom) =>
   room.liars <= room.f ? safe : beyond;
 
-const bothValues: Kind = {
+const bothValues: LieKind = {
   id: coinLie.bothValues,
   title: 'Speak for tea and for soup',
   waitsFor: 'command',
-  forecast: upToF(
+  forecast: forecastOf(
     'Nobody passes on a value that only liars name. Honest replicas send both too, so it proves nothing.',
     'The liars are f + 1: a value that no honest replica wants can be decided.',
   ),
@@ -56,16 +56,16 @@ const bothValues: Kind = {
       if (message.type !== 'BVAL') return send(to, message);
       return [
         ...send(to, message),
-        ...send(to, messageOf(liar.self, opposite(message.statement.body))),
+        ...send(to, messageOf(liar.self, oppositeVote(message.statement.body))),
       ];
     }),
 };
 
-const twoVotes: Kind = {
+const splitVotes: LieKind = {
   id: coinLie.splitVotes,
   title: 'Vote tea for some, and soup for the others',
   waitsFor: 'command',
-  forecast: upToF(
+  forecast: forecastOf(
     'Only one value can stand alone in a round. A replica that sees both votes convicts it.',
     'Two halves can decide different values.',
   ),
@@ -73,13 +73,13 @@ const twoVotes: Kind = {
   begin: (behaviour, liar) =>
     editSends(halfOf(behaviour, liar), (message, to) => {
       if (message.type === 'AGAIN' || message.type === 'BVAL') return send(to, message);
-      const other = messageOf(liar.self, opposite(message.statement.body));
+      const other = messageOf(liar.self, oppositeVote(message.statement.body));
       // Votes are not relayed. So the first victim also gets the true vote: too late to count, but it is evidence.
       return [...send(to, other), ...send(to.slice(0, 1), message)];
     }),
 };
 
-const falseShare: Kind = {
+const falseShare: LieKind = {
   id: coinLie.falseShare,
   title: 'Give a false share of the coin',
   waitsFor: 'command',
@@ -89,11 +89,11 @@ const falseShare: Kind = {
   begin: (behaviour, liar) =>
     editSends(victimsOf(behaviour, liar), (message, to) => {
       if (message.type !== 'COIN') return send(to, message);
-      return send(to, { ...message, statement: { ...message.statement, share: nobodysShare } });
+      return send(to, { ...message, statement: { ...message.statement, share: invalidShare } });
     }),
 };
 
-const keepShare: Kind = {
+const withholdShare: LieKind = {
   id: coinLie.withholdShare,
   title: 'Keep your share of the coin',
   waitsFor: 'command',
@@ -106,7 +106,7 @@ const keepShare: Kind = {
 };
 
 /** The Byzantine replica's part in the attack on the coin. The network's part is in `attack.ts` (CCS1). */
-const lookFirst: Kind = {
+const peekAtCoin: LieKind = {
   id: coinLie.peekAtCoin,
   title: 'Look at the coin first, then push the other value',
   waitsFor: 'command',
@@ -115,11 +115,11 @@ const lookFirst: Kind = {
   convictedBy: ['E2'],
   begin(behaviour, liar) {
     const { self, voters } = liar;
-    const late = halfOf(behaviour, liar);
-    const early = voters.filter((id) => id !== self && !late.includes(id));
+    const victims = halfOf(behaviour, liar);
+    const others = voters.filter((id) => id !== self && !victims.includes(id));
     /** The coin shares that the liar has received in the newest rounds. */
     const rounds = new BoundedMap<string, Map<ReplicaId, Signed<CoinName>>>(limits.roundsAheadMax);
-    const tell = (to: readonly ReplicaId[], ...bodies: AgreementStatement[]) =>
+    const sendAll = (to: readonly ReplicaId[], ...bodies: AgreementStatement[]) =>
       bodies.flatMap((body): CoinEffect[] => send(to, messageOf(self, body)));
     const votes = (
       { instance, round }: CoinName,
@@ -129,7 +129,7 @@ const lookFirst: Kind = {
       { kind: 'AUX', instance, round, value },
       { kind: 'CONF', instance, round, values },
     ];
-    const hear = (statement: Signed<AgreementStatement>): CoinEffect[] => {
+    const react = (statement: Signed<AgreementStatement>): CoinEffect[] => {
       const { instance, round, kind } = statement.body;
       const name = { kind: 'COIN', instance, round } as const;
       const known = rounds.get(`${instance} ${round}`);
@@ -141,34 +141,34 @@ const lookFirst: Kind = {
         return [{ type: 'ask', job: { type: 'coin', shares: [...shares.values()] } }];
       }
       if (known) return [];
-      const both = ([0, 1] as const).map((value) => ({ ...name, kind: 'BVAL' as const, value }));
+      const bvals = ([0, 1] as const).map((value) => ({ ...name, kind: 'BVAL' as const, value }));
       return [
-        ...tell([...early, ...late], ...both),
-        ...tell(early, ...votes(name, 0, [0, 1])),
-        ...tell([self], name),
+        ...sendAll([...others, ...victims], ...bvals),
+        ...sendAll(others, ...votes(name, 0, [0, 1])),
+        ...sendAll([self], name),
       ];
     };
-    const silent = editSends<CoinMessage, CoinNote>([...early, ...late], (message, to) =>
+    const withholdVotes = editSends<CoinMessage, CoinNote>([...others, ...victims], (message, to) =>
       message.type === 'AGAIN' ? send(to, message) : [],
     );
     return (event, step) => {
-      const effects = silent(event, step);
+      const effects = withholdVotes(event, step);
       if (event.type === 'answer' && event.answer.type === 'coin') {
         const other = otherThan(event.answer.coin);
-        return [...effects, ...tell(late, ...votes(event.answer.body, other, [other]))];
+        return [...effects, ...sendAll(victims, ...votes(event.answer.body, other, [other]))];
       }
       if (event.type !== 'receive' || event.message.type === 'AGAIN') return effects;
       if (event.message.type === 'DECIDED') return effects;
-      return [...effects, ...hear(event.message.statement)];
+      return [...effects, ...react(event.message.statement)];
     };
   },
 };
 
-const falseDecision: Kind = {
+const falseDecision: LieKind = {
   id: coinLie.falseDecision,
   title: 'Claim that the other value is decided',
   waitsFor: 'command',
-  forecast: upToF(
+  forecast: forecastOf(
     'Nobody believes fewer than f + 1 such claims.',
     'The honest replicas believe the liars.',
   ),
@@ -176,23 +176,23 @@ const falseDecision: Kind = {
   begin: (behaviour, liar) =>
     editSends(victimsOf(behaviour, liar), (message, to) => {
       if (message.type !== 'BVAL') return send(to, message);
-      const claim = opposite({ ...message.statement.body, kind: 'DECIDED' });
+      const claim = oppositeVote({ ...message.statement.body, kind: 'DECIDED' });
       return [...send(to, message), ...send(to, messageOf(liar.self, claim))];
     }),
 };
 
 const mutator: Mutator<CoinMessage> = {
-  mutations(message, heard, self) {
+  mutations(message, received, self) {
     if (message.type === 'AGAIN') return [{ ...message, instance: 0 }];
     const { body } = message.statement;
     const { instance, round } = body;
     const bodies = [
-      opposite(body),
+      oppositeVote(body),
       { ...body, round: round + 1 },
       { ...body, round: Math.max(1, round - 1) },
       { ...body, instance: instance + 1 },
     ];
-    return [...bodies.map((one) => messageOf(self, one)), ...heard.slice(-1)];
+    return [...bodies.map((mutated) => messageOf(self, mutated)), ...received.slice(-1)];
   },
   withHugeView: (message, self) =>
     message.type === 'AGAIN'
@@ -205,14 +205,14 @@ const mutator: Mutator<CoinMessage> = {
 
 const generic = [...silence, ...pace, ...words(mutator as Mutator<unknown>), ...twins];
 
-export const behaviours: readonly Kind[] = [
+export const behaviours: readonly LieKind[] = [
   bothValues,
-  twoVotes,
+  splitVotes,
   falseShare,
-  keepShare,
-  lookFirst,
+  withholdShare,
+  peekAtCoin,
   falseDecision,
   // This protocol has no state transfer, so the lie that corrupts one is left out.
-  ...(generic.filter(({ id }) => id !== 'G14') as Kind[]),
+  ...(generic.filter(({ id }) => id !== 'G14') as LieKind[]),
   ...tampering<CoinMessage, CoinState, CoinNote>(),
 ];

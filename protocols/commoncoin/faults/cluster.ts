@@ -16,7 +16,7 @@ import { behaviours } from './byzantine.ts';
 import { CoinInvariants } from './invariants.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 
-export type Create = (context: ReplicaContext) => CoinReplica;
+export type ReplicaFactory = (context: ReplicaContext) => CoinReplica;
 
 export interface Packet {
   readonly from: number;
@@ -37,7 +37,7 @@ function isPickedBy(move: Move, packet: Packet): boolean {
 }
 
 export interface Options {
-  readonly create: Create;
+  readonly create: ReplicaFactory;
   readonly coinOf: (name: CoinName) => Bit;
   readonly switches?: readonly string[];
   readonly n?: number;
@@ -53,14 +53,14 @@ export class Cluster {
   readonly #options: Options;
   readonly #checker = new CoinInvariants((id) => this.disks[this.voters.indexOf(id)] ?? new Map());
   readonly #liars = new Set<number>();
-  readonly #known: Map<number, Bit>[];
+  readonly #knownCoins: Map<number, Bit>[];
 
   constructor(options: Options) {
     this.#options = options;
     const length = options.n ?? 4;
     this.voters = Array.from({ length }, (_, i) => i.toString(16).padStart(32, '0') as ReplicaId);
     this.disks = this.voters.map(() => new Map());
-    this.#known = this.voters.map(() => new Map());
+    this.#knownCoins = this.voters.map(() => new Map());
     for (const i of this.voters.keys()) this.start(i);
   }
 
@@ -74,28 +74,28 @@ export class Cluster {
   turn(i: number, behaviour: Behaviour): void {
     const kind = behaviours.find(({ id }) => id === behaviour.what);
     if (!kind) throw new Error(`no such lie: ${behaviour.what}`);
-    const born = this.#contextOf(i);
+    const baseContext = this.#contextOf(i);
     const context = {
-      ...born,
-      another: () => this.#options.create(born),
+      ...baseContext,
+      another: () => this.#options.create(baseContext),
       durable: () => new Map(),
     };
-    this.replicas[i] = byzantine(this.#at(i), { kind, behaviour, context, viewOf: () => 0 });
+    this.replicas[i] = byzantine(this.#replicaAt(i), { kind, behaviour, context, viewOf: () => 0 });
     this.#liars.add(i);
   }
 
   propose(i: number, value: Bit): void {
-    const { instance } = this.#at(i).state.open;
+    const { instance } = this.#replicaAt(i).state.open;
     this.step(i, { type: 'operate', operation: { type: 'propose', instance, value } });
   }
 
   summary(i: number) {
-    return summarize(this.#at(i).state);
+    return summarize(this.#replicaAt(i).state);
   }
 
   /** By round: the coins for which this replica has had enough shares. */
   coinsKnownTo(i: number): ReadonlyMap<number, Bit> {
-    return this.#known[i] ?? new Map();
+    return this.#knownCoins[i] ?? new Map();
   }
 
   /** Makes these moves in order, and skips those without a message. */
@@ -104,17 +104,17 @@ export class Cluster {
   }
 
   /** Delivers the oldest packet that matches the filter. Returns whether there was one. */
-  deliver(passes: (packet: Packet, place: number) => boolean): boolean {
-    const place = this.packets.findIndex(passes);
-    if (place < 0) return false;
-    const [{ from, to, message }] = this.packets.splice(place, 1) as [Packet];
+  deliver(filter: (packet: Packet, index: number) => boolean): boolean {
+    const index = this.packets.findIndex(filter);
+    if (index < 0) return false;
+    const [{ from, to, message }] = this.packets.splice(index, 1) as [Packet];
     this.step(to, { type: 'receive', from: this.voters[from] as ReplicaId, message });
     return true;
   }
 
   /** Steps replica `i`. Its disk writes, its host's jobs and its messages to itself complete at once. */
   step(i: number, first: Event<CoinMessage>): void {
-    const replica = this.#at(i);
+    const replica = this.#replicaAt(i);
     const isHonest = !this.#liars.has(i);
     const events = [first];
     for (const event of events) {
@@ -148,12 +148,12 @@ export class Cluster {
     const self = this.voters[i] as ReplicaId;
     const { message } = effect;
     if (!this.#liars.has(i)) this.violations.push(...this.#checker.checkSent(self, effect));
-    const own: Event<CoinMessage>[] = [];
+    const ownEvents: Event<CoinMessage>[] = [];
     for (const id of effect.to) {
-      if (id === self) own.push({ type: 'receive', from: self, message });
+      if (id === self) ownEvents.push({ type: 'receive', from: self, message });
       else this.packets.push({ from: i, to: this.voters.indexOf(id), message });
     }
-    return own;
+    return ownEvents;
   }
 
   /** The event with which the host reveals a coin; none if the shares are too few. */
@@ -161,11 +161,11 @@ export class Cluster {
     const body = shares[0]?.body;
     if (!body || shares.length < sharesNeeded(this.voters.length)) return [];
     const coin = this.#options.coinOf(body);
-    this.#known[i]?.set(body.round, coin);
+    this.#knownCoins[i]?.set(body.round, coin);
     return [{ type: 'answer', answer: { type: 'coin', body, coin } }];
   }
 
-  #at(i: number): CoinReplica {
+  #replicaAt(i: number): CoinReplica {
     return this.replicas[i] as CoinReplica;
   }
 

@@ -43,7 +43,7 @@ export const coinHarness = harnessOf<CoinMessage, CoinState, CoinNote>(commonCoi
   liarsTolerated: faultsTolerated,
   // Two coins must fall right: one makes the estimates equal, one decides. In 36 rounds, that fails with a chance of
   // 37 / 2^36. With fixed coins, every third round has such a chance, and the second coin is certain.
-  phasesMax: (_, on) => (on?.includes('fixed-coins') ? 3 * 30 + 3 : 36),
+  phasesMax: (_, enabled) => (enabled?.includes('fixed-coins') ? 3 * 30 + 3 : 36),
   convergence: 'none',
   createChecker: (diskOf) => new CoinInvariants(diskOf),
   findLivelock: (create) => findLivelock((context) => create(context, quietWorld.snapshots)),

@@ -17,21 +17,22 @@ import { withoutConf } from '../setting.ts';
 import type { CoinState } from '../state.ts';
 
 /** One round of one instance, as all honest replicas together know it. */
-interface Seen {
+interface RoundRecord {
   /** The value that an honest replica has had as its only one: in its CONF, or in the union of n − f CONFs. */
-  single: Bit | null;
+  soleValue: Bit | null;
   /** `soleValue` at the moment when the first honest coin share was sent; absent before that. */
-  bound?: Bit | null;
+  boundValue?: Bit | null;
   coin: Bit | null;
 }
 
-type InRound = Pick<AgreementStatement, 'instance' | 'round'>;
-const where = ({ instance, round }: InRound): string => `round ${round} of instance ${instance}`;
+type RoundId = Pick<AgreementStatement, 'instance' | 'round'>;
+const roundLabel = ({ instance, round }: RoundId): string =>
+  `round ${round} of instance ${instance}`;
 
 export class CoinInvariants implements Checker<CoinMessage, CoinState, CoinNote> {
   readonly #instances = new InstanceInvariants({ agreement: 'CCI1', validity: 'CCI2' });
   readonly #diskOf: DiskOf;
-  readonly #rounds = new Map<string, Seen>();
+  readonly #rounds = new Map<string, RoundRecord>();
   /** The first statement that each signer has sent on each topic, to detect equivocation. */
   readonly #sent = new Map<string, AgreementStatement>();
 
@@ -40,63 +41,68 @@ export class CoinInvariants implements Checker<CoinMessage, CoinState, CoinNote>
   }
 
   check(state: CoinState, effects: readonly CoinEffect[], event: Event<CoinMessage>): Violation[] {
-    const found: Violation[] = [];
-    const add = (id: string, text: string) => found.push({ id, text: `${state.self} ${text}` });
-    this.#instances.check(state.self, effects, found);
+    const violations: Violation[] = [];
+    const fail = (id: string, text: string) =>
+      violations.push({ id, text: `${state.self} ${text}` });
+    this.#instances.check(state.self, effects, violations);
     for (const effect of effects) {
       if (effect.type === 'send' && effect.message.type === 'CONF') {
         const { body } = effect.message.statement;
-        this.#singleOut(body, body.values, add);
+        this.#checkSoleValue(body, body.values, fail);
       }
       if (effect.type !== 'note') continue;
       const { note } = effect;
       if (note.note === 'valuesFixed') {
-        this.#singleOut(note, note.values, add);
-        const { bound } = this.#seen(note);
-        const isLate = note.values.length === 1 && bound === null;
+        this.#checkSoleValue(note, note.values, fail);
+        const { boundValue } = this.#recordOf(note);
+        const isLate = note.values.length === 1 && boundValue === null;
         if (isLate && !state.switches.includes(withoutConf.name)) {
-          add('CCI5', `was led to one value in ${where(note)} after its coin could be known`);
+          fail('CCI5', `was led to one value in ${roundLabel(note)} after its coin could be known`);
         }
       }
       if (note.note === 'coinOpened') {
-        const seen = this.#seen(note);
+        const round = this.#recordOf(note);
         const name = event.type === 'answer' && coinNameIn(event.answer);
-        if (!name || where(name) !== where(note)) add('CC10', `uses an old coin in ${where(note)}`);
-        seen.coin ??= note.coin;
-        if (seen.coin !== note.coin) add('CC10', `has its own coin in ${where(note)}`);
+        if (!name || roundLabel(name) !== roundLabel(note))
+          fail('CC10', `uses an old coin in ${roundLabel(note)}`);
+        round.coin ??= note.coin;
+        if (round.coin !== note.coin) fail('CC10', `has its own coin in ${roundLabel(note)}`);
       }
     }
     if (event.type === 'receive' && event.message.type === 'BVAL') {
-      checkBvals(state, event.message.statement.body, add);
+      checkBvals(state, event.message.statement.body, fail);
     }
     if (state.agreements.size > 2 * limits.instancesKept + 1)
-      add('K11', 'keeps too many instances');
-    return found;
+      fail('K11', 'keeps too many instances');
+    return violations;
   }
 
   checkSent(self: ReplicaId, effect: CoinEffect): Violation[] {
     if (effect.type !== 'send' || effect.message.type === 'AGAIN') return [];
     const { body } = effect.message.statement;
     const topic = `${self} ${topicOf(body)}`;
-    const before = this.#sent.get(topic);
-    if (before) {
-      if (sayTheSame(before, body)) return [];
-      return [{ id: 'CCI6', text: `${self} sends two different ${body.kind} in ${where(body)}` }];
+    const previous = this.#sent.get(topic);
+    if (previous) {
+      if (sayTheSame(previous, body)) return [];
+      return [
+        { id: 'CCI6', text: `${self} sends two different ${body.kind} in ${roundLabel(body)}` },
+      ];
     }
     this.#sent.set(topic, body);
     if (body.kind === 'COIN') {
-      const seen = this.#seen(body);
-      if (seen.bound === undefined) seen.bound = seen.single;
+      const round = this.#recordOf(body);
+      if (round.boundValue === undefined) round.boundValue = round.soleValue;
     }
     // A halted or deleted instance needs no record, because the replica never votes there again.
     const disk = this.#diskOf(self);
     const record = disk.get(agreementKey(body.instance)) as
       | { readonly said: readonly AgreementStatement[]; readonly isHalted: boolean }
       | undefined;
-    const series = disk.get('series') as { readonly open: InRound } | undefined;
+    const series = disk.get('series') as { readonly open: RoundId } | undefined;
     const isDeleted = body.instance < (series?.open.instance ?? 0) - limits.instancesKept;
-    const isIt = (one: AgreementStatement) => one.kind === body.kind && one.round === body.round;
-    if (isDeleted || record?.isHalted || record?.said.some(isIt)) return [];
+    const isSameStep = (stored: AgreementStatement) =>
+      stored.kind === body.kind && stored.round === body.round;
+    if (isDeleted || record?.isHalted || record?.said.some(isSameStep)) return [];
     return [{ id: 'K2', text: `${self} sends a ${body.kind} that is not on its disk` }];
   }
 
@@ -104,42 +110,45 @@ export class CoinInvariants implements Checker<CoinMessage, CoinState, CoinNote>
 
   markByzantine(): void {}
 
-  #seen({ instance, round }: InRound): Seen {
+  #recordOf({ instance, round }: RoundId): RoundRecord {
     const key = `${instance} ${round}`;
-    const seen = this.#rounds.get(key) ?? { single: null, coin: null };
+    const seen = this.#rounds.get(key) ?? { soleValue: null, coin: null };
     this.#rounds.set(key, seen);
     return seen;
   }
 
   /** In one round, all honest replicas that have only one value have the same one (CCI4). */
-  #singleOut(at: InRound, [value, other]: readonly Bit[], add: Add): void {
+  #checkSoleValue(id: RoundId, [value, other]: readonly Bit[], fail: Fail): void {
     if (value === undefined || other !== undefined) return;
-    const seen = this.#seen(at);
-    seen.single ??= value;
-    if (seen.single !== value) add('CCI4', `singles out a second value in ${where(at)}`);
+    const round = this.#recordOf(id);
+    round.soleValue ??= value;
+    if (round.soleValue !== value) fail('CCI4', `singles out a second value in ${roundLabel(id)}`);
   }
 }
 
-type Add = (id: string, text: string) => void;
+type Fail = (id: string, text: string) => void;
 
 /**
  * Checks that a replica accepts a value only with 2f + 1 BVALs, and relays it at f + 1. So once all messages have
  * arrived, all honest replicas have accepted the same values (CCI3).
  */
-function checkBvals({ agreements, voters }: CoinState, at: InRound, add: Add): void {
-  const agreement = agreements.get(at.instance);
-  const round = agreement?.rounds.get(at.round);
+function checkBvals({ agreements, voters }: CoinState, id: RoundId, fail: Fail): void {
+  const agreement = agreements.get(id.instance);
+  const round = agreement?.rounds.get(id.round);
   if (!agreement || !round || agreement.isHalted) return;
   const f = faultsTolerated(voters.length);
   for (const value of [0, 1] as const) {
     const { size } = round.bvals[value];
     if (round.bin.includes(value) && size <= 2 * f) {
-      add('CCI3', `accepts ${value} in ${where(at)}, but the others may never do so`);
+      fail('CCI3', `accepts ${value} in ${roundLabel(id)}, but the others may never do so`);
     }
-    const isSaid = (body: AgreementStatement) =>
-      body.kind === 'BVAL' && body.round === at.round && body.value === value;
-    if (size > f && at.round <= agreement.round && !agreement.said.some(isSaid)) {
-      add('CCI3', `does not pass ${value} on in ${where(at)}, so the others may never accept it`);
+    const isOwnBval = (body: AgreementStatement) =>
+      body.kind === 'BVAL' && body.round === id.round && body.value === value;
+    if (size > f && id.round <= agreement.round && !agreement.said.some(isOwnBval)) {
+      fail(
+        'CCI3',
+        `does not pass ${value} on in ${roundLabel(id)}, so the others may never accept it`,
+      );
     }
   }
 }

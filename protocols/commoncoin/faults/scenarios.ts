@@ -2,13 +2,13 @@
 import type { Scenario, Stop } from '#protocols/shared/checking/scenario.ts';
 import { aloneWithTea, attack, falseShare, partTicks } from './schedules.ts';
 
-const after = (parts: number, title: string, text: string): Stop => ({
+const captionAfter = (parts: number, title: string, text: string): Stop => ({
   at: parts * partTicks,
   title,
   text,
 });
 
-const onlyTea = after(
+const onlyTea = captionAfter(
   1,
   'Only tea',
   'Ana, Ben and Eva have heard only of tea so far. Ana has three CONF messages for tea alone. Can she decide tea?',
@@ -27,22 +27,22 @@ export const scenarios: readonly Scenario[] = [
         title: 'Without CONF',
         bug: 'no-conf',
         stops: [
-          after(
+          captionAfter(
             1,
             'Ida looks',
             'Ida has led Ana and Ben to both values, so they give their shares and take the coin: soup. Now Ida knows it too, and Eva has not voted yet.',
           ),
-          after(
+          captionAfter(
             2,
             'Ida pushes',
             'Ida lets Eva hear only of tea. Eva is left with tea alone and keeps it, against the coin. Again two want one value, and one wants the other.',
           ),
-          after(
+          captionAfter(
             6,
             'Again',
             'The coin of round 2 shows tea, so Ida pushes Eva to soup. Every honest message has arrived, and nobody has decided.',
           ),
-          after(
+          captionAfter(
             12,
             'For ever',
             'Round 5 begins exactly as round 1 did. Ida can repeat this whatever the coins show, so the replicas never decide. Now switch to “With CONF”.',
@@ -53,22 +53,22 @@ export const scenarios: readonly Scenario[] = [
         title: 'With CONF',
         bug: null,
         stops: [
-          after(
+          captionAfter(
             1,
             'Ida looks',
             'Ana and Ben give their shares only after three CONF messages, and all three name both values. So nobody can be left with one value any more. Ida sees soup, but too late.',
           ),
-          after(
+          captionAfter(
             2,
             'Ida pushes',
             'Ida lets Eva hear only of tea. But Eva needs three CONF messages, and those of Ana and Ben name soup too. So she waits.',
           ),
-          after(
+          captionAfter(
             3,
             'All equal',
             'Eva has both values too, and takes the coin. All three want soup, and Ida cannot split them again.',
           ),
-          after(
+          captionAfter(
             9,
             'Decided',
             'The coin of round 2 showed tea, so they kept soup and went on. The coin of round 3 shows soup: all three decide it.',
@@ -89,12 +89,12 @@ export const scenarios: readonly Scenario[] = [
         bug: 'decides-without-coin',
         stops: [
           onlyTea,
-          after(
+          captionAfter(
             2,
             'The coin',
             'Ana decides tea. But the others have counted Ida’s CONF with both values, so they take the coin: soup.',
           ),
-          after(
+          captionAfter(
             3,
             'Two decisions',
             'Ana is cut off. The other three all want soup, and decide it.',
@@ -106,12 +106,12 @@ export const scenarios: readonly Scenario[] = [
         bug: null,
         stops: [
           onlyTea,
-          after(
+          captionAfter(
             2,
             'The coin',
             'The others have counted Ida’s CONF with both values, so they take the coin: soup. Ana keeps tea, but does not decide it.',
           ),
-          after(
+          captionAfter(
             3,
             'One decision',
             'Ana is cut off. The other three decide soup. Ana has decided nothing, so she can still follow them.',
@@ -131,17 +131,17 @@ export const scenarios: readonly Scenario[] = [
         title: '',
         bug: null,
         stops: [
-          after(
+          captionAfter(
             1,
             'Four shares',
             'All have sent their shares, but none has arrived. Each replica has only its own, and one share opens nothing.',
           ),
-          after(
+          captionAfter(
             2,
             'No signature',
             'Ana combines her share with Ida’s, and gets no valid signature. So she checks both. Ida has signed her false share, which convicts her.',
           ),
-          after(
+          captionAfter(
             3,
             'Open',
             'Ana takes Ben’s share instead. Any two true shares give the same coin. It shows soup, so all decide soup.',

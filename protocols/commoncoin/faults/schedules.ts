@@ -7,7 +7,14 @@ import {
   type ScriptWorld,
 } from '#protocols/shared/checking/schedule.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
-import { afterTheCoin, beforeTheCoin, inputs, movesIn, plot, theRest } from './attack.ts';
+import {
+  movesAfterCoin,
+  movesBeforeCoin,
+  inputs,
+  movesIn,
+  attackBehaviour,
+  remainingMoves,
+} from './attack.ts';
 import type { Move } from './cluster.ts';
 import { coinLie } from './lie-ids.ts';
 
@@ -30,8 +37,8 @@ const ida = 3;
 export const partTicks = 4_000;
 const pick = (move: Move): ScriptAction => ({ type: 'pick', ...move, fate: 'deliver' });
 const oneByOne = (moves: readonly Move[]) => moves.map((move) => [pick(move)]);
-const inWaves = (round: number) => theRest(round).map((wave) => wave.map(pick));
-const proposing = (values: readonly Bit[]): ScriptAction[] =>
+const inWaves = (round: number) => remainingMoves(round).map((wave) => wave.map(pick));
+const proposeAll = (values: readonly Bit[]): ScriptAction[] =>
   values.map((value, machine) => ({ type: 'propose', machine, value }));
 
 /** @param parts each is a list of moments, each moment a list of actions */
@@ -41,8 +48,10 @@ function scriptOf(
   parts: readonly ScriptAction[][][],
 ): Script {
   const steps = parts.flatMap((moments, part) => {
-    const apart = Math.floor(partTicks / (moments.length + 1));
-    return moments.flatMap((actions, i) => stepsAt(part * partTicks + (i + 1) * apart, ...actions));
+    const spacing = Math.floor(partTicks / (moments.length + 1));
+    return moments.flatMap((actions, i) =>
+      stepsAt(part * partTicks + (i + 1) * spacing, ...actions),
+    );
   });
   const start = stepsAt(0, { type: 'freeze' }, ...first);
   const until = parts.length * partTicks;
@@ -52,23 +61,27 @@ function scriptOf(
 /** The attack on the coin as a script, with the same deliveries as the adversary of `attack.ts` makes (CCS1). */
 export const attack = scriptOf(
   'The attack on the coin: look first, then push the other value',
-  [{ type: 'turn', machine: ida, behaviour: plot }, ...proposing(inputs)],
+  [{ type: 'turn', machine: ida, behaviour: attackBehaviour }, ...proposeAll(inputs)],
   coins.flatMap((coin, i) => [
-    oneByOne(beforeTheCoin(i + 1, coins[i - 1] ?? 0)),
-    oneByOne(afterTheCoin(i + 1, coin)),
+    oneByOne(movesBeforeCoin(i + 1, coins[i - 1] ?? 0)),
+    oneByOne(movesAfterCoin(i + 1, coin)),
     inWaves(i + 1),
   ]),
 );
 
 const move = movesIn(1);
-const to = (receiver: number, kind: string, senders: readonly number[], value?: Bit): Move[] =>
-  senders.map((sender) => move(sender, receiver, kind, value));
-const among = (all: readonly number[], kind: string, value?: Bit): Move[] =>
+const deliverTo = (
+  receiver: number,
+  kind: string,
+  senders: readonly number[],
+  value?: Bit,
+): Move[] => senders.map((sender) => move(sender, receiver, kind, value));
+const exchange = (all: readonly number[], kind: string, value?: Bit): Move[] =>
   all.flatMap((receiver) =>
-    to(
+    deliverTo(
       receiver,
       kind,
-      all.filter((one) => one !== receiver),
+      all.filter((sender) => sender !== receiver),
       value,
     ),
   );
@@ -76,24 +89,24 @@ const among = (all: readonly number[], kind: string, value?: Bit): Move[] =>
 /** Ana and Ben want tea, Eva and Ida soup. Ana ends the round with tea alone, the others with both values. */
 export const onlyAnaHasTea: readonly Move[][] = [
   [
-    ...among([eva, ben, ana], 'BVAL', 0),
-    ...among([ana, ben, eva], 'AUX'),
-    ...to(ana, 'CONF', [ben, eva]),
+    ...exchange([eva, ben, ana], 'BVAL', 0),
+    ...exchange([ana, ben, eva], 'AUX'),
+    ...deliverTo(ana, 'CONF', [ben, eva]),
   ],
   [
-    ...among([ben, eva, ida], 'BVAL', 1),
-    ...to(ida, 'BVAL', [ben, eva], 0),
-    ...to(ida, 'AUX', [ben, eva]),
-    ...among([ben, eva, ida], 'CONF'),
-    ...to(ana, 'COIN', [ben]),
-    ...among([ben, eva, ida], 'COIN'),
+    ...exchange([ben, eva, ida], 'BVAL', 1),
+    ...deliverTo(ida, 'BVAL', [ben, eva], 0),
+    ...deliverTo(ida, 'AUX', [ben, eva]),
+    ...exchange([ben, eva, ida], 'CONF'),
+    ...deliverTo(ana, 'COIN', [ben]),
+    ...exchange([ben, eva, ida], 'COIN'),
   ],
 ];
 
 /** Nobody lies, and the coin shows soup. */
 export const aloneWithTea = scriptOf(
   'Only tea is left: why not decide it?',
-  proposing([0, 0, 1, 1]),
+  proposeAll([0, 0, 1, 1]),
   [
     ...onlyAnaHasTea.map(oneByOne),
     [[{ type: 'cut', from: [ana], to: [ben, eva, ida], bothWays: true }, { type: 'unfreeze' }]],
@@ -109,11 +122,11 @@ export const falseShare = scriptOf(
       machine: ida,
       behaviour: { what: coinLie.falseShare, to: null, with: [], when: null },
     },
-    ...proposing([1, 1, 1, 1]),
+    ...proposeAll([1, 1, 1, 1]),
   ],
   [
-    ['BVAL', 'AUX', 'CONF'].map((kind) => among([ana, ben, eva, ida], kind).map(pick)),
-    oneByOne(to(ana, 'COIN', [ida])),
-    [to(ana, 'COIN', [ben]).map(pick), [{ type: 'unfreeze' }]],
+    ['BVAL', 'AUX', 'CONF'].map((kind) => exchange([ana, ben, eva, ida], kind).map(pick)),
+    oneByOne(deliverTo(ana, 'COIN', [ida])),
+    [deliverTo(ana, 'COIN', [ben]).map(pick), [{ type: 'unfreeze' }]],
   ],
 );

@@ -6,15 +6,15 @@ import type { OrderMessage } from '../messages.ts';
 import { createReplica } from '../replica.ts';
 import { attack, commander, majority, retreat, rules, type Rules } from '../rules.ts';
 import type { GeneralsState } from '../state.ts';
-import { ana, attackWith, ben, eva, ida, leo, lie, slow } from './schedules.ts';
+import { ana, attackWith, ben, eva, ida, leo, lie, delayLink } from './schedules.ts';
 import { generalsLie } from './lie-ids.ts';
 
 type GeneralsBug = Bug<OrderMessage, GeneralsState, GeneralsNote>;
 
 interface Mistake extends Pick<GeneralsBug, 'name' | 'title' | 'seenIn' | 'switches'> {
-  readonly replaced: Partial<Rules>;
+  readonly overrides: Partial<Rules>;
   /** The size of a cluster, and the lies that show the mistake there. Only a liar's links are slow. */
-  readonly shownBy: readonly [number, ...ScriptAction[]];
+  readonly trigger: readonly [number, ...ScriptAction[]];
 }
 
 export const mistakes: readonly Mistake[] = [
@@ -22,50 +22,56 @@ export const mistakes: readonly Mistake[] = [
     name: 'silence-repeats',
     title: 'Silence counts as the order that was heard last',
     seenIn: 'BG3',
-    replaced: {
+    overrides: {
       orderOn: (path, heard) =>
-        heard.find((one) => one.path === path)?.order ??
+        heard.find((entry) => entry.path === path)?.order ??
         heard.findLast(({ order }) => order !== null)?.order ??
         retreat,
     },
-    shownBy: [
+    trigger: [
       5,
       lie(ana, generalsLie.equivocate, { to: [leo] }),
       lie(ana, generalsLie.sendToSome, { to: [ida] }),
-      slow(ana, leo, 750),
+      delayLink(ana, leo, 750),
     ],
   },
   {
     name: 'own-copy-left-out',
     title: 'A lieutenant counts only the reports of the others',
     seenIn: 'BG4',
-    replaced: { majority: (_, [first = retreat, ...rest], place) => majority(first, rest, place) },
-    shownBy: [4, lie(ben, generalsLie.relayOpposite)],
+    overrides: {
+      majority: (_, [first = retreat, ...rest], general) => majority(first, rest, general),
+    },
+    trigger: [4, lie(ben, generalsLie.relayOpposite)],
   },
   {
     name: 'tie-attacks',
     title: 'One lieutenant attacks on a tie',
     seenIn: 'BG4',
-    replaced: {
-      majority: (own, others, place) =>
-        majority(own, place.self === 1 && others.length % 2 ? [...others, attack] : others, place),
+    overrides: {
+      majority: (own, others, general) =>
+        majority(
+          own,
+          general.self === 1 && others.length % 2 ? [...others, attack] : others,
+          general,
+        ),
     },
-    shownBy: [5, lie(ana, generalsLie.equivocate)],
+    trigger: [5, lie(ana, generalsLie.equivocate)],
   },
   {
     name: 'no-reports',
     title: 'A lieutenant obeys without asking the others',
     seenIn: 'OM(0), §3',
-    replaced: { depthFor: () => 0 },
-    shownBy: [4, lie(ana, generalsLie.equivocate)],
+    overrides: { relayDepthFor: () => 0 },
+    trigger: [4, lie(ana, generalsLie.equivocate)],
   },
   {
     name: 'two-rounds-only',
     title: 'The generals expect two liars, but stop after two rounds',
     seenIn: 'BG8',
     switches: ['two-liars'],
-    replaced: { depthFor: () => 1 },
-    shownBy: [
+    overrides: { relayDepthFor: () => 1 },
+    trigger: [
       7,
       lie(ana, generalsLie.collude, { to: [2, 3] }),
       lie(ben, generalsLie.collude, { to: [2, 3] }),
@@ -76,62 +82,62 @@ export const mistakes: readonly Mistake[] = [
     title: 'A signed order counts without the signature of the commander',
     seenIn: 'BG5',
     switches: ['signed'],
-    replaced: {
-      isPath: (path, sender, place) =>
-        rules.isPath(path.startsWith(`${commander}`) ? path : commander + path, sender, place),
+    overrides: {
+      isPath: (path, sender, general) =>
+        rules.isPath(path.startsWith(`${commander}`) ? path : commander + path, sender, general),
     },
-    shownBy: [3, lie(ben, generalsLie.inventOrder)],
+    trigger: [3, lie(ben, generalsLie.inventOrder)],
   },
   {
     name: 'passes-on-again',
     title: 'A lieutenant passes on a signed order that it knows already',
     seenIn: 'BG5',
     switches: ['signed', 'two-liars'],
-    replaced: { isNews: () => true },
-    shownBy: [4],
+    overrides: { isNewOrder: () => true },
+    trigger: [4],
   },
   {
     name: 'short-chain-late',
     title: 'An order with one signature counts in the last round too',
     seenIn: 'BG5',
     switches: ['signed'],
-    replaced: { isInTime: () => true },
-    shownBy: [3, lie(ana, generalsLie.equivocate, { to: [ben] }), slow(ana, ben, 2_150)],
+    overrides: { isInTime: () => true },
+    trigger: [3, lie(ana, generalsLie.equivocate, { to: [ben] }), delayLink(ana, ben, 2_150)],
   },
   {
     name: 'one-witness',
     title: 'The word of one lieutenant starts the clock',
     seenIn: 'BG7',
-    replaced: { witnessesNeeded: () => 1 },
-    shownBy: [4, lie(ben, generalsLie.sendEarly, { to: [eva, ida] })],
+    overrides: { witnessesNeeded: () => 1 },
+    trigger: [4, lie(ben, generalsLie.sendEarly, { to: [eva, ida] })],
   },
   {
     name: 'clock-starts-alone',
     title: 'A lieutenant times round 2 before the others have begun',
     seenIn: 'BG7',
-    replaced: { speakersNeeded: () => 0 },
-    shownBy: [
+    overrides: { sendersNeeded: () => 0 },
+    trigger: [
       4,
       lie(ana, generalsLie.staySilent, { to: [] }),
-      slow(ana, eva, 3_000),
-      slow(ana, ida, 3_000),
+      delayLink(ana, eva, 3_000),
+      delayLink(ana, ida, 3_000),
     ],
   },
   {
     name: 'begins-every-order',
     title: 'A lieutenant begins every order of the commander, and forgets the lowest of 16',
     seenIn: 'Synod itself, before BG9',
-    replaced: { shareOf: () => Infinity, instancesKept: () => 16 },
-    shownBy: [4, lie(ana, generalsLie.floodOrders, { to: [ida] })],
+    overrides: { quotaOf: () => Infinity, instancesKept: () => 16 },
+    trigger: [4, lie(ana, generalsLie.floodOrders, { to: [ida] })],
   },
 ];
 
-export const bugs = mistakes.map(({ replaced, shownBy, ...mistake }): GeneralsBug => {
-  const [nodes, ...lies] = shownBy;
+export const bugs = mistakes.map(({ overrides, trigger, ...mistake }): GeneralsBug => {
+  const [nodes, ...lies] = trigger;
   return {
     ...mistake,
     breaks: 'safety',
     scripts: [attackWith(mistake.title, nodes, [...(mistake.switches ?? [])], lies)],
-    create: (context) => createReplica(context, { ...rules, ...replaced }),
+    create: (context) => createReplica(context, { ...rules, ...overrides }),
   };
 });

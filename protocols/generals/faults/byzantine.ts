@@ -27,100 +27,100 @@ import { roundTicks } from '../setting.ts';
 import type { GeneralsState } from '../state.ts';
 import { generalsLie } from './lie-ids.ts';
 
-type Kind = BehaviourKind<OrderMessage, GeneralsState, GeneralsNote>;
+type LieKind = BehaviourKind<OrderMessage, GeneralsState, GeneralsNote>;
 type Effects = Effect<OrderMessage, GeneralsNote>[];
 
 /** A copy of `message` with changed fields. That invalidates the signatures of the other generals. */
-function changed(
+function withFields(
   message: OrderMessage,
   self: ReplicaId,
   fields: Partial<Pick<OrderMessage, 'instance' | 'order'>>,
 ): OrderMessage {
-  const chain = message.chain.map((one) => {
-    const body = { ...one.body, ...fields };
-    return one.signer === self ? toBeSigned(self, body) : { ...one, body };
+  const chain = message.chain.map((statement) => {
+    const body = { ...statement.body, ...fields };
+    return statement.signer === self ? toBeSigned(self, body) : { ...statement, body };
   });
   return { ...message, ...fields, chain };
 }
 
-const opposite = (message: OrderMessage, self: ReplicaId): OrderMessage =>
-  changed(message, self, { order: otherThan(message.order) });
+const oppositeOrder = (message: OrderMessage, self: ReplicaId): OrderMessage =>
+  withFields(message, self, { order: otherThan(message.order) });
 
-const outcome = (within: string) => (room: LiarsRoom) =>
+const forecastOf = (ifTolerated: string) => (room: LiarsRoom) =>
   room.liars <= room.f
-    ? within
+    ? ifTolerated
     : 'These generals are too few for so many liars: honest ones may act differently, disobey, or never decide.';
 
-const twoOrders: Kind['begin'] = (behaviour, liar) => {
+const twoOrders: LieKind['begin'] = (behaviour, liar) => {
   const victims = halfOf(behaviour, liar);
   const accomplices = accomplicesOf(behaviour, liar);
   return editSends(liar.voters, (message, to) => {
     if (message.path.length > 1) return send(to, message);
     const [first, second] = audiences(to, victims, accomplices);
-    return [...send(first, message), ...send(second, opposite(message, liar.self))] as Effects;
+    return [...send(first, message), ...send(second, oppositeOrder(message, liar.self))] as Effects;
   });
 };
 
 /** Two traitors collude, so that only their victims get the opposite order (scenarios BGS5 and BGS8). */
-const together: Kind['begin'] = (behaviour, liar) => {
+const collude: LieKind['begin'] = (behaviour, liar) => {
   const { self, voters, state } = liar;
   const victims = halfOf(behaviour, liar);
   const accomplices = accomplicesOf(behaviour, liar);
-  if (state.place.self === commander) {
+  if (state.general.self === commander) {
     return editSends(voters, (message, to) => {
       const second = state.isSigned ? accomplices : victims;
       const first = to.filter((id) => state.isSigned || !victims.includes(id));
-      return [...send(first, message), ...send(second, opposite(message, self))] as Effects;
+      return [...send(first, message), ...send(second, oppositeOrder(message, self))] as Effects;
     });
   }
   return editSends(voters, (message, to) => {
-    const [others, some] = audiences(to, victims, []);
+    const [others, targets] = audiences(to, victims, []);
     if (!state.isSigned) {
-      return [...send(others, message), ...send(some, opposite(message, self))] as Effects;
+      return [...send(others, message), ...send(targets, oppositeOrder(message, self))] as Effects;
     }
     const known = state.instances.find(({ number }) => number === message.instance)?.heard;
-    return send(known?.[0]?.order === message.order ? to : some, message);
+    return send(known?.[0]?.order === message.order ? to : targets, message);
   });
 };
 
 /** The generals that get no message: the chosen victims, or else the last m lieutenants, whom the others outvote. */
-function ignoredBy(
+function omittedReceivers(
   behaviour: Behaviour,
   liar: LiarContext<OrderMessage, GeneralsState, GeneralsNote>,
 ): ReplicaId[] {
   const victims = victimsOf(behaviour, liar);
-  const { n, m } = liar.state.place;
+  const { n, m } = liar.state.general;
   return behaviour.to === null ? victims.slice(-Math.min(m, n - 2)) : victims;
 }
 
-const furtherOrders = 20;
+const floodSize = 20;
 
 const lateTimer = 'byzantine late';
 
 /** Delays each message to the victims by a random time, up to m + 2 rounds. */
-const late: Kind['begin'] = (behaviour, liar) => {
+const sendLate: LieKind['begin'] = (behaviour, liar) => {
   const round = roundTicks(liar.state);
-  const held = new Map<string, Effects>();
+  const delayed = new Map<string, Effects>();
   let count = 0;
   const edit = editSends<OrderMessage, GeneralsNote>(halfOf(behaviour, liar), (message, to) => {
     const timer = `${lateTimer} ${count++ % 64}`;
-    held.set(timer, send(to, message));
-    const ticksMax = (liar.state.place.m + 2) * round;
+    delayed.set(timer, send(to, message));
+    const ticksMax = (liar.state.general.m + 2) * round;
     return [{ type: 'setTimer', timer, ticksMin: 1, ticksMax }];
   });
   return (event, step) => {
-    const due = event.type === 'timeout' ? held.get(event.timer) : undefined;
+    const due = event.type === 'timeout' ? delayed.get(event.timer) : undefined;
     return due ?? edit(event, step);
   };
 };
 
-const own: readonly Kind[] = [
+const ownLies: readonly LieKind[] = [
   {
     id: generalsLie.equivocate,
     title: 'As the commander, order some to attack and others to retreat',
     waitsFor: 'leading',
     isForHalf: true,
-    forecast: outcome('The lieutenants compare what they were told, and all do the same.'),
+    forecast: forecastOf('The lieutenants compare what they were told, and all do the same.'),
     convictedBy: ['E1'],
     begin: twoOrders,
   },
@@ -128,13 +128,13 @@ const own: readonly Kind[] = [
     id: generalsLie.relayOpposite,
     title: 'As a lieutenant, report the opposite of what you were told',
     waitsFor: 'following',
-    forecast: outcome(
+    forecast: forecastOf(
       'The honest reports outweigh an oral lie. A signed one is refused as forged.',
     ),
     convictedBy: [],
     begin: (behaviour, liar) =>
       editSends(victimsOf(behaviour, liar), (message, to) =>
-        send(to, message.path.length > 1 ? opposite(message, liar.self) : message),
+        send(to, message.path.length > 1 ? oppositeOrder(message, liar.self) : message),
       ),
   },
   {
@@ -142,17 +142,17 @@ const own: readonly Kind[] = [
     title: 'Speak only to some',
     waitsFor: 'command',
     forecast: (room) =>
-      outcome(
+      forecastOf(
         `Those you mark hear nothing from you. The lieutenants compare what they were told, and all do the same. But as the commander you must reach ${room.f + 1} lieutenants who pass it on, or one with signed orders. Otherwise nobody decides.`,
       )(room),
     convictedBy: [],
-    begin: (behaviour, liar) => editSends(ignoredBy(behaviour, liar), () => []),
+    begin: (behaviour, liar) => editSends(omittedReceivers(behaviour, liar), () => []),
   },
   {
     id: generalsLie.staySilent,
     title: 'Say nothing',
     waitsFor: 'command',
-    forecast: outcome(
+    forecast: forecastOf(
       'A silent lieutenant changes nothing. If the commander is silent to all, nobody begins.',
     ),
     convictedBy: [],
@@ -162,21 +162,21 @@ const own: readonly Kind[] = [
     id: generalsLie.collude,
     title: 'With an accomplice, lead some to the other order',
     waitsFor: 'command',
-    forecast: outcome('The honest generals have enough rounds to compare. All do the same.'),
+    forecast: forecastOf('The honest generals have enough rounds to compare. All do the same.'),
     convictedBy: ['E1'],
-    begin: together,
+    begin: collude,
   },
   {
     id: generalsLie.sendEarly,
     title: 'Speak of the next order before it is given',
     waitsFor: 'command',
-    forecast: outcome(
+    forecast: forecastOf(
       'One lieutenant cannot start the clocks of the others. The commander can: then all carry out that order early, or none does.',
     ),
     convictedBy: ['E1'],
     begin: (behaviour, liar) =>
       editSends(halfOf(behaviour, liar), (message, to) => {
-        const next = changed(message, liar.self, { instance: message.instance + 1 });
+        const next = withFields(message, liar.self, { instance: message.instance + 1 });
         return [...send(to, message), ...send(to, next)] as Effects;
       }),
   },
@@ -184,9 +184,9 @@ const own: readonly Kind[] = [
     id: generalsLie.sendLate,
     title: 'Tell some only later',
     waitsFor: 'command',
-    forecast: outcome('What comes after its round counts as silence. All still do the same.'),
+    forecast: forecastOf('What comes after its round counts as silence. All still do the same.'),
     convictedBy: [],
-    begin: late,
+    begin: sendLate,
   },
   {
     id: generalsLie.inventOrder,
@@ -197,36 +197,36 @@ const own: readonly Kind[] = [
     begin: (behaviour, { self, state, voters }) =>
       editSends(victimsOf(behaviour, { self, voters }), (message, to) => {
         if (message.path.length === 1) return send(to, message);
-        const { instance, order } = opposite(message, self);
+        const { instance, order } = oppositeOrder(message, self);
         const statement = toBeSigned(self, { kind: 'ORDER', instance, order, before: [] } as const);
         const chain = state.isSigned ? [statement] : [];
-        return send(to, { ...message, order, path: [state.place.self], chain });
+        return send(to, { ...message, order, path: [state.general.self], chain });
       }),
   },
   {
     id: generalsLie.floodOrders,
-    title: `As the commander, first give some the next ${furtherOrders} orders`,
+    title: `As the commander, first give some the next ${floodSize} orders`,
     waitsFor: 'leading',
-    forecast: outcome(
+    forecast: forecastOf(
       'A lieutenant begins only a few orders on your word alone. Each order is carried out by all, or by none.',
     ),
     convictedBy: ['E1'],
     begin: (behaviour, liar) =>
       editSends(halfOf(behaviour, liar).slice(0, behaviour.to?.length ?? 1), (message, to) => {
         if (message.path.length > 1) return send(to, message);
-        const further = Array.from({ length: furtherOrders }, (_, i) =>
-          changed(message, liar.self, { instance: message.instance + 1 + i }),
+        const flood = Array.from({ length: floodSize }, (_, i) =>
+          withFields(message, liar.self, { instance: message.instance + 1 + i }),
         );
-        return [...further, message].flatMap((one): Effects => send(to, one));
+        return [...flood, message].flatMap((order): Effects => send(to, order));
       }),
   },
 ];
 
-const general = [...silence, ...pace].filter(({ id }) => ['G4', 'G15', 'G18'].includes(id));
+const genericLies = [...silence, ...pace].filter(({ id }) => ['G4', 'G15', 'G18'].includes(id));
 
-export const cards = own.map(({ id }) => id);
+export const cards = ownLies.map(({ id }) => id);
 export const behaviours = [
-  ...own,
-  ...(general as readonly unknown[] as readonly Kind[]),
+  ...ownLies,
+  ...(genericLies as readonly unknown[] as readonly LieKind[]),
   ...tampering<OrderMessage, GeneralsState, GeneralsNote>(),
 ];

@@ -2,7 +2,7 @@
 import { harnessOf } from '#protocols/shared/checking/harness.ts';
 import { milestoneOf } from '#protocols/shared/instances/faults.ts';
 import { generals } from '../protocol.ts';
-import { tolerated } from '../setting.ts';
+import { traitorsTolerated } from '../setting.ts';
 import { bugs } from './bugs.ts';
 import { behaviours, cards } from './byzantine.ts';
 import { deepStates } from './deep-states.ts';
@@ -25,7 +25,7 @@ export const generalsHarness = harnessOf(generals, {
     [generalsLie.equivocate, generalsLie.sendLate],
     [generalsLie.equivocate, generalsLie.relayOpposite, generalsLie.sendToSome],
   ],
-  liarsTolerated: tolerated,
+  liarsTolerated: traitorsTolerated,
   convergence: 'none',
   createChecker: (diskOf) => new GeneralsInvariants(diskOf),
 });

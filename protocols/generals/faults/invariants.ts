@@ -7,11 +7,11 @@ import { wordFor, type GeneralsNote } from '../events.ts';
 import type { OrderMessage } from '../messages.ts';
 import { commander, valueOf, type Order, type General } from '../rules.ts';
 import type { GeneralsState, Instance } from '../state.ts';
-import { Endings } from './endings.ts';
+import { TerminationChecker } from './termination.ts';
 
 type Effects = readonly Effect<OrderMessage, GeneralsNote>[];
 
-interface Decided {
+interface DecisionRecord {
   readonly by: ReplicaId;
   readonly instance: Instance;
 }
@@ -21,10 +21,10 @@ export class GeneralsInvariants implements Checker<OrderMessage, GeneralsState, 
   readonly #faulty = new Set<ReplicaId>();
   /** By instance: the commander's order, and the decisions of lieutenants. */
   readonly #orders = new Map<number, Order>();
-  readonly #decided = new Map<number, Decided[]>();
+  readonly #decided = new Map<number, DecisionRecord[]>();
   /** One key for each sent order: its sender, its instance, and its path or value. */
   readonly #sent = new Set<string>();
-  readonly #endings = new Endings(this.#faulty);
+  readonly #termination = new TerminationChecker(this.#faulty);
 
   constructor(diskOf: DiskOf) {
     this.#diskOf = diskOf;
@@ -35,15 +35,15 @@ export class GeneralsInvariants implements Checker<OrderMessage, GeneralsState, 
     if (event.type === 'wake') this.#faulty.add(self);
     if (this.#faulty.has(self)) return;
     for (const effect of effects) {
-      if (effect.type === 'send') yield* this.#checkOnce(state, effect.message);
+      if (effect.type === 'send') yield* this.#checkRelayedOnce(state, effect.message);
       if (effect.type !== 'note') continue;
       const { note } = effect;
       if (note.note === 'inputTaken') this.#orders.set(note.instance, note.value);
-      if (note.note !== 'instanceDecided' || state.place.self === commander) continue;
+      if (note.note !== 'instanceDecided' || state.general.self === commander) continue;
       const instance = instances.find(({ number }) => number === note.instance) as Instance;
       yield* this.#checkDecision(state, instance);
     }
-    yield* this.#endings.check(state, effects, event);
+    yield* this.#termination.check(state, effects, event);
   }
 
   /** An order is on the disk before it is relayed (K2). */
@@ -53,8 +53,8 @@ export class GeneralsInvariants implements Checker<OrderMessage, GeneralsState, 
     const disk = this.#diskOf(self);
     // The same write may also have forgotten the instance.
     if (instance <= ((disk.get('forgotten') as number | undefined) ?? 0)) return;
-    const kept = disk.get(keyOf(instance)) as Instance | undefined;
-    if (kept?.heard.some((one) => one.path === path.slice(0, -1).join(''))) return;
+    const stored = disk.get(keyOf(instance)) as Instance | undefined;
+    if (stored?.heard.some((entry) => entry.path === path.slice(0, -1).join(''))) return;
     yield { id: 'K2', text: `${self} passes on an order that is not on its disk` };
   }
 
@@ -67,7 +67,7 @@ export class GeneralsInvariants implements Checker<OrderMessage, GeneralsState, 
   }
 
   /** A lieutenant relays each oral path once, and each signed order (BGI4). */
-  *#checkOnce({ self, isSigned }: GeneralsState, { instance, path, order }: OrderMessage) {
+  *#checkRelayedOnce({ self, isSigned }: GeneralsState, { instance, path, order }: OrderMessage) {
     const key = `${self} ${instance} ${isSigned ? order : path.join('')}`;
     if (this.#sent.has(key)) yield { id: 'BGI4', text: `${self} passes on an order twice` };
     this.#sent.add(key);
@@ -76,24 +76,24 @@ export class GeneralsInvariants implements Checker<OrderMessage, GeneralsState, 
   *#checkDecision(state: GeneralsState, instance: Instance): Iterable<Violation> {
     const { self, voters, isSigned } = state;
     const { number } = instance;
-    const does = (who: ReplicaId, { decision }: Instance) =>
+    const describe = (who: ReplicaId, { decision }: Instance) =>
       `${who} decided ${wordFor(decision as Order)}`;
     const others = (this.#decided.get(number) ?? []).filter(({ by }) => !this.#faulty.has(by));
     this.#decided.set(number, [...others, { by: self, instance }]);
-    const first = voters[commander] as ReplicaId;
+    const commanderId = voters[commander] as ReplicaId;
     const ordered = this.#orders.get(number);
-    if (!this.#faulty.has(first) && ordered !== instance.decision) {
+    if (!this.#faulty.has(commanderId) && ordered !== instance.decision) {
       const order = ordered === undefined ? 'nothing' : wordFor(ordered);
       yield {
         id: 'BGI2',
-        text: `${does(self, instance)}, but the honest ${first} ordered ${order}`,
+        text: `${describe(self, instance)}, but the honest ${commanderId} ordered ${order}`,
       };
     }
     for (const other of others) {
       if (other.instance.decision !== instance.decision) {
         yield {
           id: 'BGI1',
-          text: `${does(self, instance)}, but ${does(other.by, other.instance)}`,
+          text: `${describe(self, instance)}, but ${describe(other.by, other.instance)}`,
         };
       } else if (isSigned && ordersIn(other.instance) !== ordersIn(instance)) {
         yield { id: 'BGI5', text: `${self} and ${other.by} know different signed orders` };
@@ -102,12 +102,16 @@ export class GeneralsInvariants implements Checker<OrderMessage, GeneralsState, 
   }
 
   /** The other lieutenants must infer correctly which order a loyal lieutenant got from the commander (BGI3). */
-  *#checkValues({ self, voters, place }: GeneralsState, instance: Instance, other: Decided) {
-    const theirs: General = { ...place, self: voters.indexOf(other.by) };
-    const own = instance.heard.find(({ path }) => path === `${commander}`)?.order ?? 0;
-    const isWithinBound = this.#faulty.size <= place.m && place.n > 3 * place.m;
-    if (!isWithinBound || place.m === 0) return;
-    if (valueOf(`${commander}${place.self}`, other.instance.heard, theirs) === own) return;
+  *#checkValues(
+    { self, voters, general }: GeneralsState,
+    instance: Instance,
+    other: DecisionRecord,
+  ) {
+    const peer: General = { ...general, self: voters.indexOf(other.by) };
+    const ownOrder = instance.heard.find(({ path }) => path === `${commander}`)?.order ?? 0;
+    const isWithinBound = this.#faulty.size <= general.m && general.n > 3 * general.m;
+    if (!isWithinBound || general.m === 0) return;
+    if (valueOf(`${commander}${general.self}`, other.instance.heard, peer) === ownOrder) return;
     yield { id: 'BGI3', text: `${other.by} is wrong about what ${self} heard` };
   }
 }

@@ -5,10 +5,17 @@ import { profiles } from '#protocols/shared/contract/timing.ts';
 import { canonical } from '#protocols/shared/kit/encoding/canonical.ts';
 import type { OrderMessage } from '../messages.ts';
 import { createReplica, type GeneralsReplica } from '../replica.ts';
-import { commander, rules, type Heard, type Order, type Path, type Rules } from '../rules.ts';
+import {
+  commander,
+  rules,
+  type ReceivedOrder,
+  type Order,
+  type Path,
+  type Rules,
+} from '../rules.ts';
 
 /** An order that one general sends to another. */
-export interface Said {
+export interface SentOrder {
   readonly path: Path;
   readonly to: number;
   readonly order: Order;
@@ -20,7 +27,7 @@ export interface Situation {
   readonly order: Order;
   readonly liars: readonly number[];
   /** The orders that a traitor sends instead of an honest message; empty for silence. */
-  readonly lie: (honest: Said) => readonly Order[];
+  readonly lie: (honest: SentOrder) => readonly Order[];
   /** Rules that replace the standard ones in all generals. */
   readonly rules?: Partial<Rules>;
 }
@@ -28,10 +35,10 @@ export interface Situation {
 export interface Result {
   /** Each general's decision; `null` if it never began the instance. */
   readonly decisions: readonly (Order | null)[];
-  readonly heard: readonly (readonly Heard[])[];
-  readonly messages: readonly Said[];
+  readonly heard: readonly (readonly ReceivedOrder[])[];
+  readonly messages: readonly SentOrder[];
   /** Those of `messages` with a false signature. A host refuses them before its core sees them. */
-  readonly forged: readonly Said[];
+  readonly forged: readonly SentOrder[];
   /** The violated condition. IC1: loyal lieutenants disagree. IC2: they disobey a loyal commander. */
   readonly broken: 'IC1' | 'IC2' | null;
 }
@@ -40,29 +47,29 @@ export function play(situation: Situation): Result {
   const { n, switches = [], order, liars, lie } = situation;
   const voters = Array.from({ length: n }, (_, i) => `${i}` as ReplicaId);
   const context = { voters, switches, timing: profiles.fast };
-  const used = { ...rules, ...situation.rules };
-  const generals = voters.map((self) => createReplica({ ...context, self }, used));
+  const activeRules = { ...rules, ...situation.rules };
+  const generals = voters.map((self) => createReplica({ ...context, self }, activeRules));
   const inbox: [number, Event<OrderMessage>][] = [
     [commander, { type: 'operate', operation: { type: 'propose', instance: 1, value: order } }],
   ];
-  const alarms = new Map<number, { readonly at: number; readonly timer: string }>();
-  const messages: Said[] = [];
-  const forged: Said[] = [];
+  const timers = new Map<number, { readonly at: number; readonly timer: string }>();
+  const messages: SentOrder[] = [];
+  const forged: SentOrder[] = [];
   const signed = new Set<string>();
   let now = 0;
 
   function send(from: number, to: number, honest: OrderMessage): void {
-    const said = { path: honest.path.join(''), to, order: honest.order };
-    for (const told of liars.includes(from) ? lie(said) : [said.order]) {
-      const chain = honest.chain.map((one) => ({ ...one, body: { ...one.body, order: told } }));
+    const sent = { path: honest.path.join(''), to, order: honest.order };
+    for (const value of liars.includes(from) ? lie(sent) : [sent.order]) {
+      const chain = honest.chain.map((one) => ({ ...one, body: { ...one.body, order: value } }));
       const texts = chain.map(({ signer, body }) => signer + canonical(body));
       if (!liars.includes(from)) signed.add(texts.at(-1) ?? '');
-      messages.push({ ...said, order: told });
+      messages.push({ ...sent, order: value });
       // Liars share their keys.
       const isValid = texts.every((text) => liars.includes(Number(text[0])) || signed.has(text));
-      const message = { ...honest, order: told, chain };
+      const message = { ...honest, order: value, chain };
       if (isValid) inbox.push([to, { type: 'receive', from: `${from}` as ReplicaId, message }]);
-      else forged.push({ ...said, order: told });
+      else forged.push({ ...sent, order: value });
     }
   }
 
@@ -72,13 +79,13 @@ export function play(situation: Situation): Result {
         if (effect.type === 'send') {
           for (const to of effect.to) send(self, Number(to), effect.message);
         }
-        if (effect.type === 'setTimer') alarms.set(self, { ...effect, at: now + effect.ticksMin });
-        if (effect.type === 'cancelTimer') alarms.delete(self);
+        if (effect.type === 'setTimer') timers.set(self, { ...effect, at: now + effect.ticksMin });
+        if (effect.type === 'cancelTimer') timers.delete(self);
       }
     }
     inbox.length = 0;
-    now = Math.min(...[...alarms.values()].map(({ at }) => at));
-    for (const [self, { at, timer }] of alarms) {
+    now = Math.min(...[...timers.values()].map(({ at }) => at));
+    for (const [self, { at, timer }] of timers) {
       if (at === now) inbox.push([self, { type: 'timeout', timer }]);
     }
   }
@@ -99,15 +106,16 @@ function conditionBroken(situation: Situation, decisions: Result['decisions']): 
 /** Enumerates all runs: both orders, and every choice from `options` for each message of a traitor. */
 export function* situationsOf(
   base: Pick<Situation, 'n' | 'switches' | 'liars' | 'rules'>,
-  words: readonly (readonly Order[])[],
+  options: readonly (readonly Order[])[],
 ): Generator<Situation> {
-  const keyOf = ({ path, to }: Said): string => `${path} ${to}`;
+  const keyOf = ({ path, to }: SentOrder): string => `${path} ${to}`;
   const all = play({ ...base, order: 0, lie: ({ order }) => [order] }).messages;
   const keys = all.filter(({ path }) => base.liars.includes(Number(path.at(-1)))).map(keyOf);
   for (const order of [0, 1] as const) {
-    for (let choice = 0; choice < words.length ** keys.length; choice++) {
-      const digit = (said: Said) => Math.floor(choice / words.length ** keys.indexOf(keyOf(said)));
-      yield { ...base, order, lie: (said) => words[digit(said) % words.length] ?? [] };
+    for (let choice = 0; choice < options.length ** keys.length; choice++) {
+      const digit = (sent: SentOrder) =>
+        Math.floor(choice / options.length ** keys.indexOf(keyOf(sent)));
+      yield { ...base, order, lie: (sent) => options[digit(sent) % options.length] ?? [] };
     }
   }
 }

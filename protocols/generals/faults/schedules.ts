@@ -19,11 +19,11 @@ export const leo = 4;
 export const lie = (
   machine: number,
   what: string,
-  more: Partial<Behaviour> = {},
+  overrides: Partial<Behaviour> = {},
 ): ScriptAction => ({
   type: 'turn',
   machine,
-  behaviour: { what, to: null, with: [], when: null, ...more },
+  behaviour: { what, to: null, with: [], when: null, ...overrides },
 });
 
 /** After the `faults`, the commander orders the attack at tick 100. */
@@ -50,7 +50,7 @@ const accomplices = [
   lie(ana, generalsLie.collude, { to: [eva], with: [ben] }),
   lie(ben, generalsLie.collude, { to: [eva], with: [ana] }),
 ];
-export const slow = (from: number, to: number, ticks = 4_000): ScriptAction => ({
+export const delayLink = (from: number, to: number, ticks = 4_000): ScriptAction => ({
   type: 'clog',
   from,
   to,
@@ -81,5 +81,5 @@ export const slowNetwork = attackWith(
   'Nobody lies, but the network is slow',
   4,
   [],
-  [slow(ana, ben), slow(eva, ida)],
+  [delayLink(ana, ben), delayLink(eva, ida)],
 );

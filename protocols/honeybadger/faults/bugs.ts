@@ -14,13 +14,13 @@ type BadgerBug = Bug<BadgerMessage, BadgerState, BadgerNote>;
 
 const bug = (
   description: Omit<BadgerBug, 'create' | 'scripts'>,
-  wrong: Partial<honest.Rules>,
+  wrongRules: Partial<honest.Rules>,
   ...scripts: readonly Script[]
 ): BadgerBug => ({
   ...description,
   scripts,
   create: (context, snapshots) =>
-    createReplica(context, { ...honest, ...wrong }, checkpointing(snapshots)),
+    createReplica(context, { ...honest, ...wrongRules }, checkpointing(snapshots)),
 });
 
 export const bugs: readonly BadgerBug[] = [
@@ -31,7 +31,7 @@ export const bugs: readonly BadgerBug[] = [
       seenIn: 'Bracha’s broadcast without its second rule (HBR2)',
       breaks: 'liveness',
     },
-    { readyFor: ({ echoes }, n) => honest.namedBy(byzantineQuorum(n), echoes) },
+    { readyFor: ({ echoes }, n) => honest.digestWithVotes(byzantineQuorum(n), echoes) },
     batchForTwo,
   ),
   bug(
@@ -52,9 +52,9 @@ export const bugs: readonly BadgerBug[] = [
       breaks: 'safety',
     },
     {
-      inOrder: ({ subset, delivered }) =>
-        subset?.every((one) => one.delivered)
-          ? delivered.filter((one) => subset.includes(one))
+      executionOrder: ({ subset, delivered }) =>
+        subset?.every((proposal) => proposal.delivered)
+          ? delivered.filter((proposal) => subset.includes(proposal))
           : (subset ?? []),
     },
   ),
@@ -65,7 +65,10 @@ export const bugs: readonly BadgerBug[] = [
       seenIn: 'HBR7 without “only then”',
       breaks: 'safety',
     },
-    { releasable: ({ proposals }) => proposals.filter((one) => one.echoed ?? one.delivered) },
+    {
+      decryptableBatches: ({ proposals }) =>
+        proposals.filter((proposal) => proposal.echoed ?? proposal.delivered),
+    },
   ),
   bug(
     {
@@ -75,7 +78,7 @@ export const bugs: readonly BadgerBug[] = [
       breaks: 'safety',
     },
     {
-      stopsWaiting: ({ proposals: { length }, delivered }) =>
+      mayVoteZero: ({ proposals: { length }, delivered }) =>
         delivered.length >= length - faultsTolerated(length),
     },
     differentDeliveries,
@@ -87,7 +90,7 @@ export const bugs: readonly BadgerBug[] = [
       seenIn: 'HBR5 left out',
       breaks: 'liveness',
     },
-    { stopsWaiting: () => false },
+    { mayVoteZero: () => false },
     oneIsDown,
   ),
 ];

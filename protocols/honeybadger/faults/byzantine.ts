@@ -19,10 +19,10 @@ import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { notYetSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import type { BadgerNote } from '../events.ts';
 import { type BadgerMessage, digestOfPayload, type Payload } from '../messages.ts';
-import { type BadgerState, placeOf, proposalAt } from '../state.ts';
+import { type BadgerState, ownIndex, proposalAt } from '../state.ts';
 import { badgerLie } from './lie-ids.ts';
 
-type Kind = BehaviourKind<BadgerMessage, BadgerState, BadgerNote>;
+type LieKind = BehaviourKind<BadgerMessage, BadgerState, BadgerNote>;
 type Liar = LiarContext<BadgerMessage, BadgerState, BadgerNote>;
 
 /** `message` with these fields of its body changed, not signed yet. */
@@ -37,7 +37,7 @@ function withBody(message: BadgerMessage, change: object): BadgerMessage {
 }
 
 /** The opposite vote in an agreement; `null` for other messages. */
-function opposite(message: BadgerMessage): BadgerMessage | null {
+function oppositeVote(message: BadgerMessage): BadgerMessage | null {
   const body = 'statement' in message ? message.statement.body : {};
   if ('value' in body) return withBody(message, { value: body.value === 1 ? 0 : 1 });
   if (message.type !== 'CONF') return null;
@@ -45,17 +45,20 @@ function opposite(message: BadgerMessage): BadgerMessage | null {
 }
 
 const mutator: Mutator<BadgerMessage> = {
-  mutations(message, heard, self) {
+  mutations(message, received, self) {
     if (!('statement' in message) || !isOwn(message, self)) return [];
     const { body } = message.statement;
     if ('instance' in body) {
-      const moved = [{ round: body.round + 1 }, { instance: body.instance + 1 }];
-      return [opposite(message) ?? message, ...moved.map((change) => withBody(message, change))];
+      const renumbered = [{ round: body.round + 1 }, { instance: body.instance + 1 }];
+      return [
+        oppositeVote(message) ?? message,
+        ...renumbered.map((change) => withBody(message, change)),
+      ];
     }
-    const borrowed = heard.flatMap((other) =>
+    const withOtherDigest = received.flatMap((other) =>
       other.type === 'ECHO' ? withBody(message, { digest: other.statement.body.digest }) : [],
     );
-    return [withBody(message, { n: body.n + 1 }), ...borrowed];
+    return [withBody(message, { n: body.n + 1 }), ...withOtherDigest];
   },
   withHugeView(message, self) {
     if (!('statement' in message) || !isOwn(message, self)) return message;
@@ -75,9 +78,9 @@ const mutator: Mutator<BadgerMessage> = {
 function withBatch(message: BadgerMessage, { state }: Liar, other: (payload: Payload) => Payload) {
   if (message.type !== 'VAL' && message.type !== 'ECHO' && message.type !== 'READY') return null;
   const { body } = message.statement;
-  const own = body.proposer === placeOf(state) ? proposalAt(state, body)?.echoed : null;
-  if (!own || !isOwn(message, state.self)) return null;
-  const payload = other(own.payload);
+  const ownBatch = body.proposer === ownIndex(state) ? proposalAt(state, body)?.echoed : null;
+  if (!ownBatch || !isOwn(message, state.self)) return null;
+  const payload = other(ownBatch.payload);
   const changed = withBody(message, { digest: digestOfPayload(payload) });
   return message.type === 'VAL' ? { ...changed, payload } : changed;
 }
@@ -85,9 +88,9 @@ function withBatch(message: BadgerMessage, { state }: Liar, other: (payload: Pay
 const garbage = 'bad0'.repeat(64);
 
 /** Equivocates: the victims get a changed version of each message that has one. Accomplices get both versions. */
-function twoVersions(
+function equivocateWith(
   other: (message: BadgerMessage, liar: Liar) => BadgerMessage | null,
-): Kind['begin'] {
+): LieKind['begin'] {
   return (behaviour, liar) => {
     const victims = halfOf(behaviour, liar);
     const accomplices = accomplicesOf(behaviour, liar);
@@ -104,7 +107,7 @@ function twoVersions(
   };
 }
 
-const twoBatches: Kind = {
+const twoBatches: LieKind = {
   id: badgerLie.equivocate,
   title: 'Send two halves two different batches',
   waitsFor: 'command',
@@ -113,42 +116,46 @@ const twoBatches: Kind = {
       ? 'All deliver the same one, or none. The others compare their copies, and name the liar.'
       : 'With accomplices, the two halves may execute different batches.',
   convictedBy: ['E1', 'E2'],
-  begin: twoVersions((message, liar) =>
+  begin: equivocateWith((message, liar) =>
     withBatch(message, liar, (payload) => (payload.length > 0 ? [] : garbage)),
   ),
 };
 
-const withholding = (type: BadgerMessage['type'], victims: readonly ReplicaId[]) =>
+const withhold = (type: BadgerMessage['type'], victims: readonly ReplicaId[]) =>
   editSends<BadgerMessage, BadgerNote>(victims, (message, to) =>
     message.type === type ? [] : send(to, message),
   );
 
-const batchToSome: Kind = {
+const batchToSome: LieKind = {
   id: badgerLie.batchToSome,
   title: 'Send your batch only to some',
   waitsFor: 'command',
   forecast: () =>
     'If enough replicas echo it, the others fetch it from them. If not, it is left out.',
   convictedBy: [],
-  begin: (behaviour, liar) => withholding('VAL', halfOf(behaviour, liar)),
+  begin: (behaviour, liar) => withhold('VAL', halfOf(behaviour, liar)),
 };
 
-const noEcho: Kind = {
+const noEcho: LieKind = {
   id: badgerLie.noEcho,
   title: 'Echo no batch',
   waitsFor: 'command',
   forecast: ({ f, liars }) =>
     liars <= f ? 'The echoes of the others are enough.' : 'No batch is delivered any more.',
   convictedBy: [],
-  begin: (behaviour, liar) => withholding('ECHO', victimsOf(behaviour, liar)),
+  begin: (behaviour, liar) => withhold('ECHO', victimsOf(behaviour, liar)),
 };
 
 /** The generator of G1: a well-formed share of nobody's key. */
 const share =
   '97f1d3a73197d7942695638c4fa9ac0fc3688c4f9774b905a14e3a3f171bac586c55e83ff97a1aeffb3af00adb22c6bb';
-const falsified = <S extends Signed>(one: S): S => ({ ...one, signature: notYetSigned, share });
+const falsified = <S extends Signed>(signed: S): S => ({
+  ...signed,
+  signature: notYetSigned,
+  share,
+});
 
-const falseShares: Kind = {
+const falseShares: LieKind = {
   id: badgerLie.falseShares,
   title: 'Give false shares of keys and coins',
   waitsFor: 'command',
@@ -158,8 +165,8 @@ const falseShares: Kind = {
     editSends(victimsOf(behaviour, liar), (message, to) => {
       if (message.type === 'SHARES') {
         // Another lie may pass on the shares of others, which the liar cannot sign.
-        const shares = message.shares.map((one) =>
-          one.signer === liar.self ? falsified(one) : one,
+        const shares = message.shares.map((signed) =>
+          signed.signer === liar.self ? falsified(signed) : signed,
         );
         return send(to, { ...message, shares });
       }
@@ -168,7 +175,7 @@ const falseShares: Kind = {
     }),
 };
 
-const garbageBatch: Kind = {
+const garbageBatch: LieKind = {
   id: badgerLie.garbageBatch,
   title: 'Propose garbage that looks encrypted',
   waitsFor: 'command',
@@ -183,7 +190,7 @@ const garbageBatch: Kind = {
 };
 
 /** Changes the liar's own batch just before it is encrypted. */
-function encrypting(change: (batch: Batch) => Batch): Lie<BadgerMessage, BadgerNote> {
+function editPlaintext(change: (batch: Batch) => Batch): Lie<BadgerMessage, BadgerNote> {
   return (event, step) =>
     step(event).map((effect) => {
       if (effect.type !== 'ask' || effect.job.type !== 'encrypt') return effect;
@@ -193,7 +200,7 @@ function encrypting(change: (batch: Batch) => Batch): Lie<BadgerMessage, BadgerN
 
 const forgedCommand = { op: 'put', key: 'forged', value: 'by the liar' } as const;
 
-const forgedRequest: Kind = {
+const forgedRequest: LieKind = {
   id: badgerLie.forgeRequest,
   title: 'Hide a forged command in your encrypted batch',
   waitsFor: 'nothing',
@@ -201,13 +208,13 @@ const forgedRequest: Kind = {
     'Write something. All find the false signature when they decrypt, and drop the whole batch.',
   convictedBy: [],
   begin: () =>
-    encrypting((batch) => {
+    editPlaintext((batch) => {
       const last = batch.at(-1) as SignedRequest;
       return [...batch, { ...last, seq: last.seq + 1, command: forgedCommand }];
     }),
 };
 
-const repeatedRequests: Kind = {
+const repeatedRequests: LieKind = {
   id: badgerLie.repeatRequests,
   title: 'Hide old and repeated commands in your encrypted batch',
   waitsFor: 'nothing',
@@ -215,14 +222,14 @@ const repeatedRequests: Kind = {
   convictedBy: [],
   begin() {
     let first: Batch | null = null;
-    return encrypting((batch) => {
+    return editPlaintext((batch) => {
       first ??= batch.slice(0, 1);
       return [...first, ...batch, ...batch.slice(0, 1)];
     });
   },
 };
 
-const twoVotes: Kind = {
+const splitVotes: LieKind = {
   id: badgerLie.splitVotes,
   title: 'Vote for a batch towards some, and against it towards the others',
   waitsFor: 'command',
@@ -231,10 +238,10 @@ const twoVotes: Kind = {
       ? 'A vote counts only if f + 1 replicas give it. The others agree anyway.'
       : 'With accomplices, the two halves may take different batches.',
   convictedBy: ['E2'],
-  begin: twoVersions(opposite),
+  begin: equivocateWith(oppositeVote),
 };
 
-const emptySlots: Kind = {
+const emptySlots: LieKind = {
   id: badgerLie.emptySlots,
   title: 'Begin slot after slot without a command',
   waitsFor: 'command',
@@ -243,21 +250,21 @@ const emptySlots: Kind = {
   convictedBy: [],
   begin(_, { self, voters, state }) {
     const others = voters.filter((id) => id !== self);
-    let wanted = 0;
+    let requestedSlot = 0;
     return (event, step) => {
       const effects = step(event);
       const { stable, executed } = state;
-      if (wanted > executed) return effects;
-      wanted = executed + 1;
-      const lacks = { stable: stable.n, executed, undelivered: [], running: [] };
-      const status = { type: 'STATUS', ...lacks, hasRequests: true, asksBack: false } as const;
+      if (requestedSlot > executed) return effects;
+      requestedSlot = executed + 1;
+      const progress = { stable: stable.n, executed, undelivered: [], running: [] };
+      const status = { type: 'STATUS', ...progress, hasRequests: true, asksBack: false } as const;
       return [...effects, ...send<BadgerMessage, BadgerNote>(others, status)];
     };
   },
 };
 
 /** Forecasts for the generic lies whose usual text assumes a leader. */
-const withoutLeader: Readonly<Record<string, Kind['forecast']>> = {
+const leaderlessForecasts: Readonly<Record<string, LieKind['forecast']>> = {
   G1: ({ n, f, liars }) =>
     liars <= f
       ? `${n - liars} of ${n} answer. They go on at once, without its batch.`
@@ -265,10 +272,10 @@ const withoutLeader: Readonly<Record<string, Kind['forecast']>> = {
   G11: () => 'The client asks all replicas, and the others put its command into their batches.',
 };
 
-export const behaviours: readonly Kind[] = [
+export const behaviours: readonly LieKind[] = [
   ...genericBehaviours<BadgerMessage, BadgerState, BadgerNote>(mutator).map((kind) => ({
     ...kind,
-    ...(withoutLeader[kind.id] && { forecast: withoutLeader[kind.id] }),
+    ...(leaderlessForecasts[kind.id] && { forecast: leaderlessForecasts[kind.id] }),
   })),
   twoBatches,
   batchToSome,
@@ -277,7 +284,7 @@ export const behaviours: readonly Kind[] = [
   garbageBatch,
   forgedRequest,
   repeatedRequests,
-  twoVotes,
+  splitVotes,
   emptySlots,
   ...tampering<BadgerMessage, BadgerState, BadgerNote>(),
   ...madeUpKeys<BadgerMessage, BadgerState, BadgerNote>(),

@@ -8,39 +8,43 @@ import { differs, SlotInvariants } from '#protocols/shared/slots/faults.ts';
 import { keyOf } from '../durable.ts';
 import type { BadgerNote } from '../events.ts';
 import { topicOf } from '../evidence.ts';
-import { type BadgerMessage, type BadgerStatement, instanceOf, positionOf } from '../messages.ts';
-import { namedBy } from '../rules.ts';
+import { type BadgerMessage, type BadgerStatement, instanceOf, proposalIdOf } from '../messages.ts';
+import { digestWithVotes } from '../rules.ts';
 import type { BadgerEffect, BadgerState, Slot } from '../state.ts';
 
 type Fail = (id: string, text: string) => void;
 
 export function createChecker(diskOf: DiskOf): Checker<BadgerMessage, BadgerState, BadgerNote> {
-  const layer = new SlotInvariants({ execution: 'HBI1', bounds: 'K11', checkpoints: 'HBI1' });
-  const known: Known = { subsets: new Map(), delivered: new Map(), outputs: new Map() };
+  const slotInvariants = new SlotInvariants({
+    execution: 'HBI1',
+    bounds: 'K11',
+    checkpoints: 'HBI1',
+  });
+  const firstSeen: FirstSeen = { subsets: new Map(), delivered: new Map(), outputs: new Map() };
   /** The first statement that each signer has sent on each topic, to detect equivocation. */
-  const said = new Map<string, BadgerStatement>();
+  const sent = new Map<string, BadgerStatement>();
   return {
     check(state, effects) {
-      const found: Violation[] = [];
-      const fail: Fail = (id, text) => found.push({ id, text: `${state.self} ${text}` });
+      const violations: Violation[] = [];
+      const fail: Fail = (id, text) => violations.push({ id, text: `${state.self} ${text}` });
       const { slots, executed, stable, setting } = state;
       for (let n = Math.max(stable.n + 1, executed); n <= executed + 2; n++) {
         const slot = slots.get(n);
-        if (slot) checkSlot(slot, known, fail);
+        if (slot) checkSlot(slot, firstSeen, fail);
       }
       for (const effect of effects) checkShares(state, effect, fail);
       if (slots.size > 2 * setting.window + 4) fail('K11', `keeps ${slots.size} slots`);
-      layer.check(state, effects, found);
-      return found;
+      slotInvariants.check(state, effects, violations);
+      return violations;
     },
     checkSent(self, effect) {
       if (effect.type !== 'send' || !('statement' in effect.message)) return [];
       const { body, signer } = effect.message.statement;
       if (signer !== self) return [];
       const topic = `${self} ${topicOf(body)}`;
-      const first = said.get(topic);
+      const first = sent.get(topic);
       if (first) return isSame(first, body) ? [] : [{ id: 'HBI6', text: `${topic}: two versions` }];
-      said.set(topic, body);
+      sent.set(topic, body);
       return isDurable(body, diskOf, self) ? [] : [{ id: 'K2', text: `${topic}: not on its disk` }];
     },
     markCrashed: () => undefined,
@@ -49,32 +53,35 @@ export function createChecker(diskOf: DiskOf): Checker<BadgerMessage, BadgerStat
 }
 
 /** The first subset of each slot, and the first delivery and output of each instance, at any honest replica. */
-interface Known {
+interface FirstSeen {
   readonly subsets: Map<number, string>;
   readonly delivered: Map<number, string>;
   readonly outputs: Map<number, number>;
 }
 
-function checkSlot({ n, proposals, subset }: Slot, known: Known, fail: Fail): void {
+function checkSlot({ n, proposals, subset }: Slot, firstSeen: FirstSeen, fail: Fail): void {
   for (const proposal of proposals) {
-    const { delivered, agreement, proposer, readied, readies } = proposal;
+    const { delivered, agreement, proposer, readyDigest, readies } = proposal;
     const instance = instanceOf(proposal);
-    if (delivered && differs(known.delivered, instance, delivered.digest)) {
+    if (delivered && differs(firstSeen.delivered, instance, delivered.digest)) {
       fail('HBI3', `delivered another batch of place ${proposer} in slot ${n}`);
     }
-    if (readied === null && namedBy(faultsTolerated(proposals.length) + 1, readies) !== null) {
+    if (
+      readyDigest === null &&
+      digestWithVotes(faultsTolerated(proposals.length) + 1, readies) !== null
+    ) {
       fail('HBI3', `does not pass READY on in slot ${n}, so the others may never deliver`);
     }
     if (!agreement.decided) continue;
-    if (differs(known.outputs, instance, agreement.decided.value)) {
+    if (differs(firstSeen.outputs, instance, agreement.decided.value)) {
       fail('HBI1', `has another output in agreement ${instance}`);
     }
-    if (agreement.decided.value === 1 && !known.delivered.has(instance)) {
+    if (agreement.decided.value === 1 && !firstSeen.delivered.has(instance)) {
       fail('HBI3', `takes the batch of place ${proposer} in slot ${n}, which nobody has delivered`);
     }
   }
   if (!subset) return;
-  if (differs(known.subsets, n, subset.map(({ proposer }) => proposer).join())) {
+  if (differs(firstSeen.subsets, n, subset.map(({ proposer }) => proposer).join())) {
     fail('HBI1', `has another subset in slot ${n}`);
   }
   if (subset.length < proposals.length - faultsTolerated(proposals.length)) {
@@ -86,7 +93,7 @@ function checkShares({ slots }: Readonly<BadgerState>, effect: BadgerEffect, fai
   if (effect.type !== 'send' || effect.message.type !== 'SHARES') return;
   for (const { instance: n, proposer } of effect.message.shares.map(({ body }) => body)) {
     const slot = slots.get(n);
-    if (!slot || slot.subset?.some((one) => one.proposer === proposer)) continue;
+    if (!slot || slot.subset?.some((proposal) => proposal.proposer === proposer)) continue;
     fail('HBI4', `helps to decrypt a batch before it is known to be in the subset of slot ${n}`);
   }
 }
@@ -97,7 +104,7 @@ function isDurable(body: BadgerStatement, diskOf: DiskOf, self: ReplicaId): bool
   const disk = diskOf(self);
   const stable = (disk.get('stable') as { readonly n: number } | undefined)?.n ?? 0;
   if ('instance' in body) {
-    return disk.has(agreementKey(body.instance)) || positionOf(body.instance).n <= stable;
+    return disk.has(agreementKey(body.instance)) || proposalIdOf(body.instance).n <= stable;
   }
   return disk.has(keyOf(body.kind === 'READY' ? 'readied' : 'echoed', body)) || body.n <= stable;
 }

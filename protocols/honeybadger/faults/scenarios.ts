@@ -1,7 +1,7 @@
 /** Captioned scenarios of HoneyBadger. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
 import type { Scenario, Stop } from '#protocols/shared/checking/scenario.ts';
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
-import { evenLinks, lie, scriptOf, slow, write } from './schedules.ts';
+import { fixedDelay, lie, scriptOf, delayLinks, write } from './schedules.ts';
 import { badgerLie } from './lie-ids.ts';
 
 const scenario = (
@@ -13,7 +13,7 @@ const scenario = (
   name,
   title,
   versions: [{ title: '', bug: null, stops }],
-  script: scriptOf(title, steps, (stops.at(-1)?.at ?? 0) + 200, evenLinks),
+  script: scriptOf(title, steps, (stops.at(-1)?.at ?? 0) + 200, fixedDelay),
 });
 
 export const scenarios: readonly Scenario[] = [
@@ -45,7 +45,7 @@ export const scenarios: readonly Scenario[] = [
   scenario(
     'left-out',
     'A slow replica is left out, and nobody waits',
-    [...slow(3, [0, 1, 2], 2_000), write(0, 0, 'soup'), write(0, 3, 'pizza')],
+    [...delayLinks(3, [0, 1, 2], 2_000), write(0, 0, 'soup'), write(0, 3, 'pizza')],
     {
       at: 750,
       title: 'Three are enough',

@@ -22,11 +22,11 @@ export const lie = (machine: number, what: string, to: number[] | null = null): 
 });
 
 /** Messages from one machine to others wait until tick `ticks`. */
-export const slow = (from: number, to: readonly number[], ticks: number): ScriptStep[] =>
-  to.map((one) => ({ type: 'clog', at: 0, from, to: one, ticks }));
+export const delayLinks = (from: number, to: readonly number[], ticks: number): ScriptStep[] =>
+  to.map((receiver) => ({ type: 'clog', at: 0, from, to: receiver, ticks }));
 
 /** Every message takes 100 ticks. */
-export const evenLinks = {
+export const fixedDelay = {
   pace: 'wifi',
   network: { ...quietWorld.network, delayMin: 100 },
 } as const;
@@ -46,11 +46,11 @@ export const scriptOf = (
   world: { ...quietWorld, nodes: 4, clients: 4, ...world },
 });
 
-const healed = (title: string, ...steps: ScriptStep[]): Script =>
+const healingScript = (title: string, ...steps: ScriptStep[]): Script =>
   scriptOf(title, [...steps, { type: 'heal', at: 500, core: [1, 2, 3] }], 500);
 
 /** Scenario HBS3: at most one of a proposer's two batches is delivered. */
-export const twoBatches = healed(
+export const twoBatches = healingScript(
   'a proposer sends two halves two batches',
   lie(0, badgerLie.equivocate),
   write(10, 0, 'soup'),
@@ -67,10 +67,10 @@ export const batchForTwo = scriptOf(
     { type: 'heal', at: 800, core: [1, 2, 3] },
   ],
   800,
-  evenLinks,
+  fixedDelay,
 );
 
-export const oneIsDown = healed(
+export const oneIsDown = healingScript(
   'one replica is down',
   { type: 'crash', at: 0, machine: 0, write: 'lost' },
   write(10, 1, 'soup'),
@@ -93,5 +93,5 @@ export const differentDeliveries = scriptOf(
   'two halves deliver different batches first',
   [...[0, 1, 2, 3].map((client) => write(0, client, 'soup')), ...lostReadies],
   5_000,
-  { ...evenLinks, switches: ['real-coins'], seed: 8 },
+  { ...fixedDelay, switches: ['real-coins'], seed: 8 },
 );

@@ -3,7 +3,7 @@ import * as honest from '../chained.ts';
 import * as basic from '../basic.ts';
 import type { Bug, Variant } from '#protocols/shared/checking/harness.ts';
 import type { Json, Replica, Write } from '#protocols/shared/contract/replica.ts';
-import { saidIn, signersOf, genesisDigest } from '../certificates.ts';
+import { voteBodies, signersOf, genesisDigest } from '../certificates.ts';
 import type { HotStuffNote } from '../events.ts';
 import { committedBy as committedByTwo } from '../jolteon.ts';
 import type { Certificate, HotStuffMessage, TimeoutCertificate } from '../messages.ts';
@@ -11,50 +11,50 @@ import { timers } from '../pacemaker.ts';
 import { createReplica } from '../replica.ts';
 import type { Rules, SharedRules } from '../rules.ts';
 import type { HotStuffEffect, HotStuffState } from '../state.ts';
-import { checkpointing, quorumOf } from '../setting.ts';
+import { checkpointOptions, quorumOf } from '../setting.ts';
 import {
   deadNextLeader,
   fakeCertificates,
   falseStates,
   longRun,
   staleLeader,
-  wrongPieces,
+  corruptChunks,
 } from './schedules.ts';
 
 export type HotStuffBug = Bug<HotStuffMessage, HotStuffState, HotStuffNote>;
-type Described = Omit<HotStuffBug, 'create' | 'scripts'>;
+type BugDescription = Omit<HotStuffBug, 'create' | 'scripts'>;
 
 /** @param scripts schedules that trigger the bug, if random runs are too slow or only a liar can exploit it */
 function bug(
-  description: Described,
-  replaced: Partial<Rules>,
+  description: BugDescription,
+  overrides: Partial<Rules>,
   scripts: HotStuffBug['scripts'] = [],
 ): HotStuffBug {
   return {
     ...description,
     create: (context, snapshots) =>
-      createReplica(context, { ...honest, ...replaced }, checkpointing(snapshots)),
+      createReplica(context, { ...honest, ...overrides }, checkpointOptions(snapshots)),
     scripts,
   };
 }
 
 /** The honest protocol with each effect changed by the mistake; `null` drops the effect. */
 function effectBug(
-  description: Described,
+  description: BugDescription,
   change: (effect: HotStuffEffect) => HotStuffEffect | null,
   scripts: HotStuffBug['scripts'] = [],
 ): HotStuffBug {
   return {
     ...description,
     create: (context, snapshots) =>
-      changed(createReplica(context, honest, checkpointing(snapshots)), change),
+      mapEffects(createReplica(context, honest, checkpointOptions(snapshots)), change),
     scripts,
   };
 }
 
 type HotStuffReplica = Replica<HotStuffMessage, HotStuffState, HotStuffNote>;
 
-function changed(
+function mapEffects(
   replica: HotStuffReplica,
   change: (effect: HotStuffEffect) => HotStuffEffect | null,
 ): HotStuffReplica {
@@ -64,20 +64,20 @@ function changed(
 }
 
 /** Replaces the checks of QCs or TCs, also where the check of a proposal calls them (C8). */
-function believing(
+function withProofChecks(
   proof: Partial<Pick<SharedRules, 'isCertificate' | 'viewEndedBy'>>,
 ): Partial<Rules> {
   const { isCertificate, viewEndedBy } = { ...honest, ...proof };
   return {
     isCertificate,
     viewEndedBy,
-    reasonToRefuseProposal(statement, found, shown, state) {
-      const reason = honest.reasonToRefuseProposal(statement, found, shown, state);
+    reasonToRefuseProposal(statement, proposed, viewProof, state) {
+      const reason = honest.reasonToRefuseProposal(statement, proposed, viewProof, state);
       if (reason === null || reason === 'other-block') return reason;
-      const { view, justify } = found.block;
+      const { view, justify } = proposed.block;
       if (!isCertificate(justify, state.setting)) return 'no-certificate';
       if (justify.view === view - 1) return null;
-      const { tc } = shown;
+      const { tc } = viewProof;
       const ended = tc && viewEndedBy(tc, justify, state.setting);
       return ended === view - 1 ? null : 'unproven-view';
     },
@@ -86,11 +86,11 @@ function believing(
 
 // Planted bugs about what a certificate proves (H2, CI6).
 
-function isOfItsBlock(qc: Certificate): boolean {
-  return saidIn(qc).every(({ view, block }) => view === qc.view && block === qc.block);
+function votesMatchBlock(qc: Certificate): boolean {
+  return voteBodies(qc).every(({ view, block }) => view === qc.view && block === qc.block);
 }
 
-const certificates: readonly HotStuffBug[] = [
+const certificateBugs: readonly HotStuffBug[] = [
   bug(
     {
       name: 'quorum-of-two-f',
@@ -99,14 +99,14 @@ const certificates: readonly HotStuffBug[] = [
       breaks: 'safety',
     },
     {
-      ...believing({
+      ...withProofChecks({
         isCertificate: (qc, setting) =>
-          (qc.view === 0 && saidIn(qc).length === 0) ||
-          (signersOf(qc, setting).length >= quorumOf(setting) - 1 && isOfItsBlock(qc)),
+          (qc.view === 0 && voteBodies(qc).length === 0) ||
+          (signersOf(qc, setting).length >= quorumOf(setting) - 1 && votesMatchBlock(qc)),
       }),
-      votesWith: ({ body }, votes, setting) => {
-        const same = [...votes.values()].filter((vote) => vote.body.block === body.block);
-        return same.length >= quorumOf(setting) - 1 ? same : null;
+      quorumMatching: ({ body }, votes, setting) => {
+        const matching = [...votes.values()].filter((vote) => vote.body.block === body.block);
+        return matching.length >= quorumOf(setting) - 1 ? matching : null;
       },
     },
   ),
@@ -117,10 +117,10 @@ const certificates: readonly HotStuffBug[] = [
       seenIn: "H2, K10; Diem's twins_vote_dedup_test",
       breaks: 'safety',
     },
-    believing({
+    withProofChecks({
       isCertificate: (qc, setting) =>
         honest.isCertificate(qc, setting) ||
-        (signersOf(qc, setting).length >= quorumOf(setting) && isOfItsBlock(qc)),
+        (signersOf(qc, setting).length >= quorumOf(setting) && votesMatchBlock(qc)),
     }),
     [fakeCertificates('repeated-signers-counted')],
   ),
@@ -131,8 +131,9 @@ const certificates: readonly HotStuffBug[] = [
       seenIn: 'H2',
       breaks: 'safety',
     },
-    believing({
-      isCertificate: (qc, setting) => saidIn(qc).length === 0 || honest.isCertificate(qc, setting),
+    withProofChecks({
+      isCertificate: (qc, setting) =>
+        voteBodies(qc).length === 0 || honest.isCertificate(qc, setting),
     }),
     [fakeCertificates('genesis-certificate-anywhere')],
   ),
@@ -143,9 +144,9 @@ const certificates: readonly HotStuffBug[] = [
       seenIn: 'H2',
       breaks: 'safety',
     },
-    believing({
+    withProofChecks({
       isCertificate: (qc, setting) =>
-        honest.isCertificate({ ...qc, view: saidIn(qc)[0]?.view ?? qc.view }, setting),
+        honest.isCertificate({ ...qc, view: voteBodies(qc)[0]?.view ?? qc.view }, setting),
     }),
     [fakeCertificates('certificate-of-another-view')],
   ),
@@ -156,7 +157,7 @@ const certificates: readonly HotStuffBug[] = [
       seenIn: 'H2',
       breaks: 'safety',
     },
-    believing({ isCertificate: () => true }),
+    withProofChecks({ isCertificate: () => true }),
     [fakeCertificates('certificate-not-verified')],
   ),
 ];
@@ -169,13 +170,13 @@ const certificates: readonly HotStuffBug[] = [
  */
 const paperPacemaker: Partial<Rules> = {
   mayCountTimeout: ({ body }) => body.highView < body.view,
-  ...believing({
+  ...withProofChecks({
     viewEndedBy: (tc: TimeoutCertificate, _qc, setting) =>
       tc.length >= quorumOf(setting) ? (tc[0]?.body.view ?? null) : null,
   }),
 };
 
-const chain: readonly HotStuffBug[] = [
+const chainBugs: readonly HotStuffBug[] = [
   bug(
     {
       name: 'commits-across-gaps',
@@ -242,7 +243,7 @@ export const withPaperPacemaker = (rules: Rules): Rules => ({ ...rules, ...paper
 
 // Planted bugs about the phases of basic HotStuff.
 
-const phases: readonly HotStuffBug[] = [
+const phaseBugs: readonly HotStuffBug[] = [
   bug(
     {
       name: 'two-phases',
@@ -261,7 +262,7 @@ const phases: readonly HotStuffBug[] = [
 
 // Planted bugs about the state that replaces old blocks, and about which blocks it replaces (C14, C15).
 
-const states: readonly HotStuffBug[] = [
+const stateBugs: readonly HotStuffBug[] = [
   bug(
     {
       name: 'vouches-for-any-state',
@@ -279,8 +280,8 @@ const states: readonly HotStuffBug[] = [
       seenIn: 'C13, C15',
       breaks: 'safety',
     },
-    { isVouchedFor: () => true, isPiece: () => true },
-    [wrongPieces('state-not-verified')],
+    { matchesCheckpoint: () => true, isPiece: () => true },
+    [corruptChunks('state-not-verified')],
   ),
   bug(
     {
@@ -289,7 +290,7 @@ const states: readonly HotStuffBug[] = [
       seenIn: 'C14; libhotstuff: "decided blk could possible be incomplete due to pruning"',
       breaks: 'safety',
     },
-    { keptFrom: ({ committed }) => committed.height },
+    { lowestKeptHeight: ({ committed }) => committed.height },
   ),
   bug(
     {
@@ -298,7 +299,7 @@ const states: readonly HotStuffBug[] = [
       seenIn: 'C14, K11',
       breaks: 'liveness',
     },
-    { keptFrom: () => 0 },
+    { lowestKeptHeight: () => 0 },
     [longRun('never-prunes')],
   ),
 ];
@@ -306,19 +307,19 @@ const states: readonly HotStuffBug[] = [
 // Planted bugs about what a replica signs, when, and what it stores of that (C3, C9, C11, K2).
 
 /** Changes what is written under `key`, or drops the write if `change` returns `null`. */
-function unwritten(key: string, kept: (value: Json) => Json | null) {
+function editWrite(key: string, change: (value: Json) => Json | null) {
   return (effect: HotStuffEffect): HotStuffEffect | null => {
     if (effect.type !== 'persist') return effect;
     const writes = effect.writes.flatMap((write): Write[] => {
       if (write.type !== 'put' || write.key !== key) return [write];
-      const value = kept(write.value);
+      const value = change(write.value);
       return value === null ? [] : [{ ...write, value }];
     });
     return { ...effect, writes };
   };
 }
 
-const voting: readonly HotStuffBug[] = [
+const votingBugs: readonly HotStuffBug[] = [
   bug(
     {
       name: 'votes-after-timeout',
@@ -346,7 +347,7 @@ const voting: readonly HotStuffBug[] = [
       seenIn: 'C3, K2',
       breaks: 'safety',
     },
-    unwritten('safety', () => null),
+    editWrite('safety', () => null),
   ),
   effectBug(
     {
@@ -355,7 +356,7 @@ const voting: readonly HotStuffBug[] = [
       seenIn: 'C3',
       breaks: 'safety',
     },
-    unwritten('safety', (value) => ({
+    editWrite('safety', (value) => ({
       ...(value as Readonly<Record<string, Json>>),
       lock: { view: 0, block: '0'.repeat(64) },
     })),
@@ -367,7 +368,7 @@ const voting: readonly HotStuffBug[] = [
       seenIn: 'H1, K2',
       breaks: 'safety',
     },
-    unwritten('proposal', () => null),
+    editWrite('proposal', () => null),
   ),
 ];
 
@@ -381,7 +382,7 @@ function withoutVote(effect: HotStuffEffect): HotStuffEffect {
   return { ...effect, message: { ...effect.message, vote: null } };
 }
 
-const waiting: readonly HotStuffBug[] = [
+const pacemakerBugs: readonly HotStuffBug[] = [
   effectBug(
     {
       name: 'votes-lost-with-leader',
@@ -400,8 +401,8 @@ const waiting: readonly HotStuffBug[] = [
       breaks: 'liveness',
     },
     {
-      timerFactor: ({ fruitlessViews }) => 2 ** Math.min(fruitlessViews, doublingsMax),
-      fruitlessAfterCommit: ({ fruitlessViews }) => fruitlessViews,
+      backoffFactor: ({ failedViews }) => 2 ** Math.min(failedViews, doublingsMax),
+      failuresAfterCommit: ({ failedViews }) => failedViews,
     },
   ),
   bug(
@@ -411,7 +412,7 @@ const waiting: readonly HotStuffBug[] = [
       seenIn: 'C20',
       breaks: 'liveness',
     },
-    { timeoutsWith: () => null },
+    { timeoutQuorum: () => null },
   ),
   effectBug(
     {
@@ -430,20 +431,20 @@ const waiting: readonly HotStuffBug[] = [
 // The classic mistakes: they show why each rule is needed, and that the checkers notice when it is missing.
 
 export const bugs: readonly HotStuffBug[] = [
-  ...certificates,
-  ...chain,
-  ...states,
-  ...voting,
-  ...waiting,
+  ...certificateBugs,
+  ...chainBugs,
+  ...stateBugs,
+  ...votingBugs,
+  ...pacemakerBugs,
 ];
 
 /** The planted bugs that only basic HotStuff can have. */
-export const basicBugs: readonly HotStuffBug[] = phases;
+export const basicBugs: readonly HotStuffBug[] = phaseBugs;
 
 /** Chained HotStuff as in the paper, where only the lock protects a commit. */
-export const onlyTheLock: Variant<HotStuffMessage, HotStuffState, HotStuffNote> = {
+export const paperPacemakerVariant: Variant<HotStuffMessage, HotStuffState, HotStuffNote> = {
   name: 'paper-pacemaker',
   title: 'Timeouts prove no certificate, as in the paper.',
   create: (context, snapshots) =>
-    createReplica(context, { ...honest, ...paperPacemaker }, checkpointing(snapshots)),
+    createReplica(context, { ...honest, ...paperPacemaker }, checkpointOptions(snapshots)),
 };

@@ -25,7 +25,7 @@ import type { BehaviourKind, LiarContext, Lie } from '#protocols/shared/checking
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { isAggregated, countableVote, digestOf, genesisCertificate } from '../certificates.ts';
-import { leaderNow } from '../clients.ts';
+import { currentLeader } from '../clients.ts';
 import type { HotStuffNote } from '../events.ts';
 import {
   type Block,
@@ -37,23 +37,23 @@ import {
   type Vote,
 } from '../messages.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
-import { countingView, leaderOf } from '../rules.ts';
+import { collectorViewOf, leaderOf } from '../rules.ts';
 import { type HotStuffEffect, type HotStuffState, syncInfoOf } from '../state.ts';
 import { hotStuffLie } from './lie-ids.ts';
 
 const mutator: Mutator<HotStuffMessage> = {
-  mutations(message, heard, self) {
+  mutations(message, received, self) {
     const body = bodyOf(message);
     if (!body || !isOwn(message, self)) return [];
     const views = [body.view + 1, Math.max(1, body.view - 1)];
-    const moved = views.map((view) => withBody(message, { ...body, view }));
-    const borrowed = heard.flatMap((other) => {
-      const its = bodyOf(other);
-      if (its?.kind !== body.kind) return [];
-      if (!('block' in its) || !('block' in body)) return [];
-      return [withBody(message, { ...body, block: its.block })];
+    const renumbered = views.map((view) => withBody(message, { ...body, view }));
+    const withOtherDigest = received.flatMap((other) => {
+      const otherBody = bodyOf(other);
+      if (otherBody?.kind !== body.kind) return [];
+      if (!('block' in otherBody) || !('block' in body)) return [];
+      return [withBody(message, { ...body, block: otherBody.block })];
     });
-    return [...moved, ...borrowed];
+    return [...renumbered, ...withOtherDigest];
   },
   withHugeView(message, self) {
     const body = bodyOf(message);
@@ -62,7 +62,7 @@ const mutator: Mutator<HotStuffMessage> = {
   },
   forge,
   corrupt(message) {
-    if (message.type === 'DATA') return { ...message, data: otherState(message.data) };
+    if (message.type === 'DATA') return { ...message, data: corruptChunk(message.data) };
     if (message.type !== 'BLOCKS') return null;
     return {
       ...message,
@@ -73,7 +73,7 @@ const mutator: Mutator<HotStuffMessage> = {
 };
 
 /** Corrupts a chunk of a state: falsifies its count of executed commands, or else appends a space. */
-function otherState(data: string): string {
+function corruptChunk(data: string): string {
   const changed = data.replace(/"index":\d+/, '"index":1');
   return changed === data ? `${data} ` : changed;
 }
@@ -93,7 +93,7 @@ function withBody(message: HotStuffMessage, body: HotStuffStatement): HotStuffMe
 
 // Lies of leaders: what they propose, to whom, and on which certificate.
 
-type Kind = BehaviourKind<HotStuffMessage, HotStuffState, HotStuffNote>;
+type LieKind = BehaviourKind<HotStuffMessage, HotStuffState, HotStuffNote>;
 type Liar = LiarContext<HotStuffMessage, HotStuffState, HotStuffNote>;
 type ProposalMessage = Extract<HotStuffMessage, { type: 'PROPOSAL' }>;
 
@@ -104,7 +104,7 @@ function isProposal(message: HotStuffMessage, { self }: Liar): message is Propos
 }
 
 /** The same proposal with another block. */
-function proposing(
+function withBlock(
   message: ProposalMessage,
   block: Block,
   { state }: Pick<Liar, 'state'>,
@@ -130,7 +130,7 @@ function otherBlock(block: Block, liar: Liar): Block {
 }
 
 /** The leader equivocates: some replicas get another block. Accomplices get both. */
-const equivocate: Kind = {
+const equivocate: LieKind = {
   id: hotStuffLie.equivocate,
   title: 'When you lead, tell two halves two different commands',
   waitsFor: 'leading',
@@ -143,12 +143,12 @@ const equivocate: Kind = {
     const victims = halfOf(behaviour, liar);
     const accomplices = accomplicesOf(behaviour, liar);
     const { self, state, timing } = liar;
-    const isIdle = (): boolean => leaderNow(state) === self && state.requests.size === 0;
-    const waiting = waitingForTwo<HotStuffMessage, HotStuffNote>(timing, isIdle);
+    const isIdle = (): boolean => currentLeader(state) === self && state.requests.size === 0;
+    const awaitTwo = waitingForTwo<HotStuffMessage, HotStuffNote>(timing, isIdle);
     return (event, step) =>
-      waiting(event, step).flatMap((effect) => {
+      awaitTwo(event, step).flatMap((effect) => {
         if (effect.type !== 'send' || !isProposal(effect.message, liar)) return [effect];
-        const other = proposing(effect.message, otherBlock(effect.message.block, liar), liar);
+        const other = withBlock(effect.message, otherBlock(effect.message.block, liar), liar);
         const [first, second] = audiences(effect.to, victims, accomplices);
         const others = send<HotStuffMessage, HotStuffNote>(second, other);
         return [...send<HotStuffMessage, HotStuffNote>(first, effect.message), ...others];
@@ -157,16 +157,16 @@ const equivocate: Kind = {
 };
 
 /** Replaces each block that it proposes, for the replicas that it lies to. */
-function reproposing(
+function blockLie(
   id: string,
   title: string,
   {
     forecast,
     convictedBy = ['E1'],
     change,
-  }: Pick<Kind, 'forecast'> &
-    Partial<Pick<Kind, 'convictedBy'>> & { change: (block: Block, liar: Liar) => Block },
-): Kind {
+  }: Pick<LieKind, 'forecast'> &
+    Partial<Pick<LieKind, 'convictedBy'>> & { change: (block: Block, liar: Liar) => Block },
+): LieKind {
   return {
     id,
     title,
@@ -176,13 +176,13 @@ function reproposing(
     begin: (behaviour, liar) =>
       editSends(victimsOf(behaviour, liar), (message, to) => {
         if (!isProposal(message, liar)) return send(to, message);
-        return send(to, proposing(message, change(message.block, liar), liar));
+        return send(to, withBlock(message, change(message.block, liar), liar));
       }),
   };
 }
 
 /** The leader extends an older block than it should, and a different one each time that it leads. */
-const staleCertificate = reproposing(
+const staleCertificate = blockLie(
   hotStuffLie.staleCertificate,
   'When you lead, propose on an old certificate',
   {
@@ -202,7 +202,7 @@ const staleCertificate = reproposing(
 );
 
 /** In even views the block has a wrong height. In odd views its certificate names an unknown block. */
-const falseParent = reproposing(hotStuffLie.falseParent, 'When you lead, name a false parent', {
+const falseParent = blockLie(hotStuffLie.falseParent, 'When you lead, name a false parent', {
   forecast: () => 'Replicas that know the parent refuse it. The others try in vain to fetch it.',
   change: (block, { state }) =>
     block.view % 2 === 0
@@ -211,14 +211,14 @@ const falseParent = reproposing(hotStuffLie.falseParent, 'When you lead, name a 
 });
 
 /** The block claims a view whose predecessor has not ended. */
-const farView = reproposing(hotStuffLie.farView, 'When you lead, propose for a view 1,000 ahead', {
+const farView = blockLie(hotStuffLie.farView, 'When you lead, propose for a view 1,000 ahead', {
   forecast: () => 'Refused: nothing proves that the previous view ended.',
   convictedBy: ['E1', 'E13'],
   change: (block) => ({ ...block, view: block.view + 1_000 }),
 });
 
 /** The block repeats the last commands of its own branch. */
-const duplicates = reproposing(
+const repeatCommands = blockLie(
   hotStuffLie.repeatCommands,
   'When you lead, repeat commands that are in the chain',
   {
@@ -228,24 +228,20 @@ const duplicates = reproposing(
 );
 
 /** The block carries a false checkpoint digest. The paper's blocks have no checkpoints. */
-const falseState = reproposing(
-  hotStuffLie.falseState,
-  'When you lead, name a state that nobody has',
-  {
-    forecast: () => 'Refused: a replica votes only for a state that it has too.',
-    change: (block, { state }) => {
-      const height = block.checkpoint?.height ?? state.setting.checkpointEvery;
-      return { ...block, checkpoint: { height, digest: digestOf(block, state.setting) } };
-    },
+const falseState = blockLie(hotStuffLie.falseState, 'When you lead, name a state that nobody has', {
+  forecast: () => 'Refused: a replica votes only for a state that it has too.',
+  change: (block, { state }) => {
+    const height = block.checkpoint?.height ?? state.setting.checkpointEvery;
+    return { ...block, checkpoint: { height, digest: digestOf(block, state.setting) } };
   },
-);
+});
 
 /** Only some replicas receive the leader's proposal, and with it the certificate that the leader collected. */
-function proposingTo(
+function selectiveProposal(
   id: string,
   title: string,
-  { forecast, count }: Pick<Kind, 'forecast'> & { count: (f: number) => number },
-): Kind {
+  { forecast, count }: Pick<LieKind, 'forecast'> & { count: (f: number) => number },
+): LieKind {
   return {
     id,
     title,
@@ -263,7 +259,7 @@ function proposingTo(
   };
 }
 
-const toSome = proposingTo(
+const proposeToSome = selectiveProposal(
   hotStuffLie.proposeToSome,
   'When you lead, leave some of the others out',
   {
@@ -272,7 +268,7 @@ const toSome = proposingTo(
   },
 );
 
-const toOne = proposingTo(
+const proposeToOne = selectiveProposal(
   hotStuffLie.proposeToOne,
   'When you lead, show your certificate to one replica only',
   {
@@ -282,7 +278,7 @@ const toOne = proposingTo(
 );
 
 /** The leader withholds its proposal and every other message that would reveal its new certificate. */
-const hideCertificate: Kind = {
+const hideCertificate: LieKind = {
   id: hotStuffLie.hideCertificate,
   title: 'When you lead, hide the certificate that you collected',
   waitsFor: 'leading',
@@ -296,14 +292,14 @@ const hideCertificate: Kind = {
         hidden = message.block.justify.block;
         return [];
       }
-      const isShown = 'sync' in message && message.sync.highQC.block === hidden;
-      return isShown ? [] : send(to, message);
+      const revealsHidden = 'sync' in message && message.sync.highQC.block === hidden;
+      return revealsHidden ? [] : send(to, message);
     });
   },
 };
 
 /** Some replicas get the leader's proposal in time, and the others just before their timeout. */
-const splitTimers: Kind = {
+const delayProposal: LieKind = {
   id: hotStuffLie.delayProposal,
   title: 'When you lead, propose to one half just before it gives up',
   waitsFor: 'leading',
@@ -312,15 +308,15 @@ const splitTimers: Kind = {
   begin(behaviour, liar) {
     const victims = halfOf(behaviour, liar);
     const ticks = Math.max(1, Math.floor((liar.timing.electionTicksMin * 9) / 10));
-    let held: HotStuffEffect[] = [];
+    let delayed: HotStuffEffect[] = [];
     return (event, step) => {
-      if (event.type === 'timeout' && event.timer === slowTimer) return held.splice(0);
+      if (event.type === 'timeout' && event.timer === slowTimer) return delayed.splice(0);
       // A machine that slept has lost the timer, so the held messages leave at once.
-      const due = event.type === 'wake' ? held.splice(0) : [];
+      const due = event.type === 'wake' ? delayed.splice(0) : [];
       const effects = step(event).flatMap((effect): HotStuffEffect[] => {
         if (effect.type !== 'send' || !isProposal(effect.message, liar)) return [effect];
         const [late, inTime] = split(effect.to, victims);
-        held = send<HotStuffMessage, HotStuffNote>(late, effect.message);
+        delayed = send<HotStuffMessage, HotStuffNote>(late, effect.message);
         const timer = { timer: slowTimer, ticksMin: ticks, ticksMax: ticks };
         return [
           { ...effect, to: inTime },
@@ -338,18 +334,18 @@ const splitTimers: Kind = {
 export type FirstVote = (block: Block) => Pick<Vote, 'phase' | 'lockView'>;
 
 /** The generator of G1: a valid point, but nobody's share. */
-const nobodysShare =
+const invalidShare =
   '97f1d3a73197d7942695638c4fa9ac0fc3688c4f9774b905a14e3a3f171bac586c55e83ff97a1aeffb3af00adb22c6bb';
 
 /** The liar sends a TIMEOUT once in this many steps. */
-const stepsBetween = 4;
+const spamInterval = 4;
 /** Blocks and views that a liar remembers, so that two liars do not answer each other for ever. */
 const rememberedMax = 1_024;
 
-const sending = send<HotStuffMessage, HotStuffNote>;
+const sendTo = send<HotStuffMessage, HotStuffNote>;
 
 /** Returns a function that tells whether a key is new. It forgets all keys when its memory is full. */
-function once(): (key: string) => boolean {
+function newKeyFilter(): (key: string) => boolean {
   const known = new Set<string>();
   return (key) => {
     if (known.has(key)) return false;
@@ -361,10 +357,10 @@ function once(): (key: string) => boolean {
 
 function voteFor(block: Block, { self, state }: Liar, firstVote: FirstVote): HotStuffEffect[] {
   const { view, justify } = block;
-  const of = { view, block: digestOf(block, state.setting), justifyView: justify.view };
-  const body: Vote = { kind: 'VOTE', ...of, ...firstVote(block) };
-  const counts = leaderOf(countingView(body), null, state.setting);
-  return sending([counts], { type: 'VOTE', statement: countableVote(self, body, state.setting) });
+  const fields = { view, block: digestOf(block, state.setting), justifyView: justify.view };
+  const body: Vote = { kind: 'VOTE', ...fields, ...firstVote(block) };
+  const collector = leaderOf(collectorViewOf(body), null, state.setting);
+  return sendTo([collector], { type: 'VOTE', statement: countableVote(self, body, state.setting) });
 }
 
 /** A vote travels alone, or with a timeout. */
@@ -374,7 +370,7 @@ function voteIn(message: HotStuffMessage): Signed<Vote> | null {
 }
 
 /** Copies the vote of each replica, and votes for every leader's block. */
-function voteForBoth(firstVote: FirstVote): Kind {
+function voteForBoth(firstVote: FirstVote): LieKind {
   return {
     id: hotStuffLie.voteForBoth,
     title: 'Vote for both sides',
@@ -386,27 +382,27 @@ function voteForBoth(firstVote: FirstVote): Kind {
     convictedBy: ['E2', 'E9', 'E10', 'E11'],
     begin(behaviour, liar) {
       const victims = victimsOf(behaviour, liar);
-      const isNews = once();
+      const isNew = newKeyFilter();
       return (event, step) => {
         const effects = step(event);
         if (event.type !== 'receive' || !victims.includes(event.from)) return effects;
         const { message, from } = event;
         if (message.type === 'PROPOSAL') {
-          if (!isNews(message.statement.body.block)) return effects;
+          if (!isNew(message.statement.body.block)) return effects;
           return [...effects, ...voteFor(message.block, liar, firstVote)];
         }
-        const theirs = voteIn(message);
-        if (!theirs || !isNews(`${from} ${theirs.body.block}`)) return effects;
-        const statement = countableVote(liar.self, theirs.body, liar.state.setting);
-        const same: HotStuffMessage = { type: 'VOTE', statement };
-        return [...effects, ...sending([from], same)];
+        const peerVote = voteIn(message);
+        if (!peerVote || !isNew(`${from} ${peerVote.body.block}`)) return effects;
+        const statement = countableVote(liar.self, peerVote.body, liar.state.setting);
+        const copy: HotStuffMessage = { type: 'VOTE', statement };
+        return [...effects, ...sendTo([from], copy)];
       };
     },
   };
 }
 
 /** The liar votes for the first block of each view, and ignores its lock and its timeouts. */
-function voteAgainstLock(firstVote: FirstVote): Kind {
+function voteAgainstLock(firstVote: FirstVote): LieKind {
   return {
     id: hotStuffLie.voteAgainstLock,
     title: 'Vote against your earlier promise',
@@ -417,7 +413,7 @@ function voteAgainstLock(firstVote: FirstVote): Kind {
         : 'A block committed with its vote can be abandoned: a fork across views.',
     convictedBy: ['E2', 'E9', 'E10', 'E11'],
     begin(_behaviour, liar) {
-      const isFirst = once();
+      const isFirst = newKeyFilter();
       return (event, step) => {
         const effects = step(event);
         for (const effect of effects) {
@@ -437,57 +433,61 @@ function voteAgainstLock(firstVote: FirstVote): Kind {
 }
 
 /** An invalid copy of `qc`. `attempt` selects one of four defects. */
-function forged(qc: Certificate, turn: number): Certificate {
+function forgedQC(qc: Certificate, attempt: number): Certificate {
   const { votes } = qc;
-  const way = turn % 4;
-  if (way === 2) return { ...qc, votes: [] };
-  if (way === 3) return { ...qc, view: qc.view + 2 };
+  const defect = attempt % 4;
+  if (defect === 2) return { ...qc, votes: [] };
+  if (defect === 3) return { ...qc, view: qc.view + 2 };
   if (isAggregated(votes)) {
     // Adds a signer to the bitmap, or removes one. Either makes the aggregate invalid.
     const signers =
-      way === 0 ? votes.signers | (votes.signers + 1) : votes.signers & (votes.signers - 1);
+      defect === 0 ? votes.signers | (votes.signers + 1) : votes.signers & (votes.signers - 1);
     return { ...qc, votes: { ...votes, signers } };
   }
   const [first] = votes;
-  return { ...qc, votes: way === 0 ? votes.map((vote) => first ?? vote) : votes.slice(1) };
+  return { ...qc, votes: defect === 0 ? votes.map((vote) => first ?? vote) : votes.slice(1) };
 }
 
 /** Invalid sync info: alternately a forged QC, and a TC that repeats the liar's own timeout for every voter. */
-function forgedSync({ highQC, decided }: SyncInfo, turn: number, { self, state }: Liar): SyncInfo {
-  if (turn % 2 === 0) return { highQC: forged(highQC, turn / 2), highTC: null, decided };
+function forgedSync(
+  { highQC, decided }: SyncInfo,
+  attempt: number,
+  { self, state }: Liar,
+): SyncInfo {
+  if (attempt % 2 === 0) return { highQC: forgedQC(highQC, attempt / 2), highTC: null, decided };
   const view = state.view + 1;
   const own = toBeSigned(self, { kind: 'TIMEOUT', view, highView: highQC.view } as const);
   return { highQC, highTC: state.setting.voters.map(() => own), decided };
 }
 
 /** The liar's proposals and sync info carry forged certificates, with one defect after the other. */
-const fakeCertificates: Kind = {
+const fakeCertificates: LieKind = {
   id: hotStuffLie.fakeCertificates,
   title: 'Show certificates with too few signers, or of another view',
   waitsFor: 'message',
   forecast: () => 'Refused by everyone: each replica checks every certificate.',
   convictedBy: ['E1', 'E11'],
   begin(behaviour, liar) {
-    let turn = 0;
+    let attempt = 0;
     return editSends(victimsOf(behaviour, liar), (message, to) => {
-      turn++;
+      attempt++;
       if (isProposal(message, liar)) {
         const { justify } = message.block;
-        const sync = forgedSync({ highQC: justify, highTC: null, decided: null }, turn, liar);
-        const block = { ...message.block, justify: forged(justify, turn) };
+        const sync = forgedSync({ highQC: justify, highTC: null, decided: null }, attempt, liar);
+        const block = { ...message.block, justify: forgedQC(justify, attempt) };
         return [
-          ...sending(to, { type: 'SYNC', sync, asks: false }),
-          ...sending(to, turn % 3 === 0 ? proposing(message, block, liar) : message),
+          ...sendTo(to, { type: 'SYNC', sync, asks: false }),
+          ...sendTo(to, attempt % 3 === 0 ? withBlock(message, block, liar) : message),
         ];
       }
       if (!('sync' in message)) return send(to, message);
-      return send(to, { ...message, sync: forgedSync(message.sync, turn, liar) });
+      return send(to, { ...message, sync: forgedSync(message.sync, attempt, liar) });
     });
   },
 };
 
 /** The liar's timeouts claim that it has never seen a certificate. */
-const lyingTimeout: Kind = {
+const falseTimeout: LieKind = {
   id: hotStuffLie.falseTimeout,
   title: 'Give up views as if you knew no certificate',
   waitsFor: 'timeout',
@@ -511,7 +511,7 @@ const lyingTimeout: Kind = {
 };
 
 /** The liar sends a timeout for the current view every few steps, whatever its timer says. */
-const spam: Kind = {
+const spamTimeouts: LieKind = {
   id: hotStuffLie.spamTimeouts,
   title: 'Ask for a new leader all the time',
   waitsFor: 'message',
@@ -524,19 +524,19 @@ const spam: Kind = {
     let steps = 0;
     return (event, step) => {
       const effects = step(event);
-      if (++steps % stepsBetween !== 0) return effects;
+      if (++steps % spamInterval !== 0) return effects;
       const { view, highQC } = liar.state;
       const body = { kind: 'TIMEOUT', view, highView: highQC.view } as const;
       const statement = toBeSigned(liar.self, body);
       const sync = syncInfoOf(liar.state);
       const message: HotStuffMessage = { type: 'TIMEOUT', statement, sync, vote: null };
-      return [...effects, ...sending(victimsOf(behaviour, liar), message)];
+      return [...effects, ...sendTo(victimsOf(behaviour, liar), message)];
     };
   },
 };
 
 /** The liar does not respond to replicas that fetch blocks. */
-const keepBlocks: Kind = {
+const withholdBlocks: LieKind = {
   id: hotStuffLie.withholdBlocks,
   title: 'Send no blocks to replicas that ask for them',
   waitsFor: 'catching up',
@@ -549,7 +549,7 @@ const keepBlocks: Kind = {
 };
 
 /** The liar's votes carry an invalid BLS share. If certificates are lists, any share makes a vote invalid. */
-const falseShares: Kind = {
+const falseShares: LieKind = {
   id: hotStuffLie.falseShares,
   title: 'Vote with a false share',
   waitsFor: 'command',
@@ -561,15 +561,15 @@ const falseShares: Kind = {
   begin: (behaviour, liar) =>
     editSends(victimsOf(behaviour, liar), (message, to) => {
       if (message.type === 'VOTE' && isOwn(message, liar.self)) {
-        return send(to, { ...message, statement: { ...message.statement, share: nobodysShare } });
+        return send(to, { ...message, statement: { ...message.statement, share: invalidShare } });
       }
       if (message.type !== 'TIMEOUT' || !message.vote) return send(to, message);
-      return send(to, { ...message, vote: { ...message.vote, share: nobodysShare } });
+      return send(to, { ...message, vote: { ...message.vote, share: invalidShare } });
     }),
 };
 
 /** The liar sends a second vote, for an invented block. If certificates are aggregates, it has a valid share too. */
-const voteTwice: Kind = twoVotes(hotStuffLie.voteTwice, ['E2'], (message, { self, state }) => {
+const voteTwice: LieKind = twoVotes(hotStuffLie.voteTwice, ['E2'], (message, { self, state }) => {
   if (message.type !== 'VOTE' || !isOwn(message, self)) return null;
   const { body } = message.statement;
   if (!state.nodes.get(body.block)?.block?.batch.length) return null;
@@ -591,7 +591,7 @@ export const hotStuffPlots: readonly (readonly string[])[] = [
 ];
 
 /** The liar runs two copies of itself. Unlike the generic twins, each copy ignores messages about the other's chain. */
-const voteAsTwin: Kind = {
+const twinChains: LieKind = {
   id: hotStuffLie.twinChains,
   title: 'Run two copies, each on its own chain',
   waitsFor: 'message',
@@ -602,44 +602,44 @@ const voteAsTwin: Kind = {
   convictedBy: ['E1', 'E2', 'E9', 'E10', 'E11'],
   begin(behaviour, liar) {
     const context = liar as unknown as LiarContext<unknown, unknown, unknown>;
-    const understands = (state: unknown, message: unknown): boolean =>
-      isOfChain(state as HotStuffState, message as HotStuffMessage);
+    const accepts = (state: unknown, message: unknown): boolean =>
+      isOnOwnChain(state as HotStuffState, message as HotStuffMessage);
     const second = halfOf(behaviour, liar);
     const accomplices = accomplicesOf(behaviour, liar);
-    const lie = twin(context, second, accomplices, understands);
+    const lie = twin(context, second, accomplices, accepts);
     return lie as Lie<HotStuffMessage, HotStuffNote>;
   },
 };
 
 /** Whether `message` is about a known block, or extends one. */
-function isOfChain({ nodes }: HotStuffState, message: HotStuffMessage): boolean {
+function isOnOwnChain({ nodes }: HotStuffState, message: HotStuffMessage): boolean {
   if (message.type === 'PROPOSAL') return nodes.has(message.block.justify.block);
   if (message.type === 'VOTE') return nodes.has(message.statement.body.block);
   if ('certificate' in message) return nodes.has(message.certificate.block);
   return !('sync' in message) || nodes.has(message.sync.highQC.block);
 }
 
-export function hotStuffBehaviours(firstVote: FirstVote): readonly Kind[] {
+export function hotStuffBehaviours(firstVote: FirstVote): readonly LieKind[] {
   const generic = genericBehaviours<HotStuffMessage, HotStuffState, HotStuffNote>(mutator);
   return [
     equivocate,
     staleCertificate,
     hideCertificate,
-    toSome,
-    toOne,
+    proposeToSome,
+    proposeToOne,
     falseParent,
     farView,
-    splitTimers,
-    duplicates,
+    delayProposal,
+    repeatCommands,
     falseState,
     voteForBoth(firstVote),
     voteAgainstLock(firstVote),
     fakeCertificates,
-    lyingTimeout,
-    spam,
-    keepBlocks,
+    falseTimeout,
+    spamTimeouts,
+    withholdBlocks,
     falseShares,
-    voteAsTwin,
+    twinChains,
     voteTwice,
     inEitherRole(hotStuffLie.equivocateInAnyRole, {
       equivocate,

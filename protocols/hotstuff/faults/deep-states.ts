@@ -24,16 +24,16 @@ export const deepStates: readonly DeepState<HotStuffState, HotStuffNote>[] = [
   },
 ];
 
-const pieceOf = (height: number, piece: number) =>
+const chunkLabel = (height: number, piece: number) =>
   `FETCH-STATE with height ${height}, piece ${piece}`;
 
 export const repeats: readonly Repeat<HotStuffMessage>[] = [
   {
     askedIn: (message) =>
       message.type === 'FETCH-STATE'
-        ? message.pieces.map((piece) => pieceOf(message.height, piece))
+        ? message.pieces.map((piece) => chunkLabel(message.height, piece))
         : [],
     answeredIn: (message) =>
-      message.type === 'DATA' ? pieceOf(message.height, message.piece) : null,
+      message.type === 'DATA' ? chunkLabel(message.height, message.piece) : null,
   },
 ];

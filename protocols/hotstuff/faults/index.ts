@@ -4,9 +4,9 @@ import { genericCards } from '#protocols/shared/byzantine/menu.ts';
 import { harnessOf, type Milestone, type TestHarness } from '#protocols/shared/checking/harness.ts';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import * as basicRules from '../basic.ts';
-import { basicBugs, bugs, type HotStuffBug, onlyTheLock } from './bugs.ts';
+import { basicBugs, bugs, type HotStuffBug, paperPacemakerVariant } from './bugs.ts';
 import { type FirstVote, hotStuffBehaviours, hotStuffPlots } from './byzantine.ts';
-import { digestOf, saidIn } from '../certificates.ts';
+import { digestOf, voteBodies } from '../certificates.ts';
 import * as chainedRules from '../chained.ts';
 import { deepStates, repeats } from './deep-states.ts';
 import { ClusterInvariants } from './invariants.ts';
@@ -19,7 +19,7 @@ import { createReplica } from '../replica.ts';
 import type { Rules } from '../rules.ts';
 import { scenarios } from './scenarios.ts';
 import type { HotStuffState } from '../state.ts';
-import { checkpointing } from '../setting.ts';
+import { checkpointOptions } from '../setting.ts';
 import { hotStuffLie } from './lie-ids.ts';
 
 export type HotStuffHarness = TestHarness<HotStuffMessage, HotStuffState, HotStuffNote>;
@@ -27,7 +27,7 @@ export type HotStuffHarness = TestHarness<HotStuffMessage, HotStuffState, HotStu
 /** The lock is two certificates below the block: all votes in the block's certificate name its view. */
 const threeChainVote: FirstVote = ({ justify }) => ({
   phase: 'generic',
-  lockView: saidIn(justify)[0]?.justifyView ?? 0,
+  lockView: voteBodies(justify)[0]?.justifyView ?? 0,
 });
 
 /** In Jolteon, a vote implies a lock on the block's parent. */
@@ -55,13 +55,13 @@ function harnessWith(
   },
 ): HotStuffHarness {
   return harnessOf(protocol, {
-    create: (context, snapshots) => createReplica(context, rules, checkpointing(snapshots)),
+    create: (context, snapshots) => createReplica(context, rules, checkpointOptions(snapshots)),
     proposals: ['PROPOSAL'],
     questions: ['FETCH', 'FETCH-STATE'],
     deepStates,
     repeats,
     bugs,
-    variants: protocol === hotStuff ? [onlyTheLock] : [],
+    variants: protocol === hotStuff ? [paperPacemakerVariant] : [],
     scenarios: scenarios.filter(({ script }) => script.protocol === protocol.name),
     behaviours: hotStuffBehaviours(firstVote),
     cards: [

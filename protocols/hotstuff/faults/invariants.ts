@@ -6,8 +6,8 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import { ServiceInvariants } from '#protocols/shared/checking/service-invariants.ts';
 import { notYetSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
-import { saidIn, signersOf, type Node } from '../certificates.ts';
-import type { Safety } from '../durable.ts';
+import { voteBodies, signersOf, type Node } from '../certificates.ts';
+import type { SafetyRecord } from '../durable.ts';
 import type { HotStuffNote } from '../events.ts';
 import type { Certificate, HotStuffMessage, HotStuffStatement, Proposal } from '../messages.ts';
 import { endedView, type HotStuffEffect, type HotStuffState } from '../state.ts';
@@ -26,7 +26,7 @@ interface Life {
   readonly nodes: Set<string>;
 }
 
-const nothing: readonly Violation[] = [];
+const noViolations: readonly Violation[] = [];
 
 export class ClusterInvariants implements Checker<HotStuffMessage, HotStuffState, HotStuffNote> {
   readonly #lives = new Map<ReplicaId, Life>();
@@ -37,35 +37,35 @@ export class ClusterInvariants implements Checker<HotStuffMessage, HotStuffState
   /** The digest of the committed block at each height. */
   readonly #committed = new Map<number, string>();
   /** The height and the view of the highest committed block. */
-  #last = { height: 0, view: 0 };
+  #lastCommitted = { height: 0, view: 0 };
   /** Commands executed up to a height. */
-  readonly #indices = new Map<number, number>();
+  readonly #commandCounts = new Map<number, number>();
   readonly #service = new ServiceInvariants('CI9');
   readonly #signed: SignedInvariants;
   /** How many certified blocks of consecutive views commit the first: 2 or 3, and 1 in basic HotStuff. */
-  readonly #chain: number;
-  #found: Violation[] = [];
+  readonly #chainLength: number;
+  #violations: Violation[] = [];
 
   constructor(diskOf: DiskOf, chain: number) {
     this.#signed = new SignedInvariants(diskOf);
-    this.#chain = chain;
+    this.#chainLength = chain;
   }
 
   check(state: Readonly<HotStuffState>, effects: readonly HotStuffEffect[]): readonly Violation[] {
     const life = this.#lifeOf(state);
-    life.local.check(state, this.#found);
+    life.local.check(state, this.#violations);
     this.#checkBlocks(life);
-    this.#checkHigh(life);
+    this.#checkHighQC(life);
     this.#checkCommitted(life);
-    this.#service.check(state.self, effects, this.#found);
-    this.#signed.said(state.self, effects, this.#found);
+    this.#service.check(state.self, effects, this.#violations);
+    this.#signed.checkSigned(state.self, effects, this.#violations);
     if (state.stopped !== null) this.#fail('A1', `${state.self} saw that ${state.stopped}`);
-    return this.#takeFound();
+    return this.#drainViolations();
   }
 
   checkSent(self: ReplicaId, effect: HotStuffEffect): readonly Violation[] {
-    this.#signed.released(self, effect, this.#found);
-    return this.#takeFound();
+    this.#signed.checkSent(self, effect, this.#violations);
+    return this.#drainViolations();
   }
 
   markCrashed(self: ReplicaId): void {
@@ -78,14 +78,14 @@ export class ClusterInvariants implements Checker<HotStuffMessage, HotStuffState
   }
 
   #fail(id: string, text: string): void {
-    this.#found.push({ id, text });
+    this.#violations.push({ id, text });
   }
 
-  #takeFound(): readonly Violation[] {
-    if (this.#found.length === 0) return nothing;
-    const found = this.#found;
-    this.#found = [];
-    return found;
+  #drainViolations(): readonly Violation[] {
+    if (this.#violations.length === 0) return noViolations;
+    const violations = this.#violations;
+    this.#violations = [];
+    return violations;
   }
 
   #lifeOf(state: Readonly<HotStuffState>): Life {
@@ -113,7 +113,7 @@ export class ClusterInvariants implements Checker<HotStuffMessage, HotStuffState
     }
   }
 
-  #checkHigh(life: Life): void {
+  #checkHighQC(life: Life): void {
     const { highQC, decided } = life.state;
     if (highQC !== life.highQC) this.#checkCertificate(life.state, highQC);
     if (decided && decided !== life.decided) this.#checkCertificate(life.state, decided);
@@ -132,11 +132,11 @@ export class ClusterInvariants implements Checker<HotStuffMessage, HotStuffState
       this.#checkOnChain(view, block);
     } else if (known !== block) this.#fail('CI2', `two blocks are certified in view ${view}`);
     const signers = new Set(signersOf(qc, setting));
-    const matching = saidIn(qc).every(
+    const matching = voteBodies(qc).every(
       (vote) => vote.phase === phase && vote.view === view && vote.block === block,
     );
-    const members = [...signers].every((signer) => setting.voters.includes(signer));
-    if (signers.size < quorumOf(setting) || !matching || !members) {
+    const areVoters = [...signers].every((signer) => setting.voters.includes(signer));
+    if (signers.size < quorumOf(setting) || !matching || !areVoters) {
       const flaw = matching ? 'too few voters signed it' : 'its votes are for something else';
       this.#fail('CI6', `${self} accepted a certificate for view ${view}, but ${flaw}`);
     }
@@ -144,17 +144,17 @@ export class ClusterInvariants implements Checker<HotStuffMessage, HotStuffState
 
   /** Later certified blocks extend the committed ones (CI7). */
   #checkOnChain(view: number, block: string): void {
-    const { height, view: committedIn } = this.#last;
+    const { height, view: committedIn } = this.#lastCommitted;
     if (view <= committedIn) return;
-    let at = block;
-    let known = this.#blocks.get(at);
+    let cursor = block;
+    let known = this.#blocks.get(cursor);
     while (known) {
       if (known.height === height) {
-        if (at === this.#committed.get(height)) return;
+        if (cursor === this.#committed.get(height)) return;
         return this.#fail('CI7', `view ${view} certified what is not on the committed chain`);
       }
-      at = known.parent;
-      known = this.#blocks.get(at);
+      cursor = known.parent;
+      known = this.#blocks.get(cursor);
     }
   }
 
@@ -164,8 +164,8 @@ export class ClusterInvariants implements Checker<HotStuffMessage, HotStuffState
     if (committed === life.committed) return;
     const from = life.committed?.height ?? 0;
     life.committed = committed;
-    const known = this.#indices.get(committed.height) ?? index;
-    this.#indices.set(committed.height, known);
+    const known = this.#commandCounts.get(committed.height) ?? index;
+    this.#commandCounts.set(committed.height, known);
     if (known !== index) {
       this.#fail('CI8', `${self} executed ${index} commands up to height ${committed.height}`);
     }
@@ -174,8 +174,8 @@ export class ClusterInvariants implements Checker<HotStuffMessage, HotStuffState
       this.#committed.set(node.height, digest);
       if (digest !== node.digest) this.#fail('CI1', `two blocks are committed at ${node.height}`);
     }
-    if (committed.height <= this.#last.height) return;
-    this.#last = { height: committed.height, view: committed.view };
+    if (committed.height <= this.#lastCommitted.height) return;
+    this.#lastCommitted = { height: committed.height, view: committed.view };
     if (!this.#isChainCertified(committed)) {
       this.#fail('CI5', `${self} committed view ${committed.view} without what commits it`);
     }
@@ -183,9 +183,9 @@ export class ClusterInvariants implements Checker<HotStuffMessage, HotStuffState
 
   /** Whether enough consecutive views are certified from `node` on, each on the one before; or `node` was decided. */
   #isChainCertified({ digest, view }: Node): boolean {
-    if (this.#chain === 1) return this.#certified.get(`commit ${view}`) === digest;
+    if (this.#chainLength === 1) return this.#certified.get(`commit ${view}`) === digest;
     let parent = digest;
-    for (let step = 1; step < this.#chain; step++) {
+    for (let step = 1; step < this.#chainLength; step++) {
       const next = this.#certified.get(`generic ${view + step}`);
       if (next === undefined || this.#blocks.get(next)?.parent !== parent) return false;
       parent = next;
@@ -199,31 +199,31 @@ export class ClusterInvariants implements Checker<HotStuffMessage, HotStuffState
 class LocalInvariants {
   #view = 0;
   #lock = 0;
-  #high = 0;
-  #voted = 0;
+  #highQCView = 0;
+  #votedView = 0;
   #height = 0;
   #index = 0;
   #stable = 0;
 
-  /** Checks one replica after a step, and adds its violations to `found`. */
-  check(state: Readonly<HotStuffState>, found: Violation[]): void {
+  /** Checks one replica after a step, and appends to `violations`. */
+  check(state: Readonly<HotStuffState>, violations: Violation[]): void {
     const { self, view, lock, highQC, lastVoted, committed, index } = state;
-    const fail = (id: string, text: string) => found.push({ id, text: `${self}: ${text}` });
+    const fail = (id: string, text: string) => violations.push({ id, text: `${self}: ${text}` });
     if (view < this.#view) fail('C20', `view ${view} after view ${this.#view}`);
     if (lock.view < this.#lock) fail('CI4', 'the lock went back');
-    if (highQC.view < this.#high) fail('CI4', 'the highest certificate went back');
-    if (lastVoted < this.#voted) fail('CI4', 'the last vote went back');
+    if (highQC.view < this.#highQCView) fail('CI4', 'the highest certificate went back');
+    if (lastVoted < this.#votedView) fail('CI4', 'the last vote went back');
     if (lock.view > highQC.view) fail('CI4', 'a lock above the highest certificate');
     if (committed.height < this.#height || index < this.#index) fail('CI8', 'committed less');
     const proven = endedView(state);
     if (view !== proven + 1) fail('C20', `view ${view}, and only ${proven} is proven`);
     if (lastVoted > view) fail('C3', `voted in view ${lastVoted}, in view ${view}`);
-    this.#checkBounds(state, found);
-    this.#checkKept(state, found);
+    this.#checkBounds(state, violations);
+    this.#checkPruning(state, violations);
     this.#view = view;
     this.#lock = lock.view;
-    this.#high = highQC.view;
-    this.#voted = lastVoted;
+    this.#highQCView = highQC.view;
+    this.#votedView = lastVoted;
     this.#height = committed.height;
     this.#index = index;
   }
@@ -232,27 +232,27 @@ class LocalInvariants {
    * A replica prunes all blocks that a checkpoint covers, except the last K and what others fetch, and no others (C14,
    * K11).
    */
-  #checkKept(state: Readonly<HotStuffState>, found: Violation[]): void {
+  #checkPruning(state: Readonly<HotStuffState>, violations: Violation[]): void {
     const { self, root, stable, offered, snapshots, setting, stopped } = state;
-    const fail = (id: string, text: string) => found.push({ id, text: `${self} ${text}` });
+    const fail = (id: string, text: string) => violations.push({ id, text: `${self} ${text}` });
     const height = stable?.height ?? 0;
     if (height < this.#stable) fail('C14', 'has an older checkpoint than before');
     this.#stable = height;
     if (root.height > height) fail('C14', `pruned height ${height + 1} without a checkpoint`);
-    const kept = Math.min(height - setting.checkpointEvery, offered?.height ?? height);
-    if (root.height < kept) fail('K11', `keeps height ${root.height}`);
+    const lowestKept = Math.min(height - setting.checkpointEvery, offered?.height ?? height);
+    if (root.height < lowestKept) fail('K11', `keeps height ${root.height}`);
     if (state.head !== (state.nodes.get(state.highQC.block) ?? null))
       fail('K11', 'has a head that is not the block certified last');
-    const named = state.head?.block?.checkpoint?.height ?? 0;
-    if (stopped === null && named > height && snapshots.has(named))
-      fail('K11', `did not prune after the checkpoint at height ${named}`);
+    const claimedHeight = state.head?.block?.checkpoint?.height ?? 0;
+    if (stopped === null && claimedHeight > height && snapshots.has(claimedHeight))
+      fail('K11', `did not prune after the checkpoint at height ${claimedHeight}`);
   }
 
   /** Whatever others send, a replica keeps a bounded amount (K11). */
-  #checkBounds(state: Readonly<HotStuffState>, found: Violation[]): void {
+  #checkBounds(state: Readonly<HotStuffState>, violations: Violation[]): void {
     const { self, setting, votes, timeouts, newViews, requests, stable, offered } = state;
     const height = stable?.height ?? 0;
-    const kept: readonly (readonly [number, number, string])[] = [
+    const bounds: readonly (readonly [number, number, string])[] = [
       [votes.size, setting.voters.length, 'votes'],
       [timeouts.size, setting.voters.length, 'timeouts'],
       [newViews.size, setting.voters.length, 'new views'],
@@ -262,8 +262,8 @@ class LocalInvariants {
       [state.fetching?.offers.size ?? 0, setting.voters.length, 'offers'],
       [state.fetching?.downloads.sources.size ?? 0, setting.voters.length, 'downloads'],
     ];
-    for (const [count, max, what] of kept) {
-      if (count > max) found.push({ id: 'K11', text: `${self} keeps ${count} ${what}` });
+    for (const [count, max, label] of bounds) {
+      if (count > max) violations.push({ id: 'K11', text: `${self} keeps ${count} ${label}` });
     }
   }
 }
@@ -272,12 +272,12 @@ class LocalInvariants {
 
 class SignedInvariants {
   /** The statements that were sent. A statement that a crash undid before that does not count. */
-  readonly #released = new Map<string, string>();
+  readonly #sent = new Map<string, string>();
   /** The statements that each replica asked its host to sign, across restarts. */
-  readonly #said = new Set<string>();
+  readonly #signed = new Set<string>();
   /** The highest view that each replica gave up: as sent to others, and as signed since its last restart. */
-  readonly #gaveUp = new Map<ReplicaId, number>();
-  readonly #gaveUpInLife = new Map<ReplicaId, number>();
+  readonly #sentTimeout = new Map<ReplicaId, number>();
+  readonly #signedTimeout = new Map<ReplicaId, number>();
   readonly #diskOf: DiskOf;
 
   constructor(diskOf: DiskOf) {
@@ -286,46 +286,49 @@ class SignedInvariants {
 
   /** A replica is not bound by what a crash undid before it left the machine. */
   forget(self: ReplicaId): void {
-    this.#gaveUpInLife.delete(self);
+    this.#signedTimeout.delete(self);
   }
 
   /** Checks the statements that a step signs: after its timeout, a replica may resend a vote but cast no new one. */
-  said(self: ReplicaId, effects: readonly HotStuffEffect[], found: Violation[]): void {
+  checkSigned(self: ReplicaId, effects: readonly HotStuffEffect[], violations: Violation[]): void {
     for (const effect of effects) {
       if (effect.type !== 'send') continue;
       const { message } = effect;
       if (message.type !== 'VOTE' && message.type !== 'TIMEOUT') continue;
       const { body, signer, signature } = message.statement;
       if (signer !== self || signature !== notYetSigned) continue;
-      const gaveUp = Math.max(this.#gaveUp.get(self) ?? 0, this.#gaveUpInLife.get(self) ?? 0);
-      if (body.kind === 'TIMEOUT') this.#gaveUpInLife.set(self, Math.max(gaveUp, body.view));
+      const timedOutView = Math.max(
+        this.#sentTimeout.get(self) ?? 0,
+        this.#signedTimeout.get(self) ?? 0,
+      );
+      if (body.kind === 'TIMEOUT') this.#signedTimeout.set(self, Math.max(timedOutView, body.view));
       const key = `${self} ${canonical(body as unknown as Json)}`;
-      if (body.kind === 'VOTE' && body.view <= gaveUp && !this.#said.has(key)) {
-        const text = `${self} voted in view ${body.view} after it gave up ${gaveUp}`;
-        found.push({ id: 'CI3', text });
+      if (body.kind === 'VOTE' && body.view <= timedOutView && !this.#signed.has(key)) {
+        const text = `${self} voted in view ${body.view} after it gave up ${timedOutView}`;
+        violations.push({ id: 'CI3', text });
       }
-      this.#said.add(key);
+      this.#signed.add(key);
     }
   }
 
   /** Checks outgoing statements: the replica never equivocates, and each statement is on disk before it is sent. */
-  released(self: ReplicaId, effect: HotStuffEffect, found: Violation[]): void {
+  checkSent(self: ReplicaId, effect: HotStuffEffect, violations: Violation[]): void {
     if (effect.type !== 'send') return;
     for (const { body, signer } of statementsIn(effect.message)) {
       if (signer !== self) continue;
       const { kind, view } = body;
       if (kind === 'TIMEOUT') {
-        this.#gaveUp.set(self, Math.max(this.#gaveUp.get(self) ?? 0, view));
+        this.#sentTimeout.set(self, Math.max(this.#sentTimeout.get(self) ?? 0, view));
       }
       const key = `${self} ${kind} ${view} ${'phase' in body ? body.phase : ''}`;
       const text = canonical(body as unknown as Json);
-      const before = this.#released.get(key) ?? text;
-      this.#released.set(key, before);
-      if (before !== text) {
-        found.push({ id: 'CI3', text: `${self} said two ${kind} of view ${view}` });
+      const firstText = this.#sent.get(key) ?? text;
+      this.#sent.set(key, firstText);
+      if (firstText !== text) {
+        violations.push({ id: 'CI3', text: `${self} said two ${kind} of view ${view}` });
       }
       if (this.#isDurable(self, body)) continue;
-      found.push({
+      violations.push({
         id: 'K2',
         text: `${self} sent a ${kind} for view ${view} that its disk does not hold`,
       });
@@ -335,10 +338,10 @@ class SignedInvariants {
   #isDurable(self: ReplicaId, body: HotStuffStatement): boolean {
     const disk = this.#diskOf(self) as ReadonlyMap<string, unknown>;
     if (body.kind === 'PROPOSAL') {
-      const held = disk.get('proposal') as Proposal | undefined;
-      return held !== undefined && (held.view > body.view || held.block === body.block);
+      const stored = disk.get('proposal') as Proposal | undefined;
+      return stored !== undefined && (stored.view > body.view || stored.block === body.block);
     }
-    const safety = disk.get('safety') as Safety | undefined;
+    const safety = disk.get('safety') as SafetyRecord | undefined;
     if (!safety || safety.lastVoted < body.view) return false;
     if (body.kind === 'TIMEOUT') return (safety.timeout?.view ?? 0) >= body.view;
     const isLocked = safety.lock.view >= body.lockView && safety.highQC.view >= body.justifyView;

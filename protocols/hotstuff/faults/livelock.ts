@@ -19,7 +19,7 @@ import { leaderOf } from '../rules.ts';
 import type { HotStuffState } from '../state.ts';
 import { ancestorAt, type Node } from '../certificates.ts';
 
-type Create = TestHarness<HotStuffMessage, HotStuffState, HotStuffNote>['create'];
+type ReplicaFactory = TestHarness<HotStuffMessage, HotStuffState, HotStuffNote>['create'];
 
 interface Packet {
   readonly from: number;
@@ -46,7 +46,7 @@ const roundsMax = 64;
 const packetsMax = 5_000;
 
 /** Whether the adversary can stop replicas made by `create` from ever deciding, with any of them cut off first. */
-export function findLivelock(create: Create): Violation | null {
+export function findLivelock(create: ReplicaFactory): Violation | null {
   for (const cutOff of honest) {
     const adversary = new Adversary(create, cutOff);
     const lasso = findLasso(() => adversary.playView(), roundsMax);
@@ -65,13 +65,13 @@ export class Adversary {
   /** The replica that is partitioned off in the first view, before the network is stable. */
   #cutOff: number | null;
   /** The replica whose messages arrive last in this view, since it alone may know the highest certificate. */
-  #last: number | null = null;
+  #delayedReplica: number | null = null;
   /** The last vote of an honest replica. The liar copies it later. */
   #vote: Packet | null = null;
   /** The certificate that the liar hides, and the one that it shows instead. */
-  #hidden: { readonly qc: Certificate; readonly instead: Certificate } | null = null;
+  #hidden: { readonly qc: Certificate; readonly substitute: Certificate } | null = null;
 
-  constructor(create: Create, cutOff: number) {
+  constructor(create: ReplicaFactory, cutOff: number) {
     this.#cutOff = cutOff;
     this.#replicas = voters.map((self) =>
       create(
@@ -91,7 +91,7 @@ export class Adversary {
    */
   playView(): string | null {
     const isInTime = (packet: Packet): boolean => !this.#isCutOff(packet);
-    this.#deliver((packet) => isInTime(packet) && packet.from !== this.#last);
+    this.#deliver((packet) => isInTime(packet) && packet.from !== this.#delayedReplica);
     this.#deliver(isInTime);
     this.#cutOff = null;
     // By now the witness has sent the hidden certificate to all replicas.
@@ -100,31 +100,32 @@ export class Adversary {
 
     const leader = this.#leaderOf(0);
     const witness = leader === liar ? this.#leaderOf(2) : leader;
-    for (const i of voters.keys()) if (i !== witness) this.#runOut(i);
-    this.#agreeLate(leader, witness);
-    this.#last = witness;
+    for (const i of voters.keys()) if (i !== witness) this.#expireTimers(i);
+    this.#voteLate(leader, witness);
+    this.#delayedReplica = witness;
     this.#deliver((packet) => packet.from !== witness);
-    return this.#text();
+    return this.#fingerprint();
   }
 
   /** The liar's vote completes a certificate, and only `witness` learns of it. */
-  #agreeLate(leader: number, witness: number): void {
-    const instead = this.#state(liar).highQC;
-    if (this.#vote) this.#packets.push(bySigner(liar, this.#vote));
+  #voteLate(leader: number, witness: number): void {
+    const substitute = this.#state(liar).highQC;
+    if (this.#vote) this.#packets.push(signedBy(liar, this.#vote));
     this.#deliver(({ from, to }) => to === leader && (from === liar || from === leader));
     if (leader !== liar) return;
     const qc = this.#state(liar).highQC;
-    if (qc !== instead) this.#hidden = { qc, instead };
-    const shows = ({ from, message }: Packet): boolean => from === liar && 'certificate' in message;
-    this.#deliver((packet) => shows(packet) && packet.to === witness);
-    this.#packets = this.#packets.filter((packet) => !shows(packet));
+    if (qc !== substitute) this.#hidden = { qc, substitute };
+    const revealsQC = ({ from, message }: Packet): boolean =>
+      from === liar && 'certificate' in message;
+    this.#deliver((packet) => revealsQC(packet) && packet.to === witness);
+    this.#packets = this.#packets.filter((packet) => !revealsQC(packet));
   }
 
   #isCutOff({ from, to }: Packet): boolean {
     return from !== to && (from === this.#cutOff || to === this.#cutOff);
   }
 
-  #runOut(i: number): void {
+  #expireTimers(i: number): void {
     for (const timer of Object.values(timers)) this.#step(i, { type: 'timeout', timer });
   }
 
@@ -139,9 +140,9 @@ export class Adversary {
   }
 
   /** Delivers all packets that match the filter, including those sent in response. */
-  #deliver(passes: (packet: Packet) => boolean): void {
+  #deliver(filter: (packet: Packet) => boolean): void {
     for (let count = 0; count < packetsMax; count++) {
-      const next = this.#packets.findIndex(passes);
+      const next = this.#packets.findIndex(filter);
       const [packet] = next < 0 ? [] : this.#packets.splice(next, 1);
       if (!packet) return;
       const { from, to, message } = packet;
@@ -154,17 +155,17 @@ export class Adversary {
       if (effect.type !== 'send') continue;
       const isVote = effect.message.type === 'VOTE';
       if (isVote && from === liar) continue;
-      const message = from === liar ? this.#hiding(effect.message) : effect.message;
+      const message = from === liar ? this.#hideQC(effect.message) : effect.message;
       const packets = effect.to.map((id): Packet => ({ from, to: voters.indexOf(id), message }));
       this.#packets.push(...packets);
       if (isVote) this.#vote = packets[0] ?? null;
     }
   }
 
-  #hiding(message: HotStuffMessage): HotStuffMessage {
+  #hideQC(message: HotStuffMessage): HotStuffMessage {
     const hidden = this.#hidden;
     if (!hidden || !('sync' in message) || message.sync.highQC !== hidden.qc) return message;
-    return { ...message, sync: { ...message.sync, highQC: hidden.instead } };
+    return { ...message, sync: { ...message.sync, highQC: hidden.substitute } };
   }
 
   /**
@@ -172,32 +173,38 @@ export class Adversary {
    * and is locked on, how those blocks are related, who leads, and which packets are in flight. Timer durations do not
    * matter.
    */
-  #text(): string {
-    const { view: now } = this.#state(0);
+  #fingerprint(): string {
+    const { view: currentView } = this.#state(0);
     const states = [...voters.keys()].map((i) => this.#state(i));
     const blocks = states.flatMap(({ highQC, lock, nodes }) =>
       [highQC.block, lock.block].map((digest) => nodes.get(digest) ?? null),
     );
-    const stands = blocks.map((a) => blocks.map((b) => Number(isUpon(a, b))).join(''));
-    const known = states.map(({ view, highQC, lock, lastVoted, committed, requests }) => [
-      ...[view, highQC.view, lock.view, lastVoted].map((of) => of - now),
+    const ancestry = blocks.map((a) => blocks.map((b) => Number(extendsBlock(a, b))).join(''));
+    const replicaStates = states.map(({ view, highQC, lock, lastVoted, committed, requests }) => [
+      ...[view, highQC.view, lock.view, lastVoted].map((absolute) => absolute - currentView),
       committed.height,
       requests.size,
     ]);
-    const underWay = this.#packets.map(({ from, to, message }) => [from, to, message.type]);
-    return JSON.stringify([this.#leaderOf(0), this.#last, known, stands, underWay]);
+    const inFlight = this.#packets.map(({ from, to, message }) => [from, to, message.type]);
+    return JSON.stringify([
+      this.#leaderOf(0),
+      this.#delayedReplica,
+      replicaStates,
+      ancestry,
+      inFlight,
+    ]);
   }
 }
 
 /** The same vote, signed by another replica. */
-function bySigner(from: number, { to, message }: Packet): Packet {
+function signedBy(from: number, { to, message }: Packet): Packet {
   if (message.type !== 'VOTE') return { from, to, message };
   const signer = voters[from] as ReplicaId;
   return { from, to, message: { ...message, statement: { ...message.statement, signer } } };
 }
 
 /** Whether `block` extends `ancestor`, also if they are from different replicas. */
-const isUpon = (block: Node | null, ancestor: Node | null): boolean =>
+const extendsBlock = (block: Node | null, ancestor: Node | null): boolean =>
   block !== null &&
   ancestor !== null &&
   ancestorAt(block, ancestor.height)?.digest === ancestor.digest;

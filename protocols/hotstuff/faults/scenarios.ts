@@ -10,7 +10,7 @@ import {
 import { timers } from '../pacemaker.ts';
 import { hotStuffLie } from './lie-ids.ts';
 
-const paint = (at: number, value: string): ScriptStep => ({
+const putColour = (at: number, value: string): ScriptStep => ({
   type: 'request',
   at,
   client: 1,
@@ -20,14 +20,14 @@ const paint = (at: number, value: string): ScriptStep => ({
 const write = (client: number, value: string) =>
   ({ type: 'request', client, command: { op: 'put', key: 'x', value } }) as const;
 
-const lie = (what: string): ScriptAction => ({
+const startLie = (what: string): ScriptAction => ({
   type: 'turn',
   machine: 1,
   behaviour: { what, to: null, with: [], when: null },
 });
 
 /** These replicas give up their view; by default all that still run. */
-const giveUp = (at: number, machines = [1, 2, 3]): ScriptStep[] =>
+const timeOut = (at: number, machines = [1, 2, 3]): ScriptStep[] =>
   stepsAt(
     at,
     ...machines.map((machine) => ({ type: 'ring', machine, timer: timers.view }) as const),
@@ -35,7 +35,7 @@ const giveUp = (at: number, machines = [1, 2, 3]): ScriptStep[] =>
   );
 
 /** A leader proposes a conflicting branch. The clocks are frozen, so a lesson can play this slowly. */
-const otherBranch: Script = {
+const conflictingBranch: Script = {
   title: 'a leader proposes a branch without the block that one replica has committed',
   protocol: 'hotstuff',
   bug: null,
@@ -50,14 +50,14 @@ const otherBranch: Script = {
     ),
     ...stepsAt(100, write(0, 'pizza'), { type: 'deliverAll' }),
     ...stepsAt(600, { type: 'crash', machine: 0, write: 'kept' }, { type: 'unfilter' }),
-    ...stepsAt(700, lie(hotStuffLie.staleCertificate), write(1, 'soup')),
-    ...giveUp(800),
+    ...stepsAt(700, startLie(hotStuffLie.staleCertificate), write(1, 'soup')),
+    ...timeOut(800),
     // The liar's own vote is for its honest block. That vote is lost, and then the liar copies the vote of S3.
     { type: 'filter', at: 900, from: 1, to: null, message: 'VOTE' },
-    ...giveUp(900),
-    ...stepsAt(1_100, { type: 'unfilter' }, lie(hotStuffLie.voteForBoth)),
-    ...giveUp(1_100, [2]),
-    ...giveUp(1_300),
+    ...timeOut(900),
+    ...stepsAt(1_100, { type: 'unfilter' }, startLie(hotStuffLie.voteForBoth)),
+    ...timeOut(1_100, [2]),
+    ...timeOut(1_300),
   ],
 };
 
@@ -73,7 +73,7 @@ export const scenarios: readonly Scenario[] = [
       until: 4_200,
       steps: [
         { type: 'filter', at: 0, from: 3, to: 1, message: 'PROPOSAL' },
-        paint(10, 'teal'),
+        putColour(10, 'teal'),
         { type: 'cut', at: 32, from: [0], to: [1, 2, 3], bothWays: true },
         { type: 'crash', at: 40, machine: 0, write: 'kept' },
         { type: 'unfilter', at: 40 },
@@ -88,7 +88,7 @@ export const scenarios: readonly Scenario[] = [
             when: { from: 0, until: 5 },
           },
         },
-        paint(70, 'plum'),
+        putColour(70, 'plum'),
       ],
     },
     versions: [
@@ -125,9 +125,9 @@ export const scenarios: readonly Scenario[] = [
       world: { ...quietWorld, nodes: 4, clients: 4 },
       until: 2_000,
       steps: [
-        paint(10, 'teal'),
+        putColour(10, 'teal'),
         { type: 'crash', at: 300, machine: 3, write: 'kept' },
-        paint(310, 'plum'),
+        putColour(310, 'plum'),
       ],
     },
     versions: [
@@ -157,7 +157,7 @@ export const scenarios: readonly Scenario[] = [
   {
     name: 'no-lock',
     title: 'Without the lock, one liar causes a fork',
-    script: otherBranch,
+    script: conflictingBranch,
     showsPicture: true,
     versions: [
       {

@@ -7,7 +7,7 @@ import {
 } from '#protocols/shared/checking/schedule.ts';
 import { hotStuffLie } from './lie-ids.ts';
 
-const four: ScriptWorld = { ...quietWorld, nodes: 4, clients: 4 };
+const fourNodes: ScriptWorld = { ...quietWorld, nodes: 4, clients: 4 };
 
 const puts = (at: number, client: number, count: number): ScriptStep[] =>
   Array.from({ length: count }, (_, i) => ({
@@ -18,7 +18,7 @@ const puts = (at: number, client: number, count: number): ScriptStep[] =>
   }));
 
 /** From tick `at` on, `machine` tells the lie `what` to everybody. */
-const lies = (at: number, machine: number, what: string): ScriptStep => ({
+const startLie = (at: number, machine: number, what: string): ScriptStep => ({
   type: 'turn',
   at,
   machine,
@@ -30,8 +30,8 @@ export const fakeCertificates = (bug: string): Script => ({
   title: 'a liar shows invalid certificates',
   protocol: 'hotstuff',
   bug,
-  world: four,
-  steps: [lies(0, 0, hotStuffLie.fakeCertificates), ...puts(10, 1, 20)],
+  world: fourNodes,
+  steps: [startLie(0, 0, hotStuffLie.fakeCertificates), ...puts(10, 1, 20)],
   until: 5_000,
 });
 
@@ -40,11 +40,11 @@ export const staleLeader = (bug: string): Script => ({
   title: 'after each lost view a liar proposes on an old certificate',
   protocol: 'hotstuff',
   bug,
-  world: four,
+  world: fourNodes,
   steps: [
     { type: 'filter', at: 0, from: 3, to: null, message: 'PROPOSAL' },
     ...puts(10, 1, 60),
-    lies(4_000, 0, hotStuffLie.staleCertificate),
+    startLie(4_000, 0, hotStuffLie.staleCertificate),
   ].sort((a, b) => a.at - b.at) as ScriptStep[],
   until: 14_000,
 });
@@ -54,7 +54,7 @@ export const deadNextLeader: Script = {
   title: 'one of four is down from the beginning',
   protocol: 'hotstuff',
   bug: 'votes-lost-with-leader',
-  world: four,
+  world: fourNodes,
   steps: [
     { type: 'crash', at: 0, machine: 3, write: 'lost' },
     ...puts(10, 1, 2),
@@ -63,14 +63,14 @@ export const deadNextLeader: Script = {
   until: 1_000,
 };
 
-const often: ScriptWorld = { ...four, snapshots: { every: 5, kept: 0 } };
+const frequentCheckpoints: ScriptWorld = { ...fourNodes, snapshots: { every: 5, kept: 0 } };
 
 /** A fault-free run that passes many checkpoints. */
 export const longRun = (bug: string): Script => ({
   title: 'a long run without faults',
   protocol: 'hotstuff',
   bug,
-  world: often,
+  world: frequentCheckpoints,
   steps: puts(10, 1, 20),
   until: 6_000,
 });
@@ -80,19 +80,19 @@ export const falseStates = (bug: string): Script => ({
   title: 'a liar names a state that nobody has',
   protocol: 'hotstuff',
   bug,
-  world: often,
-  steps: [lies(0, 0, hotStuffLie.falseState), ...puts(10, 1, 20)],
+  world: frequentCheckpoints,
+  steps: [startLie(0, 0, hotStuffLie.falseState), ...puts(10, 1, 20)],
   until: 6_000,
 });
 
 /** Machine 3 comes back when the blocks it lacks are deleted, and only the liar offers it a state. */
-export const wrongPieces = (bug: string): Script => ({
+export const corruptChunks = (bug: string): Script => ({
   title: 'a liar sends a false state to a replica that is far behind',
   protocol: 'hotstuff',
   bug,
-  world: often,
+  world: frequentCheckpoints,
   steps: [
-    lies(0, 2, 'G14'),
+    startLie(0, 2, 'G14'),
     { type: 'filter', at: 0, from: 0, to: 3, message: 'STABLE' },
     { type: 'filter', at: 0, from: 1, to: 3, message: 'STABLE' },
     { type: 'cut', at: 5, from: [3], to: [0, 1, 2], bothWays: true },

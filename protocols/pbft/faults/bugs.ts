@@ -17,39 +17,39 @@ import {
   type PreparedCertificate,
 } from '../messages.ts';
 import { createReplica } from '../replica.ts';
-import { batchOf, leads, type PbftEffect, type PbftState, type Slot } from '../state.ts';
+import { batchOf, isActivePrimary, type PbftEffect, type PbftState, type Slot } from '../state.ts';
 import { primaryOf } from '../setting.ts';
 import { checkpointing, quorumOf, weakQuorumOf } from '#protocols/shared/slots/setting.ts';
 import {
   checkpointTwice,
   falseCheckpoint,
   falseNewView,
-  leap,
+  viewLeap,
   preparedByOne,
-  preparedLongAgo,
+  preparedTwoViewsAgo,
   prepareTwice,
   secondProposal,
   manyGoodViews,
-  usurper,
+  stalePrimary,
 } from './schedules.ts';
 import { pbftLie } from './lie-ids.ts';
 
 type PbftBug = Bug<PbftMessage, PbftState, PbftNote>;
 
 /**
- * @param replaced the wrong rules, or a function that makes them for one replica
+ * @param overrides the wrong rules, or a function that makes them for one replica
  * @param scripts schedules that trigger it, if chance is too slow or only a liar can exploit it
  */
 function bug(
   description: Omit<PbftBug, 'create' | 'scripts'>,
-  replaced: Partial<honest.Rules> | ((context: ReplicaContext) => Partial<honest.Rules>),
+  overrides: Partial<honest.Rules> | ((context: ReplicaContext) => Partial<honest.Rules>),
   scripts: PbftBug['scripts'] = [],
 ): PbftBug {
   return {
     ...description,
     create: (context, snapshots) => {
-      const wrong = typeof replaced === 'function' ? replaced(context) : replaced;
-      return createReplica(context, { ...honest, ...wrong }, checkpointing(snapshots));
+      const wrongRules = typeof overrides === 'function' ? overrides(context) : overrides;
+      return createReplica(context, { ...honest, ...wrongRules }, checkpointing(snapshots));
     },
     scripts,
   };
@@ -68,24 +68,24 @@ const deliversTwice: PbftBug = {
   create: (context, snapshots) => {
     const replica = createReplica(context, rules, checkpointing(snapshots));
     const state = replica.state as PbftState;
-    const broughtByOthers = new Set<number>();
+    const learnedSlots = new Set<number>();
     return {
       state,
       step: (event) => {
         const effects = replica.step(event);
-        for (const n of decidedBy(event)) if (n <= state.executed) broughtByOthers.add(n);
-        const again = [...broughtByOthers].filter((n) => {
+        for (const n of slotsDecidedBy(event)) if (n <= state.executed) learnedSlots.add(n);
+        const duplicates = [...learnedSlots].filter((n) => {
           const slot = state.slots.get(n);
           return slot && rules.isCommittedLocal(slot, state);
         });
-        for (const n of again) broughtByOthers.delete(n);
-        return [...effects, ...again.flatMap((n) => executeAgain(n, state))];
+        for (const n of duplicates) learnedSlots.delete(n);
+        return [...effects, ...duplicates.flatMap((n) => executeAgain(n, state))];
       },
     };
   },
 };
 
-function decidedBy(event: Event<PbftMessage>): number[] {
+function slotsDecidedBy(event: Event<PbftMessage>): number[] {
   if (event.type !== 'receive' || event.message.type !== 'DECIDED') return [];
   return event.message.commits.slice(0, 1).map(({ body }) => body.n);
 }
@@ -100,7 +100,7 @@ function executeAgain(n: number, state: PbftState): PbftEffect[] {
 }
 
 /** As in BFT-SMaRt until March 2022: the timer runs although no request is waiting. */
-const copiesWaitedFor: PbftBug = {
+const awaitsDuplicates: PbftBug = {
   name: 'copies-waited-for',
   title:
     'A late copy of an executed request starts the timer of a backup, so a client can change views.',
@@ -111,19 +111,19 @@ const copiesWaitedFor: PbftBug = {
     const replica = createReplica(context, rules, checkpointing(snapshots));
     const { service } = context;
     const outcomeOf = service.outcomeOf.bind(service);
-    service.outcomeOf = (request) => (leads(replica.state) ? outcomeOf(request) : null);
+    service.outcomeOf = (request) => (isActivePrimary(replica.state) ? outcomeOf(request) : null);
     return replica;
   },
 };
 
-const wrapperBugs: readonly PbftBug[] = [deliversTwice, copiesWaitedFor];
+const wrapperBugs: readonly PbftBug[] = [deliversTwice, awaitsDuplicates];
 
 // Planted bugs of the normal case and of checkpoints (P2, P5 to P11).
 
 type Vote = Signed<Prepare | Commit>;
 
 /** The votes for the proposed digest, wrongly including those of other views. */
-function ofAnyView<V extends Vote>(
+function votesOfAnyView<V extends Vote>(
   votes: ReadonlyMap<ReplicaId, V>,
   { prePrepare }: Slot,
   { setting }: PbftState,
@@ -134,7 +134,7 @@ function ofAnyView<V extends Vote>(
   });
 }
 
-const asOfNow = <V extends Vote>(vote: V, { view }: PbftState): V => ({
+const inCurrentView = <V extends Vote>(vote: V, { view }: PbftState): V => ({
   ...vote,
   body: { ...vote.body, view: Math.max(view, vote.body.view) },
 });
@@ -142,7 +142,7 @@ const asOfNow = <V extends Vote>(vote: V, { view }: PbftState): V => ({
 const isProposed = ({ body: { view, n } }: Vote, { slots }: PbftState): boolean =>
   slots.get(n)?.prePrepare?.body.view === view;
 
-const ordering: readonly PbftBug[] = [
+const orderingBugs: readonly PbftBug[] = [
   bug(
     {
       name: 'primary-counted-twice',
@@ -189,8 +189,8 @@ const ordering: readonly PbftBug[] = [
     {
       reasonToRefusePrePrepare: (prePrepare, batch, state) => {
         const { view } = prePrepare.body;
-        const asIfThere = state.active ? state : { ...state, view, active: true };
-        return honest.reasonToRefusePrePrepare(prePrepare, batch, asIfThere);
+        const asIfActive = state.active ? state : { ...state, view, active: true };
+        return honest.reasonToRefusePrePrepare(prePrepare, batch, asIfActive);
       },
     },
   ),
@@ -202,16 +202,17 @@ const ordering: readonly PbftBug[] = [
       breaks: 'safety',
     },
     {
-      mayCountPrepare: (prepare, state) => honest.mayCountPrepare(asOfNow(prepare, state), state),
-      mayCountCommit: (commit, state) => honest.mayCountCommit(asOfNow(commit, state), state),
-      matchingPrepares: (slot, state) => ofAnyView(slot.prepares, slot, state),
-      matchingCommits: (slot, state) => ofAnyView(slot.commits, slot, state),
+      mayCountPrepare: (prepare, state) =>
+        honest.mayCountPrepare(inCurrentView(prepare, state), state),
+      mayCountCommit: (commit, state) => honest.mayCountCommit(inCurrentView(commit, state), state),
+      matchingPrepares: (slot, state) => votesOfAnyView(slot.prepares, slot, state),
+      matchingCommits: (slot, state) => votesOfAnyView(slot.commits, slot, state),
       isPrepared: (slot, state) =>
         slot.prePrepare !== null &&
-        ofAnyView(slot.prepares, slot, state).length >= quorumOf(state.setting) - 1,
+        votesOfAnyView(slot.prepares, slot, state).length >= quorumOf(state.setting) - 1,
       isCommittedLocal: (slot, state) =>
         slot.prepared !== null &&
-        ofAnyView(slot.commits, slot, state).length >= quorumOf(state.setting),
+        votesOfAnyView(slot.commits, slot, state).length >= quorumOf(state.setting),
     },
   ),
   bug(
@@ -241,7 +242,7 @@ const ordering: readonly PbftBug[] = [
         return honest.reasonToRefusePrePrepare({ ...prePrepare, signer }, batch, state);
       },
     },
-    [usurper],
+    [stalePrimary],
   ),
   bug(
     {
@@ -309,7 +310,7 @@ const ordering: readonly PbftBug[] = [
 
 // Planted bugs of the view change (P15 to P20).
 
-const viewChanges: readonly PbftBug[] = [
+const viewChangeBugs: readonly PbftBug[] = [
   bug(
     {
       name: 'new-view-not-recomputed',
@@ -331,7 +332,7 @@ const viewChanges: readonly PbftBug[] = [
       breaks: 'safety',
     },
     { preparedAfterNewView: () => null },
-    [preparedLongAgo],
+    [preparedTwoViewsAgo],
   ),
   bug(
     {
@@ -390,7 +391,7 @@ const viewChanges: readonly PbftBug[] = [
         return Math.max(...higher.map(({ body }) => body.view));
       },
     },
-    [leap],
+    [viewLeap],
   ),
   bug(
     {
@@ -402,9 +403,9 @@ const viewChanges: readonly PbftBug[] = [
     () => {
       const known = new Map<number, PreparedCertificate>();
       return {
-        preparedToShow: (state) => {
-          for (const shown of honest.preparedToShow(state)) {
-            known.set(shown.prePrepare.body.n, shown);
+        preparedToReport: (state) => {
+          for (const certificate of honest.preparedToReport(state)) {
+            known.set(certificate.prePrepare.body.n, certificate);
           }
           return [...known.values()].sort((a, b) => a.prePrepare.body.n - b.prePrepare.body.n);
         },
@@ -421,11 +422,13 @@ const viewChanges: readonly PbftBug[] = [
     {
       reasonToRefuseViewChange: (viewChange, setting) => {
         const reason = honest.reasonToRefuseViewChange(viewChange, setting);
-        const needed = quorumOf(setting) - 1;
-        const enough = viewChange.body.prepared.every(({ prepares }) => prepares.length >= needed);
-        return reason === 'unproven-prepared' && enough ? null : reason;
+        const threshold = quorumOf(setting) - 1;
+        const hasEnough = viewChange.body.prepared.every(
+          ({ prepares }) => prepares.length >= threshold,
+        );
+        return reason === 'unproven-prepared' && hasEnough ? null : reason;
       },
-      reasonToRefuseNewView: believingViewChanges,
+      reasonToRefuseNewView: trustViewChanges,
     },
     [prepareTwice],
   ),
@@ -439,17 +442,17 @@ const viewChanges: readonly PbftBug[] = [
     {
       reasonToRefuseViewChange: (viewChange, setting) => {
         const reason = honest.reasonToRefuseViewChange(viewChange, setting);
-        const enough = viewChange.body.checkpoints.length >= quorumOf(setting);
-        return reason === 'unproven-checkpoint' && enough ? null : reason;
+        const hasEnough = viewChange.body.checkpoints.length >= quorumOf(setting);
+        return reason === 'unproven-checkpoint' && hasEnough ? null : reason;
       },
-      reasonToRefuseNewView: believingViewChanges,
+      reasonToRefuseNewView: trustViewChanges,
     },
     [checkpointTwice],
   ),
 ];
 
 /** Does not check the view changes inside a NEW-VIEW: each was checked when it arrived. */
-function believingViewChanges(
+function trustViewChanges(
   ...[newView, setting]: Parameters<typeof honest.reasonToRefuseNewView>
 ): ReturnType<typeof honest.reasonToRefuseNewView> {
   const reason = honest.reasonToRefuseNewView(newView, setting);
@@ -458,7 +461,7 @@ function believingViewChanges(
 
 // Planted bugs about timers (P14, P19).
 
-const waiting: readonly PbftBug[] = [
+const timerBugs: readonly PbftBug[] = [
   bug(
     {
       name: 'timer-starts-again',
@@ -466,7 +469,7 @@ const waiting: readonly PbftBug[] = [
       seenIn: 'P14; classic mistake 9',
       breaks: 'liveness',
     },
-    { isAwaitedDone: ({ awaited }) => awaited !== null },
+    { isAwaitedDone: ({ awaitedRequest }) => awaitedRequest !== null },
   ),
   bug(
     {
@@ -475,14 +478,14 @@ const waiting: readonly PbftBug[] = [
       seenIn: 'P19; classic mistake 11',
       breaks: 'liveness',
     },
-    { fruitlessAfterProgress: ({ fruitlessViewChanges }) => fruitlessViewChanges },
+    { failuresAfterProgress: ({ failedViewChanges }) => failedViewChanges },
     [manyGoodViews],
   ),
 ];
 
 // Mistakes in the optimisations that an epoch may turn on.
 
-const stopped = (message: string, to: number | null): ScriptStep => {
+const dropMessages = (message: string, to: number | null): ScriptStep => {
   return { type: 'filter', at: 0, from: null, to, message };
 };
 
@@ -491,15 +494,15 @@ const put = (at: number, client: number, value: string): ScriptStep => {
 };
 
 /** Slot 1 prepares only at machine 2 (PS34). This machine then misses the next view, which puts another batch there. */
-const executedAlone: Script = {
+const loneTentativeExecution: Script = {
   title: 'one replica executes a slot tentatively, and the next view puts another batch there',
   protocol: 'pbft',
   bug: 'forgets-to-roll-back',
   world: { ...quietWorld, nodes: 4, clients: 4, switches: ['tentative-execution'] },
   steps: [
-    stopped('PRE-PREPARE', 1),
-    ...[0, 1, 3].map((to) => stopped('PREPARE', to)),
-    stopped('COMMIT', null),
+    dropMessages('PRE-PREPARE', 1),
+    ...[0, 1, 3].map((to) => dropMessages('PREPARE', to)),
+    dropMessages('COMMIT', null),
     put(10, 0, 'taken back'),
     { type: 'cut', at: 60, from: [2], to: [0, 1, 3], bothWays: true },
     put(70, 1, 'first'),
@@ -510,7 +513,7 @@ const executedAlone: Script = {
 };
 
 /** The primary leaves out one of three honest machines, and answers no client (PS33). Clients need three answers. */
-const readOnlyTrap: Script = {
+const readOnlyAttack: Script = {
   title: 'a primary serves only f + 1 honest replicas and no client, with read-only requests on',
   protocol: 'pbft',
   bug: 'left-out-stay-behind',
@@ -529,7 +532,7 @@ const readOnlyTrap: Script = {
   until: 4_000,
 };
 
-const switchedOn: readonly PbftBug[] = [
+const optimisationBugs: readonly PbftBug[] = [
   bug(
     {
       name: 'forgets-to-roll-back',
@@ -542,7 +545,7 @@ const switchedOn: readonly PbftBug[] = [
       mustRollBack: (tentative, committed) =>
         committed !== null && honest.mustRollBack(tentative, committed),
     },
-    [executedAlone],
+    [loneTentativeExecution],
   ),
   bug(
     {
@@ -563,17 +566,17 @@ const switchedOn: readonly PbftBug[] = [
       breaks: 'liveness',
       switches: ['read-only'],
     },
-    { mayPassOn: (signer, { self }) => signer === self },
-    [readOnlyTrap],
+    { mayRelay: (signer, { self }) => signer === self },
+    [readOnlyAttack],
   ),
 ];
 
 // The classic mistakes show why each rule is needed, and that the checkers notice when it is missing.
 
 export const bugs: readonly PbftBug[] = [
-  ...ordering,
-  ...viewChanges,
-  ...waiting,
+  ...orderingBugs,
+  ...viewChangeBugs,
+  ...timerBugs,
   ...wrapperBugs,
-  ...switchedOn,
+  ...optimisationBugs,
 ];

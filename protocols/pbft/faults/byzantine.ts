@@ -43,25 +43,25 @@ import {
 } from '../messages.ts';
 import { digestOf } from '#protocols/shared/slots/messages.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
-import { leads, type PbftEffect, type PbftState } from '../state.ts';
+import { isActivePrimary, type PbftEffect, type PbftState } from '../state.ts';
 import { primaryOf, type Setting } from '../setting.ts';
 import { pbftLie } from './lie-ids.ts';
 
 const mutator: Mutator<PbftMessage> = {
-  mutations(message, heard, self) {
+  mutations(message, received, self) {
     const body = bodyOf(message);
     if (!body || !isOwn(message, self)) return [];
     const views = 'view' in body ? [body.view + 1, Math.max(0, body.view - 1)] : [];
-    const moved = views.map((view) => withBody(message, { ...body, view } as PbftStatement));
+    const renumbered = views.map((view) => withBody(message, { ...body, view } as PbftStatement));
     const proofs = body.kind === 'VIEW-CHANGE' ? withOtherProofs(body) : [];
     const unproven = proofs.map((changed) => withBody(message, changed));
-    const borrowed = heard.flatMap((other) => {
-      const its = bodyOf(other);
-      if (its?.kind !== body.kind) return [];
-      if (!('digest' in its) || !('digest' in body)) return [];
-      return [withBody(message, { ...body, digest: its.digest })];
+    const withOtherDigest = received.flatMap((other) => {
+      const otherBody = bodyOf(other);
+      if (otherBody?.kind !== body.kind) return [];
+      if (!('digest' in otherBody) || !('digest' in body)) return [];
+      return [withBody(message, { ...body, digest: otherBody.digest })];
     });
-    return [...unproven, ...moved, ...borrowed];
+    return [...unproven, ...renumbered, ...withOtherDigest];
   },
   withHugeView(message, self) {
     const body = bodyOf(message);
@@ -79,8 +79,8 @@ function withOtherProofs(body: ViewChange): ViewChange[] {
   const changed: ViewChange[] = [];
   const last = prepared.at(-1);
   if (last) {
-    const twice = { ...last, prepares: withFirstTwice(last.prepares) };
-    changed.push({ ...body, prepared: [...prepared.slice(0, -1), twice] });
+    const duplicated = { ...last, prepares: withFirstTwice(last.prepares) };
+    changed.push({ ...body, prepared: [...prepared.slice(0, -1), duplicated] });
   }
   if (checkpoints.length > 0) changed.push({ ...body, checkpoints: withFirstTwice(checkpoints) });
   return changed;
@@ -104,7 +104,7 @@ function withBody(message: PbftMessage, body: PbftStatement): PbftMessage {
 
 // Lies of the normal case: proposals, votes and checkpoints.
 
-type Kind = BehaviourKind<PbftMessage, PbftState, PbftNote>;
+type LieKind = BehaviourKind<PbftMessage, PbftState, PbftNote>;
 type Liar = LiarContext<PbftMessage, PbftState, PbftNote>;
 type Proposal = Extract<PbftMessage, { type: 'PRE-PREPARE' }>;
 
@@ -113,14 +113,14 @@ function isProposal(message: PbftMessage, { self }: Liar): message is Proposal {
 }
 
 /** A copy of the pre-prepare that proposes another batch for the same slot. */
-function proposing(message: Proposal, batch: Batch): PbftMessage {
+function withBatch(message: Proposal, batch: Batch): PbftMessage {
   const { view, n } = message.statement.body;
   const body: PrePrepare = { kind: 'PRE-PREPARE', view, n, digest: digestOf(batch) };
   return { ...message, statement: toBeSigned(message.statement.signer, body), batch };
 }
 
 /** The primary equivocates: some replicas get another batch. Accomplices get both. */
-const equivocate: Kind = {
+const equivocate: LieKind = {
   id: pbftLie.equivocate,
   title: 'When you lead, tell two halves two different commands',
   waitsFor: 'leading',
@@ -133,13 +133,13 @@ const equivocate: Kind = {
     const victims = halfOf(behaviour, liar);
     const accomplices = accomplicesOf(behaviour, liar);
     const { state, timing } = liar;
-    const isIdle = (): boolean => leads(state) && state.requests.size === 0;
-    const waiting = waitingForTwo<PbftMessage, PbftNote>(timing, isIdle);
+    const isIdle = (): boolean => isActivePrimary(state) && state.requests.size === 0;
+    const awaitTwo = waitingForTwo<PbftMessage, PbftNote>(timing, isIdle);
     return (event, step) =>
-      waiting(event, step).flatMap((effect) => {
+      awaitTwo(event, step).flatMap((effect) => {
         if (effect.type !== 'send' || !isProposal(effect.message, liar)) return [effect];
         const { batch } = effect.message;
-        const other = proposing(effect.message, otherBatch(batch, state.requests.inTurn()));
+        const other = withBatch(effect.message, otherBatch(batch, state.requests.inTurn()));
         const [first, second] = audiences(effect.to, victims, accomplices);
         return [{ ...effect, to: first }, ...send<PbftMessage, PbftNote>(second, other)];
       });
@@ -147,7 +147,7 @@ const equivocate: Kind = {
 };
 
 /** The primary proposes only to f + 1 honest replicas. They commit with the liars' votes, and the other f stay behind. */
-const proposeToSome = dropping(
+const proposeToSome = droppingLie(
   pbftLie.proposeToSome,
   'When you lead, leave some of the others out',
   {
@@ -159,7 +159,7 @@ const proposeToSome = dropping(
 );
 
 /** Half of the others never get the liar's PREPARE. */
-const withholdPrepare = dropping(pbftLie.withholdPrepare, 'Withhold your PREPARE from some', {
+const withholdPrepare = droppingLie(pbftLie.withholdPrepare, 'Withhold your PREPARE from some', {
   waitsFor: 'following',
   forecast: () => 'They prepare later than the others, or not in this view.',
   from: halfOf,
@@ -167,7 +167,7 @@ const withholdPrepare = dropping(pbftLie.withholdPrepare, 'Withhold your PREPARE
 });
 
 /** As the primary of any view after view 0, the liar sends neither its NEW-VIEW nor proposals. */
-const silentNewPrimary = dropping(pbftLie.silentNewPrimary, 'As the new primary, say nothing', {
+const silentNewPrimary = droppingLie(pbftLie.silentNewPrimary, 'As the new primary, say nothing', {
   waitsFor: 'taking over',
   forecast: ({ f, liars }) =>
     liars <= f
@@ -181,7 +181,7 @@ const silentNewPrimary = dropping(pbftLie.silentNewPrimary, 'As the new primary,
   },
 });
 
-function dropping(
+function droppingLie(
   id: string,
   title: string,
   {
@@ -189,12 +189,12 @@ function dropping(
     forecast,
     from,
     drops,
-  }: Pick<Kind, 'waitsFor' | 'forecast'> & {
+  }: Pick<LieKind, 'waitsFor' | 'forecast'> & {
     /** The replicas that do not get the message. */
     from: typeof victimsOf;
     drops: (message: PbftMessage) => boolean;
   },
-): Kind {
+): LieKind {
   return {
     id,
     title,
@@ -210,13 +210,13 @@ function dropping(
 }
 
 /** Proposes with a wrong number, within the window or outside it. */
-function moving(id: string, title: string, far: boolean): Kind {
+function wrongSlotLie(id: string, title: string, isOutsideWindow: boolean): LieKind {
   return {
     id,
     title,
     waitsFor: 'leading',
     forecast: () =>
-      far
+      isOutsideWindow
         ? 'Everyone refuses it: the number is outside the window.'
         : 'The gap waits until a timeout; the next view fills it with the null request.',
     convictedBy: [],
@@ -224,14 +224,16 @@ function moving(id: string, title: string, far: boolean): Kind {
       editSends(victimsOf(behaviour, liar), (message, to) => {
         if (!isProposal(message, liar)) return send(to, message);
         const { body } = message.statement;
-        const n = far ? liar.state.stable.n + liar.state.setting.window + 1 + body.n : body.n + 1;
+        const n = isOutsideWindow
+          ? liar.state.stable.n + liar.state.setting.window + 1 + body.n
+          : body.n + 1;
         return send(to, withBody(message, { ...body, n }));
       }),
   };
 }
 
 /** Sends each replica votes for whatever that replica itself proposes or votes for. */
-const voteForBoth: Kind = {
+const voteForBoth: LieKind = {
   id: pbftLie.voteForBoth,
   title: 'Vote for both sides',
   waitsFor: 'command',
@@ -242,42 +244,46 @@ const voteForBoth: Kind = {
   convictedBy: ['E2'],
   begin(behaviour, liar) {
     const victims = victimsOf(behaviour, liar);
-    const own = editSends<PbftMessage, PbftNote>(victims, (message, to) => {
+    const withoutOwnVotes = editSends<PbftMessage, PbftNote>(victims, (message, to) => {
       const isVote = message.type === 'PREPARE' || message.type === 'COMMIT';
       return isVote && isOwn(message, liar.self) ? [] : send(to, message);
     });
-    const isNews = once();
+    const isNew = newKeyFilter();
     return (event, step) => {
-      const effects = own(event, step);
+      const effects = withoutOwnVotes(event, step);
       if (event.type !== 'receive' || !victims.includes(event.from)) return effects;
       const body = bodyOf(event.message);
-      if (!body || !isOfSlot(body) || !isNews(event.from, body)) return effects;
+      if (!body || !isSlotStatement(body) || !isNew(event.from, body)) return effects;
       return [...effects, ...votesFor(body, event.from, liar)];
     };
   },
 };
 
 /** Digests that a liar remembers voting for. Otherwise two liars would answer each other for ever. */
-const agreedMax = 1_024;
+const votedKeysMax = 1_024;
 
-function once(): (from: ReplicaId, body: OfSlot) => boolean {
-  const agreed = new Set<string>();
+function newKeyFilter(): (from: ReplicaId, body: SlotStatement) => boolean {
+  const votedKeys = new Set<string>();
   return (from, { view, n, digest }) => {
     const key = `${from} ${view} ${n} ${digest}`;
-    if (agreed.has(key)) return false;
-    if (agreed.size >= agreedMax) agreed.clear();
-    agreed.add(key);
+    if (votedKeys.has(key)) return false;
+    if (votedKeys.size >= votedKeysMax) votedKeys.clear();
+    votedKeys.add(key);
     return true;
   };
 }
 
-type OfSlot = Extract<PbftStatement, { kind: 'PRE-PREPARE' | 'PREPARE' | 'COMMIT' }>;
+type SlotStatement = Extract<PbftStatement, { kind: 'PRE-PREPARE' | 'PREPARE' | 'COMMIT' }>;
 
-function isOfSlot(body: PbftStatement): body is OfSlot {
+function isSlotStatement(body: PbftStatement): body is SlotStatement {
   return 'n' in body && 'view' in body;
 }
 
-function votesFor({ view, n, digest }: OfSlot, to: ReplicaId, { self, state }: Liar): PbftEffect[] {
+function votesFor(
+  { view, n, digest }: SlotStatement,
+  to: ReplicaId,
+  { self, state }: Liar,
+): PbftEffect[] {
   const commit = toBeSigned(self, { kind: 'COMMIT', view, n, digest } as const);
   const votes = send<PbftMessage, PbftNote>([to], { type: 'COMMIT', statement: commit });
   if (primaryOf(view, state.setting) === self) return votes;
@@ -286,7 +292,7 @@ function votesFor({ view, n, digest }: OfSlot, to: ReplicaId, { self, state }: L
 }
 
 /** Sends COMMIT for each proposal it receives, prepared or not. */
-const commitAtOnce: Kind = {
+const commitUnprepared: LieKind = {
   id: pbftLie.commitUnprepared,
   title: 'Commit without having prepared',
   waitsFor: 'following',
@@ -306,7 +312,7 @@ const commitAtOnce: Kind = {
 };
 
 /** Signs the digest of a state that no replica has. */
-const falseCheckpoint: Kind = {
+const falseCheckpoint: LieKind = {
   id: pbftLie.falseCheckpoint,
   title: 'Send some a checkpoint of a false state',
   waitsFor: 'checkpoint',
@@ -329,7 +335,7 @@ const falseCheckpoint: Kind = {
 };
 
 /** The primary proposes a request that its client never made. */
-const forgedRequest: Kind = {
+const forgedRequest: LieKind = {
   id: pbftLie.forgeRequest,
   title: 'When you lead, invent a command',
   waitsFor: 'leading',
@@ -340,12 +346,12 @@ const forgedRequest: Kind = {
     editSends(victimsOf(behaviour, liar), (message, to) => {
       if (!isProposal(message, liar)) return send(to, message);
       const batch = message.batch.map((request) => ({ ...request, command: forgedCommand }));
-      return send(to, proposing(message, batch));
+      return send(to, withBatch(message, batch));
     }),
 };
 
 /** The liar sends a second vote for an invented digest. A primary sends no PREPARE, so it does this with its COMMIT. */
-const voteTwice: Kind = twoVotes(pbftLie.voteTwice, ['E2'], (message, { self }) => {
+const voteTwice: LieKind = twoVotes(pbftLie.voteTwice, ['E2'], (message, { self }) => {
   if (message.type !== 'PREPARE' && message.type !== 'COMMIT') return null;
   const { body } = message.statement;
   if (body.digest === nullDigest) return null;
@@ -366,18 +372,18 @@ function watchProposals({ state, self }: Liar): ProposalWatch<PbftMessage, PbftN
       const isSplit = prepares.some(({ body }) => body.view === view && body.digest !== digest);
       wereBothAccepted ||= isSplit && primaryOf(view, state.setting) === self;
     }
-    return wereBothAccepted || leads(state);
+    return wereBothAccepted || isActivePrimary(state);
   };
 }
 
-const orderingLies: readonly Kind[] = [
+const orderingLies: readonly LieKind[] = [
   equivocate,
   proposeToSome,
-  moving(pbftLie.skipSlot, 'When you lead, skip a sequence number', false),
-  moving(pbftLie.proposeOutsideWindow, 'When you lead, propose outside of the window', true),
+  wrongSlotLie(pbftLie.skipSlot, 'When you lead, skip a sequence number', false),
+  wrongSlotLie(pbftLie.proposeOutsideWindow, 'When you lead, propose outside of the window', true),
   voteForBoth,
   { ...withholdPrepare, needsOwnVote: true },
-  commitAtOnce,
+  commitUnprepared,
   silentNewPrimary,
   falseCheckpoint,
   forgedRequest,
@@ -388,10 +394,10 @@ const orderingLies: readonly Kind[] = [
 // Lies of the view change.
 
 /** The liar sends a VIEW-CHANGE once in this many steps. */
-const stepsBetween = 8;
+const spamInterval = 8;
 
 /** The liar's VIEW-CHANGE omits all its prepared certificates. */
-const hidePrepared = changingViewChange(
+const hidePrepared = viewChangeLie(
   pbftLie.hidePrepared,
   'In a view change, hide what you prepared',
   {
@@ -405,7 +411,7 @@ const hidePrepared = changingViewChange(
 );
 
 /** The liar's VIEW-CHANGE claims a later checkpoint than it can prove. */
-const falseStable = changingViewChange(
+const unprovenCheckpoint = viewChangeLie(
   pbftLie.unprovenCheckpoint,
   'In a view change, name a checkpoint without its proof',
   {
@@ -416,7 +422,7 @@ const falseStable = changingViewChange(
 );
 
 /** The liar's certificates have the right number of signatures, but one of them appears twice (PS12, PS28). */
-const countedTwice = changingViewChange(
+const duplicateSignature = viewChangeLie(
   pbftLie.duplicateSignature,
   'In a view change, count one signature twice',
   {
@@ -425,21 +431,21 @@ const countedTwice = changingViewChange(
     change: (body) => ({
       ...body,
       checkpoints: withFirstTwice(body.checkpoints),
-      prepared: body.prepared.map((shown) => ({
-        ...shown,
-        prepares: withFirstTwice(shown.prepares),
+      prepared: body.prepared.map((certificate) => ({
+        ...certificate,
+        prepares: withFirstTwice(certificate.prepares),
       })),
     }),
   },
 );
 
-function changingViewChange(
+function viewChangeLie(
   id: string,
   title: string,
-  lie: Pick<Kind, 'forecast' | 'convictedBy'> & {
+  lie: Pick<LieKind, 'forecast' | 'convictedBy'> & {
     change: (body: ViewChange, setting: Setting) => ViewChange;
   },
-): Kind {
+): LieKind {
   const { forecast, convictedBy, change } = lie;
   return {
     id,
@@ -457,7 +463,7 @@ function changingViewChange(
 }
 
 /** Asks for one view after the other, whatever the others do. Where complaints count, it also complains. */
-const spam: Kind = {
+const spamViewChanges: LieKind = {
   id: pbftLie.spamViewChanges,
   title: 'Ask for a new leader all the time',
   waitsFor: 'message',
@@ -471,10 +477,10 @@ const spam: Kind = {
     let view = 0;
     return (event, step) => {
       const effects = step(event);
-      if (++steps % stepsBetween !== 0) return effects;
+      if (++steps % spamInterval !== 0) return effects;
       view = Math.max(view, liar.state.view) + 1;
       const victims = victimsOf(behaviour, liar);
-      return [...effects, ...moveTo(view, victims, liar), ...complainTo(victims, liar)];
+      return [...effects, ...sendViewChange(view, victims, liar), ...complainTo(victims, liar)];
     };
   },
 };
@@ -486,7 +492,11 @@ function complainTo(to: readonly ReplicaId[], { self, state }: Liar): PbftEffect
 }
 
 /** Sends a view change to `view` as if nothing had prepared. */
-function moveTo(view: number, to: readonly ReplicaId[], { self, state }: Liar): PbftEffect[] {
+function sendViewChange(
+  view: number,
+  to: readonly ReplicaId[],
+  { self, state }: Liar,
+): PbftEffect[] {
   const { n: stable, checkpoints } = state.stable;
   const body: ViewChange = { kind: 'VIEW-CHANGE', view, stable, checkpoints, prepared: [] };
   return send<PbftMessage, PbftNote>(to, {
@@ -499,7 +509,7 @@ function moveTo(view: number, to: readonly ReplicaId[], { self, state }: Liar): 
  * Once the others commit something, asks for the next view that a victim leads. Afterwards it follows the victims to
  * later views.
  */
-const takeAlong: Kind = {
+const forceViewChange: LieKind = {
   id: pbftLie.forceViewChange,
   title: 'Move some to a later view, as if nothing had prepared',
   waitsFor: 'command',
@@ -521,7 +531,7 @@ const takeAlong: Kind = {
       if (body.kind === 'VIEW-CHANGE' && isVictim) view = body.view;
       if (view <= last) return effects;
       last = view;
-      return [...effects, ...moveTo(view, victims, liar)];
+      return [...effects, ...sendViewChange(view, victims, liar)];
     };
   },
 };
@@ -529,12 +539,12 @@ const takeAlong: Kind = {
 /** The first view from `from` on whose primary is one of `members`; 0 for no members. */
 function viewLedBy(members: readonly ReplicaId[], from: number, { state }: Liar): number {
   const { setting } = state;
-  const turns = setting.voters.map((_, i) => from + i);
-  return turns.find((view) => members.includes(primaryOf(view, setting))) ?? 0;
+  const views = setting.voters.map((_, i) => from + i);
+  return views.find((view) => members.includes(primaryOf(view, setting))) ?? 0;
 }
 
 /** The new primary changes the last pre-prepare of its NEW-VIEW, or invents one. */
-const falseNewView = changingNewView(
+const falseNewView = newViewLie(
   pbftLie.falseNewView,
   'As the new primary, begin with wrong proposals',
   {
@@ -551,7 +561,7 @@ const falseNewView = changingNewView(
 );
 
 /** The new primary equivocates: some replicas get a NEW-VIEW with the same view changes in another order. */
-const twoNewViews = changingNewView(
+const twoNewViews = newViewLie(
   pbftLie.twoNewViews,
   'As the new primary, send some another NEW-VIEW',
   {
@@ -562,13 +572,13 @@ const twoNewViews = changingNewView(
   },
 );
 
-function changingNewView(
+function newViewLie(
   id: string,
   title: string,
-  lie: Pick<Kind, 'forecast' | 'convictedBy'> & {
+  lie: Pick<LieKind, 'forecast' | 'convictedBy'> & {
     change: (body: NewView, self: PbftState['self']) => NewView;
   },
-): Kind {
+): LieKind {
   const { forecast, convictedBy, change } = lie;
   return {
     id,
@@ -578,8 +588,8 @@ function changingNewView(
     convictedBy,
     begin: (behaviour, liar) => {
       const all = victimsOf(behaviour, liar);
-      const isSome = behaviour.to === null && id === pbftLie.twoNewViews;
-      const victims = isSome ? all.filter((_, i) => i % 2 === 1) : all;
+      const targetsHalf = behaviour.to === null && id === pbftLie.twoNewViews;
+      const victims = targetsHalf ? all.filter((_, i) => i % 2 === 1) : all;
       return editSends(victims, (message, to) => {
         if (message.type !== 'NEW-VIEW' || !isOwn(message, liar.self)) return send(to, message);
         return send(to, withBody(message, change(message.statement.body, liar.self)));
@@ -588,28 +598,28 @@ function changingNewView(
   };
 }
 
-const viewChangeLies: readonly Kind[] = [
+const viewChangeLies: readonly LieKind[] = [
   hidePrepared,
-  falseStable,
-  spam,
+  unprovenCheckpoint,
+  spamViewChanges,
   falseNewView,
   twoNewViews,
-  takeAlong,
-  countedTwice,
+  forceViewChange,
+  duplicateSignature,
 ];
 
 // Lies that harm clients if an epoch has turned an optimisation on.
 
 /** The f replicas that it leaves out: by default the last on the roster, without accomplices. */
-function leftOut(behaviour: Behaviour, liar: Liar): ReplicaId[] {
+function excludedReplicas(behaviour: Behaviour, liar: Liar): ReplicaId[] {
   if (behaviour.to !== null) return victimsOf(behaviour, liar);
-  const alike = [liar.self, ...accomplicesOf(behaviour, liar)];
-  const others = liar.voters.filter((id) => !alike.includes(id));
+  const liars = [liar.self, ...accomplicesOf(behaviour, liar)];
+  const others = liar.voters.filter((id) => !liars.includes(id));
   return others.slice(others.length - faultsTolerated(liar.voters.length));
 }
 
 /** The attack of Berger et al. 2021: f + 1 honest replicas go on without a view change, but no client gets a quorum. */
-const readOnlyTrap: Kind = {
+const readOnlyAttack: LieKind = {
   id: pbftLie.readOnlyAttack,
   title: 'When you lead, leave some replicas out, and answer no client',
   waitsFor: 'command',
@@ -622,7 +632,7 @@ const readOnlyTrap: Kind = {
   },
   convictedBy: [],
   begin(behaviour, liar) {
-    const victims = leftOut(behaviour, liar);
+    const victims = excludedReplicas(behaviour, liar);
     return (event, step) =>
       step(event).flatMap((effect): (typeof effect)[] => {
         if (effect.type === 'reply') return [];
@@ -634,7 +644,7 @@ const readOnlyTrap: Kind = {
 };
 
 /** The liar sends false tentative replies. f + 1 of them would fool a client that counts them as final. */
-const tentativeLie: Kind = {
+const falseTentativeReply: LieKind = {
   id: pbftLie.falseTentativeReply,
   title: 'Give clients false tentative answers',
   waitsFor: 'command',
@@ -652,7 +662,7 @@ const tentativeLie: Kind = {
   },
 };
 
-const clientLies: readonly Kind[] = [readOnlyTrap, tentativeLie];
+const clientLies: readonly LieKind[] = [readOnlyAttack, falseTentativeReply];
 
 // Some attacks need no lie of their own here: the generic lies cover a slow primary (PB15) and false replies (PB17), and
 // a faulty client (PB19) is no replica.
@@ -671,7 +681,7 @@ export const pbftPlots: readonly (readonly string[])[] = [
   [pbftLie.spamViewChanges, pbftLie.silentNewPrimary],
 ];
 
-export const pbftBehaviours: readonly Kind[] = [
+export const pbftBehaviours: readonly LieKind[] = [
   ...orderingLies,
   ...viewChangeLies,
   ...clientLies,

@@ -38,13 +38,13 @@ interface Life {
   readonly prepared: Map<number, number>;
 }
 
-interface Decided {
+interface DecidedSlot {
   readonly digest: string;
   /** The lowest view in which it was committed-local at a replica. */
   view: number;
 }
 
-interface Taken {
+interface AcceptedNewView {
   readonly newView: NewView;
   /** The highest checkpoint that its view changes prove, not just claim. */
   readonly provenStable: number;
@@ -53,16 +53,16 @@ interface Taken {
 export class ClusterInvariants implements Checker<PbftMessage, PbftState, PbftNote> {
   readonly #lives = new Incarnations<PbftState, Life>(newLife);
   /** The committed digest of each sequence number. */
-  readonly #decided = new Map<number, Decided>();
+  readonly #decided = new Map<number, DecidedSlot>();
   /** The prepared digest of each view and sequence number. */
   readonly #prepared = new Map<string, string>();
   /** Every NEW-VIEW that an honest replica accepted, by view. */
-  readonly #newViews = new Map<number, Taken[]>();
+  readonly #newViews = new Map<number, AcceptedNewView[]>();
   /** The highest view that an honest replica was in, or asked for, also by a complaint. */
-  #highest = 0;
+  #highestView = 0;
   readonly #slots = new SlotInvariants({ execution: 'PI4', bounds: 'PI6', checkpoints: 'PI8' });
   readonly #signed: SignedInvariants;
-  readonly #found = new Violations();
+  readonly #violations = new Violations();
 
   constructor(diskOf: DiskOf) {
     this.#signed = new SignedInvariants(diskOf);
@@ -75,21 +75,21 @@ export class ClusterInvariants implements Checker<PbftMessage, PbftState, PbftNo
   ): readonly Violation[] {
     const life = this.#lives.of(state);
     this.#checkView(life);
-    if (state.overdue !== null) this.#highest = Math.max(this.#highest, state.view + 1);
+    if (state.overdueWait !== null) this.#highestView = Math.max(this.#highestView, state.view + 1);
     for (const slot of state.slots.values()) this.#checkSlot(life, slot);
     this.#checkNewView(life);
-    checkTentative(state, effects, this.#found.list);
-    this.#slots.check(state, effects, this.#found.list);
-    this.#signed.said(state.self, effects, this.#found.list);
-    life.local.check(state, effects, this.#found.list);
-    life.local.checkHeard(state, event, this.#found.list);
-    checkSizes(state, effects, this.#found.list);
-    return this.#found.drain();
+    checkTentative(state, effects, this.#violations.list);
+    this.#slots.check(state, effects, this.#violations.list);
+    this.#signed.checkSigned(state.self, effects, this.#violations.list);
+    life.local.check(state, effects, this.#violations.list);
+    life.local.checkVoteKept(state, event, this.#violations.list);
+    checkSizes(state, effects, this.#violations.list);
+    return this.#violations.drain();
   }
 
   checkSent(self: ReplicaId, effect: PbftEffect): readonly Violation[] {
-    this.#signed.released(self, effect, this.#found.list);
-    return this.#found.drain();
+    this.#signed.checkSent(self, effect, this.#violations.list);
+    return this.#violations.drain();
   }
 
   markCrashed(self: ReplicaId): void {
@@ -105,11 +105,11 @@ export class ClusterInvariants implements Checker<PbftMessage, PbftState, PbftNo
   #checkView(life: Life): void {
     const { self, view } = life.state;
     if (view === life.view) return;
-    if (view > this.#highest && view > life.view + 1) {
-      this.#found.fail('P21', `${self} leaps from view ${life.view} to view ${view}`);
+    if (view > this.#highestView && view > life.view + 1) {
+      this.#violations.fail('P21', `${self} leaps from view ${life.view} to view ${view}`);
     }
     life.view = view;
-    this.#highest = Math.max(this.#highest, view);
+    this.#highestView = Math.max(this.#highestView, view);
   }
 
   #checkSlot(life: Life, slot: Slot): void {
@@ -121,7 +121,7 @@ export class ClusterInvariants implements Checker<PbftMessage, PbftState, PbftNo
     }
     if (!decision || life.decided.has(n)) return;
     life.decided.add(n);
-    checkDecision(slot, life.state, this.#found.list);
+    checkDecision(slot, life.state, this.#violations.list);
     const view = decision.commits[0]?.body.view ?? 0;
     this.#checkDecided(n, decision.digest, view);
   }
@@ -131,18 +131,20 @@ export class ClusterInvariants implements Checker<PbftMessage, PbftState, PbftNo
     const key = `${view} ${n}`;
     const known = this.#prepared.get(key) ?? digest;
     this.#prepared.set(key, known);
-    if (known !== digest) this.#found.fail('PI2', `two batches prepared at ${n} in view ${view}`);
+    if (known !== digest)
+      this.#violations.fail('PI2', `two batches prepared at ${n} in view ${view}`);
   }
 
   /** One batch is committed at each number, across all views (PI1). */
   #checkDecided(n: number, digest: string, view: number): void {
     const known = this.#decided.get(n);
-    if (known && known.digest !== digest) this.#found.fail('PI1', `two batches committed at ${n}`);
+    if (known && known.digest !== digest)
+      this.#violations.fail('PI1', `two batches committed at ${n}`);
     if (known && known.view <= view) return;
     this.#decided.set(n, { digest, view });
     for (const [later, newViews] of this.#newViews) {
       if (later <= view) continue;
-      for (const newView of newViews) this.#checkCarried(newView, n, digest);
+      for (const newView of newViews) this.#checkReproposed(newView, n, digest);
     }
   }
 
@@ -154,19 +156,19 @@ export class ClusterInvariants implements Checker<PbftMessage, PbftState, PbftNo
     life.newView = body;
     const known = this.#newViews.get(body.view) ?? [];
     this.#newViews.set(body.view, known);
-    const taken = { newView: body, provenStable: provenStable(body, setting) };
-    known.push(taken);
+    const accepted = { newView: body, provenStable: provenStable(body, setting) };
+    known.push(accepted);
     for (const [n, { digest, view }] of this.#decided) {
-      if (view < body.view) this.#checkCarried(taken, n, digest);
+      if (view < body.view) this.#checkReproposed(accepted, n, digest);
     }
   }
 
-  #checkCarried({ newView, provenStable }: Taken, n: number, digest: string): void {
+  #checkReproposed({ newView, provenStable }: AcceptedNewView, n: number, digest: string): void {
     if (n <= provenStable) return;
     const { view, prePrepares } = newView;
     const proposed = prePrepares.find(({ body }) => body.n === n)?.body.digest;
     if (proposed !== digest)
-      this.#found.fail('PI3', `view ${view} lost what was committed at ${n}`);
+      this.#violations.fail('PI3', `view ${view} lost what was committed at ${n}`);
   }
 }
 
@@ -195,17 +197,21 @@ class LocalInvariants {
   /** The requests for which the replica has sent a final reply. */
   readonly #executedRequests = new Set<string>();
 
-  /** Called after a step. Adds violations to `found`. */
-  check(state: Readonly<PbftState>, effects: readonly PbftEffect[], found: Violation[]): void {
-    this.#checkMonotone(state, found);
-    this.#checkBounds(state, found);
-    this.#checkAwaited(state, effects, found);
-    this.#checkViewChanges(state, found);
-    for (const slot of state.slots.values()) checkSlot(slot, state, found);
+  /** Called after a step. Appends to `violations`. */
+  check(state: Readonly<PbftState>, effects: readonly PbftEffect[], violations: Violation[]): void {
+    this.#checkMonotone(state, violations);
+    this.#checkBounds(state, violations);
+    this.#checkAwaited(state, effects, violations);
+    this.#checkViewChanges(state, violations);
+    for (const slot of state.slots.values()) checkSlot(slot, state, violations);
   }
 
   /** A vote of this view or a later one is kept, even if its proposal is missing (P9). */
-  checkHeard(state: Readonly<PbftState>, event: Event<PbftMessage>, found: Violation[]): void {
+  checkVoteKept(
+    state: Readonly<PbftState>,
+    event: Event<PbftMessage>,
+    violations: Violation[],
+  ): void {
     if (event.type !== 'receive' || state.stopped !== null) return;
     const { message } = event;
     if (message.type !== 'PREPARE' && message.type !== 'COMMIT') return;
@@ -215,16 +221,19 @@ class LocalInvariants {
     if (!setting.voters.includes(signer)) return;
     if (body.kind === 'PREPARE' && signer === primaryOf(body.view, setting)) return;
     const slot = slots.get(body.n);
-    const held = (body.kind === 'PREPARE' ? slot?.prepares : slot?.commits)?.get(signer);
-    if (held && held.body.view >= body.view) return;
-    found.push({ id: 'P9', text: `${self} dropped a ${body.kind} of ${signer} for ${body.n}` });
+    const existing = (body.kind === 'PREPARE' ? slot?.prepares : slot?.commits)?.get(signer);
+    if (existing && existing.body.view >= body.view) return;
+    violations.push({
+      id: 'P9',
+      text: `${self} dropped a ${body.kind} of ${signer} for ${body.n}`,
+    });
   }
 
   /** The timer runs for a request that is not executed (P14). */
   #checkAwaited(
-    { self, awaited, index, stopped }: Readonly<PbftState>,
+    { self, awaitedRequest, index, stopped }: Readonly<PbftState>,
     effects: readonly PbftEffect[],
-    found: Violation[],
+    violations: Violation[],
   ): void {
     for (const effect of effects) {
       if (effect.type !== 'reply' || effect.reply.type !== 'done') continue;
@@ -232,26 +241,30 @@ class LocalInvariants {
       if (reply.index <= index && wasExecuted(reply.result))
         this.#executedRequests.add(requestKey({ client, seq: reply.seq }));
     }
-    const key = awaited && requestKey(awaited);
+    const key = awaitedRequest && requestKey(awaitedRequest);
     if (key === null || stopped !== null || !this.#executedRequests.has(key)) return;
-    found.push({ id: 'P14', text: `${self} waits for ${key}, which it has executed` });
+    violations.push({ id: 'P14', text: `${self} waits for ${key}, which it has executed` });
   }
 
   /** The view changes that it keeps are valid (P16). */
-  #checkViewChanges({ self, viewChanges, setting }: Readonly<PbftState>, found: Violation[]): void {
+  #checkViewChanges(
+    { self, viewChanges, setting }: Readonly<PbftState>,
+    violations: Violation[],
+  ): void {
     for (const [signer, viewChange] of viewChanges) {
       if (this.#viewChanges.get(signer) === viewChange) continue;
       this.#viewChanges.set(signer, viewChange);
       const reason = reasonToRefuseViewChange(viewChange, setting);
       if (reason !== null)
-        found.push({ id: 'P16', text: `${self} keeps a VIEW-CHANGE: ${reason}` });
+        violations.push({ id: 'P16', text: `${self} keeps a VIEW-CHANGE: ${reason}` });
     }
   }
 
   /** The view never decreases; a replica never enters an earlier view again (PI7). */
-  #checkMonotone(state: Readonly<PbftState>, found: Violation[]): void {
+  #checkMonotone(state: Readonly<PbftState>, violations: Violation[]): void {
     const { view, active } = state;
-    const fail = (id: string, text: string) => found.push({ id, text: `${state.self}: ${text}` });
+    const fail = (id: string, text: string) =>
+      violations.push({ id, text: `${state.self}: ${text}` });
     if (view < this.#view) fail('PI7', `view ${view} after view ${this.#view}`);
     if (view === this.#view && active && !this.#active && state.newView?.body.view !== view) {
       fail('PI7', `view ${view} is active again without a NEW-VIEW`);
@@ -261,30 +274,30 @@ class LocalInvariants {
   }
 
   /** Memory is bounded, whatever others send (PI6, K11). */
-  #checkBounds(state: Readonly<PbftState>, found: Violation[]): void {
-    const { self, setting, slots, early, viewChanges, complaints } = state;
-    const near = setting.window + limits.slotsInWindowMax;
-    const kept: readonly (readonly [number, number, string])[] = [
-      [slots.size, near, 'slots'],
-      [early.size, setting.voters.length * near, 'early pre-prepares'],
+  #checkBounds(state: Readonly<PbftState>, violations: Violation[]): void {
+    const { self, setting, slots, earlyPrePrepares, viewChanges, complaints } = state;
+    const slotsMax = setting.window + limits.slotsInWindowMax;
+    const bounds: readonly (readonly [number, number, string])[] = [
+      [slots.size, slotsMax, 'slots'],
+      [earlyPrePrepares.size, setting.voters.length * slotsMax, 'early pre-prepares'],
       [viewChanges.size, setting.voters.length, 'view changes'],
       [complaints.size, setting.voters.length, 'complaints'],
     ];
-    for (const [count, max, what] of kept) {
-      if (count > max) found.push({ id: 'PI6', text: `${self} keeps ${count} ${what}` });
+    for (const [count, max, label] of bounds) {
+      if (count > max) violations.push({ id: 'PI6', text: `${self} keeps ${count} ${label}` });
     }
   }
 }
 
 /** Checks a slot's bounds, and recounts its prepared certificate: distinct backups, one view and one digest (P7). */
-function checkSlot(slot: Slot, state: Readonly<PbftState>, found: Violation[]): void {
+function checkSlot(slot: Slot, state: Readonly<PbftState>, violations: Violation[]): void {
   const { n, prepares, commits, prepared, batches } = slot;
   const { self, stable, setting, view } = state;
   const fail = (id: string, text: string) =>
-    found.push({ id, text: `${self}, slot ${n}: ${text}` });
+    violations.push({ id, text: `${self}, slot ${n}: ${text}` });
   if (!isNear(n, state)) fail('PI6', 'far outside the window');
-  const isJudged = slot.prePrepare ?? prepared ?? slot.decision;
-  if (isJudged && n > stable.n + setting.window) fail('PI6', 'accepted beyond the window');
+  const isAccepted = slot.prePrepare ?? prepared ?? slot.decision;
+  if (isAccepted && n > stable.n + setting.window) fail('PI6', 'accepted beyond the window');
   if (prepares.size > setting.voters.length || commits.size > setting.voters.length) {
     fail('PI6', 'more votes than voters');
   }
@@ -310,26 +323,26 @@ function checkSlot(slot: Slot, state: Readonly<PbftState>, found: Violation[]): 
 function checkDecision(
   { n, decision }: Slot,
   { self, setting }: Readonly<PbftState>,
-  found: Violation[],
+  violations: Violation[],
 ): void {
   const view = decision?.commits[0]?.body.view;
-  const same = (decision?.commits ?? []).filter(({ body, signer }) => {
+  const matching = (decision?.commits ?? []).filter(({ body, signer }) => {
     const isVoter = setting.voters.includes(signer);
     return isVoter && body.view === view && body.n === n && body.digest === decision?.digest;
   });
-  const count = new Set(same.map(({ signer }) => signer)).size;
+  const count = new Set(matching.map(({ signer }) => signer)).size;
   if (count >= quorumOf(setting)) return;
-  found.push({ id: 'P9', text: `${self}, slot ${n}: decided with ${count} equal commits` });
+  violations.push({ id: 'P9', text: `${self}, slot ${n}: decided with ${count} equal commits` });
 }
 
 // A replica signs one statement of each kind, nothing in views it left, and nothing that is not on its disk (PI7, K2).
 
 class SignedInvariants {
   /** Statements that left their machine. A crash can undo others before anybody sees them. */
-  readonly #released = new Map<string, string>();
+  readonly #sent = new Map<string, string>();
   /** For each replica the highest view of a VIEW-CHANGE that left its machine, or was made since its restart. */
-  readonly #left = new Map<ReplicaId, number>();
-  readonly #leftInLife = new Map<ReplicaId, number>();
+  readonly #sentViewChange = new Map<ReplicaId, number>();
+  readonly #signedViewChange = new Map<ReplicaId, number>();
   readonly #diskOf: DiskOf;
 
   constructor(diskOf: DiskOf) {
@@ -337,42 +350,46 @@ class SignedInvariants {
   }
 
   forget(self: ReplicaId): void {
-    this.#leftInLife.delete(self);
+    this.#signedViewChange.delete(self);
   }
 
-  /** Checks new statements after a step: none may be in a view that the replica left. Adds violations to `found`. */
-  said(self: ReplicaId, effects: readonly PbftEffect[], found: Violation[]): void {
+  /** Checks new statements after a step: none may be in a view that the replica left. Appends to `violations`. */
+  checkSigned(self: ReplicaId, effects: readonly PbftEffect[], violations: Violation[]): void {
     for (const effect of effects) {
       for (const { body, signer, signature } of statementsOf(effect)) {
         if (signer !== self || signature !== notYetSigned || body.kind === 'CHECKPOINT') continue;
-        const left = Math.max(this.#left.get(self) ?? 0, this.#leftInLife.get(self) ?? 0);
-        if (body.kind === 'VIEW-CHANGE') this.#leftInLife.set(self, Math.max(left, body.view));
-        else if (body.view < left) {
-          const text = `${self} said ${body.kind} ${placeOf(body)} in a view it left`;
-          found.push({ id: 'PI7', text });
+        const minView = Math.max(
+          this.#sentViewChange.get(self) ?? 0,
+          this.#signedViewChange.get(self) ?? 0,
+        );
+        if (body.kind === 'VIEW-CHANGE')
+          this.#signedViewChange.set(self, Math.max(minView, body.view));
+        else if (body.view < minView) {
+          const text = `${self} said ${body.kind} ${positionOf(body)} in a view it left`;
+          violations.push({ id: 'PI7', text });
         }
       }
     }
   }
 
   /** Checks outgoing statements: the replica never equivocates, and each is on disk unless a later record supersedes it. */
-  released(self: ReplicaId, effect: PbftEffect, found: Violation[]): void {
+  checkSent(self: ReplicaId, effect: PbftEffect, violations: Violation[]): void {
     for (const { body, signer } of statementsOf(effect)) {
       if (signer !== self) continue;
-      const place = placeOf(body);
-      const key = `${self} ${body.kind} ${place}`;
+      const position = positionOf(body);
+      const key = `${self} ${body.kind} ${position}`;
       const text = textOf(body);
-      const before = this.#released.get(key) ?? text;
-      this.#released.set(key, before);
-      if (before !== text)
-        found.push({ id: 'PI7', text: `${self} said two ${body.kind} ${place}` });
+      const firstText = this.#sent.get(key) ?? text;
+      this.#sent.set(key, firstText);
+      if (firstText !== text)
+        violations.push({ id: 'PI7', text: `${self} said two ${body.kind} ${position}` });
       if (body.kind === 'VIEW-CHANGE') {
-        this.#left.set(self, Math.max(this.#left.get(self) ?? 0, body.view));
+        this.#sentViewChange.set(self, Math.max(this.#sentViewChange.get(self) ?? 0, body.view));
       }
       if (this.#isDurable(self, body)) continue;
-      found.push({
+      violations.push({
         id: 'K2',
-        text: `${self} sent a ${body.kind} ${place} that its disk does not hold`,
+        text: `${self} sent a ${body.kind} ${position} that its disk does not hold`,
       });
     }
   }
@@ -387,23 +404,23 @@ class SignedInvariants {
     switch (body.kind) {
       case 'PRE-PREPARE':
       case 'PREPARE': {
-        const held = disk.get(`pre/${digits(body.n)}`) as Signed<PrePrepare> | undefined;
-        const said = disk.get('newViewSaid') as Pick<NewView, 'view'> | undefined;
-        if (said?.view === body.view && body.kind === 'PRE-PREPARE') return true;
-        return held?.body.view === body.view && held.body.digest === body.digest;
+        const stored = disk.get(`pre/${digits(body.n)}`) as Signed<PrePrepare> | undefined;
+        const ownNewView = disk.get('newViewSaid') as Pick<NewView, 'view'> | undefined;
+        if (ownNewView?.view === body.view && body.kind === 'PRE-PREPARE') return true;
+        return stored?.body.view === body.view && stored.body.digest === body.digest;
       }
       case 'COMMIT': {
-        const held = disk.get(`prepared/${digits(body.n)}`) as PreparedCertificate | undefined;
-        const prepared = held?.prePrepare.body;
+        const stored = disk.get(`prepared/${digits(body.n)}`) as PreparedCertificate | undefined;
+        const prepared = stored?.prePrepare.body;
         return prepared?.view === body.view && prepared.digest === body.digest;
       }
       case 'CHECKPOINT':
-        return isHeld(disk.get(`checkpoint/${digits(body.n)}`) as Checkpoint | undefined, body);
+        return isStored(disk.get(`checkpoint/${digits(body.n)}`) as Checkpoint | undefined, body);
       // A complaint promises nothing that a restart could break.
       case 'COMPLAINT':
         return true;
       case 'VIEW-CHANGE':
-        return isHeld(disk.get('viewChange') as ViewChange | undefined, body);
+        return isStored(disk.get('viewChange') as ViewChange | undefined, body);
       case 'NEW-VIEW':
         return (disk.get('newViewSaid') as Pick<NewView, 'view'> | undefined)?.view === body.view;
     }
@@ -418,7 +435,7 @@ function statementsOf(effect: PbftEffect): readonly Signed<PbftStatement>[] {
   return body.kind === 'NEW-VIEW' ? [statement, ...body.prePrepares] : [statement];
 }
 
-function isHeld(record: PbftStatement | undefined, body: PbftStatement): boolean {
+function isStored(record: PbftStatement | undefined, body: PbftStatement): boolean {
   return record !== undefined && textOf(record) === textOf(body);
 }
 
@@ -440,7 +457,7 @@ function textOf(body: PbftStatement): string {
 }
 
 /** The view and slot of a statement, as text. A replica may sign only one statement of each kind there. */
-function placeOf(body: PbftStatement): string {
+function positionOf(body: PbftStatement): string {
   switch (body.kind) {
     case 'CHECKPOINT':
       return `of ${body.n}`;
@@ -455,11 +472,11 @@ function placeOf(body: PbftStatement): string {
 
 // View changes and new views must fit one message, however long the history is (PI6, K11).
 
-/** Checks this replica's own VIEW-CHANGEs and NEW-VIEWs in `effects`. Adds violations to `found`. */
+/** Checks this replica's own VIEW-CHANGEs and NEW-VIEWs in `effects`. Appends to `violations`. */
 function checkSizes(
   { self, setting }: Readonly<PbftState>,
   effects: readonly PbftEffect[],
-  found: Violation[],
+  violations: Violation[],
 ): void {
   for (const effect of effects) {
     if (effect.type !== 'send' || !('statement' in effect.message)) continue;
@@ -467,7 +484,8 @@ function checkSizes(
     if (signer !== self || !('viewChanges' in body || 'prepared' in body)) continue;
     const problem =
       body.kind === 'NEW-VIEW' ? newViewExcess(body, setting) : viewChangeExcess(body, setting);
-    if (problem !== null) found.push({ id: 'PI6', text: `${self} says ${body.kind} ${problem}` });
+    if (problem !== null)
+      violations.push({ id: 'PI6', text: `${self} says ${body.kind} ${problem}` });
   }
 }
 
@@ -478,11 +496,14 @@ function viewChangeExcess(
 ): string | null {
   if (checkpoints.length > setting.voters.length) return `with ${checkpoints.length} checkpoints`;
   const slots = prepared.map(({ prePrepare }) => prePrepare.body.n);
-  const beyond = slots.find((n) => n <= stable || n > stable + setting.window);
-  if (beyond !== undefined) return `with slot ${beyond}, outside of the window above ${stable}`;
+  const outsideSlot = slots.find((n) => n <= stable || n > stable + setting.window);
+  if (outsideSlot !== undefined)
+    return `with slot ${outsideSlot}, outside of the window above ${stable}`;
   if (new Set(slots).size < slots.length) return 'with two certificates of one slot';
-  const most = Math.max(0, ...prepared.map(({ prepares }) => prepares.length));
-  return most < quorumOf(setting) ? null : `with ${most} prepares where fewer prove it`;
+  const mostPrepares = Math.max(0, ...prepared.map(({ prepares }) => prepares.length));
+  return mostPrepares < quorumOf(setting)
+    ? null
+    : `with ${mostPrepares} prepares where fewer prove it`;
 }
 
 function newViewExcess({ viewChanges, prePrepares }: NewView, setting: Setting): string | null {
@@ -490,14 +511,14 @@ function newViewExcess({ viewChanges, prePrepares }: NewView, setting: Setting):
   return prePrepares.length > setting.window ? `with ${prePrepares.length} pre-prepares` : null;
 }
 
-/** Invariants of tentative execution, checked after each step. Adds violations to `found`. */
+/** Invariants of tentative execution, checked after each step. Appends to `violations`. */
 function checkTentative(
   state: Readonly<PbftState>,
   effects: readonly PbftEffect[],
-  found: Violation[],
+  violations: Violation[],
 ): void {
   const { self, index, executed, tentative, slots, view, active } = state;
-  const fail = (id: string, text: string) => found.push({ id, text: `${self}: ${text}` });
+  const fail = (id: string, text: string) => violations.push({ id, text: `${self}: ${text}` });
   for (const effect of effects) {
     if (effect.type !== 'reply' || effect.reply.type !== 'done') continue;
     const { reply } = effect;

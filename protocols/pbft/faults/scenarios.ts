@@ -10,7 +10,7 @@ import {
 import { preparedByOne } from './schedules.ts';
 import { pbftLie } from './lie-ids.ts';
 
-const paint = (at: number, value: string, client = 1): ScriptStep => ({
+const putColour = (at: number, value: string, client = 1): ScriptStep => ({
   type: 'request',
   at,
   client,
@@ -26,7 +26,7 @@ const scriptOf = (title: string, steps: readonly ScriptStep[]): Script => ({
   world: { ...quietWorld, nodes: 4, clients: 4 },
 });
 
-const lies = (
+const startLie = (
   machine: number,
   what: string,
   to: number[] | null,
@@ -49,9 +49,9 @@ export const scenarios: readonly Scenario[] = [
     name: 'two-proposals',
     title: 'A primary proposes two different commands for one slot',
     script: scriptOf('a primary tells two halves different proposals', [
-      ...stepsAt(0, lies(0, pbftLie.equivocate, null)),
-      paint(10, 'teal'),
-      paint(11, 'plum'),
+      ...stepsAt(0, startLie(0, pbftLie.equivocate, null)),
+      putColour(10, 'teal'),
+      putColour(11, 'plum'),
     ]),
     versions: [
       {
@@ -90,9 +90,9 @@ export const scenarios: readonly Scenario[] = [
           message: 'COMMIT',
         })),
       ),
-      paint(10, 'teal'),
+      putColour(10, 'teal'),
       { type: 'crash', at: 50, machine: 0, write: 'kept' },
-      paint(60, 'plum'),
+      putColour(60, 'plum'),
       { type: 'unfilter', at: 510 },
     ]),
     versions: [
@@ -125,14 +125,14 @@ export const scenarios: readonly Scenario[] = [
     script: scriptOf('two liars let each honest replica execute another command', [
       ...stepsAt(
         0,
-        lies(1, pbftLie.voteForBoth, null, [0]),
-        lies(0, pbftLie.voteForBoth, null, [1]),
-        lies(0, pbftLie.proposeToSome, [1, 3]),
+        startLie(1, pbftLie.voteForBoth, null, [0]),
+        startLie(0, pbftLie.voteForBoth, null, [1]),
+        startLie(0, pbftLie.proposeToSome, [1, 3]),
         cut(2, [3]),
       ),
-      paint(10, 'teal', 2),
+      putColour(10, 'teal', 2),
       ...stepsAt(40, cut(2, [0, 1]), { type: 'vanish', client: 2 }),
-      paint(50, 'plum', 3),
+      putColour(50, 'plum', 3),
     ]),
     versions: [
       {

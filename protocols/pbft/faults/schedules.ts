@@ -9,7 +9,7 @@ import {
 import { timers } from '../pacemaker.ts';
 import { pbftLie } from './lie-ids.ts';
 
-const four: ScriptWorld = { ...quietWorld, nodes: 4, clients: 4 };
+const fourNodes: ScriptWorld = { ...quietWorld, nodes: 4, clients: 4 };
 
 const puts = (at: number, client: number, count = 1): ScriptStep[] =>
   Array.from({ length: count }, (_, i) => ({
@@ -20,14 +20,14 @@ const puts = (at: number, client: number, count = 1): ScriptStep[] =>
   }));
 
 /** `machine` tells the lie `what` from the beginning, to everybody. */
-const lies = (machine: number, what: string): ScriptStep => ({
+const startLie = (machine: number, what: string): ScriptStep => ({
   type: 'turn',
   at: 0,
   machine,
   behaviour: { what, to: null, with: [], when: null },
 });
 
-const away = (machine: number, at: number): ScriptStep => ({
+const isolate = (machine: number, at: number): ScriptStep => ({
   type: 'cut',
   at,
   from: [machine],
@@ -36,21 +36,21 @@ const away = (machine: number, at: number): ScriptStep => ({
 });
 
 /** A slot is committed in view 0 and proposed again in view 1, where nobody prepares it. View 2 must still know it. */
-export const preparedLongAgo: Script = {
+export const preparedTwoViewsAgo: Script = {
   title: 'two view changes in a row, with nothing prepared in between',
   protocol: 'pbft',
   bug: 'forgets-prepared',
-  world: four,
+  world: fourNodes,
   steps: [
     ...puts(10, 1),
-    away(0, 200),
+    isolate(0, 200),
     { type: 'filter', at: 200, from: null, to: null, message: 'PREPARE' },
     ...puts(210, 1),
   ],
   until: 8_000,
 };
 
-const lunch = (client: number, value: string) =>
+const put = (client: number, value: string) =>
   ({ type: 'request', client, command: { op: 'put', key: 'x', value } }) as const;
 
 /** Only machine 3 prepares “pizza”, and no view change shows it. The clocks stand still, so a lesson can play it slowly. */
@@ -58,7 +58,7 @@ export const preparedByOne: Script = {
   title: 'only one replica prepares a slot, and then it crashes',
   protocol: 'pbft',
   bug: 'no-commit-phase',
-  world: four,
+  world: fourNodes,
   steps: [
     ...stepsAt(
       0,
@@ -66,9 +66,9 @@ export const preparedByOne: Script = {
       { type: 'filter', from: null, to: 1, message: 'PRE-PREPARE' },
       ...[0, 1, 2].map((to) => ({ type: 'filter', from: null, to, message: 'PREPARE' }) as const),
     ),
-    ...stepsAt(100, lunch(3, 'pizza'), { type: 'deliverAll' }),
+    ...stepsAt(100, put(3, 'pizza'), { type: 'deliverAll' }),
     ...stepsAt(600, { type: 'crash', machine: 3, write: 'kept' }, { type: 'vanish', client: 3 }),
-    ...stepsAt(700, lunch(1, 'soup')),
+    ...stepsAt(700, put(1, 'soup')),
     ...stepsAt(
       800,
       { type: 'dropAll' },
@@ -85,8 +85,8 @@ export const falseNewView: Script = {
   title: 'the proposals of a new primary do not match its view changes',
   protocol: 'pbft',
   bug: 'new-view-not-recomputed',
-  world: four,
-  steps: [lies(1, pbftLie.falseNewView), ...puts(10, 1), away(0, 200), ...puts(210, 2)],
+  world: fourNodes,
+  steps: [startLie(1, pbftLie.falseNewView), ...puts(10, 1), isolate(0, 200), ...puts(210, 2)],
   until: 4_000,
 };
 
@@ -95,11 +95,11 @@ export const falseCheckpoint: Script = {
   title: 'a view change claims a later checkpoint, with the proof of another',
   protocol: 'pbft',
   bug: 'checkpoint-not-proven',
-  world: { ...four, snapshots: { every: 2, kept: 0 } },
+  world: { ...fourNodes, snapshots: { every: 2, kept: 0 } },
   steps: [
-    lies(2, pbftLie.unprovenCheckpoint),
+    startLie(2, pbftLie.unprovenCheckpoint),
     ...puts(10, 1, 6),
-    away(0, 400),
+    isolate(0, 400),
     ...puts(410, 1),
     { type: 'heal', at: 4_000, core: [0, 1, 2, 3] },
   ],
@@ -110,8 +110,8 @@ export const falseCheckpoint: Script = {
 const goodViews = 22;
 
 /** The tick at which the primary of `view` is cut off. It allows for a timeout that doubles with every third view. */
-const beginOf = (view: number): number =>
-  view === 0 ? 600 : beginOf(view - 1) + 2_000 + 600 * 2 ** Math.floor((view - 1) / 3);
+const cutTickOf = (view: number): number =>
+  view === 0 ? 600 : cutTickOf(view - 1) + 2_000 + 600 * 2 ** Math.floor((view - 1) / 3);
 
 /** Seven machines. One primary after the other is cut off, but each view makes progress. Then two in a row crash. */
 export const manyGoodViews: Script = {
@@ -122,44 +122,49 @@ export const manyGoodViews: Script = {
   steps: [
     ...Array.from({ length: goodViews }, (_, view): ScriptStep[] => {
       const primary = view % 7;
-      const at = beginOf(view);
+      const at = cutTickOf(view);
       const others = Array.from({ length: 7 }, (__, i) => i).filter((i) => i !== primary);
       return [
         { type: 'cut', at, from: [primary], to: others, bothWays: true },
         ...puts(at + 10, (view + 1) % 7),
-        { type: 'mend', at: beginOf(view + 1) - 500, from: [primary], to: others },
+        { type: 'mend', at: cutTickOf(view + 1) - 500, from: [primary], to: others },
       ];
     }).flat(),
-    { type: 'crash', at: beginOf(goodViews), machine: 1, write: 'lost' },
-    { type: 'crash', at: beginOf(goodViews), machine: 2, write: 'lost' },
-    ...puts(beginOf(goodViews) + 10, 3),
-    { type: 'heal', at: beginOf(goodViews) + 100, core: [0, 3, 4, 5, 6] },
+    { type: 'crash', at: cutTickOf(goodViews), machine: 1, write: 'lost' },
+    { type: 'crash', at: cutTickOf(goodViews), machine: 2, write: 'lost' },
+    ...puts(cutTickOf(goodViews) + 10, 3),
+    { type: 'heal', at: cutTickOf(goodViews) + 100, core: [0, 3, 4, 5, 6] },
   ],
-  until: beginOf(goodViews) + 100,
+  until: cutTickOf(goodViews) + 100,
 };
 
 // Schedules in which one machine lies. The honest rules refuse the lie; without the check it is accepted.
 
 /** While honest machines still move to view 1, a liar asks for view 2, 3, 4 and so on. */
-export const leap: Script = {
+export const viewLeap: Script = {
   title: 'the primary is cut off, and one replica asks for ever later views',
   protocol: 'pbft',
   bug: 'joins-largest-view',
-  world: four,
-  steps: [lies(3, pbftLie.spamViewChanges), ...puts(10, 1, 8), away(0, 400), ...puts(410, 2)],
+  world: fourNodes,
+  steps: [
+    startLie(3, pbftLie.spamViewChanges),
+    ...puts(10, 1, 8),
+    isolate(0, 400),
+    ...puts(410, 2),
+  ],
   until: 4_000,
 };
 
 /** The primary of view 0 returns when the others are in view 1. It receives nothing, and proposes with a wrong view. */
-export const usurper: Script = {
+export const stalePrimary: Script = {
   title: 'the primary of an earlier view proposes in the next',
   protocol: 'pbft',
   bug: 'anyone-proposes',
-  world: four,
+  world: fourNodes,
   steps: [
-    lies(0, 'MU1'),
+    startLie(0, 'MU1'),
     ...puts(10, 1),
-    away(0, 200),
+    isolate(0, 200),
     ...puts(210, 1),
     { type: 'mend', at: 2_000, from: [0], to: [1, 2, 3] },
     { type: 'cut', at: 2_000, from: [1, 2, 3], to: [0], bothWays: false },
@@ -173,7 +178,7 @@ export const secondProposal: Script = {
   title: 'a primary proposes two batches for one slot, both to the same backup',
   protocol: 'pbft',
   bug: 'second-proposal-taken',
-  world: four,
+  world: fourNodes,
   steps: [
     {
       type: 'turn',
@@ -190,8 +195,13 @@ export const prepareTwice: Script = {
   title: 'a view change contains a certificate with one prepare twice',
   protocol: 'pbft',
   bug: 'prepares-counted-by-number',
-  world: four,
-  steps: [lies(2, pbftLie.duplicateSignature), ...puts(10, 1), away(0, 200), ...puts(210, 1)],
+  world: fourNodes,
+  steps: [
+    startLie(2, pbftLie.duplicateSignature),
+    ...puts(10, 1),
+    isolate(0, 200),
+    ...puts(210, 1),
+  ],
   until: 4_000,
 };
 
@@ -199,7 +209,12 @@ export const checkpointTwice: Script = {
   title: 'a view change counts one signature of its checkpoint twice',
   protocol: 'pbft',
   bug: 'checkpoints-counted-by-number',
-  world: { ...four, snapshots: { every: 2, kept: 0 } },
-  steps: [lies(2, pbftLie.duplicateSignature), ...puts(10, 1, 6), away(0, 400), ...puts(410, 1)],
+  world: { ...fourNodes, snapshots: { every: 2, kept: 0 } },
+  steps: [
+    startLie(2, pbftLie.duplicateSignature),
+    ...puts(10, 1, 6),
+    isolate(0, 400),
+    ...puts(410, 1),
+  ],
   until: 4_000,
 };

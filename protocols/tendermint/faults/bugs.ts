@@ -22,7 +22,7 @@ const bug =
   (breaks: TendermintBug['breaks']) =>
   (
     [name, seenIn, title]: Description,
-    wrong: Partial<honest.Rules>,
+    wrongRules: Partial<honest.Rules>,
     ...scripts: TendermintBug['scripts']
   ): TendermintBug => ({
     name,
@@ -31,13 +31,13 @@ const bug =
     breaks,
     scripts,
     create: (context, snapshots) =>
-      createReplica(context, { ...honest, ...wrong }, checkpointing(snapshots)),
+      createReplica(context, { ...honest, ...wrongRules }, checkpointing(snapshots)),
   });
-const unsafe = bug('safety');
-const stalling = bug('liveness');
+const safetyBug = bug('safety');
+const livenessBug = bug('liveness');
 
 /** This bug replaces no rule: a wrapper fires the precommit timer in the step that sets it. */
-const noWait: TendermintBug = {
+const noPrecommitWait: TendermintBug = {
   name: 'next-round-at-once',
   title: 'After a quorum of precommits, the next round begins without a wait.',
   seenIn: 'TM10, TMS6',
@@ -47,7 +47,7 @@ const noWait: TendermintBug = {
     const replica = createReplica(context, honest, checkpointing(snapshots));
     const step: typeof replica.step = (event) => {
       const effects = replica.step(event);
-      if (replica.state.running.precommit === null) return effects;
+      if (replica.state.timerRounds.precommit === null) return effects;
       const others = effects.filter(
         (effect) =>
           effect.type !== 'setTimer' || effect.timer === 'status' || effect.timer === 'answers',
@@ -59,22 +59,22 @@ const noWait: TendermintBug = {
 };
 
 export const bugs: readonly TendermintBug[] = [
-  unsafe(
+  safetyBug(
     ['lock-ignored', 'TM3, TM4, TMS3', 'A locked replica prevotes for any proposal.'],
     { isAllowedByLock: () => true },
     lockOpens,
   ),
-  unsafe(
+  safetyBug(
     ['any-proof-unlocks', 'TM4, TMS5', 'Any proof opens a lock, however old it is.'],
     { isAllowedByLock: ({ validRound }, locked) => locked === null || validRound !== null },
     oldProof,
   ),
-  unsafe(
+  safetyBug(
     ['proof-not-checked', 'TM4, TMS10', 'The vr of a proposal is believed without its proof.'],
     { isProven: () => true },
     falseProof,
   ),
-  unsafe(
+  safetyBug(
     [
       'lock-keeps-its-round',
       'TM7, TMS4',
@@ -83,20 +83,20 @@ export const bugs: readonly TendermintBug[] = [
     { lockOn: ({ round, digest }, old) => ({ round: old?.round ?? round, digest }) },
     lockOpens,
   ),
-  unsafe(
+  safetyBug(
     ['nil-drops-the-lock', 'TM9, TMS3', 'A replica that precommits nil drops its lock.'],
     { lockAfterNil: () => null },
     lockOpens,
   ),
-  unsafe(['quorum-too-small', 'TMS11', '2f equal votes count as a quorum.'], {
+  safetyBug(['quorum-too-small', 'TMS11', '2f equal votes count as a quorum.'], {
     quorum: (setting) => quorumOf(setting) - 1,
   }),
-  unsafe(
+  safetyBug(
     ['locks-without-batch', 'TM7, TMS7', 'A replica locks on a value whose batch it lacks.'],
     { mayLock: ({ round }, height) => round === height.round && stepOf(height) === 'prevote' },
     lateBatch,
   ),
-  unsafe(
+  safetyBug(
     [
       'prevote-hides-vr',
       'TM5, E14',
@@ -105,16 +105,16 @@ export const bugs: readonly TendermintBug[] = [
     { prevoteFor: (proposal) => honest.prevoteFor({ ...proposal, validRound: null }) },
     lockOpens,
   ),
-  stalling(
+  livenessBug(
     [
       'proof-not-handed-on',
       'TM14',
       'A precommit travels without its proof, as in the paper, but nobody gossips.',
     ],
-    { proofToHandOn: () => [] },
+    { proofToRelay: () => [] },
   ),
-  noWait,
-  stalling(
+  noPrecommitWait,
+  livenessBug(
     [
       'proposes-its-lock',
       'TM1, TMS6',
@@ -125,7 +125,7 @@ export const bugs: readonly TendermintBug[] = [
         locked && (rounds.get(locked.round)?.proof ?? valid),
     },
   ),
-  stalling(
+  livenessBug(
     ['decides-only-this-round', 'TM11, TMS8', 'Only precommits of the current round decide.'],
     {
       mayDecide: (precommits, height) =>
@@ -133,15 +133,15 @@ export const bugs: readonly TendermintBug[] = [
     },
     lateDecision,
   ),
-  stalling(['past-votes-dropped', 'TM16, TMS8', 'Votes of past rounds are dropped.'], {
+  livenessBug(['past-votes-dropped', 'TM16, TMS8', 'Votes of past rounds are dropped.'], {
     keepsRound: (round, height) => round >= height.round && honest.keepsRound(round, height),
   }),
-  stalling(
+  livenessBug(
     ['follows-one-replica', 'TM12, TMS9', 'One message of a later round is enough to go there.'],
-    { joinsAt: () => 1 },
+    { roundSkipThreshold: () => 1 },
     farRounds,
   ),
-  stalling(
+  livenessBug(
     [
       'timers-never-grow',
       'TM15',
@@ -149,12 +149,12 @@ export const bugs: readonly TendermintBug[] = [
     ],
     { timeoutOf: (step, _round, ...rest) => honest.timeoutOf(step, 0, ...rest) },
   ),
-  stalling(
+  livenessBug(
     [
       'old-timer-runs-on',
       'TM10',
       'The timer of an earlier round runs on, and ends the next round early.',
     ],
-    { isTimerOf: () => true },
+    { isTimerCurrent: () => true },
   ),
 ];

@@ -27,42 +27,42 @@ import { toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
 import { digestOf } from '#protocols/shared/slots/messages.ts';
 import { corruptState } from '#protocols/shared/slots/faults.ts';
 import type { TendermintNote } from '../events.ts';
-import type { OfRound, TendermintMessage, Vote } from '../messages.ts';
+import type { RoundStatement, TendermintMessage, Vote } from '../messages.ts';
 import { proposerOf } from '../rules.ts';
 import type { TendermintEffect, TendermintState } from '../state.ts';
 import { tendermintLie } from './lie-ids.ts';
 
-type Kind = BehaviourKind<TendermintMessage, TendermintState, TendermintNote>;
+type LieKind = BehaviourKind<TendermintMessage, TendermintState, TendermintNote>;
 type Liar = LiarContext<TendermintMessage, TendermintState, TendermintNote>;
-type Proposed = Extract<TendermintMessage, { type: 'PROPOSAL' }>;
+type ProposalMessage = Extract<TendermintMessage, { type: 'PROPOSAL' }>;
 type Edit = (message: TendermintMessage, to: readonly ReplicaId[]) => TendermintEffect[];
 
-const sent: (to: readonly ReplicaId[], message: TendermintMessage) => TendermintEffect[] = send;
+const sendTo: (to: readonly ReplicaId[], message: TendermintMessage) => TendermintEffect[] = send;
 
-function bodyOf(message: TendermintMessage): OfRound | null {
+function bodyOf(message: TendermintMessage): RoundStatement | null {
   return 'statement' in message && message.type !== 'CHECKPOINT' ? message.statement.body : null;
 }
 
 /** `message` with a changed body, not signed yet. The host signs only this body, with the liar's key. */
-function withBody(message: TendermintMessage, change: Partial<OfRound>): TendermintMessage {
+function withBody(message: TendermintMessage, change: Partial<RoundStatement>): TendermintMessage {
   if (!('statement' in message)) return message;
   const { signer, body } = message.statement;
   return { ...message, statement: toBeSigned(signer, { ...body, ...change }) } as TendermintMessage;
 }
 
 const mutator: Mutator<TendermintMessage> = {
-  mutations(message, heard, self) {
+  mutations(message, received, self) {
     const body = bodyOf(message);
     if (!body || !isOwn(message, self)) return [];
     const { kind, height, round } = body;
-    const changes: Partial<OfRound>[] = [
+    const changes: Partial<RoundStatement>[] = [
       { round: round + 1 },
       { round: Math.max(0, round - 1) },
       { height: height + 1 },
     ];
     if (kind !== 'PRECOMMIT') changes.push({ validRound: Math.max(0, round - 1) });
     if (kind !== 'PROPOSAL') changes.push({ digest: null });
-    for (const other of heard.map(bodyOf))
+    for (const other of received.map(bodyOf))
       if (other?.digest) changes.push({ digest: other.digest });
     return changes.map((change) => withBody(message, change));
   },
@@ -75,20 +75,20 @@ const mutator: Mutator<TendermintMessage> = {
   withoutClient,
 };
 
-const isProposal = (message: TendermintMessage, { self }: Liar): message is Proposed =>
+const isProposal = (message: TendermintMessage, { self }: Liar): message is ProposalMessage =>
   message.type === 'PROPOSAL' && isOwn(message, self);
 
 /** A copy of the proposal with a new value for the same round. */
-function proposing(message: Proposed, batch: Batch): TendermintMessage {
+function withBatch(message: ProposalMessage, batch: Batch): TendermintMessage {
   return withBody({ ...message, batch }, { digest: digestOf(batch), validRound: null, proof: [] });
 }
 
-function voting(self: ReplicaId, body: Vote): TendermintMessage {
+function voteMessage(self: ReplicaId, body: Vote): TendermintMessage {
   if (body.kind === 'PREVOTE') return { type: body.kind, statement: toBeSigned(self, body) };
   return { type: body.kind, statement: toBeSigned(self, body), proof: [] };
 }
 
-const nil = (vote: Vote): Vote =>
+const asNilVote = (vote: Vote): Vote =>
   vote.kind === 'PREVOTE' ? { ...vote, digest: null, validRound: null } : { ...vote, digest: null };
 
 /** The vote that the sender of this event has cast itself. */
@@ -99,7 +99,7 @@ function voteIn(event: Event<TendermintMessage>): { from: ReplicaId; vote: Vote 
 }
 
 /** Returns a function that tells whether a key is new. Without it, two liars would answer each other for ever. */
-function once(): (key: string) => boolean {
+function newKeyFilter(): (key: string) => boolean {
   const keys = new Set<string>();
   return (key) => {
     if (keys.size >= limits.statementsWatchedMax) keys.clear();
@@ -110,15 +110,18 @@ function once(): (key: string) => boolean {
 }
 
 /** A lie that only changes the messages that the liar sends to its targets. */
-function editing(
-  about: Omit<Kind, 'begin'>,
-  whom: typeof victimsOf,
+function editingLie(
+  description: Omit<LieKind, 'begin'>,
+  targetsOf: typeof victimsOf,
   edit: (liar: Liar) => Edit,
-): Kind {
-  return { ...about, begin: (behaviour, liar) => editSends(whom(behaviour, liar), edit(liar)) };
+): LieKind {
+  return {
+    ...description,
+    begin: (behaviour, liar) => editSends(targetsOf(behaviour, liar), edit(liar)),
+  };
 }
 
-const twoProposals: Kind = {
+const equivocate: LieKind = {
   id: tendermintLie.equivocate,
   title: 'When you propose, tell two halves two different commands',
   waitsFor: 'leading',
@@ -133,22 +136,22 @@ const twoProposals: Kind = {
     const { state, timing, self } = liar;
     const isIdle = (): boolean =>
       proposerOf(state.current.n, 0, liar) === self && state.requests.size === 0;
-    const waiting = waitingForTwo<TendermintMessage, TendermintNote>(timing, isIdle);
+    const awaitTwo = waitingForTwo<TendermintMessage, TendermintNote>(timing, isIdle);
     return (event, step) =>
-      waiting(event, step).flatMap((effect) => {
+      awaitTwo(event, step).flatMap((effect) => {
         if (effect.type !== 'send' || !isProposal(effect.message, liar)) return [effect];
-        const other = proposing(
+        const other = withBatch(
           effect.message,
           otherBatch(effect.message.batch, state.requests.inTurn()),
         );
         const [first, second] = audiences(effect.to, victims, accomplices);
-        return [...sent(first, effect.message), ...sent(second, other)];
+        return [...sendTo(first, effect.message), ...sendTo(second, other)];
       });
   },
 };
 
 /** Answers each victim's vote with the same vote. A liar without accomplices then votes nil as well. */
-function bothSides(id: string, kind: Vote['kind'], title: string): Kind {
+function voteForBoth(id: string, kind: Vote['kind'], title: string): LieKind {
   return {
     id,
     title,
@@ -163,21 +166,24 @@ function bothSides(id: string, kind: Vote['kind'], title: string): Kind {
         { ...behaviour, to: behaviour.with.length > 0 ? null : behaviour.to },
         liar,
       );
-      const silent = editSends<TendermintMessage, TendermintNote>(victims, (message, to) =>
+      const withholdVotes = editSends<TendermintMessage, TendermintNote>(victims, (message, to) =>
         message.type === kind || message.type === 'RELAY' || message.type === 'DECISION'
           ? []
-          : sent(to, message),
+          : sendTo(to, message),
       );
-      const isNew = once();
+      const isNew = newKeyFilter();
       return (event, step) => {
-        const effects = silent(event, step);
+        const effects = withholdVotes(event, step);
         const { from, vote } = voteIn(event) ?? {};
         if (!from || vote?.kind !== kind) return effects;
         if (!victims.includes(from)) return effects;
         if (!isNew(from + JSON.stringify(vote))) return effects;
         const votes =
-          behaviour.with.length > 0 || vote.digest === null ? [vote] : [vote, nil(vote)];
-        return [...effects, ...votes.flatMap((one) => sent([from], voting(liar.self, one)))];
+          behaviour.with.length > 0 || vote.digest === null ? [vote] : [vote, asNilVote(vote)];
+        return [
+          ...effects,
+          ...votes.flatMap((copy) => sendTo([from], voteMessage(liar.self, copy))),
+        ];
       };
     },
   };
@@ -187,7 +193,7 @@ function bothSides(id: string, kind: Vote['kind'], title: string): Kind {
  * The liar drops its lock, and shows the victims nothing but its votes. After its own replica has decided, it votes with
  * the victims in the rounds that it has not voted in. So it never votes twice in a round.
  */
-const amnesia: Kind = {
+const amnesia: LieKind = {
   id: tendermintLie.amnesia,
   title: 'Forget your lock',
   waitsFor: 'command',
@@ -200,26 +206,29 @@ const amnesia: Kind = {
     const { state, self } = liar;
     const victims = halfOf(behaviour, liar);
     const accomplices = accomplicesOf(behaviour, liar);
-    const kept = victims.filter((id) => !accomplices.includes(id));
-    const isFirst = once();
-    const placeOf = ({ kind, height, round }: OfRound): string => `${kind} ${height} ${round}`;
-    const hiding = editSends<TendermintMessage, TendermintNote>(kept, (message, to) => {
+    const targets = victims.filter((id) => !accomplices.includes(id));
+    const isFirst = newKeyFilter();
+    const voteKey = ({ kind, height, round }: RoundStatement): string =>
+      `${kind} ${height} ${round}`;
+    const sendOnlyVotes = editSends<TendermintMessage, TendermintNote>(targets, (message, to) => {
       const body = bodyOf(message);
-      if (body && body.kind !== 'PROPOSAL') isFirst(placeOf(body));
-      return message.type === 'PREVOTE' || message.type === 'PRECOMMIT' ? sent(to, message) : [];
+      if (body && body.kind !== 'PROPOSAL') isFirst(voteKey(body));
+      return message.type === 'PREVOTE' || message.type === 'PRECOMMIT' ? sendTo(to, message) : [];
     });
     return (event, step) => {
       state.current.locked = null;
-      const effects = hiding(event, step);
+      const effects = sendOnlyVotes(event, step);
       const { from, vote } = voteIn(event) ?? {};
       if (!from || !vote) return effects;
-      if (!kept.includes(from) || vote.height > state.executed) return effects;
-      return isFirst(placeOf(vote)) ? [...effects, ...sent(kept, voting(self, vote))] : effects;
+      if (!targets.includes(from) || vote.height > state.executed) return effects;
+      return isFirst(voteKey(vote))
+        ? [...effects, ...sendTo(targets, voteMessage(self, vote))]
+        : effects;
     };
   },
 };
 
-const newValue = editing(
+const ignoreValidValue = editingLie(
   {
     id: tendermintLie.ignoreValidValue,
     title: 'Propose a new value instead of the valid one',
@@ -230,13 +239,16 @@ const newValue = editing(
   },
   (behaviour, liar) => victimsOf({ ...behaviour, to: null }, liar),
   (liar) => (message, to) => {
-    const isOld = isProposal(message, liar) && message.statement.body.validRound !== null;
-    return sent(to, isOld ? proposing(message, firstBatch(liar.state.requests.inTurn())) : message);
+    const isReproposal = isProposal(message, liar) && message.statement.body.validRound !== null;
+    return sendTo(
+      to,
+      isReproposal ? withBatch(message, firstBatch(liar.state.requests.inTurn())) : message,
+    );
   },
 );
 
 /** In each round only one replica gets the liar's prevote, and none gets its precommit. */
-const hiddenLock = editing(
+const hiddenLock = editingLie(
   {
     id: tendermintLie.hiddenLock,
     title: 'Help only one replica to lock',
@@ -248,16 +260,16 @@ const hiddenLock = editing(
   victimsOf,
   (liar) => (message, to) => {
     if (message.type === 'PRECOMMIT' || message.type === 'RELAY') return [];
-    if (message.type !== 'PREVOTE') return sent(to, message);
+    if (message.type !== 'PREVOTE') return sendTo(to, message);
     const { height, round } = message.statement.body;
-    return sent(
+    return sendTo(
       to.filter((id) => id === proposerOf(height, round + 2, liar)),
       message,
     );
   },
 );
 
-const silentProposer = editing(
+const silentProposer = editingLie(
   {
     id: tendermintLie.silentProposer,
     title: 'When it is your turn, propose nothing',
@@ -267,10 +279,10 @@ const silentProposer = editing(
     convictedBy: [],
   },
   victimsOf,
-  (liar) => (message, to) => (isProposal(message, liar) ? [] : sent(to, message)),
+  (liar) => (message, to) => (isProposal(message, liar) ? [] : sendTo(to, message)),
 );
 
-const farRounds = editing(
+const farRounds = editingLie(
   {
     id: tendermintLie.farRounds,
     title: 'Vote in rounds far ahead',
@@ -284,16 +296,16 @@ const farRounds = editing(
   victimsOf,
   ({ self }) =>
     (message, to) => {
-      if (message.type !== 'PREVOTE') return sent(to, message);
+      if (message.type !== 'PREVOTE') return sendTo(to, message);
       const { body } = message.statement;
-      const far = [5, 1_000].map((ahead) =>
-        voting(self, nil({ ...body, round: body.round + ahead })),
+      const futureVotes = [5, 1_000].map((ahead) =>
+        voteMessage(self, asNilVote({ ...body, round: body.round + ahead })),
       );
-      return [...far, message].flatMap((one) => sent(to, one));
+      return [...futureVotes, message].flatMap((copy) => sendTo(to, copy));
     },
 );
 
-const falseProof = editing(
+const falseProof = editingLie(
   {
     id: tendermintLie.falseProof,
     title: 'When you propose, claim a proof that you lack',
@@ -304,14 +316,14 @@ const falseProof = editing(
   },
   victimsOf,
   (liar) => (message, to) => {
-    if (!isProposal(message, liar)) return sent(to, message);
+    if (!isProposal(message, liar)) return sendTo(to, message);
     const validRound = Math.max(0, message.statement.body.round - 1);
-    return sent(to, withBody(message, { validRound, proof: [] }));
+    return sendTo(to, withBody(message, { validRound, proof: [] }));
   },
 );
 
 /** The liar sends a second prevote, for an invented value. After a failed round, that also violates its lock. */
-const voteTwice: Kind = twoVotes(tendermintLie.voteTwice, ['E2', 'E14'], (message, { self }) => {
+const voteTwice: LieKind = twoVotes(tendermintLie.voteTwice, ['E2', 'E14'], (message, { self }) => {
   if (message.type !== 'PREVOTE' || !isOwn(message, self)) return null;
   const { digest } = message.statement.body;
   if (digest === null) return null;
@@ -327,19 +339,19 @@ export const plots: readonly (readonly string[])[] = [
   ['G9'],
 ];
 
-export const behaviours: readonly Kind[] = [
-  twoProposals,
-  bothSides(tendermintLie.prevoteForBoth, 'PREVOTE', 'Prevote for both sides'),
-  bothSides(tendermintLie.precommitForBoth, 'PRECOMMIT', 'Precommit for both sides'),
+export const behaviours: readonly LieKind[] = [
+  equivocate,
+  voteForBoth(tendermintLie.prevoteForBoth, 'PREVOTE', 'Prevote for both sides'),
+  voteForBoth(tendermintLie.precommitForBoth, 'PRECOMMIT', 'Precommit for both sides'),
   amnesia,
-  newValue,
+  ignoreValidValue,
   hiddenLock,
   silentProposer,
   farRounds,
   falseProof,
   voteTwice,
   inEitherRole(tendermintLie.equivocateInAnyRole, {
-    equivocate: twoProposals,
+    equivocate,
     voteTwice,
     watchProposals: onceProposed(isProposal),
   }),

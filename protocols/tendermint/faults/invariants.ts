@@ -8,7 +8,7 @@ import { digits } from '#protocols/shared/slots/durable.ts';
 import { quorumOf, weakQuorumOf } from '#protocols/shared/slots/setting.ts';
 import { differs, SlotInvariants } from '#protocols/shared/slots/faults.ts';
 import type { TendermintNote } from '../events.ts';
-import type { OfRound, Prevote, TendermintMessage } from '../messages.ts';
+import type { RoundStatement, Prevote, TendermintMessage } from '../messages.ts';
 import { decidedIn } from '../rounds.ts';
 import { isCertificate, isInWindow, isProven, keepsRound } from '../rules.ts';
 import {
@@ -17,7 +17,7 @@ import {
   type TendermintEffect,
   type TendermintState,
   votesIn,
-  type Voting,
+  type VotingState,
 } from '../state.ts';
 
 type State = Readonly<TendermintState>;
@@ -33,7 +33,7 @@ interface Life {
 }
 
 /** What honest replicas have seen of one height. */
-interface Seen {
+interface HeightRecord {
   /** By round: the value that a quorum prevoted. */
   readonly proofs: Map<number, string>;
   /** The decision of the lowest round. */
@@ -51,12 +51,12 @@ export class ClusterInvariants implements Checker<
     return { state, executed: 0, height: 0, round: 0, lockedRound: -1, validRound: -1 };
   });
   readonly #slots = new SlotInvariants({ execution: 'TMI8', bounds: 'K11', checkpoints: 'TMI8' });
-  readonly #heights = new Map<number, Seen>();
+  readonly #heights = new Map<number, HeightRecord>();
   /** By signer, kind, height and round: the statements that left their machine. */
-  readonly #released = new Map<string, string>();
+  readonly #sent = new Map<string, string>();
   /** By step and round: how long the timer runs. */
   readonly #timeouts = new Map<string, number>();
-  readonly #found = new Violations();
+  readonly #violations = new Violations();
   readonly #diskOf: DiskOf;
 
   constructor(diskOf: DiskOf) {
@@ -72,7 +72,7 @@ export class ClusterInvariants implements Checker<
     this.#checkProofs(state.current);
     this.#checkDecisions(life);
     this.#checkVoting(life);
-    this.#checkKept(state, event);
+    this.#checkRetention(state, event);
     for (const effect of effects) {
       if (effect.type === 'setTimer') this.#checkTimer(state, effect.timer, effect.ticksMin);
       const body = statementIn(effect, state.self);
@@ -81,31 +81,34 @@ export class ClusterInvariants implements Checker<
         event.type === 'start' ||
         event.type === 'wake' ||
         (effect.type === 'send' && !effect.to.includes(state.self));
-      if (body && !isRepeated) this.#checkSaid(state, body);
+      if (body && !isRepeated) this.#checkSigned(state, body);
     }
-    this.#slots.check(state, effects, this.#found.list);
-    return this.#found.drain();
+    this.#slots.check(state, effects, this.#violations.list);
+    return this.#violations.drain();
   }
 
   /** Checks that an outgoing statement does not equivocate (TMI5), respects the lock (TMI7), and is on disk (K2). */
   checkSent(self: ReplicaId, effect: TendermintEffect): readonly Violation[] {
     const body = statementIn(effect, self);
-    if (!body) return this.#found.drain();
+    if (!body) return this.#violations.drain();
     const { kind, height, round, digest } = body;
-    const what = `${kind} in height ${height}, round ${round}`;
-    if (differs(this.#released, `${self} ${what}`, contentOf(body)))
-      this.#found.fail('TMI5', `${self} signed a second ${what}`);
+    const label = `${kind} in height ${height}, round ${round}`;
+    if (differs(this.#sent, `${self} ${label}`, contentOf(body)))
+      this.#violations.fail('TMI5', `${self} signed a second ${label}`);
     if (!this.#isDurable(self, body))
-      this.#found.fail('K2', `${self} sent a ${what} that its disk does not hold`);
-    const { locks } = this.#seen(height);
+      this.#violations.fail('K2', `${self} sent a ${label} that its disk does not hold`);
+    const { locks } = this.#recordOf(height);
     const lockedRound = locks.get(self) ?? -1;
-    if (digest === null) return this.#found.drain();
+    if (digest === null) return this.#violations.drain();
     if (kind === 'PRECOMMIT') locks.set(self, Math.max(round, lockedRound));
     const isAfterLock = kind === 'PREVOTE' && lockedRound < round;
     if (isAfterLock && (body.validRound ?? -1) < lockedRound) {
-      this.#found.fail('TMI7', `${self} sent a ${what} against its lock of round ${lockedRound}`);
+      this.#violations.fail(
+        'TMI7',
+        `${self} sent a ${label} against its lock of round ${lockedRound}`,
+      );
     }
-    return this.#found.drain();
+    return this.#violations.drain();
   }
 
   markCrashed(self: ReplicaId): void {
@@ -116,28 +119,28 @@ export class ClusterInvariants implements Checker<
     this.markCrashed(self);
   }
 
-  #seen(n: number): Seen {
-    const seen = this.#heights.get(n) ?? { proofs: new Map(), decided: null, locks: new Map() };
-    this.#heights.set(n, seen);
-    return seen;
+  #recordOf(n: number): HeightRecord {
+    const record = this.#heights.get(n) ?? { proofs: new Map(), decided: null, locks: new Map() };
+    this.#heights.set(n, record);
+    return record;
   }
 
-  #isDurable(self: ReplicaId, body: OfRound): boolean {
+  #isDurable(self: ReplicaId, body: RoundStatement): boolean {
     const disk = this.#diskOf(self) as ReadonlyMap<string, unknown>;
     const stable = disk.get('stable') as { readonly n: number } | undefined;
     if ((stable?.n ?? 0) >= body.height || disk.has(`decision/${digits(body.height)}`)) return true;
-    const voting = disk.get('voting') as Voting | undefined;
+    const voting = disk.get('voting') as VotingState | undefined;
     if (voting?.n !== body.height || voting.round < body.round) return false;
-    const held = voting.said[body.kind];
-    return voting.round > body.round || (held !== null && contentOf(held) === contentOf(body));
+    const stored = voting.said[body.kind];
+    return voting.round > body.round || (stored !== null && contentOf(stored) === contentOf(body));
   }
 
   /** All proofs of one round have one value (TMI2). After a decision, all proofs are for its value (TMI3). */
   #checkProofs({ n, rounds }: Height): void {
-    const { proofs, decided } = this.#seen(n);
+    const { proofs, decided } = this.#recordOf(n);
     for (const { proof } of rounds.values()) {
       if (proof && differs(proofs, proof.round, proof.digest)) {
-        this.#found.fail(
+        this.#violations.fail(
           'TMI2',
           `quorums prevoted two values in height ${n}, round ${proof.round}`,
         );
@@ -146,7 +149,7 @@ export class ClusterInvariants implements Checker<
     if (!decided) return;
     for (const [round, digest] of proofs) {
       if (round < decided.round || digest === decided.digest) continue;
-      this.#found.fail(
+      this.#violations.fail(
         'TMI3',
         `in height ${n}, round ${round}, a quorum prevoted another value than the decided one`,
       );
@@ -161,12 +164,12 @@ export class ClusterInvariants implements Checker<
       const decision = decisions.get(n);
       if (!decision) continue;
       if (!isCertificate(decision.precommits, setting))
-        this.#found.fail('TM11', `${self} decided height ${n} without a quorum`);
+        this.#violations.fail('TM11', `${self} decided height ${n} without a quorum`);
       const decided = decidedIn(decision);
-      const seen = this.#seen(n);
-      if (seen.decided && seen.decided.digest !== decided.digest)
-        this.#found.fail('TMI1', `two values are decided in height ${n}`);
-      if (decided.round < (seen.decided?.round ?? Infinity)) seen.decided = decided;
+      const record = this.#recordOf(n);
+      if (record.decided && record.decided.digest !== decided.digest)
+        this.#violations.fail('TMI1', `two values are decided in height ${n}`);
+      if (decided.round < (record.decided?.round ?? Infinity)) record.decided = decided;
     }
     life.executed = executed;
     if (previous) this.#checkProofs(previous);
@@ -182,16 +185,16 @@ export class ClusterInvariants implements Checker<
     const isLower =
       round < life.round || lockedRound < life.lockedRound || validRound < life.validRound;
     if (isSame && isLower) {
-      this.#found.fail('TMI4', `${self} went back to an earlier round, lock or valid value`);
+      this.#violations.fail('TMI4', `${self} went back to an earlier round, lock or valid value`);
     }
     if (lockedRound > validRound)
-      this.#found.fail('TMI4', `${self} has a lock that is newer than its valid value`);
+      this.#violations.fail('TMI4', `${self} has a lock that is newer than its valid value`);
     if (round > (isSame ? life.round : 0)) {
       // A quorum has precommitted in the round before, or f + 1 replicas are in this one (TM10, TM12).
       const isJoined = entry.some(({ body }) => body.round === round);
       const signers = new Set(entry.map(({ signer }) => signer)).size;
       if (signers < (isJoined ? weakQuorumOf(setting) : quorumOf(setting))) {
-        this.#found.fail(
+        this.#violations.fail(
           isJoined ? 'TM12' : 'TM10',
           `${self} began round ${round} because of only ${signers} replicas`,
         );
@@ -201,12 +204,12 @@ export class ClusterInvariants implements Checker<
   }
 
   /** Checks that a replica proposes its valid value, and votes for a value only with its proof (TM1, TM4, TM7, TMI6). */
-  #checkSaid({ self, current, previous, setting }: State, body: OfRound): void {
-    const height = [current, previous].find((one) => one?.n === body.height);
+  #checkSigned({ self, current, previous, setting }: State, body: RoundStatement): void {
+    const height = [current, previous].find((candidate) => candidate?.n === body.height);
     if (!height || body.digest === null) return;
     const { valid, locked, rounds, batches } = height;
     const fail = (id: string, text: string) =>
-      this.#found.fail(id, `${self} ${text} in height ${body.height}, round ${body.round}`);
+      this.#violations.fail(id, `${self} ${text} in height ${body.height}, round ${body.round}`);
     if (body.kind === 'PROPOSAL') {
       // A new batch may be the one that a proof lacked, which then becomes valid in the same step.
       const isNew = body.validRound === null && (!valid || valid.digest === body.digest);
@@ -218,8 +221,8 @@ export class ClusterInvariants implements Checker<
         fail('TM4', 'prevoted a value without its proof');
     } else {
       const proof = rounds.get(body.round)?.proof;
-      const isBacked = proof?.digest === body.digest && isCertificate(proof.prevotes, setting);
-      if (!isBacked || !batches.has(body.digest))
+      const hasProof = proof?.digest === body.digest && isCertificate(proof.prevotes, setting);
+      if (!hasProof || !batches.has(body.digest))
         fail('TMI6', 'precommitted without a proof or without the batch');
       if (locked?.round !== body.round || locked.digest !== body.digest)
         fail('TM7', 'precommitted without locking');
@@ -227,14 +230,14 @@ export class ClusterInvariants implements Checker<
   }
 
   /** Checks that a replica decides once it can (TM11), drops no vote that counts (TM16), and has bounded memory (K11). */
-  #checkKept(state: State, event: Event<TendermintMessage>): void {
+  #checkRetention(state: State, event: Event<TendermintMessage>): void {
     const { self, current, next, decisions, setting, stopped } = state;
     if (stopped !== null) return;
     if (
       current.batches.has(current.precommits?.[0]?.body.digest ?? '') &&
       isInWindow(current.n, state)
     ) {
-      this.#found.fail(
+      this.#violations.fail(
         'TM11',
         `${self} has all that decides height ${current.n}, and does not decide`,
       );
@@ -245,7 +248,7 @@ export class ClusterInvariants implements Checker<
         height.batches.size <= 2 * height.rounds.size + 2,
     );
     if (!isBounded || decisions.size > setting.window + limits.slotsInWindowMax) {
-      this.#found.fail('K11', `${self} keeps too many rounds, batches or decisions`);
+      this.#violations.fail('K11', `${self} keeps too many rounds, batches or decisions`);
     }
     if (event.type !== 'receive') return;
     const { message } = event;
@@ -255,26 +258,30 @@ export class ClusterInvariants implements Checker<
     if (!setting.voters.includes(signer)) return;
     const round = current.rounds.get(body.round);
     if (round && votesIn(round, body.kind).has(signer)) return;
-    this.#found.fail('TM16', `${self} dropped a ${body.kind} of round ${body.round}`);
+    this.#violations.fail('TM16', `${self} dropped a ${body.kind} of round ${body.round}`);
   }
 
   /** The timeout of each step must be longer than it was f + 1 rounds earlier (TM15). */
   #checkTimer(state: State, timer: string, ticks: number): void {
-    const { self, running, setting } = state;
+    const { self, timerRounds, setting } = state;
     const { round } = state.current;
-    if (!(timer in running)) return;
+    if (!(timer in timerRounds)) return;
     this.#timeouts.set(`${timer} ${round}`, ticks);
-    const before = round - Math.ceil(setting.voters.length / 3);
-    if (ticks > (this.#timeouts.get(`${timer} ${before}`) ?? 0)) return;
-    this.#found.fail('TM15', `${self} waits no longer in round ${round} than in round ${before}`);
+    const earlierRound = round - Math.ceil(setting.voters.length / 3);
+    if (ticks > (this.#timeouts.get(`${timer} ${earlierRound}`) ?? 0)) return;
+    this.#violations.fail(
+      'TM15',
+      `${self} waits no longer in round ${round} than in round ${earlierRound}`,
+    );
   }
 }
 
 /** The statement of a round by `self` that the effect sends. */
-function statementIn(effect: TendermintEffect, self: ReplicaId): OfRound | null {
+function statementIn(effect: TendermintEffect, self: ReplicaId): RoundStatement | null {
   if (effect.type !== 'send' || !('statement' in effect.message)) return null;
   const { body, signer } = effect.message.statement;
   return signer === self && body.kind !== 'CHECKPOINT' ? body : null;
 }
 
-const contentOf = (body: OfRound): string => `${body.digest} ${(body as Prevote).validRound}`;
+const contentOf = (body: RoundStatement): string =>
+  `${body.digest} ${(body as Prevote).validRound}`;

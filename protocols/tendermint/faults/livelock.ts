@@ -18,7 +18,7 @@ import type { TendermintMessage } from '../messages.ts';
 import { prevoteFor } from '../rules.ts';
 import type { Step, TendermintState } from '../state.ts';
 
-type Create = TestHarness<TendermintMessage, TendermintState, TendermintNote>['create'];
+type ReplicaFactory = TestHarness<TendermintMessage, TendermintState, TendermintNote>['create'];
 
 interface Packet {
   readonly from: number;
@@ -43,7 +43,7 @@ const request: SignedRequest = {
 const roundsMax = 64;
 
 /** Whether the adversary can stop replicas made by `create` from ever deciding. */
-export function findLivelock(create: Create): Violation | null {
+export function findLivelock(create: ReplicaFactory): Violation | null {
   const adversary = new Adversary(create);
   const lasso = findLasso(() => adversary.playRound(), roundsMax);
   if (!lasso) return null;
@@ -58,7 +58,7 @@ export class Adversary {
   /** Sent and not delivered yet, oldest first. */
   readonly #packets: Packet[] = [];
 
-  constructor(create: Create) {
+  constructor(create: ReplicaFactory) {
     this.#replicas = voters.map((self) =>
       create(
         { self, voters, timing: profiles.fast, service: new Service() },
@@ -76,15 +76,16 @@ export class Adversary {
     const round = this.round++;
     const proposer = round % voters.length;
     const witness = (proposer + 2) % honest.length;
-    const isOf = ({ message }: Packet, kind: string): boolean => message.type === kind;
+    const hasType = ({ message }: Packet, kind: string): boolean => message.type === kind;
     // One replica gets the proposal too late: in round 0, and whenever the liar proposes.
-    let leftOut: number | null = null;
-    if (round === 0) leftOut = 1;
-    if (proposer === liar) leftOut = 0;
-    const isLate = (packet: Packet): boolean => isOf(packet, 'PROPOSAL') && packet.to === leftOut;
-    this.#deliver((packet) => !isOf(packet, 'PRECOMMIT') && !isLate(packet));
+    let lateReceiver: number | null = null;
+    if (round === 0) lateReceiver = 1;
+    if (proposer === liar) lateReceiver = 0;
+    const isLate = (packet: Packet): boolean =>
+      hasType(packet, 'PROPOSAL') && packet.to === lateReceiver;
+    this.#deliver((packet) => !hasType(packet, 'PRECOMMIT') && !isLate(packet));
     this.#expire('propose', round);
-    this.#deliver((packet) => !isOf(packet, 'PRECOMMIT'));
+    this.#deliver((packet) => !hasType(packet, 'PRECOMMIT'));
 
     const self = voters[liar] as ReplicaId;
     const proposal = this.#state(witness).current.rounds.get(round)?.proposal?.body;
@@ -95,7 +96,7 @@ export class Adversary {
       } as const;
       this.#packets.push({ from: liar, to: witness, message }, { from: liar, to: liar, message });
     }
-    this.#deliver((packet) => !isOf(packet, 'PRECOMMIT'));
+    this.#deliver((packet) => !hasType(packet, 'PRECOMMIT'));
     this.#expire('prevote', round);
 
     const statement = toBeSigned(self, {
@@ -108,19 +109,19 @@ export class Adversary {
       this.#packets.push({ from: liar, to, message: { type: 'PRECOMMIT', statement, proof: [] } });
     }
     // The witness's messages arrive last. Messages of the next round are held back until that round.
-    const isOver = ({ message }: Packet): boolean => {
+    const isDue = ({ message }: Packet): boolean => {
       if (!('statement' in message) || message.type === 'CHECKPOINT') return true;
       return message.statement.body.round <= round;
     };
-    this.#deliver((packet) => isOver(packet) && packet.from !== witness);
-    this.#deliver(isOver);
+    this.#deliver((packet) => isDue(packet) && packet.from !== witness);
+    this.#deliver(isDue);
     this.#expire('precommit', round);
-    return honest.some((i) => this.#state(i).executed > 0) ? null : this.#text();
+    return honest.some((i) => this.#state(i).executed > 0) ? null : this.#fingerprint();
   }
 
   #expire(timer: Step, round: number): void {
     for (const i of voters.keys()) {
-      if (this.#state(i).running[timer] === round) this.#step(i, { type: 'timeout', timer });
+      if (this.#state(i).timerRounds[timer] === round) this.#step(i, { type: 'timeout', timer });
     }
   }
 
@@ -129,9 +130,9 @@ export class Adversary {
   }
 
   /** Delivers all packets that match the filter, including those sent in response. */
-  #deliver(passes: (packet: Packet) => boolean): void {
+  #deliver(filter: (packet: Packet) => boolean): void {
     for (;;) {
-      const next = this.#packets.findIndex(passes);
+      const next = this.#packets.findIndex(filter);
       if (next < 0) return;
       const [{ from, to, message }] = this.#packets.splice(next, 1) as [Packet];
       this.#step(to, { type: 'receive', from: voters[from] as ReplicaId, message });
@@ -149,12 +150,14 @@ export class Adversary {
   }
 
   /** The cluster's state as text, with rounds relative to the current one, so that a repetition can be detected. */
-  #text(): string {
-    const known = [...voters.keys()].map((i) => {
+  #fingerprint(): string {
+    const replicaStates = [...voters.keys()].map((i) => {
       const { round, locked, valid, said } = this.#state(i).current;
       const rounds = [round, locked?.round, valid?.round, said.PROPOSAL?.validRound];
-      return rounds.map((of) => (typeof of === 'number' ? of - this.round : null));
+      return rounds.map((absolute) =>
+        typeof absolute === 'number' ? absolute - this.round : null,
+      );
     });
-    return JSON.stringify([this.round % voters.length, known]);
+    return JSON.stringify([this.round % voters.length, replicaStates]);
   }
 }

@@ -18,7 +18,7 @@ const S4 = 3;
 const all = [S1, S2, S3, S4];
 
 /** One move every 100 ticks, from tick 100 on. Each replica knows only its own client's commands. */
-function byHand(title: string, moves: readonly Move[]): Script {
+function manualSchedule(title: string, moves: readonly Move[]): Script {
   const first: Move = [
     { type: 'freeze' },
     { type: 'filter', from: null, to: null, message: 'REQUEST' },
@@ -37,20 +37,20 @@ function byHand(title: string, moves: readonly Move[]): Script {
 
 const deliverAll: ScriptAction = { type: 'deliverAll' };
 /** The oldest message from one machine to each of the others arrives, or is lost. */
-const oldest =
+const actOnOldest =
   (type: 'deliver' | 'drop') =>
   (from: number, ...to: number[]): ScriptAction[] =>
-    to.map((one) => ({ type, from, to: one, nth: 0 }));
-const deliver = oldest('deliver');
-const drop = oldest('drop');
-const ring = (timer: Step, ...machines: number[]): ScriptAction[] =>
+    to.map((receiver) => ({ type, from, to: receiver, nth: 0 }));
+const deliver = actOnOldest('deliver');
+const drop = actOnOldest('drop');
+const expireTimer = (timer: Step, ...machines: number[]): ScriptAction[] =>
   machines.map((machine) => ({ type: 'ring', machine, timer }));
 const write = (client: number, value: string): ScriptAction => ({
   type: 'request',
   client,
   command: { op: 'put', key: 'lunch', value },
 });
-const lies = (
+const startLie = (
   machine: number,
   what: string,
   to: number[] | null = null,
@@ -74,31 +74,31 @@ function onlyOneLocks(witness: number): Move[] {
     [write(S1, 'pizza'), write(S2, 'soup')],
     [...deliver(S1, S2, S3), ...drop(S1, S4)],
     [...drop(witness, ...others, S4), deliverAll],
-    ring('propose', S4),
+    expireTimer('propose', S4),
     deliverAll,
-    ring('prevote', ...others, S4),
+    expireTimer('prevote', ...others, S4),
     deliverAll,
-    ring('precommit', ...all),
+    expireTimer('precommit', ...all),
   ];
 }
 
 /** Round 1: S2 proposes a new value. `locking` get the prevote of S4, and the other two precommit nil first. */
-function twoLock(locking: number, ...others: number[]): Move[] {
+function twoReplicasLock(locking: number, ...others: number[]): Move[] {
   const first = (from: number): ScriptAction[] => deliver(from, ...all.filter((to) => to !== from));
   return [
     first(S2),
     [...first(S1), ...first(S2), ...first(S3), ...deliver(S4, locking), ...drop(S4, ...others)],
-    ring('prevote', ...others),
+    expireTimer('prevote', ...others),
   ];
 }
 
-export const lockOpens = byHand(
+export const lockOpens = manualSchedule(
   'a locked replica refuses a new value, and a newer proof opens its lock',
   [
     ...onlyOneLocks(S1),
-    ...twoLock(S3, S1, S2),
+    ...twoReplicasLock(S3, S1, S2),
     deliverAll,
-    ring('precommit', ...all),
+    expireTimer('precommit', ...all),
     deliver(S3, S2, S4),
     deliver(S3, S1),
     deliverAll,
@@ -106,62 +106,65 @@ export const lockOpens = byHand(
 );
 
 /** S3 hears only of the nil votes of round 1, and of a late one by S4. So it proposes its old value in round 2. */
-export const oldProof = byHand('[TMS5] a proof that is older than a lock', [
+export const oldProof = manualSchedule('[TMS5] a proof that is older than a lock', [
   ...onlyOneLocks(S3),
   deliver(S2, S1, S3, S4),
   [
     ...[S1, S2, S3].flatMap((from) => deliver(from, ...all.filter((to) => to !== from))),
     ...drop(S4, S1, S2, S3),
   ],
-  ring('prevote', S1, S2, S3),
+  expireTimer('prevote', S1, S2, S3),
   [...drop(S4, S3), deliverAll],
-  ring('precommit', ...all),
+  expireTimer('precommit', ...all),
   deliver(S3, S4),
   deliverAll,
 ]);
 
-export const lateBatch = byHand('[TMS7] a proof arrives without its batch', [
+export const lateBatch = manualSchedule('[TMS7] a proof arrives without its batch', [
   [write(S1, 'pizza'), write(S4, 'soup')],
-  [...drop(S1, S4), ...deliver(S1, S2, S3), ...ring('propose', S4)],
+  [...drop(S1, S4), ...deliver(S1, S2, S3), ...expireTimer('propose', S4)],
   deliverAll,
 ]);
 
-export const lateDecision = byHand('[TMS8] the batch of a decision arrives one round late', [
-  write(S1, 'pizza'),
-  [{ type: 'hold', from: S1, to: S4, nth: 0 }, deliverAll],
-  ring('precommit', S4),
-  deliver(S1, S4),
-]);
+export const lateDecision = manualSchedule(
+  '[TMS8] the batch of a decision arrives one round late',
+  [
+    write(S1, 'pizza'),
+    [{ type: 'hold', from: S1, to: S4, nth: 0 }, deliverAll],
+    expireTimer('precommit', S4),
+    deliver(S1, S4),
+  ],
+);
 
-export const falseProof = byHand('[TMS10] a proposer claims a proof that it lacks', [
-  [lies(S1, tendermintLie.falseProof), write(S1, 'pizza')],
+export const falseProof = manualSchedule('[TMS10] a proposer claims a proof that it lacks', [
+  [startLie(S1, tendermintLie.falseProof), write(S1, 'pizza')],
   deliverAll,
 ]);
 
-export const farRounds = byHand('[TMS9] one replica votes in rounds far ahead', [
-  [lies(S1, tendermintLie.farRounds), write(S1, 'pizza')],
+export const farRounds = manualSchedule('[TMS9] one replica votes in rounds far ahead', [
+  [startLie(S1, tendermintLie.farRounds), write(S1, 'pizza')],
   deliverAll,
 ]);
 
-export const deadProposer = byHand('[TMS2] the proposer has crashed', [
+export const deadProposer = manualSchedule('[TMS2] the proposer has crashed', [
   [{ type: 'unfilter' }, { type: 'crash', machine: S1, write: 'kept' }, write(S2, 'soup')],
   deliverAll,
-  ring('propose', S2, S3, S4),
+  expireTimer('propose', S2, S3, S4),
   deliverAll,
-  ring('precommit', S2, S3, S4),
+  expireTimer('precommit', S2, S3, S4),
   deliverAll,
 ]);
 
-export const amnesia = byHand('[TMS15] two liars forget their locks', [
+export const amnesia = manualSchedule('[TMS15] two liars forget their locks', [
   [
-    lies(S3, tendermintLie.amnesia, [S2], [S4]),
-    lies(S4, tendermintLie.amnesia, [S2], [S3]),
+    startLie(S3, tendermintLie.amnesia, [S2], [S4]),
+    startLie(S4, tendermintLie.amnesia, [S2], [S3]),
     cut(S1, S2),
   ],
   [write(S1, 'pizza'), write(S2, 'soup')],
   deliverAll,
-  ring('propose', S2),
-  ring('prevote', S2),
-  ring('precommit', S2),
+  expireTimer('propose', S2),
+  expireTimer('prevote', S2),
+  expireTimer('precommit', S2),
   deliverAll,
 ]);

@@ -145,13 +145,13 @@ describe('oral orders', () => {
   test('[K10] only the first word on a path counts, also while it waits', () => {
     const bench = new GeneralsTestBench();
     expect([...bench.receiveOrder('02', retreat), ...bench.receiveOrder('02')]).toEqual([]);
-    expect(bench.general.state.waiting[2]?.get(1)).toHaveLength(1);
+    expect(bench.general.state.buffered[2]?.get(1)).toHaveLength(1);
     expect(noteEffectsIn(bench.receiveOrder('0'))).toMatchObject([
       { order: attack },
       { order: retreat },
     ]);
     expect([...bench.receiveOrder('0', retreat), ...bench.receiveOrder('02')]).toEqual([]);
-    expect(bench.general.state.waiting.map(({ size }) => size)).toEqual([0, 0, 0, 0]);
+    expect(bench.general.state.buffered.map(({ size }) => size)).toEqual([0, 0, 0, 0]);
   });
 
   test('[BG7] m + 1 lieutenants begin an instance, and then it waits Δ for the commander', () => {
@@ -358,7 +358,7 @@ describe('many orders', () => {
       `round-${most + 1} 200`,
       'no round',
     ]);
-    expect(bench.general.state.begunOn.size).toBe(0);
+    expect(bench.general.state.quotaPaths.size).toBe(0);
     for (const one of [bench, bench.restarted()]) {
       expect([...one.receiveOrder('02', attack, 5), ...one.receiveOrder('02', attack, 4)]).toEqual(
         [],

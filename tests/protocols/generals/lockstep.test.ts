@@ -71,13 +71,13 @@ describe('oral orders', () => {
   });
 
   test('[BGS3] without its own copy, a lieutenant fails in 15 of 40 worlds', () => {
-    const rules = mistakes.find(({ name }) => name === 'own-copy-left-out')?.replaced ?? {};
+    const rules = mistakes.find(({ name }) => name === 'own-copy-left-out')?.overrides ?? {};
     const all = everywhere({ n: 4, rules }, 1);
     expect([broken(all).length, all.length]).toEqual([15, 40]);
   });
 
   test('[BGS4] without reports, a lying commander splits four generals', () => {
-    const all = [...situationsOf({ n: 4, liars: [0], rules: { depthFor: () => 0 } }, words)];
+    const all = [...situationsOf({ n: 4, liars: [0], rules: { relayDepthFor: () => 0 } }, words)];
     expect(broken(all)).toEqual(Array(12).fill('IC1'));
   });
 

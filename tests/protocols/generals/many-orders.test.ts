@@ -27,7 +27,7 @@ function passedOn({ self, state }: Liar, message: OrderMessage): OrderMessage {
   const { instance, order, path: before } = message;
   const own = toBeSigned(self, { kind: 'ORDER', instance, order, before } as const);
   const chain = state.isSigned ? [...message.chain, own] : [];
-  return { ...message, path: [...before, state.place.self], chain };
+  return { ...message, path: [...before, state.general.self], chain };
 }
 
 /** Plays `script` with the lie X1. Returns what each machine decided, as `instance:order`. */
@@ -118,7 +118,7 @@ const randomLiar =
   (_, liar) => {
     const { self, voters, state } = liar;
     const random = new SeededRandom(seed, self);
-    const isCommander = state.place.self === ana;
+    const isCommander = state.general.self === ana;
     const again = { type: 'setTimer', timer: 'storm', ticksMin: 1, ticksMax: 800 } as const;
     const toSome = (message: OrderMessage): Effects => {
       const perMille = random.pick([300, 800]);

@@ -127,7 +127,7 @@ describe('the summary', () => {
 
   test('fits its schema with ten generals, many orders and the highest number', () => {
     const bench = new GeneralsTestBench(10, ['two-liars']);
-    const paths = [1, 2, 3].flatMap((round) => pathsOf(round, bench.general.state.place));
+    const paths = [1, 2, 3].flatMap((round) => pathsOf(round, bench.general.state.general));
     for (let number = limits.integerMax - 9; number <= limits.integerMax; number++) {
       for (const path of paths.slice(0, -1)) bench.receiveOrder(path, attack, number);
       bench.endRound(number);

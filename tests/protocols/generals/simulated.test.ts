@@ -16,7 +16,7 @@ import {
 } from '../../runtime/simulator/checked-runs.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
 
-const { ana, ben, eva, ida, attackWith, lie, slow } = schedules;
+const { ana, ben, eva, ida, attackWith, lie, delayLink: slow } = schedules;
 const harness = harnessOf('generals');
 
 /** The first decision of each general, the violated invariant, and the places of the convicted. */

@@ -1,7 +1,7 @@
 /** The guards of the reliable broadcast, on one replica. */
 import { describe, expect, test } from 'vitest';
 import { type BadgerMessage, digestOfPayload } from '#protocols/honeybadger/messages.ts';
-import { deliverable, readyFor } from '#protocols/honeybadger/rules.ts';
+import { digestToDeliver, readyFor } from '#protocols/honeybadger/rules.ts';
 import type { Proposal } from '#protocols/honeybadger/state.ts';
 import { r, roster } from '../fixtures/ids.ts';
 import {
@@ -70,8 +70,8 @@ describe('[HBR2] ECHO and READY', () => {
     expect(readyFor(having(echoes - 1, readies - 1), n)).toBeNull();
     expect(readyFor(having(echoes, 0), n)).toBe('d');
     expect(readyFor(having(0, readies), n)).toBe('d');
-    expect(deliverable(having(n, delivers - 1), n)).toBeNull();
-    expect(deliverable(having(0, delivers), n)).toBe('d');
+    expect(digestToDeliver(having(n, delivers - 1), n)).toBeNull();
+    expect(digestToDeliver(having(0, delivers), n)).toBe('d');
   });
 
   test.each(['ECHO', 'READY'] as const)('[K10] only the first %s of a signer counts', (type) => {

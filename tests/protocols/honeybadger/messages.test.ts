@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { inParts } from '#protocols/honeybadger/catching-up.ts';
+import { splitIntoParts } from '#protocols/honeybadger/catching-up.ts';
 import { badgerEvents, type BadgerNote } from '#protocols/honeybadger/events.ts';
 import { accountability, topicOf } from '#protocols/honeybadger/evidence.ts';
 import {
@@ -40,7 +40,7 @@ const where = at(3, 1);
 const round = { instance: 301, round: 2 };
 const digest = 'a'.repeat(64);
 const short = (payload: string) => shortDigest(digestOfPayload(payload));
-const [executed] = inParts(3, batch(1)) as [BadgerMessage];
+const [executed] = splitIntoParts(3, batch(1)) as [BadgerMessage];
 const fetchBatch = { type: 'FETCH-BATCH', ...where, digest } as const;
 const signedState = { type: 'CHECKPOINT', statement: checkpoint(r(1), 8, digest) } as const;
 

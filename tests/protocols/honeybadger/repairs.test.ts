@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
-import { inParts } from '#protocols/honeybadger/catching-up.ts';
+import { splitIntoParts } from '#protocols/honeybadger/catching-up.ts';
 import { createReplica } from '#protocols/honeybadger/replica.ts';
 import { agreementKey } from '#protocols/shared/kit/agreement/agreement.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
@@ -227,7 +227,7 @@ describe('[HBR14] a replica that is behind', () => {
     bench.advance(1);
     bench.receiveEach([1, 2], inSlot(999));
     bench.advance(limits.slotsPerAnswerMax / 2 - 1);
-    expect(bench.state.askedAt).toBe(1);
+    expect(bench.state.lastAskedSlot).toBe(1);
     expect(sentLines(bench.announceExecuted(bench.state.executed + 1, []))).toEqual(['STATUS 123']);
   });
 
@@ -244,7 +244,7 @@ describe('[HBR14] a replica that is behind', () => {
     bench.receive(1, { type: 'STATE', checkpoints, pieces: pieceDigests });
     const effects = bench.receive(1, { type: 'DATA', n: 2, piece: 0, data: pieces.join('') });
     expect(messagesIn(effects, 'STATUS')).toMatchObject([{ stable: 2, executed: 3 }]);
-    expect([bench.state.told.size, bench.state.learned.size]).toEqual([0, 0]);
+    expect([bench.state.reports.size, bench.state.learnedBatches.size]).toEqual([0, 0]);
   });
 
   test('executes what f + 1 have told it, in the order of the slots', () => {
@@ -271,12 +271,12 @@ describe('[HBR14] a replica that is behind', () => {
     bench.announceExecuted(1, []);
     const last = 1 + limits.slotsPerAnswerMax;
     for (const n of [1, 2, last, last + 1]) bench.announceExecuted(n, [], [3]);
-    expect([...bench.state.told.keys()]).toEqual([2, last]);
+    expect([...bench.state.reports.keys()]).toEqual([2, last]);
   });
 
   describe('a slot that fills more than one message', () => {
     const large = upTo(12).map((seq) => signedRequest(seq, put('x', 'v'.repeat(16_384))));
-    const parts = inParts(1, large);
+    const parts = splitIntoParts(1, large);
 
     test('executes when all its parts are confirmed, in any order', () => {
       expect(parts.map(({ part, isLast }) => [part, isLast])).toEqual([
@@ -318,7 +318,7 @@ describe('[HBR14] a replica that helps', () => {
     bench.advance(5);
     const effects = bench.receive(3, fetchAfter(1));
     expect(messagesIn(effects, 'EXECUTED')).toEqual(
-      upTo(5, 2).flatMap((n) => inParts(n, batch(n))),
+      upTo(5, 2).flatMap((n) => splitIntoParts(n, batch(n))),
     );
     expect(sentLines(effects).slice(0, 2)).toEqual(['EXECUTED 3', 'STABLE 3']);
     expect(slotsTold(bench.receive(3, fetchAfter(0)))).toEqual([1]);

@@ -2,13 +2,13 @@
 import { describe, expect, test } from 'vitest';
 import { quietWorld } from '#protocols/shared/checking/schedule.ts';
 import type { SignedRequest } from '#protocols/shared/contract/service/client.ts';
-import { isSealed } from '#protocols/honeybadger/messages.ts';
+import { isEncrypted } from '#protocols/honeybadger/messages.ts';
 import { createReplica } from '#protocols/honeybadger/replica.ts';
 import * as rules from '#protocols/honeybadger/rules.ts';
 import { settingOf } from '#protocols/honeybadger/setting.ts';
 import { counts, messagesPerSlot } from '#protocols/honeybadger/summary.ts';
 import { badgerHarness } from '#protocols/honeybadger/faults/index.ts';
-import { lie, slow } from '#protocols/honeybadger/faults/schedules.ts';
+import { lie, delayLinks } from '#protocols/honeybadger/faults/schedules.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { countByKind, sumCounts } from '../fixtures/message-counts.ts';
 import { c, put, roster } from '../fixtures/ids.ts';
@@ -75,7 +75,7 @@ describe('the common subset', () => {
   test('[HBS1] [HBR4] [HBR6] with all up, it has n or n − 1 batches, the same for all', () => {
     const sizes = Array.from({ length: 12 }, (_, seed) => {
       const cluster = new BadgerTestCluster(4, { seed, network: uneven });
-      cluster.inject(...slow(3, [0, 1, 2], 10 * seed));
+      cluster.inject(...delayLinks(3, [0, 1, 2], 10 * seed));
       cluster.ask(0, 'a');
       cluster.run(500);
       expect(new Set([0, 1, 2, 3].map((i) => cluster.subset(i)?.join())).size).toBe(1);
@@ -105,7 +105,7 @@ describe('the common subset', () => {
     const batches = cluster
       .state(0)
       .slots.get(1)
-      ?.proposals.flatMap(({ opened }) => opened as Batch);
+      ?.proposals.flatMap(({ decrypted }) => decrypted as Batch);
     const all = (batches as SignedRequest[]).map(
       ({ command }) => 'value' in command && command.value,
     );
@@ -192,7 +192,7 @@ describe('a proposer that lies', () => {
     const cluster = new BadgerTestCluster();
     cluster.inject(lie(0, 'AL7'));
     cluster.writeEach(2);
-    expect(cluster.state(1).slots.get(2)?.proposals[0]?.opened).toHaveLength(3);
+    expect(cluster.state(1).slots.get(2)?.proposals[0]?.decrypted).toHaveLength(3);
     expect([cluster.values(1, 1), cluster.values(1, 2)]).toEqual([['1'], ['2']]);
   });
 
@@ -229,7 +229,7 @@ test.each([
     const payloads = cluster.sent.flatMap(({ message }) =>
       message.type === 'VAL' ? [message.payload] : [],
     );
-    expect(payloads.some(isSealed)).toBe(passes);
+    expect(payloads.some(isEncrypted)).toBe(passes);
   },
 );
 

@@ -1,6 +1,6 @@
 /** Replica 0 of four under test, and the messages that the others may send it. */
 import type { JobResult, Json } from '#protocols/shared/contract/replica.ts';
-import { inParts } from '#protocols/honeybadger/catching-up.ts';
+import { splitIntoParts } from '#protocols/honeybadger/catching-up.ts';
 import type { BadgerNote } from '#protocols/honeybadger/events.ts';
 import {
   type BadgerMessage,
@@ -8,7 +8,7 @@ import {
   digestOfPayload,
   instanceOf,
   type Payload,
-  type Position,
+  type ProposalId,
   type Status,
 } from '#protocols/honeybadger/messages.ts';
 import { createReplica } from '#protocols/honeybadger/replica.ts';
@@ -23,14 +23,14 @@ import { checkpoint, signed, signedRequest, signAll } from '../pbft/statements.t
 
 export type Effects = readonly BadgerEffect[];
 
-export const at = (n: number, proposer: number): Position => ({ n, proposer });
+export const at = (n: number, proposer: number): ProposalId => ({ n, proposer });
 
-export function valMessage(position: Position, payload: Payload, by = position.proposer) {
+export function valMessage(position: ProposalId, payload: Payload, by = position.proposer) {
   const body = { kind: 'VAL', ...position, digest: digestOfPayload(payload) } as const;
   return { type: 'VAL', statement: signed<BroadcastStatement>(r(by), body), payload } as const;
 }
 
-export function vote(type: 'ECHO' | 'READY', by: number, position: Position, payload: Payload) {
+export function vote(type: 'ECHO' | 'READY', by: number, position: ProposalId, payload: Payload) {
   const body = { kind: type, ...position, digest: digestOfPayload(payload) };
   return { type, statement: signed<BroadcastStatement>(r(by), body) };
 }
@@ -38,10 +38,10 @@ export function vote(type: 'ECHO' | 'READY', by: number, position: Position, pay
 export const agreementMessage = (by: number, body: AgreementStatement) =>
   signAll(r(by), messageOf(r(by), body));
 
-export const decryptLabelOf = ({ n, proposer }: Position) =>
+export const decryptLabelOf = ({ n, proposer }: ProposalId) =>
   ({ kind: 'DECRYPT', instance: n, proposer }) as const;
 
-export const sharesMessage = (by: number, position: Position, share = 'a'.repeat(96)) =>
+export const sharesMessage = (by: number, position: ProposalId, share = 'a'.repeat(96)) =>
   ({ type: 'SHARES', shares: [{ ...signed(r(by), decryptLabelOf(position)), share }] }) as const;
 
 export const statusMessage = (fields: Partial<Status> = {}): Status => ({
@@ -67,7 +67,7 @@ export class BadgerTestBench extends ReplicaTestBench<BadgerMessage, BadgerState
     );
   }
 
-  proposal(position: Position) {
+  proposal(position: ProposalId) {
     return proposalAt(this.state, position);
   }
 
@@ -91,14 +91,14 @@ export class BadgerTestBench extends ReplicaTestBench<BadgerMessage, BadgerState
     return this.step({ type: 'request', requests: seqs.map((seq) => signedRequest(seq)) });
   }
 
-  deliver(position: Position, payload: Payload): Effects {
+  deliver(position: ProposalId, payload: Payload): Effects {
     return [
       ...this.receive(position.proposer, valMessage(position, payload)),
       ...this.receiveEach([1, 2], (by) => vote('READY', by, position, payload)),
     ];
   }
 
-  decide(position: Position, value: 0 | 1): Effects {
+  decide(position: ProposalId, value: 0 | 1): Effects {
     const body = { kind: 'DECIDED', instance: instanceOf(position), round: 1, value } as const;
     return this.receiveEach([1, 2], (by) => agreementMessage(by, body));
   }
@@ -114,7 +114,7 @@ export class BadgerTestBench extends ReplicaTestBench<BadgerMessage, BadgerState
 
   /** These replicas say that they have executed `batch` in slot `n`. */
   announceExecuted(n: number, batch: Batch, from: readonly number[] = [1, 2]): Effects {
-    return from.flatMap((by) => inParts(n, batch).flatMap((part) => this.receive(by, part)));
+    return from.flatMap((by) => splitIntoParts(n, batch).flatMap((part) => this.receive(by, part)));
   }
 
   /** It is told the next `count` slots, with one request each. Two others sign each of its checkpoints. */

@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
-import { conflictOf, phased } from '#protocols/hotstuff/certificates.ts';
-import { leaderNow } from '#protocols/hotstuff/clients.ts';
+import { conflictOf, threePhase } from '#protocols/hotstuff/certificates.ts';
+import { currentLeader } from '#protocols/hotstuff/clients.ts';
 import type { Block, Phase } from '#protocols/hotstuff/messages.ts';
 import { basicHotStuff, hotStuff, jolteon } from '#protocols/hotstuff/protocol.ts';
 import * as rules from '#protocols/hotstuff/rules.ts';
@@ -75,7 +75,7 @@ test('[H3] [C1] a block stands only on the block of its certificate, of an earli
   const parent = benchWithBlocks(block1).state.nodes.get(digestOf(block1));
   const onRival = { ...block2, justify: certificate({ ...block1, batch: batch(1) }) };
   const stands = [block2, onRival, blockOf(1, block1)].map(
-    (block) => parent && rules.mayStandOn(parent, block, setting),
+    (block) => parent && rules.mayExtend(parent, block, setting),
   );
   expect(stands).toEqual([true, false, false]);
 });
@@ -87,7 +87,7 @@ test('[HI2] certificates of one view conflict only in one phase and for two bloc
     phaseVote('prepare', 1, 'a'),
     phaseVote('pre-commit', 1, 'b'),
   ];
-  expect(others.map((body) => conflictOf(phased, first, votes([1, 2, 3], body)))).toEqual([
+  expect(others.map((body) => conflictOf(threePhase, first, votes([1, 2, 3], body)))).toEqual([
     'view 1',
     null,
     null,
@@ -143,7 +143,7 @@ test('[C28] by reputation, the leader after a certificate is one that signed and
   });
   bench.propose(block1, block2, block3, block4);
   // Replicas 0, 1 and 2 signed, and replica 1 proposed the last committed block. View 5 takes the second of the rest.
-  expect(leaderNow(benchMissingBlock(block4, bench).state)).toBe(r(2));
+  expect(currentLeader(benchMissingBlock(block4, bench).state)).toBe(r(2));
   expect(sentVotesOf(bench.propose(block5))).toEqual([]);
   expect(sentVotesOf(bench.propose({ ...block5, proposer: r(2) }))).toHaveLength(1);
 });

@@ -186,7 +186,7 @@ describe('[C15] a state for a replica that is far behind', () => {
   /** A replica that knows the proof, and maybe the list of pieces. */
   function promised(listed: boolean): HotStuffTestBench {
     const { bench } = behind();
-    bench.receive(proof, bench.state.helper);
+    bench.receive(proof, bench.state.fetchPeer);
     const { height, snapshot } = stable;
     if (listed) bench.receive({ type: 'STATE', height, pieces: snapshot.pieceDigests }, r(0));
     return bench;
@@ -230,7 +230,7 @@ describe('[C15] a state for a replica that is far behind', () => {
     const { bench } = behind();
     const effects = bench.receive(
       { type: 'STABLE', block, certificate: shown },
-      bench.state.helper,
+      bench.state.fetchPeer,
     );
     expect(noteEffectsOf(effects)).toContainEqual(
       expect.objectContaining({ note: 'stateRefused' }),
@@ -248,7 +248,7 @@ describe('[C15] a state for a replica that is far behind', () => {
       asks: false,
     });
     expect(ahead.state.fetching).not.toBeNull();
-    expect(ahead.receive(proof, ahead.state.helper)).toEqual([]);
+    expect(ahead.receive(proof, ahead.state.fetchPeer)).toEqual([]);
   });
 
   test('with a false list is refused, and another replica is asked after a timeout', () => {

@@ -79,7 +79,7 @@ test('[K11] the votes of a replica that gave a false share are not verified any 
     statement: { ...vote(1, block1), share: 'a'.repeat(96) },
   } as const;
   expect(present(hotStuff.relevanceOf)(bench.state, message)).not.toBe('settled');
-  bench.state.falseSharers.add(r(1));
+  bench.state.badShareSigners.add(r(1));
   expect(hotStuff.relevanceOf?.(bench.state, message)).toBe('settled');
 });
 

@@ -68,7 +68,7 @@ export const frequentCheckpoints = { options: { checkpointEvery: 4 } } as const;
 /** Adds blocks up to view `last`, each with a value of this length and the latest checkpoint. Returns them. */
 export function growChain(bench: HotStuffTestBench, last: number, characters = 1): Block[] {
   const blocks: Block[] = [];
-  let parent = bench.state.newest.at(-1)?.block ?? null;
+  let parent = bench.state.newestBlocks.at(-1)?.block ?? null;
   for (let view = (parent?.view ?? 0) + 1; view <= last; view++) {
     const [height, digest] = [...bench.state.checkpoints].at(-1) ?? [];
     const checkpoint = height && digest ? { height, digest } : null;

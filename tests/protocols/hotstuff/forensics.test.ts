@@ -7,7 +7,7 @@ import {
 } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { accountabilityOf } from '#protocols/hotstuff/evidence.ts';
-import { phased, threeChain, twoChain } from '#protocols/hotstuff/certificates.ts';
+import { threePhase, threeChain, twoChain } from '#protocols/hotstuff/certificates.ts';
 import type { HotStuffStatement, Vote } from '#protocols/hotstuff/messages.ts';
 import { signedBy, digest, verificationContextOf } from '../pbft/forensic-statements.ts';
 import { phaseVote, timeout, timeouts, vote, votes } from './forensic-statements.ts';
@@ -17,7 +17,7 @@ type Statement = Signed<HotStuffStatement>;
 
 const chained = accountabilityOf(threeChain);
 const jolteon = accountabilityOf(twoChain);
-const basic = accountabilityOf(phased);
+const basic = accountabilityOf(threePhase);
 
 interface Case {
   readonly certificates: readonly [Signed<Vote>[], Signed<Vote>[]];

@@ -14,7 +14,7 @@ import {
   type Phase,
 } from '#protocols/hotstuff/messages.ts';
 import { basicHotStuff, hotStuff, jolteon } from '#protocols/hotstuff/protocol.ts';
-import { certificatesOf, checkpointing, rotationOf } from '#protocols/hotstuff/setting.ts';
+import { certificateFormOf, checkpointOptions, rotationOf } from '#protocols/hotstuff/setting.ts';
 import {
   noteLines,
   replyLines,
@@ -489,7 +489,7 @@ test.each([
 ])(
   '[C28] the switches %j choose the leaders and the form of certificates',
   (on, rotation, form) => {
-    expect([rotationOf(on), certificatesOf(on), hotStuff.sharing?.(on)]).toEqual([
+    expect([rotationOf(on), certificateFormOf(on), hotStuff.sharing?.(on)]).toEqual([
       rotation,
       form,
       form === 'aggregate',
@@ -503,7 +503,7 @@ test('steady leaders and reputation exclude each other; a simulated world may se
     ['steady-leaders'],
     undefined,
   ]);
-  expect([0, 4].map((every) => checkpointing({ ...quietWorld.snapshots, every }))).toEqual([
+  expect([0, 4].map((every) => checkpointOptions({ ...quietWorld.snapshots, every }))).toEqual([
     {},
     { checkpointEvery: 4 },
   ]);

@@ -134,7 +134,7 @@ describe('[BH14] a leader under a flood of old NEW-VIEWs', () => {
     });
     for (let i = 0; i < 50; i++) bench.receive(old(1 + (i % 3)), r(0));
     expect(bench.state.newViews.size).toBeLessThanOrEqual(2);
-    expect(bench.state.proposed).toBe(0);
+    expect(bench.state.proposedView).toBe(0);
     const [proposal] = sentOfType(bench.receive(old(3), r(1)), 'PROPOSAL');
     expect(proposal?.block).toMatchObject({ view: 3, justify: { view: 1 } });
   });

@@ -114,7 +114,7 @@ describe('[C23] sync info', () => {
         [{ to: [r(2)], asks: true }],
         ['300 to 600'],
       ]);
-      expect(bench.state.positions.has(r(9))).toBe(false);
+      expect(bench.state.peerViews.has(r(9))).toBe(false);
       bench.receive(syncMessage({ highQC: certificate(block1) }));
       expect(bench.timeout('laggards')).toEqual([]);
     });

@@ -48,7 +48,7 @@ test('[HI5] each phase is later than exactly those before it', () => {
 test('[C20] a certificate of timeouts has a quorum of them, however many have come', () => {
   const { state } = new HotStuffTestBench();
   for (const by of [0, 1, 2, 3]) state.timeouts.set(r(by), timeout(by, 1));
-  expect(rules.timeoutsWith(1, state)).toHaveLength(3);
+  expect(rules.timeoutQuorum(1, state)).toHaveLength(3);
 });
 
 test('with phases, a proposal proves everything that its leader has committed', () => {

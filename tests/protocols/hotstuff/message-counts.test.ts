@@ -19,7 +19,7 @@ const counted = (cluster: HotStuffTestCluster): MessageCounts =>
     cluster.sent.splice(0).flatMap(({ message }) => (message.type === 'REQUEST' ? [] : [message])),
   );
 const proposedIn = (cluster: HotStuffTestCluster): number =>
-  Math.max(...cluster.states().map(({ proposed }) => proposed));
+  Math.max(...cluster.states().map(({ proposedView }) => proposedView));
 
 test('[CS26] one command, an idle chain: its block, three empty ones, and silence', () => {
   const cluster = new HotStuffTestCluster(4);

@@ -18,13 +18,13 @@ import {
   digestOf as digestAmong,
   genesisCertificate,
   isAggregated,
-  saidIn,
+  voteBodies,
 } from '#protocols/hotstuff/certificates.ts';
 import { r } from '../fixtures/ids.ts';
 import { signed } from '../pbft/statements.ts';
 
 const everybody = {
-  places: new Map(Array.from({ length: limits.votersMax }, (_, i) => [r(i), i])),
+  voterIndex: new Map(Array.from({ length: limits.votersMax }, (_, i) => [r(i), i])),
 };
 
 /** The same digest for every cluster size. */
@@ -46,7 +46,7 @@ export function vote(by: number, block: Block, rest: Partial<Vote> = {}): Signed
     view: block.view,
     block: digestOf(block),
     justifyView: block.justify.view,
-    lockView: saidIn(block.justify)[0]?.justifyView ?? 0,
+    lockView: voteBodies(block.justify)[0]?.justifyView ?? 0,
     ...rest,
   });
 }

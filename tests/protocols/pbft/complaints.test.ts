@@ -61,7 +61,7 @@ describe('[P24] a complaint', () => {
       { statement: { body: { view: 3 } } },
     ]);
     bench.receive(messageWith(newView(2, viewChanges)));
-    expect(bench.state).toMatchObject({ view: 2, active: true, overdue: null });
+    expect(bench.state).toMatchObject({ view: 2, active: true, overdueWait: null });
   });
 });
 

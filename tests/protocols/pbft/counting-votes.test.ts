@@ -81,7 +81,10 @@ test('[P5] an early pre-prepare is dropped without a note once its slot is below
   for (const n of [1, 2]) bench.decide(n, batch(n));
   const digest = bench.state.snapshots.get(2)?.digest ?? '';
   const effects = [0, 2].flatMap((i) => bench.receive(messageWith(checkpoint(r(i), 2, digest))));
-  expect([noteLines(effects), bench.state.early.size]).toEqual([['checkpointStable n=2'], 0]);
+  expect([noteLines(effects), bench.state.earlyPrePrepares.size]).toEqual([
+    ['checkpointStable n=2'],
+    0,
+  ]);
 });
 
 test.each([
@@ -148,7 +151,7 @@ test('[P22] a primary that crashed before its NEW-VIEW came back makes no second
     JSON.parse(JSON.stringify({ view: 1, viewChanges: V })),
   );
   const again = new PbftTestBench({ disk });
-  expect([again.state.newViewSaid, sentOfType(again.startEffects, 'NEW-VIEW').length]).toEqual([
+  expect([again.state.newViewSentFor, sentOfType(again.startEffects, 'NEW-VIEW').length]).toEqual([
     1, 1,
   ]);
 });

@@ -33,7 +33,7 @@ describe('a proposal', () => {
     expect(sentOfType(makeStable(bench), 'PREPARE')).toMatchObject([
       { statement: { body: { n: 5 } } },
     ]);
-    expect(bench.state.early.size).toBe(0);
+    expect(bench.state.earlyPrePrepares.size).toBe(0);
   });
 
   test('[P9] counts votes that arrived before the window reached it', () => {
@@ -62,7 +62,10 @@ describe('a proposal', () => {
     for (const view of [4, 8, 8, 4]) bench.prePrepare(view, 1, batch(view));
     for (const n of [33, 64, 65, 1_000]) bench.prePrepare(0, n, batch(n));
     expect(
-      [...bench.state.early.values()].map(({ statement: { body } }) => [body.view, body.n]),
+      [...bench.state.earlyPrePrepares.values()].map(({ statement: { body } }) => [
+        body.view,
+        body.n,
+      ]),
     ).toEqual([
       [8, 1],
       [0, 33],

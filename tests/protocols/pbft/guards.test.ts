@@ -122,7 +122,7 @@ describe('a backup', () => {
     bench.request(1, 2, 3);
     bench.step({ type: 'request', requests: [signedRequest(77, put('y', ''), c(1))] });
     bench.decide(1, batch(1));
-    expect(bench.state.awaited?.seq).toBe(77);
+    expect(bench.state.awaitedRequest?.seq).toBe(77);
   });
 
   test('[P14] stays in its view if the client has given up the awaited request', () => {
@@ -215,7 +215,7 @@ describe('[P18] a missing batch', () => {
   ])('that comes with %s is stored, prepared and waited for, once', (_what, message) => {
     const bench = lacking();
     const effects = bench.receive(message);
-    expect([keysWrittenBefore('PREPARE', effects), bench.state.awaited?.seq]).toEqual([
+    expect([keysWrittenBefore('PREPARE', effects), bench.state.awaitedRequest?.seq]).toEqual([
       ['batch/1'],
       1,
     ]);
@@ -496,10 +496,10 @@ describe('a NEW-VIEW', () => {
   test('[P19] is no progress by itself; a waiting request that executes in its view is', () => {
     const bench = benchInView(2, {}, benchInViewChange());
     bench.receive(decided(1));
-    expect(bench.state.fruitlessViewChanges).toBe(1);
+    expect(bench.state.failedViewChanges).toBe(1);
     const commits = [0, 2, 3].map((i) => commit(r(i), 2, 2, batch(99)));
     bench.receive({ type: 'DECIDED', batch: batch(99), commits });
-    expect(bench.state.fruitlessViewChanges).toBe(0);
+    expect(bench.state.failedViewChanges).toBe(0);
   });
 
   test.each([
@@ -508,9 +508,12 @@ describe('a NEW-VIEW', () => {
     [4, 99, 64],
   ])(
     '[P19] n = %i: after %i fruitless view changes a timer runs %i times as long',
-    (n, fruitlessViewChanges, factor) => {
+    (n, failedViewChanges, factor) => {
       expect(
-        rules.timerFactor({ fruitlessViewChanges, setting: settingOf(roster(n), {}) } as PbftState),
+        rules.backoffFactor({
+          failedViewChanges,
+          setting: settingOf(roster(n), {}),
+        } as PbftState),
       ).toBe(factor);
     },
   );

@@ -114,14 +114,14 @@ test('[P5] a pre-prepare comes from the primary', () => {
 test('[P14, PS31] the timer runs only for requests that have not executed', () => {
   const check = cluster();
   const state = replica(1);
-  state.awaited = signedRequest(7);
+  state.awaitedRequest = signedRequest(7);
   expect(check(state)).toEqual([]);
   state.index = 1;
   const result = { ok: true, value: null } as const;
   const reply = { type: 'done', seq: 7, index: 1, result, leader: r(0) } as const;
   const effects: Effect<never, never>[] = [{ type: 'reply', to: c(0), reply }];
   expect(check(state, { effects })).toEqual(['P14']);
-  state.awaited = signedRequest(8);
+  state.awaitedRequest = signedRequest(8);
   expect(check(state)).toEqual([]);
 });
 

@@ -240,13 +240,13 @@ describe('a backup', () => {
       { type: 'cancelTimer' },
       { type: 'setTimer' },
     ]);
-    expect(bench.state.awaited?.seq).toBe(2);
+    expect(bench.state.awaitedRequest?.seq).toBe(2);
   });
 
   test('[P3] does not wait for a request that another replica sends it', () => {
     const bench = new PbftTestBench();
     expect(bench.receive({ type: 'REQUEST', requests: batch(1) })).toEqual([]);
-    expect(bench.state.awaited).toBeNull();
+    expect(bench.state.awaitedRequest).toBeNull();
   });
 
   test('[P14, T10] waits for a stranger until the primary has served any stranger, and for a member beyond that', () => {
@@ -254,11 +254,11 @@ describe('a backup', () => {
     const bench = new PbftTestBench();
     bench.step({ type: 'request', requests: [ofStranger(0), ofStranger(1), signedRequest(2)] });
     bench.decide(1, batch(1));
-    expect(bench.state.awaited).toEqual(ofStranger(0));
+    expect(bench.state.awaitedRequest).toEqual(ofStranger(0));
     bench.decide(2, [ofStranger(2)]);
-    expect(bench.state.awaited).toEqual(signedRequest(2));
+    expect(bench.state.awaitedRequest).toEqual(signedRequest(2));
     bench.decide(3, batch(2));
-    expect(bench.state.awaited).toBeNull();
+    expect(bench.state.awaitedRequest).toBeNull();
   });
 
   test('[PS31] a late copy of an executed request starts no timer; [K11] it is answered only if its client sent it', () => {
@@ -266,7 +266,7 @@ describe('a backup', () => {
     bench.decide(1, batch(1));
     expect(types(bench.step({ type: 'request', requests: batch(1) }))).toEqual(['reply']);
     expect(bench.receive({ type: 'REQUEST', requests: batch(1) })).toEqual([]);
-    expect(bench.state.awaited).toBeNull();
+    expect(bench.state.awaitedRequest).toBeNull();
   });
 
   test('[K11] accepts only a limited number of requests of one member', () => {

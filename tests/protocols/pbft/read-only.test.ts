@@ -68,9 +68,9 @@ describe('a read is answered', () => {
     prepared(on, 1);
     const query = { client: c(0), query: 1, key: 'x', read: 'quorum', minIndex: 0 } as const;
     expect(on.state.tentative?.n).toBe(1);
-    expect(mayAnswerRead({ from: 0, query }, on.state)).toBe(false);
+    expect(mayAnswerRead({ minSlot: 0, query }, on.state)).toBe(false);
     on.commit([2, 3], 0, 1, batch(1));
-    expect(mayAnswerRead({ from: 0, query }, on.state)).toBe(true);
+    expect(mayAnswerRead({ minSlot: 0, query }, on.state)).toBe(true);
   });
 
   test('not after a view change rolled back a write that its client may count as done', () => {

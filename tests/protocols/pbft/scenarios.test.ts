@@ -59,7 +59,7 @@ test('[PS16] [PS17] f silent primaries in a row, n = 7: progress in view f', () 
   // View f makes progress, and the timers are back at their first length.
   cluster.writeEach(2);
   expect(cluster.state(2).view).toBe(2);
-  expect(cluster.state(3).fruitlessViewChanges).toBe(0);
+  expect(cluster.state(3).failedViewChanges).toBe(0);
 });
 
 test('[PS17] [P19] f dead primaries in a row, n = 13, cost one timeout each', () => {

@@ -105,7 +105,7 @@ test('[P7, P9] votes that were not needed are shown as late, and do not count', 
     prepares: { ...none, counted: [1, 2], late: [3] },
     commits: { ...none, counted: [0, 1, 2], late: [3] },
   });
-  expect(bench.state.slots.get(1)?.late).toHaveLength(2);
+  expect(bench.state.slots.get(1)?.lateVotes).toHaveLength(2);
 });
 
 describe('the summary of', () => {

@@ -114,7 +114,7 @@ test('[P11] a checkpoint is wanted until there is a quorum, and settled once it 
 test('an unverified vote does not count, but shows how far its sender is', () => {
   const bench = new PbftTestBench();
   bench.decide(1, batch(1));
-  expect(bench.state.positions.get(r(0))).toBeUndefined();
+  expect(bench.state.peerProgress.get(r(0))).toBeUndefined();
   const effects = bench.step({
     type: 'unverified',
     from: r(0),
@@ -122,5 +122,5 @@ test('an unverified vote does not count, but shows how far its sender is', () =>
   });
   expect(sentMessages(effects)).toEqual([]);
   expect(bench.state.slots.get(1)?.commits.has(r(0))).toBe(false);
-  expect(bench.state.positions.get(r(0))).toEqual({ view: 0, n: 1 });
+  expect(bench.state.peerProgress.get(r(0))).toEqual({ view: 0, n: 1 });
 });

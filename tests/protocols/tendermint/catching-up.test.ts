@@ -57,7 +57,7 @@ describe('positions', () => {
   ])('%s shows how far its sender is', (_, message, position) => {
     const bench = new TendermintTestBench();
     bench.receive(1, message);
-    expect(bench.state.positions.get(r(1)) ?? null).toBe(position);
+    expect(bench.state.peerHeights.get(r(1)) ?? null).toBe(position);
   });
 
   test('they never fall, and only other voters have one', () => {
@@ -69,7 +69,7 @@ describe('positions', () => {
       [7, 2],
     ] as const)
       bench.receive(0, precommitted(i, height));
-    expect([...bench.state.positions]).toEqual([[r(1), 2]]);
+    expect([...bench.state.peerHeights]).toEqual([[r(1), 2]]);
   });
 
   test('an unverified statement shows the position of its sender, and counts for nothing', () => {
@@ -80,8 +80,8 @@ describe('positions', () => {
       emptyStatusMessage,
     ];
     for (const message of messages) bench.step({ type: 'unverified', from: r(1), message });
-    const { positions, reached, current } = bench.state;
-    expect([[...positions], [...reached], current.rounds.get(0)?.precommits.size]).toEqual([
+    const { peerHeights, reached, current } = bench.state;
+    expect([[...peerHeights], [...reached], current.rounds.get(0)?.precommits.size]).toEqual([
       [[r(1), 1]],
       [[r(1), 16]],
       0,
@@ -100,7 +100,7 @@ describe('a replica asks', () => {
     bench.expire('status');
     expect(sentLines(bench.receive(1, precommitted(1, 7)))).toEqual([]);
     bench.receive(1, precommitted(1, 10 ** 9));
-    expect(bench.state.askedBelow).toBe(3 + limits.slotsInWindowMax);
+    expect(bench.state.requestedBelow).toBe(3 + limits.slotsInWindowMax);
   });
 
   test('all others if f + 1 are ahead, but not if f are', () => {

@@ -267,11 +267,9 @@ describe('deciding, and later rounds', () => {
       bench.offer(4 * i + 1, batch(i));
       bench.receive(1, { type: 'PRECOMMIT', statement: precommit(1, i, B, i), proof: [] });
     }
-    const sizes = [bench.state.current, bench.state.next].map(({ rounds, far, batches }) => [
-      rounds.size,
-      far.size,
-      batches.size,
-    ]);
+    const sizes = [bench.state.current, bench.state.next].map(
+      ({ rounds, futureVotes, batches }) => [rounds.size, futureVotes.size, batches.size],
+    );
     expect(sizes).toEqual([
       [9, 1, 1],
       [1, 0, 0],

@@ -269,13 +269,13 @@ describe('[TM16] votes', () => {
     for (const round of [8, 9, 11, 10]) bench.prevotes([0], round, null);
     bench.precommits([0], 11, null);
     bench.prevotes([1], 30, null);
-    const { rounds, far } = bench.state.current;
-    expect([[...rounds.keys()], [...far.values()]]).toEqual([
+    const { rounds, futureVotes } = bench.state.current;
+    expect([[...rounds.keys()], [...futureVotes.values()]]).toEqual([
       [0, 8],
       [prevote(0, 11, null), prevote(1, 30, null)],
     ]);
     bench.precommits([1, 2], 4, null);
-    expect([rounds.get(11)?.prevotes.size, [...far.keys()]]).toEqual([1, [r(1)]]);
+    expect([rounds.get(11)?.prevotes.size, [...futureVotes.keys()]]).toEqual([1, [r(1)]]);
   });
 
   test.each([

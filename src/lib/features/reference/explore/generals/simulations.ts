@@ -5,7 +5,7 @@ import {
   attack,
   commander,
   retreat,
-  type Heard,
+  type ReceivedOrder,
   type Order,
   type Rules,
 } from '#protocols/generals/rules.ts';
@@ -36,7 +36,7 @@ export interface GeneralsCase {
   /** What Ana told the other lieutenants. */
   readonly hidden: readonly { readonly to: string; readonly order: string }[];
   /** What reaches the visitor. */
-  readonly seen: readonly (Heard & { readonly isForged: boolean })[];
+  readonly seen: readonly (ReceivedOrder & { readonly isForged: boolean })[];
   readonly isRight: boolean;
   readonly outcome: string;
   readonly why: string;
@@ -141,7 +141,7 @@ export interface OralMessagesCost {
   readonly liars: readonly string[];
   readonly messages: number;
   /** By the visitor. */
-  readonly heard: readonly Heard[];
+  readonly heard: readonly ReceivedOrder[];
   readonly decision: string;
 }
 
@@ -149,7 +149,7 @@ export interface OralMessagesCost {
 export function oralMessagesCostOf(m: number): OralMessagesCost {
   const n = 3 * m + 1;
   const liars = [ben, 4, 5].slice(0, m);
-  const rules = { depthFor: () => m };
+  const rules = { relayDepthFor: () => m };
   const { messages, heard, decisions } = play({
     n,
     order: attack,

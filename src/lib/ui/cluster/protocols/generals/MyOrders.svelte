@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { speakersNeeded } from '#protocols/generals/rules.ts';
+  import { sendersNeeded } from '#protocols/generals/rules.ts';
   import { settingOf } from '#protocols/generals/setting.ts';
   import { detailOf } from '#protocols/generals/summary.ts';
   import Text from '#ui/base/translation/Text.svelte';
@@ -15,7 +15,7 @@
       .filter(({ path }) => isSigned || path.length <= 2)
       .toSorted((a, b) => a.path.localeCompare(b.path)),
   );
-  const needed = $derived(speakersNeeded({ self: seat.index, n: seats.length, m }));
+  const needed = $derived(sendersNeeded({ self: seat.index, n: seats.length, m }));
   const spoken = $derived(1 + heard.filter(({ order }) => order !== null).length);
   const isWaiting = $derived(
     !isSigned && heard.length > 0 && seat.summary?.instances?.open.phase === 2 && spoken < needed,

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import type { Heard } from '#protocols/generals/rules.ts';
+  import type { ReceivedOrder } from '#protocols/generals/rules.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { namesOnPath, quoteRelayedOrder } from './order-text.ts';
 
   /** What one general heard. The commander's own words are solid, and reports about them dashed. */
   interface Props {
-    readonly heard: readonly (Heard & { readonly isForged?: boolean })[];
+    readonly heard: readonly (ReceivedOrder & { readonly isForged?: boolean })[];
     readonly names: readonly string[];
     readonly isSigned: boolean;
   }

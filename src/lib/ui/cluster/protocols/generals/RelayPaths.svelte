@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { Heard } from '#protocols/generals/rules.ts';
+  import type { ReceivedOrder } from '#protocols/generals/rules.ts';
   import { eraColour } from '#ui/base/kit/graphics/colours.ts';
   import { namesOnPath, orderLabel, quoteRelayedOrder } from './order-text.ts';
 
   /** One square for each path, in the colour of its round. It is filled for attack, and hollow for retreat. */
-  const { heard, names }: { heard: readonly Heard[]; names: readonly string[] } = $props();
+  const { heard, names }: { heard: readonly ReceivedOrder[]; names: readonly string[] } = $props();
   const attacks = $derived(heard.filter(({ order }) => order === 1).length);
 </script>
 

@@ -1,16 +1,19 @@
 /** What a general heard, in words. */
 import { seconds } from '#protocols/shared/contract/display/words.ts';
 import { wordFor } from '#protocols/generals/events.ts';
-import { generalsOn, type Heard } from '#protocols/generals/rules.ts';
+import { generalsOn, type ReceivedOrder } from '#protocols/generals/rules.ts';
 
-export const orderLabel = ({ order }: Pick<Heard, 'order'>): string =>
+export const orderLabel = ({ order }: Pick<ReceivedOrder, 'order'>): string =>
   order === null ? 'nothing' : wordFor(order);
 
 export const namesOnPath = (path: string, names: readonly string[]): string[] =>
   generalsOn(path).map((place) => names[place] ?? '?');
 
 /** The words of the last general on the path: `“Ben said: Ana said: attack.”` */
-export function quoteRelayedOrder({ path, order }: Heard, names: readonly string[]): string {
+export function quoteRelayedOrder(
+  { path, order }: ReceivedOrder,
+  names: readonly string[],
+): string {
   if (order === null) return 'Nothing came in time.';
   const before = namesOnPath(path, names).slice(0, -1).toReversed();
   const text = before.map((name) => `${name} said: `).join('') + wordFor(order);

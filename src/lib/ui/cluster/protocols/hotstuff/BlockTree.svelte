@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Attachment } from 'svelte/attachments';
   import type { ProtocolDetailProps } from '#ui/cluster/protocols/protocol-ui.ts';
-  import { certificatesOf } from '#protocols/hotstuff/setting.ts';
+  import { certificateFormOf } from '#protocols/hotstuff/setting.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import Certificates from './Certificates.svelte';
   import { layoutBlockTree } from './layout.ts';
@@ -91,7 +91,7 @@
     <Certificates
       n={merged.names.length}
       quorum={merged.frontier.tree.quorum}
-      aggregate={certificatesOf(switches) === 'aggregate'}
+      aggregate={certificateFormOf(switches) === 'aggregate'}
     />
   </section>
 {/if}

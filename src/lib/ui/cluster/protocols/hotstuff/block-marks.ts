@@ -1,5 +1,5 @@
 /** The places of replicas in the tree: the block that each is locked on, and the last that it committed. */
-import type { StepSummary } from '#protocols/hotstuff/summary.ts';
+import type { BlockRef } from '#protocols/hotstuff/summary.ts';
 import { eraColour } from '#ui/base/kit/graphics/colours.ts';
 import { list } from '#protocols/shared/contract/display/words.ts';
 import type { MergedBlockTree, ReplicaTree } from './merged-tree.ts';
@@ -25,7 +25,7 @@ const words: Readonly<Record<BlockMarkKind, string>> = {
   commit: 'committed up to it',
 };
 
-const stepOf = ({ tree }: ReplicaTree, kind: BlockMarkKind): StepSummary =>
+const stepOf = ({ tree }: ReplicaTree, kind: BlockMarkKind): BlockRef =>
   kind === 'lock' ? tree.lock : tree.committed;
 
 /** Marks on the block with this digest; `null`: on blocks older than those shown. */

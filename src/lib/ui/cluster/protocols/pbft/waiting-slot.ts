@@ -1,5 +1,5 @@
 /** Why a slot of PBFT is not committed after its primary has proposed two batches. */
-import { placeOf } from '#protocols/pbft/evidence.ts';
+import { slotLabel } from '#protocols/pbft/evidence.ts';
 import { detailOf, type VotesSummary } from '#protocols/pbft/summary.ts';
 import { wordsForBatch } from '#ui/cluster/lies/lie-versions.ts';
 import type { WaitingSlotFinder } from '#ui/cluster/protocols/protocol-ui.ts';
@@ -12,7 +12,7 @@ export const pbftWaitingSlotOf: WaitingSlotFinder = ({ accused, statements }, se
   if (subject?.act !== 'proposal') return null;
   const held = seats.flatMap(({ id, name, summary }) => {
     const detail = id === accused ? null : summary && detailOf(summary);
-    const slot = detail?.slots.find((one) => placeOf(one) === subject.place);
+    const slot = detail?.slots.find((one) => slotLabel(one) === subject.place);
     return detail && slot?.prePrepared ? { id, name, slot, quorum: detail.quorum } : [];
   });
   const [first] = held;

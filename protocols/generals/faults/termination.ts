@@ -13,20 +13,20 @@ import type { GeneralsState } from '../state.ts';
 
 type Effects = readonly Effect<OrderMessage, GeneralsNote>[];
 
-interface Ending {
+interface InstanceRecord {
   /** The generals that have decided. */
   readonly decided: Set<ReplicaId>;
   /** The messages on their way, each with its sender and its receiver. */
-  readonly travelling: Map<string, readonly ReplicaId[]>;
+  readonly inFlight: Map<string, readonly ReplicaId[]>;
 }
 
 const keyOf = ({ path, order }: OrderMessage, to: ReplicaId): string => `${path} ${order} ${to}`;
 
-export class Endings {
+export class TerminationChecker {
   readonly #faulty: ReadonlySet<ReplicaId>;
-  readonly #instances = new Map<number, Ending>();
+  readonly #instances = new Map<number, InstanceRecord>();
   /** The instances that some general has decided, and some loyal lieutenant has not. */
-  readonly #owed = new Set<number>();
+  readonly #unfinished = new Set<number>();
   /** By general and timer: the instance for which the timer runs. */
   readonly #timers = new Map<ReplicaId, Map<string, number | undefined>>();
 
@@ -37,54 +37,57 @@ export class Endings {
 
   /** Checks termination after a step of a loyal general. */
   *check(state: Readonly<GeneralsState>, effects: Effects, event: Event<OrderMessage>) {
-    this.#follow(state, effects, event);
-    const { place, isSigned, voters } = state;
-    const isWithinBound = this.#faulty.size <= place.m && (isSigned || place.n > 3 * place.m);
+    this.#track(state, effects, event);
+    const { general, isSigned, voters } = state;
+    const isWithinBound = this.#faulty.size <= general.m && (isSigned || general.n > 3 * general.m);
     if (!isWithinBound) return;
-    for (const number of this.#owed) yield* this.#judge(number, voters);
+    for (const number of this.#unfinished) yield* this.#checkInstance(number, voters);
   }
 
-  #follow(state: Readonly<GeneralsState>, effects: Effects, event: Event<OrderMessage>): void {
+  #track(state: Readonly<GeneralsState>, effects: Effects, event: Event<OrderMessage>): void {
     const { self, instances } = state;
     const timers = this.#timers.get(self) ?? new Map<string, number | undefined>();
     this.#timers.set(self, timers);
     if (event.type === 'timeout') timers.delete(event.timer);
     if (event.type === 'receive') {
-      this.#instances.get(event.message.instance)?.travelling.delete(keyOf(event.message, self));
+      this.#instances.get(event.message.instance)?.inFlight.delete(keyOf(event.message, self));
     }
     for (const effect of effects) {
       if (effect.type === 'cancelTimer') timers.delete(effect.timer);
       else if (effect.type === 'setTimer') {
         timers.set(effect.timer, instances.find(({ timer }) => timer === effect.timer)?.number);
       } else if (effect.type === 'send') {
-        const { travelling } = this.#ending(effect.message.instance);
-        for (const to of effect.to) travelling.set(keyOf(effect.message, to), [self, to]);
+        const { inFlight } = this.#recordOf(effect.message.instance);
+        for (const to of effect.to) inFlight.set(keyOf(effect.message, to), [self, to]);
       } else if (effect.type === 'note' && effect.note.note === 'instanceDecided') {
-        this.#ending(effect.note.instance).decided.add(self);
-        this.#owed.add(effect.note.instance);
+        this.#recordOf(effect.note.instance).decided.add(self);
+        this.#unfinished.add(effect.note.instance);
       }
     }
   }
 
-  *#judge(number: number, voters: readonly ReplicaId[]): Iterable<Violation> {
+  *#checkInstance(number: number, voters: readonly ReplicaId[]): Iterable<Violation> {
     const isLoyal = (id: ReplicaId): boolean => !this.#faulty.has(id);
-    const { decided, travelling } = this.#ending(number);
-    const done = [...decided].findLast(isLoyal);
-    const left = voters.find((id, i) => i !== commander && isLoyal(id) && !decided.has(id));
-    if (done === undefined || left === undefined) {
-      this.#owed.delete(number);
+    const { decided, inFlight } = this.#recordOf(number);
+    const decider = [...decided].findLast(isLoyal);
+    const undecided = voters.find((id, i) => i !== commander && isLoyal(id) && !decided.has(id));
+    if (decider === undefined || undecided === undefined) {
+      this.#unfinished.delete(number);
       return;
     }
-    const isTiming = (id: ReplicaId) =>
+    const hasTimer = (id: ReplicaId) =>
       [...(this.#timers.get(id)?.values() ?? [])].includes(number);
-    if (voters.filter(isLoyal).some(isTiming)) return;
-    if ([...travelling.values()].some((ends) => ends.every(isLoyal))) return;
-    yield { id: 'BGI6', text: `${done} decided instance ${number}, but ${left} never will` };
+    if (voters.filter(isLoyal).some(hasTimer)) return;
+    if ([...inFlight.values()].some((endpoints) => endpoints.every(isLoyal))) return;
+    yield {
+      id: 'BGI6',
+      text: `${decider} decided instance ${number}, but ${undecided} never will`,
+    };
   }
 
-  #ending(number: number): Ending {
-    const ending = this.#instances.get(number) ?? { decided: new Set(), travelling: new Map() };
-    this.#instances.set(number, ending);
-    return ending;
+  #recordOf(number: number): InstanceRecord {
+    const record = this.#instances.get(number) ?? { decided: new Set(), inFlight: new Map() };
+    this.#instances.set(number, record);
+    return record;
   }
 }

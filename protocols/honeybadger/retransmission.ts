@@ -12,14 +12,14 @@ import { repeatUnlessArriving } from '#protocols/shared/slots/repeats.ts';
 import { quorumOf } from '#protocols/shared/slots/setting.ts';
 import { othersThan } from '#protocols/shared/slots/state.ts';
 import { catchUp, helperIfLagging, transferProgress } from '#protocols/shared/slots/transfer.ts';
-import { advanceBroadcast, giveBatch, repeatVotes } from './broadcast.ts';
-import { addFollower } from './catching-up.ts';
-import { instanceOf, type Position, positionOf, type Status } from './messages.ts';
+import { advanceBroadcast, sendBatch, resendVotes } from './broadcast.ts';
+import { addSubscriber } from './catching-up.ts';
+import { instanceOf, type ProposalId, proposalIdOf, type Status } from './messages.ts';
 import { sendShares } from './ordering.ts';
 import {
   hasMissed,
   note,
-  placeOf,
+  ownIndex,
   proposalAt,
   send,
   slotAt,
@@ -27,28 +27,28 @@ import {
   type BadgerState,
 } from './state.ts';
 
-export const repeatTimer = 'repeat';
+export const resendTimer = 'repeat';
 
 /** How often the timer doubles at most while there is no progress. */
 const doublingsMax = 3;
 /** In one period of the rate limit, an honest replica asks twice at most: when it falls behind, and on its timeout. */
-const repeatsMax = 2;
+const resendsMax = 2;
 
 /** Called after every step: starts the timer if this replica or another one may lack a message. */
 export function updateTimer(badger: Badger): void {
   const { state, context, effects } = badger;
   const hasDoubled = state.idleTimeouts > 0 && state.progressAtTimer !== null;
-  if (hasDoubled && state.progressAtTimer !== progressOf(state)) shortenTimer(state);
+  if (hasDoubled && state.progressAtTimer !== progressOf(state)) resetBackoff(state);
   const isRunning = state.progressAtTimer !== null;
   if (isRunning) return;
-  if (!needsHelp(state) && laggards(state).length === 0) return;
+  if (!awaitsPeers(state) && laggards(state).length === 0) return;
   state.progressAtTimer = progressOf(state);
   const ticks = periodOf(context.timing) * 2 ** state.idleTimeouts;
-  effects.push({ type: 'setTimer', timer: repeatTimer, ticksMin: ticks, ticksMax: ticks });
+  effects.push({ type: 'setTimer', timer: resendTimer, ticksMin: ticks, ticksMax: ticks });
 }
 
 /** Resets the backoff. {@link updateTimer} then restarts the timer with its shortest duration. */
-function shortenTimer(state: BadgerState): void {
+function resetBackoff(state: BadgerState): void {
   state.idleTimeouts = 0;
   state.progressAtTimer = null;
 }
@@ -57,24 +57,24 @@ function shortenTimer(state: BadgerState): void {
  * Asks all peers to retransmit if this replica has stalled since the timer was set. If it advances but stays behind, it
  * asks one peer (K23). Our addition (HBR12).
  */
-export function onRepeatTimeout(badger: Badger): void {
+export function onResendTimeout(badger: Badger): void {
   const { state } = badger;
   if (state.progressAtTimer !== progressOf(state)) {
-    state.askedAt = null;
-    const helper = helperIfLagging(state, [...state.missed.values()]);
-    if (helper) sendStatus(badger, [helper], 'tell');
-    return shortenTimer(state);
+    state.lastAskedSlot = null;
+    const peer = helperIfLagging(state, [...state.missedSlots.values()]);
+    if (peer) sendStatus(badger, [peer], 'tell');
+    return resetBackoff(state);
   }
   state.progressAtTimer = null;
   state.idleTimeouts = Math.min(state.idleTimeouts + 1, doublingsMax);
-  if (!needsHelp(state)) return sendStatus(badger, laggards(state), 'ask');
+  if (!awaitsPeers(state)) return sendStatus(badger, laggards(state), 'ask');
   const n = state.executed + 1;
   if (state.slots.has(n)) note(badger, { note: 'repeatAsked', n });
   sendStatus(badger, othersThan(state), 'ask');
-  for (const position of undeliveredUpTo(n, state)) {
-    const proposal = proposalAt(state, position);
+  for (const id of undeliveredUpTo(n, state)) {
+    const proposal = proposalAt(state, id);
     if (!proposal) continue;
-    proposal.asked.clear();
+    proposal.askedPeers.clear();
     advanceBroadcast(badger, proposal);
   }
   catchUp(badger);
@@ -83,11 +83,11 @@ export function onRepeatTimeout(badger: Badger): void {
 /** A lagging replica sends STATUS at once, and again halfway through a long response (HBR14). Called after every step. */
 export function askIfBehind(badger: Badger): void {
   const { state } = badger;
-  const { askedAt, executed } = state;
+  const { lastAskedSlot, executed } = state;
   if (!hasMissed(state, executed + 1)) return;
-  if (askedAt !== null && executed < askedAt + limits.slotsPerAnswerMax / 2) return;
-  state.askedAt = executed;
-  shortenTimer(state);
+  if (lastAskedSlot !== null && executed < lastAskedSlot + limits.slotsPerAnswerMax / 2) return;
+  state.lastAskedSlot = executed;
+  resetBackoff(state);
   sendStatus(badger, othersThan(state), 'tell');
 }
 
@@ -115,8 +115,8 @@ export function sendStatus(
 /** Notes how far `from` is, and sends it what it lacks. Our addition (HBR12, HBR14). */
 export function onStatus(badger: Badger, from: ReplicaId, status: Status): void {
   const { state } = badger;
-  raiseSlot(state.heard, from, status.executed);
-  raiseSlot(state.missed, from, status.executed);
+  raiseSlot(state.peerSlots, from, status.executed);
+  raiseSlot(state.missedSlots, from, status.executed);
   if (status.hasRequests && status.executed === state.executed) {
     const next = slotAt(state, state.executed + 1);
     const proposal = next.proposals[state.setting.voters.indexOf(from)];
@@ -124,28 +124,28 @@ export function onStatus(badger: Badger, from: ReplicaId, status: Status): void 
   }
   if (mayAnswer(badger, from, 'status', limits.statusesAnsweredMax)) {
     if (status.asksBack) sendStatus(badger, [from], 'tell');
-    const isLevel = sendMissing(badger, from, status);
-    if (isLevel && status.executed < state.executed) addFollower(state, from);
+    const isCaughtUp = sendMissing(badger, from, status);
+    if (isCaughtUp && status.executed < state.executed) addSubscriber(state, from);
   }
-  repeatUnlessArriving(badger, from, () => repeatMissing(badger, from, status));
+  repeatUnlessArriving(badger, from, () => resendMissing(badger, from, status));
 }
 
 /** Resends this replica's messages that a STATUS asks for, each at most twice in a period of the rate limit (K11). */
-function repeatMissing(badger: Badger, to: ReplicaId, status: Status): void {
+function resendMissing(badger: Badger, to: ReplicaId, status: Status): void {
   const { state, party } = badger;
-  const mayRepeat = (what: string): boolean => mayAnswer(badger, to, what, repeatsMax);
+  const mayResend = (key: string): boolean => mayAnswer(badger, to, key, resendsMax);
   for (const instance of status.undelivered) {
-    const proposal = proposalAt(state, positionOf(instance));
-    if (!proposal || !mayRepeat(`broadcast ${instance}`)) continue;
-    if (proposal.proposer === placeOf(state)) giveBatch(badger, proposal, to);
-    repeatVotes(badger, proposal, [to]);
+    const proposal = proposalAt(state, proposalIdOf(instance));
+    if (!proposal || !mayResend(`broadcast ${instance}`)) continue;
+    if (proposal.proposer === ownIndex(state)) sendBatch(badger, proposal, to);
+    resendVotes(badger, proposal, [to]);
   }
   for (const instance of status.running) {
-    const agreement = proposalAt(state, positionOf(instance))?.agreement;
-    if (agreement && mayRepeat(`agreement ${instance}`)) repeatStatements(party, agreement, [to]);
+    const agreement = proposalAt(state, proposalIdOf(instance))?.agreement;
+    if (agreement && mayResend(`agreement ${instance}`)) repeatStatements(party, agreement, [to]);
   }
   const slot = state.slots.get(status.executed + 1);
-  if (slot && mayRepeat(`shares ${slot.n}`)) sendShares(badger, slot.proposals, [to]);
+  if (slot && mayResend(`shares ${slot.n}`)) sendShares(badger, slot.proposals, [to]);
 }
 
 /** Sets the slot of replica `id` to `n`, unless it is higher already. */
@@ -154,29 +154,29 @@ export function raiseSlot(slots: Map<ReplicaId, number>, id: ReplicaId, n: numbe
 }
 
 /** All proposals after the stable checkpoint, up to slot `last`. Peers may still need this replica's votes on them. */
-function positionsUpTo(last: number, { stable, setting }: BadgerState): Position[] {
-  const positions: Position[] = [];
+function proposalIdsUpTo(last: number, { stable, setting }: BadgerState): ProposalId[] {
+  const ids: ProposalId[] = [];
   for (let n = stable.n + 1; n <= last; n++) {
-    for (const proposer of setting.voters.keys()) positions.push({ n, proposer });
+    for (const proposer of setting.voters.keys()) ids.push({ n, proposer });
   }
-  return positions;
+  return ids;
 }
 
 /** The undelivered broadcasts, also of slots learned from reports: peers may still need this replica's READY there. */
-function undeliveredUpTo(last: number, state: BadgerState): Position[] {
-  return positionsUpTo(last, state).filter((position) => {
-    const proposal = proposalAt(state, position);
+function undeliveredUpTo(last: number, state: BadgerState): ProposalId[] {
+  return proposalIdsUpTo(last, state).filter((id) => {
+    const proposal = proposalAt(state, id);
     return !proposal?.delivered && proposal?.agreement.decided?.value !== 0;
   });
 }
 
 /** An agreement that has decided may still have to relay a value for slower replicas, until it halts (CC2, CC9). */
-function runningUpTo(last: number, state: BadgerState): Position[] {
-  return positionsUpTo(last, state).filter((at) => !proposalAt(state, at)?.agreement.isHalted);
+function runningUpTo(last: number, state: BadgerState): ProposalId[] {
+  return proposalIdsUpTo(last, state).filter((id) => !proposalAt(state, id)?.agreement.isHalted);
 }
 
 /** Whether this replica waits for something from the others. */
-function needsHelp(state: BadgerState): boolean {
+function awaitsPeers(state: BadgerState): boolean {
   const { slots, executed } = state;
   if (slots.has(executed + 1) || slots.has(executed + 2)) return true;
   if (hasMissed(state, executed + 1) || awaitsCheckpoint(state)) return true;
@@ -185,15 +185,17 @@ function needsHelp(state: BadgerState): boolean {
 
 /** The peers that may know nothing of the last executed slot. All others ask for retransmission themselves. */
 function laggards(state: BadgerState): ReplicaId[] {
-  return othersThan(state).filter((id) => (state.heard.get(id) ?? 0) < state.executed);
+  return othersThan(state).filter((id) => (state.peerSlots.get(id) ?? 0) < state.executed);
 }
 
 /** A text that changes whenever this replica makes progress. Byzantine messages alone cannot keep changing it. */
 function progressOf(state: BadgerState): string {
   const { executed, stable, requests, slots } = state;
   const steps = slots.get(executed + 1)?.proposals.map((proposal) => {
-    const { echoed, readied, delivered, agreement, opened } = proposal;
-    return [echoed, readied, delivered, opened].filter(Boolean).length + agreement.said.length;
+    const { echoed, readyDigest, delivered, agreement, decrypted } = proposal;
+    return (
+      [echoed, readyDigest, delivered, decrypted].filter(Boolean).length + agreement.said.length
+    );
   });
   return [transferProgress(state), stable.n, requests.size > 0, steps].join(' ');
 }

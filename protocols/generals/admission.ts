@@ -3,11 +3,11 @@
  * must stay bounded (K11), and must still finish every instance that another loyal lieutenant finishes (IC1).
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { forgetWrites } from './durable.ts';
+import { pruneWrites } from './durable.ts';
 import type { OrderMessage } from './messages.ts';
-import { hearOrder, note, persistAndPassOn } from './rounds.ts';
-import { commander, isOpen, isOvertaken, newestDecided, type Order, type Path } from './rules.ts';
-import type { Instance, Context, Waiting } from './state.ts';
+import { receiveOrder, note, persistAndRelay } from './rounds.ts';
+import { commander, isOpen, isSuperseded, newestDecided, type Order, type Path } from './rules.ts';
+import type { Instance, Context, BufferedOrders } from './state.ts';
 
 /**
  * The commander gives an order: step 1 of OM(m) in §3, and of SM(m) in §4. It runs the round timers too, so that it
@@ -18,9 +18,9 @@ export function giveOrder(context: Context, number: number, order: Order): void 
   note(context, { note: 'inputTaken', instance: number, value: order });
   instance.heard.push({ path: '', order, chain: [] });
   // Oral round 1 ends with the order.
-  if (!context.state.isSigned && context.state.place.m > 0) instance.round = 2;
-  persistAndPassOn(context, instance, 0);
-  forgetLowest(context);
+  if (!context.state.isSigned && context.state.general.m > 0) instance.round = 2;
+  persistAndRelay(context, instance, 0);
+  pruneOldest(context);
 }
 
 /**
@@ -29,22 +29,23 @@ export function giveOrder(context: Context, number: number, order: Order): void 
  */
 export function onOrder(context: Context, sender: number, message: OrderMessage): void {
   const { state, rules } = context;
-  if (message.instance <= state.forgotten) return;
+  if (message.instance <= state.prunedUpTo) return;
   const isValid =
-    rules.isPath(message.path.join(''), sender, state.place) && isChain(context, message);
+    rules.isPath(message.path.join(''), sender, state.general) &&
+    isSignatureChain(context, message);
   if (!isValid) {
     return note(context, { note: 'orderRefused', from: state.voters[sender] as ReplicaId });
   }
 
   const known = state.instances.find(({ number }) => number === message.instance);
-  if (known) return hearOrder(context, known, message);
+  if (known) return receiveOrder(context, known, message);
   if (state.isSigned) onNewSignedOrder(context, message);
   else onNewOralOrder(context, sender, message);
-  forgetLowest(context);
+  pruneOldest(context);
 }
 
 /** Each general on the path has signed this order, and the path before it (BG5). The host has checked the signatures. */
-function isChain({ state }: Context, message: OrderMessage): boolean {
+function isSignatureChain({ state }: Context, message: OrderMessage): boolean {
   const { instance, order, path, chain } = message;
   if (!state.isSigned) return chain.length === 0;
   if (chain.length !== path.length) return false;
@@ -63,12 +64,12 @@ function isChain({ state }: Context, message: OrderMessage): boolean {
  */
 function onNewSignedOrder(context: Context, message: OrderMessage): void {
   const path = message.path.join('');
-  const mayAllLie = path.length <= context.state.place.m;
+  const mayAllLie = path.length <= context.state.general.m;
   if (mayAllLie) {
     if (isTooOld(context, message.instance, path)) return;
-    if (!takeShare(context, message.instance, path)) return;
+    if (!takeQuota(context, message.instance, path)) return;
   }
-  hearOrder(context, beginInstance(context, message.instance), message);
+  receiveOrder(context, beginInstance(context, message.instance), message);
 }
 
 /**
@@ -80,51 +81,51 @@ function onNewOralOrder(context: Context, sender: number, message: OrderMessage)
   const number = message.instance;
   const path = `${commander}`;
   if (sender === commander && isTooOld(context, number, path)) return;
-  keepWaiting(context, sender, message);
-  const witnesses = state.waiting.filter((waiting) => waiting.has(number));
+  bufferOrder(context, sender, message);
+  const witnesses = state.buffered.filter((buffer) => buffer.has(number));
   const isOnlyCommander = sender === commander && witnesses.length === 1;
-  const isWitnessed = !isOnlyCommander && witnesses.length >= rules.witnessesNeeded(state.place);
+  const isWitnessed = !isOnlyCommander && witnesses.length >= rules.witnessesNeeded(state.general);
   if (!isWitnessed) {
     if (sender !== commander) return;
-    if (!takeShare(context, number, path)) return;
+    if (!takeQuota(context, number, path)) return;
   }
   const instance = beginInstance(context, number);
-  for (const waiting of witnesses) {
-    for (const one of waiting.get(number) ?? []) hearOrder(context, instance, one);
-    waiting.delete(number);
+  for (const buffer of witnesses) {
+    for (const buffered of buffer.get(number) ?? []) receiveOrder(context, instance, buffered);
+    buffer.delete(number);
   }
 }
 
 /** Buffers the first message on each path. To bound memory, it keeps only the sender's highest instances (K11). */
-function keepWaiting({ state, rules }: Context, sender: number, message: OrderMessage): void {
-  const waiting = state.waiting[sender] as Waiting;
-  const before = waiting.get(message.instance) ?? [];
-  if (before.some(({ path }) => path.join() === message.path.join())) return;
-  waiting.set(message.instance, [...before, message]);
-  if (waiting.size > rules.instancesKept(state.place.n)) {
-    waiting.delete(Math.min(...waiting.keys()));
+function bufferOrder({ state, rules }: Context, sender: number, message: OrderMessage): void {
+  const buffer = state.buffered[sender] as BufferedOrders;
+  const earlier = buffer.get(message.instance) ?? [];
+  if (earlier.some(({ path }) => path.join() === message.path.join())) return;
+  buffer.set(message.instance, [...earlier, message]);
+  if (buffer.size > rules.instancesKept(state.general.n)) {
+    buffer.delete(Math.min(...buffer.keys()));
   }
 }
 
 /** Whether a later order has overtaken this one, so that a loyal general cannot have sent it (BG9). Notes it if so. */
 function isTooOld(context: Context, number: number, path: Path): boolean {
-  if (!isOvertaken(number, path, context.state.instances)) return false;
+  if (!isSuperseded(number, path, context.state.instances)) return false;
   note(context, { note: 'notBegun', instance: number, reason: 'old' });
   return true;
 }
 
 /** Counts the instance against the quota of `path`. Returns `false` if that quota is used up (BG9). */
-function takeShare(context: Context, number: number, path: Path): boolean {
+function takeQuota(context: Context, number: number, path: Path): boolean {
   const { state, rules } = context;
   const decided = newestDecided(state.instances);
   const open = state.instances.filter(
-    (one) => isOpen(one, decided) && state.begunOn.get(one.number) === path,
+    (instance) => isOpen(instance, decided) && state.quotaPaths.get(instance.number) === path,
   );
   if (open.length >= rules.shareOf(path)) {
     note(context, { note: 'notBegun', instance: number, reason: 'many' });
     return false;
   }
-  state.begunOn.set(number, path);
+  state.quotaPaths.set(number, path);
   return true;
 }
 
@@ -136,11 +137,11 @@ function beginInstance({ state }: Context, number: number): Instance {
 }
 
 /** Deletes the lowest instance if the general keeps too many. The quotas ensure that it has ended (BG9, BG10). */
-function forgetLowest({ state, rules, effects }: Context): void {
-  if (state.instances.length <= rules.instancesKept(state.place.n)) return;
+function pruneOldest({ state, rules, effects }: Context): void {
+  if (state.instances.length <= rules.instancesKept(state.general.n)) return;
   const { number, timer } = state.instances.shift() as Instance;
   if (timer !== null) effects.push({ type: 'cancelTimer', timer });
-  state.begunOn.delete(number);
-  state.forgotten = number;
-  effects.push({ type: 'persist', writes: forgetWrites(number) });
+  state.quotaPaths.delete(number);
+  state.prunedUpTo = number;
+  effects.push({ type: 'persist', writes: pruneWrites(number) });
 }

@@ -46,18 +46,19 @@ export const detailOf = (summary: ReplicaSummary | null) =>
 export function summarize(state: Readonly<CoinState>): ReplicaSummary {
   const { agreements, open, stopped, roundsEnded } = state;
   const agreement = agreements.get(open.instance);
-  const shown = agreement && roundIn(agreement) > 0 ? agreement : agreements.get(open.instance - 1);
+  const latest =
+    agreement && roundIn(agreement) > 0 ? agreement : agreements.get(open.instance - 1);
   const rounds: RoundSummary[] = [];
-  const last = shown ? roundIn(shown) : 0;
+  const last = latest ? roundIn(latest) : 0;
   for (let number = Math.max(1, last - roundsShown + 1); number <= last; number++) {
-    const round = shown?.rounds.get(number);
+    const round = latest?.rounds.get(number);
     if (round) rounds.push(summarizeRound(number, round, state.voters.length));
   }
   const progress = progressOf(state, agreement);
   return {
     ...summarizeSeries(state, withheldShare(state) ? { ...progress, wantsToss: true } : progress),
     ...(stopped !== null && { role: 'stopped', assumptionBroken: stopped }),
-    detail: { instance: shown?.instance ?? 0, rounds, roundsEnded } satisfies CoinDetail,
+    detail: { instance: latest?.instance ?? 0, rounds, roundsEnded } satisfies CoinDetail,
   };
 }
 

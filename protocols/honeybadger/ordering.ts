@@ -111,9 +111,9 @@ function agreeOnSubset(badger: Badger, slot: Slot): void {
 
 /** Sends its decryption shares to all, once the subset is fixed and delivered (Figure 1, step 3; HBR7). */
 function releaseShares(badger: Badger, slot: Slot): void {
-  const due = badger.rules.decryptableBatches(slot).filter(({ isShareSent }) => !isShareSent);
-  for (const proposal of due) proposal.isShareSent = true;
-  sendShares(badger, due, badger.state.setting.voters);
+  const toSend = badger.rules.decryptableBatches(slot).filter(({ isShareSent }) => !isShareSent);
+  for (const proposal of toSend) proposal.isShareSent = true;
+  sendShares(badger, toSend, badger.state.setting.voters);
 }
 
 function noteSubset(badger: Badger, { n, proposals }: Slot, subset: readonly Proposal[]): void {
@@ -230,8 +230,8 @@ function forwardOmitted(badger: Badger, slot: Slot): void {
   for (const key of waiting.map(requestKey))
     counts.set(key, (state.omissionCounts.get(key) ?? 0) + 1);
   state.omissionCounts = counts;
-  const due = waiting.filter((request) => counts.get(requestKey(request)) === 2);
-  forwardTo(badger, othersThan(state), due);
+  const toSend = waiting.filter((request) => counts.get(requestKey(request)) === 2);
+  forwardTo(badger, othersThan(state), toSend);
 }
 
 /** Removes duplicates and requests that earlier slots executed. All replicas have the same client table (HBR8). */

@@ -97,7 +97,7 @@ function largestCount(votes: ReadonlyMap<ReplicaId, string>): number {
 function summarizeProposal(proposal: Proposal): ProposalSummary {
   const { echoed, delivered, agreement, decrypted } = proposal;
   const batch = delivered ?? echoed;
-  const readable = batch && !isEncrypted(batch.payload) ? batch.payload : decrypted;
+  const plaintext = batch && !isEncrypted(batch.payload) ? batch.payload : decrypted;
   const [first] = agreement.said;
   return {
     digest: shortDigest(batch?.digest ?? ''),
@@ -110,7 +110,7 @@ function summarizeProposal(proposal: Proposal): ProposalSummary {
     output: agreement.decided?.value ?? null,
     shares: [...proposal.shares.values()].filter((share) => share !== null).length,
     isSealed: batch !== null && isEncrypted(batch.payload),
-    batch: readable === null || readable === 'asked' ? null : summarizeBatch(readable),
+    batch: plaintext === null || plaintext === 'asked' ? null : summarizeBatch(plaintext),
   };
 }
 

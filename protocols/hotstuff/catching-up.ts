@@ -34,7 +34,7 @@ import { installWrites } from './durable.ts';
 import type {
   HotStuffMessage,
   FetchState,
-  StatePieces,
+  ChunkDigests,
   StateData,
   Certificate,
   Block,
@@ -120,7 +120,7 @@ export function onFetchState(
   state.offered ??= offer;
   const { snapshot } = offer;
   if (pieces.length === 0 && mayAnswer(hotStuff, from, `pieces ${height}`)) {
-    const list: StatePieces = { type: 'STATE', height, pieces: snapshot.pieceDigests };
+    const list: ChunkDigests = { type: 'STATE', height, pieces: snapshot.pieceDigests };
     sendAnswer(hotStuff, from, list);
   }
   const messageOf = (piece: number, data: string): StateData => {
@@ -133,10 +133,10 @@ export function onFetchState(
  * Fetches the state that `from` has offered, if this list of its chunks has the digest that a quorum vouched for. Our
  * addition (C15).
  */
-export function onStatePieces(
+export function onChunkDigests(
   hotStuff: HotStuff,
   from: ReplicaId,
-  { height, pieces: pieceDigests }: StatePieces,
+  { height, pieces: pieceDigests }: ChunkDigests,
 ): void {
   const { state, rules } = hotStuff;
   const { fetching, committed, stable } = state;

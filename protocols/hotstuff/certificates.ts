@@ -183,15 +183,15 @@ export function decisionOf(
   { digest }: SlotDigest,
 ): readonly Votes[] {
   const decision: Votes[] = [];
-  let level = certificates.filter((votes) => voteOf(votes)?.block === digest);
-  const executed = level[0] && voteOf(level[0])?.view;
+  let frontier = certificates.filter((votes) => voteOf(votes)?.block === digest);
+  const executed = frontier[0] && voteOf(frontier[0])?.view;
   if (executed === undefined) return [];
-  while (level.length > 0) {
-    decision.push(...level);
-    const bodies = level.flatMap((votes) => voteOf(votes) ?? []);
+  while (frontier.length > 0) {
+    decision.push(...frontier);
+    const bodies = frontier.flatMap((votes) => voteOf(votes) ?? []);
     if (bodies.some((vote) => (chain.committedView(vote) ?? 0) >= executed)) break;
     const views = new Set(bodies.map(({ view }) => view));
-    level = certificates.filter((votes) => {
+    frontier = certificates.filter((votes) => {
       return views.has(voteOf(votes)?.justifyView ?? 0) && !decision.includes(votes);
     });
   }

@@ -38,14 +38,12 @@ import { shortDigest as short } from '#protocols/shared/kit/encoding/digest.ts';
 // `../shared/byzantine/README.md`. Silence, slowness, order and unsigned messages never convict. A vote and a timeout of one
 // view are honest in one order only, but nobody can prove the order.
 
-type SignedStatement = Signed<HotStuffStatement>;
+type Statement = Signed<HotStuffStatement>;
 type Offence = EvidenceKind<HotStuffStatement>;
 type Body<K extends HotStuffStatement['kind']> = Extract<HotStuffStatement, { kind: K }>;
 
 /** The bodies of two statements of one signer, in the order of their views. */
-function pairByView(
-  parts: readonly SignedStatement[],
-): [HotStuffStatement, HotStuffStatement] | null {
+function pairByView(parts: readonly Statement[]): [HotStuffStatement, HotStuffStatement] | null {
   const [a, b] = twoByOneSigner(parts) ?? [];
   if (!a || !b) return null;
   return a.view <= b.view ? [a, b] : [b, a];
@@ -53,7 +51,7 @@ function pairByView(
 
 /** The bodies of two different statements of one kind and one view. */
 function pairInOneView<K extends HotStuffStatement['kind']>(
-  parts: readonly SignedStatement[],
+  parts: readonly Statement[],
   kind: K,
 ): [Body<K>, Body<K>] | null {
   const [first, second] = pairByView(parts) ?? [];
@@ -123,7 +121,7 @@ function isAgainstLock(first: Vote, second: Vote): boolean {
  * of every block it voted for, and every certificate it named. It signs one timeout per view, and none for a view that
  * it knows has ended. In basic HotStuff, a prepare certificate ends no view.
  */
-function lyingTimeout({ length }: CommitRule): Offence {
+function falseTimeout({ length }: CommitRule): Offence {
   return {
     id: 'E11',
     title: 'a timeout that hides what its signer knew',
@@ -225,7 +223,7 @@ export function accountabilityOf(chain: CommitRule): Accountability<HotStuffStat
     doubleProposal,
     doubleVote,
     ...(chain.length === 2 ? [] : [lockViolation(chain)]),
-    lyingTimeout(chain),
+    falseTimeout(chain),
     unjustifiedProposal,
     proposalByNonLeader,
   ];

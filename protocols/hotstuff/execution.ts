@@ -20,13 +20,13 @@ import { applyRequest } from '#protocols/shared/kit/requests/signed-requests.ts'
 // A block's digest covers all its ancestors, so two replicas can compare their histories by one digest (C1).
 
 /** At most this many blocks are reported: the newest. */
-const reportedMax = 1_024;
+const blocksReportedMax = 1_024;
 
 /** Executed blocks above height `n`, ascending. */
 export function executedAbove({ committed }: Readonly<HotStuffState>, n: number): ExecutedSlot[] {
   const slots: ExecutedSlot[] = [];
   for (let node: Node | null = committed; node && node.height > n; node = node.parent) {
-    if (slots.length >= reportedMax) break;
+    if (slots.length >= blocksReportedMax) break;
     const { height, digest, block } = node;
     slots.push({ n: height, digest: block && digest, history: digest });
   }

@@ -167,7 +167,7 @@ export interface FetchState {
 }
 
 /** The digests of all chunks of a state. Their hash is the checkpoint's digest. */
-export interface StatePieces {
+export interface ChunkDigests {
   readonly type: 'STATE';
   readonly height: number;
   readonly pieces: readonly string[];
@@ -180,7 +180,7 @@ export interface StateData {
   readonly data: string;
 }
 
-type TransferMessage = FetchState | StatePieces | StateData;
+type TransferMessage = FetchState | ChunkDigests | StateData;
 
 /** Heights of checkpoints start at 1, because the genesis block needs none. */
 const heightSchema = v.pipe(integerSchema, v.minValue(1));

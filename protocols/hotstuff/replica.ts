@@ -26,7 +26,7 @@ import {
   onProbe,
   onStable,
   onStateData,
-  onStatePieces,
+  onChunkDigests,
   restoreState,
   updateFetch,
 } from './catching-up.ts';
@@ -173,7 +173,7 @@ function onReceive(hotStuff: HotStuff, { from, message }: ReceiveEvent): void {
     case 'FETCH-STATE':
       return onFetchState(hotStuff, from, message);
     case 'STATE':
-      return onStatePieces(hotStuff, from, message);
+      return onChunkDigests(hotStuff, from, message);
     case 'DATA':
       return onStateData(hotStuff, from, message);
   }

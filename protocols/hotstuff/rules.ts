@@ -145,10 +145,7 @@ export function replacesVote({ body }: Signed<Vote>, existing: Signed<Vote> | un
   return body.view === existing.body.view && isLaterPhase(body.phase, existing.body.phase);
 }
 
-/**
- * Whether the vote can still help to make a new certificate (C27). In the chained variants, votes of earlier views can
- * too.
- */
+/** Whether the vote can still complete a new certificate. In a chain, votes of earlier views can too (C27). */
 export function mayCountVote(vote: Signed<Vote>, state: HotStuffState): boolean {
   const { signer } = vote;
   const { phase, view } = vote.body;

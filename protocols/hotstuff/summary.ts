@@ -379,7 +379,7 @@ export function messagesPer(occasion: CountedEvent, n: number): MessageCounts<Ho
 // Sorts the messages of a running HotStuff by their purpose. A block costs one proposal to each replica, and one vote
 // by each replica and phase. Repeated messages and views that fail are counted apart.
 
-/** No message concerns a view this far below the newest. */
+/** How many views the classifier remembers to recognise retransmissions. Older views get no more messages. */
 const rememberedViews = 256;
 
 class MessageClassifier implements CountSorter<HotStuffMessage> {

@@ -90,7 +90,7 @@ const events = {
     { rule: 'P24' },
   ),
   complaintWithdrawn: event('plain', {}, '{who} withdraws the complaint', { rule: 'P26' }),
-  /** `primary`: of the view that the replica asks for; `late`: of the view that it leaves. */
+  /** `primary` leads the view that the replica asks for, and `late` the view that it leaves. */
   viewChangeStarted: event(
     'election',
     {
@@ -152,7 +152,7 @@ const events = {
     '{who} begins view {view} as its primary: a quorum asks for it[. It re-proposes {slots} that may be committed]',
     { rule: 'P17', leads: 'view' },
   ),
-  /** `leads` is set on the new primary. It gets no sentence, because `newViewSaid` has reported the view. */
+  /** `leads` is set on the new primary. Screens then show no text, because `newViewSaid` has reported the view. */
   viewEntered: event(
     'plain',
     { view: number, primary: replica, leads: flag(null, '') },

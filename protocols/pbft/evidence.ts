@@ -136,14 +136,14 @@ function hasKind<K extends PbftStatement['kind']>(
 // The kinds of evidence against a replica of PBFT. Each comment says why no honest replica can produce it. E numbers
 // are those of `../shared/byzantine/README.md`. Silence, slowness, reordering and unsigned messages convict nobody.
 
-type SignedStatement = Signed<PbftStatement>;
+type Statement = Signed<PbftStatement>;
 type Offence = EvidenceKind<PbftStatement>;
 type StatementKind = PbftStatement['kind'];
 type DigestStatement = Extract<PbftStatement, { digest: string }>;
 
 /** The bodies of two statements of the same signer and of this kind. */
 function pairOfKind<K extends StatementKind>(
-  parts: readonly SignedStatement[],
+  parts: readonly Statement[],
   kind: K,
 ): [Extract<PbftStatement, { kind: K }>, Extract<PbftStatement, { kind: K }>] | null {
   const [first, second] = twoByOneSigner(parts) ?? [];
@@ -161,7 +161,7 @@ const doubleProposal: Offence = {
   title: 'two proposals for one slot',
   convicts(parts, verification) {
     const [first, second] = pairOfKind(parts, 'PRE-PREPARE') ?? [];
-    if (!first || !second || !contradict(first, second)) return null;
+    if (!first || !second || !areConflicting(first, second)) return null;
     if (parts[0]?.signer !== primaryOf(first.view, verification)) return null;
     return `proposed ${digestsOf(first, second)} for slot ${first.n} in view ${first.view}`;
   },
@@ -177,7 +177,7 @@ export const doubleVote: Offence = {
   convicts(parts, verification) {
     const [a, b] = twoByOneSigner(parts) ?? [];
     if (!a || !b) return null;
-    if (!isSlotStatement(a) || !isSlotStatement(b) || !contradict(a, b)) return null;
+    if (!isSlotStatement(a) || !isSlotStatement(b) || !areConflicting(a, b)) return null;
     const proposals = [a, b].filter(({ kind }) => kind === 'PRE-PREPARE').length;
     if (proposals === 2) return null;
     if (proposals === 1 && parts[0]?.signer !== primaryOf(a.view, verification)) return null;
@@ -248,12 +248,12 @@ function isSlotStatement(body: PbftStatement): body is SlotStatement {
 }
 
 /** Whether two statements name different digests for the same view and slot. */
-function contradict(first: SlotStatement, second: SlotStatement): boolean {
+function areConflicting(first: SlotStatement, second: SlotStatement): boolean {
   return first.view === second.view && first.n === second.n && first.digest !== second.digest;
 }
 
 function bodyOf<K extends StatementKind>(
-  parts: readonly SignedStatement[],
+  parts: readonly Statement[],
   kind: K,
 ): Extract<PbftStatement, { kind: K }> | null {
   const match = parts.find(({ body }) => body.kind === kind);

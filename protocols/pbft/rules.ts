@@ -75,8 +75,8 @@ export function reasonToRefusePrePrepare(
   const accepted = state.slots.get(n)?.prePrepare;
   if (accepted && accepted.body.digest !== digest) return 'second-digest';
   // The primary's own batch is already in the slot, so it need not be hashed again.
-  const isHeld = state.slots.get(n)?.batches.get(digest) === batch;
-  return isHeld || digestOf(batch) === digest ? null : 'wrong-digest';
+  const isHashed = state.slots.get(n)?.batches.get(digest) === batch;
+  return isHashed || digestOf(batch) === digest ? null : 'wrong-digest';
 }
 
 /** Only backups send prepares (§4.2; P6). The primary's vote is its pre-prepare. */
@@ -295,7 +295,7 @@ export function newViewQuorum(
   return matching.slice(0, quorum);
 }
 
-/** What a NEW-VIEW proposes again: the slots above the highest stable checkpoint of V (P17). */
+/** What a NEW-VIEW proposes again: the slots above the highest stable checkpoint in its view changes (P17). */
 export interface NewViewPlan {
   /** The highest stable checkpoint in the view changes (min-s), with its proof; `null` if there is none. */
   readonly minStable: CheckpointProof | null;

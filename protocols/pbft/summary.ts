@@ -239,7 +239,7 @@ export function messagesPer(occasion: CountedEvent, n: number): MessageCounts<Pb
 // Sorts the messages of a running PBFT by purpose. A slot needs one PRE-PREPARE, PREPARE and COMMIT from each sender to
 // each receiver. Messages repeated for it, in a later view or after a loss, are counted separately.
 
-/** No more messages are sent for slots this far below the newest. */
+/** How many slots the classifier remembers to recognise retransmissions. Older slots get no more messages. */
 const rememberedSlots = 2 * limits.slotsInWindowMax;
 
 class MessageClassifier implements CountSorter<PbftMessage> {

@@ -194,7 +194,7 @@ function sendNewViewIfReady(pbft: Pbft): void {
   sendToAll(pbft, { type: 'NEW-VIEW', statement: toBeSigned(self, body) });
 }
 
-/** ⟨NEW-VIEW, v, V, O⟩: O follows from V. */
+/** Builds ⟨NEW-VIEW, v, V, O⟩: computes the pre-prepares O from the view changes V. */
 export function newViewOf(
   { state, rules }: Pbft,
   view: number,

@@ -30,7 +30,7 @@ import {
 import { isCertificate, isProven, matches, proposerOf } from './rules.ts';
 import { detailOf, type HeightSummary } from './summary.ts';
 
-type SignedStatement = Signed<TendermintStatement>;
+type Statement = Signed<TendermintStatement>;
 type Offence = EvidenceKind<TendermintStatement>;
 
 // The kinds of evidence. Each comment says why no honest replica can produce it. Silence, nil votes and late votes
@@ -46,9 +46,7 @@ function valueLabel(body: RoundStatement): string {
 }
 
 /** The bodies of two statements of one signer, kind, height and round that differ in their value or in vr. */
-function equivocationIn(
-  parts: readonly SignedStatement[],
-): [RoundStatement, RoundStatement] | null {
+function equivocationIn(parts: readonly Statement[]): [RoundStatement, RoundStatement] | null {
   const [a, b] = twoByOneSigner(parts) ?? [];
   if (!a || !b) return null;
   if (a.kind === 'CHECKPOINT' || b.kind !== a.kind) return null;
@@ -139,7 +137,7 @@ const kinds = [
   falseProof,
 ];
 
-const statementsIn = (part: SignedStatement): SignedStatement[] =>
+const statementsIn = (part: Statement): Statement[] =>
   part.body.kind === 'PROPOSAL' ? [...part.body.proof, part] : [part];
 
 /** Only a prevote after round 0 can prove amnesia. Such prevotes are rare, so the equivocation check lists them apart. */
@@ -193,7 +191,7 @@ function whoLied(
     DecisionCertificate<TendermintStatement>,
     DecisionCertificate<TendermintStatement>,
   ],
-  transcript: Iterable<SignedStatement>,
+  transcript: Iterable<Statement>,
   verification: VerificationContext,
 ): ForkVerdict<TendermintStatement> {
   const roundOf = (votes: DecisionCertificate<TendermintStatement>): number =>
@@ -218,8 +216,8 @@ function whoLied(
   const bySigner = new Map<string, Evidence<TendermintStatement>>();
   const compare = (
     kind: Offence,
-    votes: readonly SignedStatement[],
-    others: readonly SignedStatement[],
+    votes: readonly Statement[],
+    others: readonly Statement[],
   ): void => {
     for (const a of votes) {
       for (const b of others) {
@@ -257,7 +255,7 @@ function whoLied(
 function proofAmong(
   prevotes: readonly Signed<Prevote>[],
   verification: VerificationContext,
-): SignedStatement[] {
+): Statement[] {
   for (const { body } of prevotes) {
     const matching = prevotes.filter((other) => matches(other.body, body));
     const proof = [...new Map(matching.map((vote) => [vote.signer, vote])).values()];

@@ -13,10 +13,10 @@ import type { CoinState } from '../state.ts';
 import { aloneWithTea } from './schedules.ts';
 
 type CoinBug = Bug<CoinMessage, CoinState, CoinNote>;
-type Description = Pick<CoinBug, 'name' | 'title' | 'seenIn'> & Partial<CoinBug>;
+type BugDescription = Pick<CoinBug, 'name' | 'title' | 'seenIn'> & Partial<CoinBug>;
 type StepWrapper = (replica: CoinReplica) => CoinReplica['step'];
 
-function bug(description: Description, change: Partial<Rules> | StepWrapper): CoinBug {
+function bug(description: BugDescription, change: Partial<Rules> | StepWrapper): CoinBug {
   const create: CoinBug['create'] = (context) => {
     if (typeof change !== 'function') return createReplica(context, { ...honest, ...change });
     const replica = createReplica(context);

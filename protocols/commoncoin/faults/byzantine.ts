@@ -129,7 +129,7 @@ const peekAtCoin: LieKind = {
       { kind: 'AUX', instance, round, value },
       { kind: 'CONF', instance, round, values },
     ];
-    const react = (statement: Signed<AgreementStatement>): CoinEffect[] => {
+    const reactTo = (statement: Signed<AgreementStatement>): CoinEffect[] => {
       const { instance, round, kind } = statement.body;
       const name = { kind: 'COIN', instance, round } as const;
       const known = rounds.get(`${instance} ${round}`);
@@ -159,7 +159,7 @@ const peekAtCoin: LieKind = {
       }
       if (event.type !== 'receive' || event.message.type === 'AGAIN') return effects;
       if (event.message.type === 'DECIDED') return effects;
-      return [...effects, ...react(event.message.statement)];
+      return [...effects, ...reactTo(event.message.statement)];
     };
   },
 };

@@ -41,7 +41,7 @@ export const coinHarness = harnessOf<CoinMessage, CoinState, CoinNote>(commonCoi
     [coinLie.bothValues, coinLie.falseShare, coinLie.falseDecision],
   ],
   liarsTolerated: faultsTolerated,
-  // Two coins must fall right: one makes the estimates equal, one decides. In 36 rounds, that fails with a chance of
+  // It takes two lucky coins: one makes the estimates equal, one decides. In 36 rounds, that fails with a chance of
   // 37 / 2^36. With fixed coins, every third round has such a chance, and the second coin is certain.
   phasesMax: (_, enabled) => (enabled?.includes('fixed-coins') ? 3 * 30 + 3 : 36),
   convergence: 'none',

@@ -112,9 +112,9 @@ export class CoinInvariants implements Checker<CoinMessage, CoinState, CoinNote>
 
   #recordOf({ instance, round }: RoundId): RoundRecord {
     const key = `${instance} ${round}`;
-    const seen = this.#rounds.get(key) ?? { soleValue: null, coin: null };
-    this.#rounds.set(key, seen);
-    return seen;
+    const observed = this.#rounds.get(key) ?? { soleValue: null, coin: null };
+    this.#rounds.set(key, observed);
+    return observed;
   }
 
   /** In one round, all honest replicas that have only one value have the same one (CCI4). */

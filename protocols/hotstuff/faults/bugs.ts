@@ -78,8 +78,8 @@ function withProofChecks(
       if (!isCertificate(justify, state.setting)) return 'no-certificate';
       if (justify.view === view - 1) return null;
       const { tc } = viewProof;
-      const ended = tc && viewEndedBy(tc, justify, state.setting);
-      return ended === view - 1 ? null : 'unproven-view';
+      const endedView = tc && viewEndedBy(tc, justify, state.setting);
+      return endedView === view - 1 ? null : 'unproven-view';
     },
   };
 }

@@ -194,7 +194,8 @@ const staleCertificate = blockLie(
     change: (block, { state, voters }) => {
       const turn = Math.floor(block.view / voters.length);
       let parent = state.nodes.get(block.justify.block);
-      for (let back = turn % 4; back > 0 && parent?.parent?.block; back--) parent = parent.parent;
+      for (let depth = turn % 4; depth > 0 && parent?.parent?.block; depth--)
+        parent = parent.parent;
       if (!parent?.block) return block;
       return { ...block, justify: parent.block.justify, height: parent.height };
     },
@@ -340,7 +341,7 @@ const invalidShare =
 /** The liar sends a TIMEOUT once in this many steps. */
 const spamInterval = 4;
 /** Blocks and views that a liar remembers, so that two liars do not answer each other for ever. */
-const rememberedMax = 1_024;
+const knownKeysMax = 1_024;
 
 const sendTo = send<HotStuffMessage, HotStuffNote>;
 
@@ -349,7 +350,7 @@ function newKeyFilter(): (key: string) => boolean {
   const known = new Set<string>();
   return (key) => {
     if (known.has(key)) return false;
-    if (known.size >= rememberedMax) known.clear();
+    if (known.size >= knownKeysMax) known.clear();
     known.add(key);
     return true;
   };

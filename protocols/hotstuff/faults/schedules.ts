@@ -9,7 +9,7 @@ import { hotStuffLie } from './lie-ids.ts';
 
 const fourNodes: ScriptWorld = { ...quietWorld, nodes: 4, clients: 4 };
 
-const puts = (at: number, client: number, count: number): ScriptStep[] =>
+const putSteps = (at: number, client: number, count: number): ScriptStep[] =>
   Array.from({ length: count }, (_, i) => ({
     type: 'request',
     at: at + 200 * i,
@@ -31,7 +31,7 @@ export const fakeCertificates = (bug: string): Script => ({
   protocol: 'hotstuff',
   bug,
   world: fourNodes,
-  steps: [startLie(0, 0, hotStuffLie.fakeCertificates), ...puts(10, 1, 20)],
+  steps: [startLie(0, 0, hotStuffLie.fakeCertificates), ...putSteps(10, 1, 20)],
   until: 5_000,
 });
 
@@ -43,7 +43,7 @@ export const staleLeader = (bug: string): Script => ({
   world: fourNodes,
   steps: [
     { type: 'filter', at: 0, from: 3, to: null, message: 'PROPOSAL' },
-    ...puts(10, 1, 60),
+    ...putSteps(10, 1, 60),
     startLie(4_000, 0, hotStuffLie.staleCertificate),
   ].sort((a, b) => a.at - b.at) as ScriptStep[],
   until: 14_000,
@@ -57,7 +57,7 @@ export const deadNextLeader: Script = {
   world: fourNodes,
   steps: [
     { type: 'crash', at: 0, machine: 3, write: 'lost' },
-    ...puts(10, 1, 2),
+    ...putSteps(10, 1, 2),
     { type: 'heal', at: 1_000, core: [0, 1, 2] },
   ],
   until: 1_000,
@@ -71,7 +71,7 @@ export const longRun = (bug: string): Script => ({
   protocol: 'hotstuff',
   bug,
   world: frequentCheckpoints,
-  steps: puts(10, 1, 20),
+  steps: putSteps(10, 1, 20),
   until: 6_000,
 });
 
@@ -81,7 +81,7 @@ export const falseStates = (bug: string): Script => ({
   protocol: 'hotstuff',
   bug,
   world: frequentCheckpoints,
-  steps: [startLie(0, 0, hotStuffLie.falseState), ...puts(10, 1, 20)],
+  steps: [startLie(0, 0, hotStuffLie.falseState), ...putSteps(10, 1, 20)],
   until: 6_000,
 });
 
@@ -96,9 +96,9 @@ export const corruptChunks = (bug: string): Script => ({
     { type: 'filter', at: 0, from: 0, to: 3, message: 'STABLE' },
     { type: 'filter', at: 0, from: 1, to: 3, message: 'STABLE' },
     { type: 'cut', at: 5, from: [3], to: [0, 1, 2], bothWays: true },
-    ...puts(10, 1, 40),
+    ...putSteps(10, 1, 40),
     { type: 'mend', at: 12_000, from: [0, 1, 2, 3], to: [0, 1, 2, 3] },
-    ...puts(12_010, 1, 5),
+    ...putSteps(12_010, 1, 5),
   ],
   until: 20_000,
 });

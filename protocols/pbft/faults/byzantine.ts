@@ -554,8 +554,8 @@ const falseNewView = newViewLie(
       const last = prePrepares.at(-1)?.body;
       const n = last?.n ?? 1;
       const digest = last?.digest === nullDigest || !last ? 'ab'.repeat(32) : nullDigest;
-      const wrong = toBeSigned(self, { kind: 'PRE-PREPARE', view: body.view, n, digest } as const);
-      return { ...body, prePrepares: [...prePrepares.slice(0, -1), wrong] };
+      const forged = toBeSigned(self, { kind: 'PRE-PREPARE', view: body.view, n, digest } as const);
+      return { ...body, prePrepares: [...prePrepares.slice(0, -1), forged] };
     },
   },
 );

@@ -197,7 +197,7 @@ class LocalInvariants {
   /** The requests for which the replica has sent a final reply. */
   readonly #executedRequests = new Set<string>();
 
-  /** Called after a step. Appends to `violations`. */
+  /** Checks one replica after a step, and appends to `violations`. */
   check(state: Readonly<PbftState>, effects: readonly PbftEffect[], violations: Violation[]): void {
     this.#checkMonotone(state, violations);
     this.#checkBounds(state, violations);
@@ -445,14 +445,14 @@ function unsigned(body: PbftStatement): unknown {
   return { ...body, prePrepares: body.prePrepares.map((prePrepare) => prePrepare.body) };
 }
 
-/** Cached, since a view change is large and sent to many. */
-const texts = new WeakMap<PbftStatement, string>();
+/** Caches the canonical text of statements, since a view change is large and sent to many. */
+const textCache = new WeakMap<PbftStatement, string>();
 
 function textOf(body: PbftStatement): string {
   // For a given view and slot, the digest identifies the statement.
   if ('digest' in body) return body.digest;
-  const text = texts.get(body) ?? canonical(unsigned(body) as unknown as Json);
-  texts.set(body, text);
+  const text = textCache.get(body) ?? canonical(unsigned(body) as unknown as Json);
+  textCache.set(body, text);
   return text;
 }
 
@@ -483,14 +483,14 @@ function checkSizes(
     const { body, signer } = effect.message.statement;
     if (signer !== self || !('viewChanges' in body || 'prepared' in body)) continue;
     const problem =
-      body.kind === 'NEW-VIEW' ? newViewExcess(body, setting) : viewChangeExcess(body, setting);
+      body.kind === 'NEW-VIEW' ? newViewOversize(body, setting) : viewChangeOversize(body, setting);
     if (problem !== null)
       violations.push({ id: 'PI6', text: `${self} says ${body.kind} ${problem}` });
   }
 }
 
 /** At most one certificate for each slot of the window, with no more prepares than needed (P15, P16). */
-function viewChangeExcess(
+function viewChangeOversize(
   { stable, checkpoints, prepared }: ViewChange,
   setting: Setting,
 ): string | null {
@@ -506,7 +506,7 @@ function viewChangeExcess(
     : `with ${mostPrepares} prepares where fewer prove it`;
 }
 
-function newViewExcess({ viewChanges, prePrepares }: NewView, setting: Setting): string | null {
+function newViewOversize({ viewChanges, prePrepares }: NewView, setting: Setting): string | null {
   if (viewChanges.length > quorumOf(setting)) return `with ${viewChanges.length} view changes`;
   return prePrepares.length > setting.window ? `with ${prePrepares.length} pre-prepares` : null;
 }

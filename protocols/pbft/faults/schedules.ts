@@ -11,7 +11,7 @@ import { pbftLie } from './lie-ids.ts';
 
 const fourNodes: ScriptWorld = { ...quietWorld, nodes: 4, clients: 4 };
 
-const puts = (at: number, client: number, count = 1): ScriptStep[] =>
+const putSteps = (at: number, client: number, count = 1): ScriptStep[] =>
   Array.from({ length: count }, (_, i) => ({
     type: 'request',
     at: at + 20 * i,
@@ -42,10 +42,10 @@ export const preparedTwoViewsAgo: Script = {
   bug: 'forgets-prepared',
   world: fourNodes,
   steps: [
-    ...puts(10, 1),
+    ...putSteps(10, 1),
     isolate(0, 200),
     { type: 'filter', at: 200, from: null, to: null, message: 'PREPARE' },
-    ...puts(210, 1),
+    ...putSteps(210, 1),
   ],
   until: 8_000,
 };
@@ -86,7 +86,12 @@ export const falseNewView: Script = {
   protocol: 'pbft',
   bug: 'new-view-not-recomputed',
   world: fourNodes,
-  steps: [startLie(1, pbftLie.falseNewView), ...puts(10, 1), isolate(0, 200), ...puts(210, 2)],
+  steps: [
+    startLie(1, pbftLie.falseNewView),
+    ...putSteps(10, 1),
+    isolate(0, 200),
+    ...putSteps(210, 2),
+  ],
   until: 4_000,
 };
 
@@ -98,16 +103,16 @@ export const falseCheckpoint: Script = {
   world: { ...fourNodes, snapshots: { every: 2, kept: 0 } },
   steps: [
     startLie(2, pbftLie.unprovenCheckpoint),
-    ...puts(10, 1, 6),
+    ...putSteps(10, 1, 6),
     isolate(0, 400),
-    ...puts(410, 1),
+    ...putSteps(410, 1),
     { type: 'heal', at: 4_000, core: [0, 1, 2, 3] },
   ],
   until: 4_000,
 };
 
 /** With seven replicas, timers that are never reset are 64 times as long after so many views. */
-const goodViews = 22;
+const viewCount = 22;
 
 /** The tick at which the primary of `view` is cut off. It allows for a timeout that doubles with every third view. */
 const cutTickOf = (view: number): number =>
@@ -120,22 +125,22 @@ export const manyGoodViews: Script = {
   bug: 'patience-never-reset',
   world: { ...quietWorld, nodes: 7, clients: 7 },
   steps: [
-    ...Array.from({ length: goodViews }, (_, view): ScriptStep[] => {
+    ...Array.from({ length: viewCount }, (_, view): ScriptStep[] => {
       const primary = view % 7;
       const at = cutTickOf(view);
       const others = Array.from({ length: 7 }, (__, i) => i).filter((i) => i !== primary);
       return [
         { type: 'cut', at, from: [primary], to: others, bothWays: true },
-        ...puts(at + 10, (view + 1) % 7),
+        ...putSteps(at + 10, (view + 1) % 7),
         { type: 'mend', at: cutTickOf(view + 1) - 500, from: [primary], to: others },
       ];
     }).flat(),
-    { type: 'crash', at: cutTickOf(goodViews), machine: 1, write: 'lost' },
-    { type: 'crash', at: cutTickOf(goodViews), machine: 2, write: 'lost' },
-    ...puts(cutTickOf(goodViews) + 10, 3),
-    { type: 'heal', at: cutTickOf(goodViews) + 100, core: [0, 3, 4, 5, 6] },
+    { type: 'crash', at: cutTickOf(viewCount), machine: 1, write: 'lost' },
+    { type: 'crash', at: cutTickOf(viewCount), machine: 2, write: 'lost' },
+    ...putSteps(cutTickOf(viewCount) + 10, 3),
+    { type: 'heal', at: cutTickOf(viewCount) + 100, core: [0, 3, 4, 5, 6] },
   ],
-  until: cutTickOf(goodViews) + 100,
+  until: cutTickOf(viewCount) + 100,
 };
 
 // Schedules in which one machine lies. The honest rules refuse the lie; without the check it is accepted.
@@ -148,9 +153,9 @@ export const viewLeap: Script = {
   world: fourNodes,
   steps: [
     startLie(3, pbftLie.spamViewChanges),
-    ...puts(10, 1, 8),
+    ...putSteps(10, 1, 8),
     isolate(0, 400),
-    ...puts(410, 2),
+    ...putSteps(410, 2),
   ],
   until: 4_000,
 };
@@ -163,12 +168,12 @@ export const stalePrimary: Script = {
   world: fourNodes,
   steps: [
     startLie(0, 'MU1'),
-    ...puts(10, 1),
+    ...putSteps(10, 1),
     isolate(0, 200),
-    ...puts(210, 1),
+    ...putSteps(210, 1),
     { type: 'mend', at: 2_000, from: [0], to: [1, 2, 3] },
     { type: 'cut', at: 2_000, from: [1, 2, 3], to: [0], bothWays: false },
-    ...puts(2_010, 0, 10),
+    ...putSteps(2_010, 0, 10),
   ],
   until: 4_000,
 };
@@ -186,7 +191,7 @@ export const secondProposal: Script = {
       machine: 0,
       behaviour: { what: pbftLie.equivocate, to: [2], with: [1], when: null },
     },
-    ...puts(10, 0, 3),
+    ...putSteps(10, 0, 3),
   ],
   until: 2_000,
 };
@@ -198,9 +203,9 @@ export const prepareTwice: Script = {
   world: fourNodes,
   steps: [
     startLie(2, pbftLie.duplicateSignature),
-    ...puts(10, 1),
+    ...putSteps(10, 1),
     isolate(0, 200),
-    ...puts(210, 1),
+    ...putSteps(210, 1),
   ],
   until: 4_000,
 };
@@ -212,9 +217,9 @@ export const checkpointTwice: Script = {
   world: { ...fourNodes, snapshots: { every: 2, kept: 0 } },
   steps: [
     startLie(2, pbftLie.duplicateSignature),
-    ...puts(10, 1, 6),
+    ...putSteps(10, 1, 6),
     isolate(0, 400),
-    ...puts(410, 1),
+    ...putSteps(410, 1),
   ],
   until: 4_000,
 };

@@ -16,12 +16,12 @@ import {
 } from './schedules.ts';
 
 type TendermintBug = Bug<TendermintMessage, TendermintState, TendermintNote>;
-type Description = readonly [name: string, seenIn: string, title: string];
+type BugDescription = readonly [name: string, seenIn: string, title: string];
 
 const bug =
   (breaks: TendermintBug['breaks']) =>
   (
-    [name, seenIn, title]: Description,
+    [name, seenIn, title]: BugDescription,
     wrongRules: Partial<honest.Rules>,
     ...scripts: TendermintBug['scripts']
   ): TendermintBug => ({

@@ -35,7 +35,7 @@ import { tendermintLie } from './lie-ids.ts';
 type LieKind = BehaviourKind<TendermintMessage, TendermintState, TendermintNote>;
 type Liar = LiarContext<TendermintMessage, TendermintState, TendermintNote>;
 type ProposalMessage = Extract<TendermintMessage, { type: 'PROPOSAL' }>;
-type Edit = (message: TendermintMessage, to: readonly ReplicaId[]) => TendermintEffect[];
+type SendEditor = (message: TendermintMessage, to: readonly ReplicaId[]) => TendermintEffect[];
 
 const sendTo: (to: readonly ReplicaId[], message: TendermintMessage) => TendermintEffect[] = send;
 
@@ -113,7 +113,7 @@ function newKeyFilter(): (key: string) => boolean {
 function editingLie(
   description: Omit<LieKind, 'begin'>,
   targetsOf: typeof victimsOf,
-  edit: (liar: Liar) => Edit,
+  edit: (liar: Liar) => SendEditor,
 ): LieKind {
   return {
     ...description,

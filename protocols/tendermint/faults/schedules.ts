@@ -15,7 +15,7 @@ const S1 = 0;
 const S2 = 1;
 const S3 = 2;
 const S4 = 3;
-const all = [S1, S2, S3, S4];
+const allSeats = [S1, S2, S3, S4];
 
 /** One move every 100 ticks, from tick 100 on. Each replica knows only its own client's commands. */
 function manualSchedule(title: string, moves: readonly Move[]): Script {
@@ -78,13 +78,14 @@ function onlyOneLocks(witness: number): Move[] {
     deliverAll,
     expireTimer('prevote', ...others, S4),
     deliverAll,
-    expireTimer('precommit', ...all),
+    expireTimer('precommit', ...allSeats),
   ];
 }
 
 /** Round 1: S2 proposes a new value. `locking` get the prevote of S4, and the other two precommit nil first. */
 function twoReplicasLock(locking: number, ...others: number[]): Move[] {
-  const first = (from: number): ScriptAction[] => deliver(from, ...all.filter((to) => to !== from));
+  const first = (from: number): ScriptAction[] =>
+    deliver(from, ...allSeats.filter((to) => to !== from));
   return [
     first(S2),
     [...first(S1), ...first(S2), ...first(S3), ...deliver(S4, locking), ...drop(S4, ...others)],
@@ -98,7 +99,7 @@ export const lockOpens = manualSchedule(
     ...onlyOneLocks(S1),
     ...twoReplicasLock(S3, S1, S2),
     deliverAll,
-    expireTimer('precommit', ...all),
+    expireTimer('precommit', ...allSeats),
     deliver(S3, S2, S4),
     deliver(S3, S1),
     deliverAll,
@@ -110,12 +111,12 @@ export const oldProof = manualSchedule('[TMS5] a proof that is older than a lock
   ...onlyOneLocks(S3),
   deliver(S2, S1, S3, S4),
   [
-    ...[S1, S2, S3].flatMap((from) => deliver(from, ...all.filter((to) => to !== from))),
+    ...[S1, S2, S3].flatMap((from) => deliver(from, ...allSeats.filter((to) => to !== from))),
     ...drop(S4, S1, S2, S3),
   ],
   expireTimer('prevote', S1, S2, S3),
   [...drop(S4, S3), deliverAll],
-  expireTimer('precommit', ...all),
+  expireTimer('precommit', ...allSeats),
   deliver(S3, S4),
   deliverAll,
 ]);

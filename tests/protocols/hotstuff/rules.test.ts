@@ -211,7 +211,7 @@ test.each<[number, number, number]>([
   [7, 4, 1],
   [7, 5, 2],
 ])(
-  '[C25] n = %i, after %i fruitless views a timer runs %i times as long',
+  '[C25] n = %i, after %i failed views a timer runs %i times as long',
   (n, failedViews, factor) => {
     const state = { failedViews, setting: settingOf(roster(n), {}) };
     expect(chained.backoffFactor(state as HotStuffState)).toBe(factor);

@@ -507,7 +507,7 @@ describe('a NEW-VIEW', () => {
     [13, 5, 2],
     [4, 99, 64],
   ])(
-    '[P19] n = %i: after %i fruitless view changes a timer runs %i times as long',
+    '[P19] n = %i: after %i failed view changes a timer runs %i times as long',
     (n, failedViewChanges, factor) => {
       expect(
         rules.backoffFactor({

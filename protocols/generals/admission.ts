@@ -121,7 +121,7 @@ function takeQuota(context: Context, number: number, path: Path): boolean {
   const open = state.instances.filter(
     (instance) => isOpen(instance, decided) && state.quotaPaths.get(instance.number) === path,
   );
-  if (open.length >= rules.shareOf(path)) {
+  if (open.length >= rules.quotaOf(path)) {
     note(context, { note: 'notBegun', instance: number, reason: 'many' });
     return false;
   }

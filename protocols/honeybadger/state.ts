@@ -146,7 +146,7 @@ export function slotAt({ slots, setting }: BadgerState, n: number): Slot {
   const known = slots.get(n);
   if (known) return known;
   const proposals = setting.voters.map((_, proposer) => newProposal({ n, proposer }));
-  const slot = { n, proposals, delivered: [], own: null, subset: null, executed: null };
+  const slot = { n, proposals, delivered: [], ownBatch: null, subset: null, executed: null };
   slots.set(n, slot);
   return slot;
 }

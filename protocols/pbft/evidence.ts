@@ -435,8 +435,8 @@ function whoLiedAcrossViews(
   if (!first) {
     return cannotTell(findings, `no NEW-VIEW after view ${view} is known that gives up slot ${n}`);
   }
-  const place = `the NEW-VIEW of view ${first.body.view} gives up slot ${n}, committed in view ${view}`;
-  const verdict = findings.verdict(place, `${place}, but this convicts too few replicas`);
+  const cause = `the NEW-VIEW of view ${first.body.view} gives up slot ${n}, committed in view ${view}`;
+  const verdict = findings.verdict(cause, `${cause}, but this convicts too few replicas`);
   return verdict.verdict === 'liars' ? { ...verdict, grounds: [first] } : verdict;
 }
 

@@ -254,7 +254,7 @@ export function updateFetch(hotStuff: HotStuff): void {
     failures: 0,
     reachedHeight: null,
     takesState: true,
-    chunksAtStart: 0,
+    chunksAtTurnStart: 0,
     offers: new Map(),
     downloads: noDownloads(),
   };
@@ -265,7 +265,7 @@ export function updateFetch(hotStuff: HotStuff): void {
 function switchPeer(hotStuff: HotStuff, fetching: BlockFetch, peer: ReplicaId): void {
   const { state } = hotStuff;
   state.fetchPeer = peer;
-  fetching.chunksAtStart = downloadProgress(fetching.downloads, state.setting.voters);
+  fetching.chunksAtTurnStart = downloadProgress(fetching.downloads, state.setting.voters);
   startTurn(hotStuff, state.turns);
 }
 
@@ -322,8 +322,8 @@ function askNextPeer(hotStuff: HotStuff, fetching: BlockFetch): void {
   );
 }
 
-function hasNewChunks({ state }: HotStuff, { downloads, chunksAtStart }: BlockFetch): boolean {
-  return downloadProgress(downloads, state.setting.voters) > chunksAtStart;
+function hasNewChunks({ state }: HotStuff, { downloads, chunksAtTurnStart }: BlockFetch): boolean {
+  return downloadProgress(downloads, state.setting.voters) > chunksAtTurnStart;
 }
 
 /**

@@ -53,7 +53,7 @@ export interface BlockFetch {
   /** Whether a snapshot is welcome instead of blocks. Only the first is, or a replica might never catch up under load. */
   takesState: boolean;
   /** The progress of the state transfer when the current peer was first asked. */
-  chunksAtStart: number;
+  chunksAtTurnStart: number;
   /** Each peer's last offered checkpoint, until its list of chunk digests arrives. */
   readonly offers: Map<ReplicaId, OfferedCheckpoint>;
   /** The state transfers in progress. Peers send a state if they have pruned the requested blocks (C15). */

@@ -63,14 +63,14 @@ export function signersOf(
 }
 
 /** The signers of these votes as a bitmap: bit i stands for the i-th voter. */
-export function signerBitmap(votes: CertifyingVotes, setting: Pick<Setting, 'places'>): number {
+export function signerBitmap(votes: CertifyingVotes, setting: Pick<Setting, 'voterIndex'>): number {
   return isAggregated(votes) ? votes.signers : bitmapOf(votes, setting);
 }
 
 /** The signers as a bitmap (K10). 0 if any signer is not a voter or signed twice: then none of them counts. */
 export function bitmapOf(
   statements: readonly Signed[],
-  { voterIndex }: Pick<Setting, 'places'>,
+  { voterIndex }: Pick<Setting, 'voterIndex'>,
 ): number {
   let signers = 0;
   for (const { signer } of statements) {
@@ -214,7 +214,7 @@ export function voteOf([first]: Votes): Vote | null {
   return first?.body.kind === 'VOTE' ? first.body : null;
 }
 
-type Roster = Pick<Setting, 'places'>;
+type Roster = Pick<Setting, 'voterIndex'>;
 
 /**
  * Covers everything in the block except the signatures of its requests and of its certificate (C1). It covers who signed

@@ -75,7 +75,7 @@ export interface Setting {
 /** The form of certificates: a list of the votes, or an aggregate of their shares. */
 export type CertificateForm = 'list' | 'aggregate';
 
-export type HotStuffOptions = Omit<Setting, 'voters' | 'places'>;
+export type HotStuffOptions = Omit<Setting, 'voters' | 'voterIndex'>;
 
 export function settingOf(
   voters: readonly ReplicaId[],

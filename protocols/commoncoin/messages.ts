@@ -6,13 +6,13 @@ import {
   type AgreementMessage,
 } from '#protocols/shared/kit/agreement/messages.ts';
 
-/** CC12: asks for everything that the receiver has said from this instance on. It changes nothing, so it is not signed. */
-interface Again {
+/** Asks the receiver to resend all its statements from this instance on. It is no vote, so it is unsigned (CC12). */
+interface ResendRequest {
   readonly type: 'AGAIN';
   readonly instance: number;
 }
 
-export type CoinMessage = AgreementMessage | Again;
+export type CoinMessage = AgreementMessage | ResendRequest;
 
 export const messageSchema: v.GenericSchema<unknown, CoinMessage> = v.variant('type', [
   ...agreementMessageSchemas,

@@ -1,4 +1,4 @@
-/** The agreement with a common coin as the registry knows it. */
+/** The entry of the common-coin agreement in the protocol registry. */
 import { signedRequestSchema } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';
@@ -44,8 +44,8 @@ const terms: Terms = {
   changes: 'Coins',
   change: 'coin',
   size,
-  letters: letters.map(([message, letter, does]) => {
-    return { message, letters: letter, name: message, means: `its sender ${does}` };
+  letters: letters.map(([message, letter, action]) => {
+    return { message, letters: letter, name: message, means: `its sender ${action}` };
   }),
   dots: [{ shape: 'request', heavy: false, means: 'Asks for lost messages' }],
   says: ({ name }) =>

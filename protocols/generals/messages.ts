@@ -6,16 +6,16 @@ import { signedSchema, type Signed } from '#protocols/shared/kit/signatures/sign
 import type { Order } from './rules.ts';
 import { generalsMax } from './setting.ts';
 
-/** BG8: m is at most 2. */
+/** The algorithms take m + 1 rounds, and m is at most 2 (BG8). */
 export const roundsMax = 3;
 
 const instance = v.pipe(integerSchema, v.minValue(1));
-const places = v.pipe(
+const pathSchema = v.pipe(
   v.array(v.pipe(integerSchema, v.maxValue(generalsMax - 1))),
   v.maxLength(roundsMax),
 );
 
-/** What a general signs. `before`: the places of those who signed before it; empty for the commander. */
+/** What a general signs. `before` has the indices of the earlier signers; it is empty for the commander. */
 export interface OrderStatement {
   readonly kind: 'ORDER';
   readonly instance: number;
@@ -23,7 +23,7 @@ export interface OrderStatement {
   readonly before: readonly number[];
 }
 export const statementSchema = signedSchema<OrderStatement>(
-  v.strictObject({ kind: v.literal('ORDER'), instance, order: bitSchema, before: places }),
+  v.strictObject({ kind: v.literal('ORDER'), instance, order: bitSchema, before: pathSchema }),
 );
 
 /**
@@ -45,7 +45,7 @@ export const messageSchema: v.GenericSchema<unknown, OrderMessage> = v.variant('
     type: v.literal('ORDER'),
     instance,
     order: bitSchema,
-    path: places,
+    path: pathSchema,
     chain: v.pipe(v.array(statementSchema), v.maxLength(roundsMax)),
   }),
 ]);

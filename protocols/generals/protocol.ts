@@ -1,4 +1,4 @@
-/** The Byzantine generals as the registry knows them. */
+/** The entry of the Byzantine generals in the protocol registry. */
 import { signedRequestSchema } from '#protocols/shared/contract/service/client.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';
 import type { SizeView, Terms } from '#protocols/shared/contract/display/terms.ts';
@@ -9,13 +9,20 @@ import { generalsEvents, instances, type GeneralsNote } from './events.ts';
 import { accountability } from './evidence.ts';
 import { messageSchema, type OrderMessage } from './messages.ts';
 import { createReplica } from './replica.ts';
-import { generalsMax, settingOf, signedOrders, timers, tolerated, twoLiars } from './setting.ts';
+import {
+  generalsMax,
+  settingOf,
+  signedOrders,
+  timers,
+  traitorsTolerated,
+  twoLiars,
+} from './setting.ts';
 import type { GeneralsState } from './state.ts';
 import { counts, detailSchema, summarize, summarizeMessage } from './summary.ts';
 
-function size(n: number, on?: readonly string[]): SizeView {
-  const { isSigned, m } = settingOf(on);
-  const f = tolerated(n, on);
+function size(n: number, enabled?: readonly string[]): SizeView {
+  const { isSigned, m } = settingOf(enabled);
+  const f = traitorsTolerated(n, enabled);
   const liars = m === 1 ? 'one liar' : 'two liars';
   return {
     figures: [
@@ -39,7 +46,7 @@ const terms: Terms = {
   pace: (timing) =>
     `Assumption: every message arrives within Δ = ${seconds(delayBoundOf(timing))}.`,
   size,
-  faultsLeft: (alive, n, on) => Math.max(0, tolerated(n, on) - (n - alive)),
+  faultsLeft: (alive, n, enabled) => Math.max(0, traitorsTolerated(n, enabled) - (n - alive)),
   dots: [{ shape: 'request', heavy: true, means: 'An order, in the colour of its round' }],
   legend: {
     leader: 'Commander, with its round',
@@ -65,15 +72,15 @@ export const generals: Protocol<OrderMessage, GeneralsState, GeneralsNote> = {
   counts,
   clientMessage: signedRequestSchema,
   events: generalsEvents,
-  // Oral orders contain no statements, so nothing of them is signed.
+  // This affects only SM(m): oral orders contain no statements, so the host signs nothing in them.
   signed: true,
   accountability,
-  // Three are too few for oral orders. That is what they show.
+  // Three generals are too few for oral orders. They are allowed in order to show this impossibility.
   votersMin: 3,
   votersMax: generalsMax,
-  quorum: (n, on) => n - tolerated(n, on),
+  quorum: (n, enabled) => n - traitorsTolerated(n, enabled),
   switches: [signedOrders, twoLiars],
-  repliesNeeded: (n, on) => tolerated(n, on) + 1,
+  repliesNeeded: (n, enabled) => traitorsTolerated(n, enabled) + 1,
   reads: () => [],
   operations: ['propose'],
   create: (context) => createReplica(context),

@@ -6,11 +6,11 @@ import type {
   OperatorRequest,
   Replica,
 } from '#protocols/shared/contract/replica.ts';
-import { giveOrder, onOrder } from './beginning.ts';
+import { giveOrder, onOrder } from './admission.ts';
 import { recover } from './durable.ts';
 import type { GeneralsNote } from './events.ts';
 import type { OrderMessage } from './messages.ts';
-import { setRoundTimer, endRound, note, passOn } from './rounds.ts';
+import { setRoundTimer, endRound, note, relayOrders } from './rounds.ts';
 import { commander, rules as honest, type Rules } from './rules.ts';
 import { settingOf } from './setting.ts';
 import { nextInstance, type GeneralsState, type Context } from './state.ts';
@@ -22,23 +22,23 @@ export function createReplica(
   rules: Rules = honest,
 ): GeneralsReplica {
   const { isSigned, m } = settingOf(switches);
-  const place = { self: voters.indexOf(self), n: voters.length, m: rules.depthFor(m) };
+  const general = { self: voters.indexOf(self), n: voters.length, m: rules.relayDepthFor(m) };
   const state: GeneralsState = {
     self,
     voters,
-    place,
+    general,
     isSigned,
     timing,
     instances: [],
-    forgotten: 0,
-    waiting: voters.map(() => new Map()),
-    begunOn: new Map(),
+    prunedUpTo: 0,
+    buffered: voters.map(() => new Map()),
+    quotaPaths: new Map(),
   };
   return {
     state,
     step(event) {
       const context: Context = { state, rules, effects: [] };
-      if (place.self >= 0) handle(context, event);
+      if (general.self >= 0) handle(context, event);
       return context.effects;
     },
   };
@@ -67,29 +67,29 @@ function handle(context: Context, event: Event<OrderMessage>): void {
 }
 
 /**
- * Loads its instances, and passes on again what it heard, since a crash may have stopped its messages. Our addition:
- * the paper's generals never restart (K2).
+ * Loads its instances, and relays again what it received, since a crash may have stopped its messages. Our addition: the
+ * paper's generals never restart (K2).
  */
 function onStart(context: Context, durable: DurableState): void {
   recover(context.state, durable);
   for (const instance of context.state.instances) {
-    if (instance.decision === null) passOn(context, instance, 0);
+    if (instance.decision === null) relayOrders(context, instance, 0);
   }
   restartRounds(context);
 }
 
-/** K13: a general who was away has broken the bound on delay, and counts as faulty. It begins its rounds again. */
+/** Restarts the round timers after a crash or a sleep. The general has broken the delay bound, so it counts as faulty. */
 function restartRounds(context: Context): void {
   for (const instance of context.state.instances) {
     if (instance.timer !== null) setRoundTimer(context, instance);
   }
 }
 
-/** Gives the person's order if this general is the commander and its last order has ended (§3 and §4, step 1). */
+/** Gives the user's order if this general is the commander and its last order has ended (§3 and §4, step 1). */
 function onOperation(context: Context, operation: OperatorRequest): void {
   if (operation.type !== 'propose') return;
   const { instance, value } = operation;
   if (instance === nextInstance(context.state)) return giveOrder(context, instance, value);
-  const reason = context.state.place.self === commander ? 'not-open' : 'not-asked';
+  const reason = context.state.general.self === commander ? 'not-open' : 'not-asked';
   note(context, { note: 'inputRefused', instance, reason });
 }

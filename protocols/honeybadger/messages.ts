@@ -24,31 +24,31 @@ import {
   type SlotMessage,
 } from '#protocols/shared/slots/messages.ts';
 
-/** A batch as it travels: its ciphertext. An empty batch hides nothing, so it travels as it is. */
+/** A batch on the wire: its ciphertext, or the batch itself if it is empty or encryption is off. */
 export type Payload = string | Batch;
 
-export const isSealed = (payload: Payload): payload is string => typeof payload === 'string';
+export const isEncrypted = (payload: Payload): payload is string => typeof payload === 'string';
 
 export const digestOfPayload = (payload: Payload): string =>
-  isSealed(payload) ? sha256Hex(payload) : digestOf(payload);
+  isEncrypted(payload) ? sha256Hex(payload) : digestOf(payload);
 
 /** Names one reliable broadcast, and the agreement about it. */
-export interface Position {
+export interface ProposalId {
   readonly n: number;
-  /** A place in the roster. */
+  /** The proposer's index in the roster. */
   readonly proposer: number;
 }
 
-/** Agreement 302 is about the batch of place 2 in slot 3. */
+/** Agreements are numbered by slot and proposer: 302 is about the batch of proposer 2 in slot 3. */
 const instancesPerSlot = 100;
-export const instanceOf = ({ n, proposer }: Position): number => n * instancesPerSlot + proposer;
-export const positionOf = (instance: number): Position => ({
+export const instanceOf = ({ n, proposer }: ProposalId): number => n * instancesPerSlot + proposer;
+export const proposalIdOf = (instance: number): ProposalId => ({
   n: Math.floor(instance / instancesPerSlot),
   proposer: instance % instancesPerSlot,
 });
 
-/** HBR2. VAL: the proposer sends this batch. ECHO: the signer has it. READY: no other one can be delivered. */
-export interface BroadcastStatement extends Position {
+/** A step of the broadcast. VAL proposes a batch, ECHO confirms its receipt, and READY votes to deliver it (HBR2). */
+export interface BroadcastStatement extends ProposalId {
   readonly kind: 'VAL' | 'ECHO' | 'READY';
   readonly digest: string;
 }
@@ -68,27 +68,27 @@ export type BroadcastMessage =
     }
   | { readonly type: 'ECHO' | 'READY'; readonly statement: Signed<BroadcastStatement> };
 
-/** HBR3. The answer is the VAL with this digest, as its proposer signed it. */
-export type FetchBatch = Position & { readonly type: 'FETCH-BATCH'; readonly digest: string };
+/** Requests a missing batch. The response is the VAL with this digest, as its proposer signed it (HBR3). */
+export type FetchBatch = ProposalId & { readonly type: 'FETCH-BATCH'; readonly digest: string };
 
-/** HBR14: a part of what the sender has executed in slot `n`. It counts for the sender, so it is not signed. */
-export interface Executed {
+/** Reports a part of the requests that the sender executed in slot `n`. It is never relayed, so it is unsigned (HBR14). */
+export interface ExecutedReport {
   readonly type: 'EXECUTED';
   readonly n: number;
-  /** From 0. A slot has at most as many parts as batches. */
+  /** The index of this part, from 0. A slot has at most as many parts as batches. */
   readonly part: number;
   readonly isLast: boolean;
   readonly requests: Batch;
 }
 
-/** HBR12: says what the sender waits for, so that the others repeat it. It is not signed, and counts for nothing. */
+/** Lists what the sender waits for, so that its peers retransmit it. It is unsigned, and is no vote (HBR12). */
 export interface Status {
   readonly type: 'STATUS';
   readonly stable: number;
   readonly executed: number;
-  /** The batches that it may need and has not delivered, up to the slot after `executed`; numbered like agreements. */
+  /** The broadcasts up to slot `executed + 1` that the sender still waits for, by the numbers of their agreements. */
   readonly undelivered: readonly number[];
-  /** The agreements up to that slot in which it has not halted. */
+  /** The agreements up to slot `executed + 1` in which the sender has not halted. */
   readonly running: readonly number[];
   /** Whether requests wait at the sender. It may have proposed an empty batch before they came (HBR10). */
   readonly hasRequests: boolean;
@@ -99,10 +99,10 @@ export interface Status {
 export type BadgerMessage =
   | BroadcastMessage
   | AgreementMessage
-  /** HBR7: a share for each encrypted batch of the common subset. */
+  /** A share for each encrypted batch of the common subset (HBR7). */
   | { readonly type: 'SHARES'; readonly shares: readonly Signed<CiphertextLabel>[] }
   | FetchBatch
-  | Executed
+  | ExecutedReport
   | Status
   | SlotMessage;
 
@@ -110,15 +110,15 @@ export const payloadSchema: v.GenericSchema<unknown, Payload> = v.union([
   ciphertextSchema,
   batchSchema,
 ]);
-const position = { n: sequenceSchema, proposer: integerSchema };
-const instances = v.pipe(
+const proposalIdFields = { n: sequenceSchema, proposer: integerSchema };
+const instancesSchema = v.pipe(
   v.array(integerSchema),
   v.maxLength(limits.slotsInWindowMax * limits.votersMax),
 );
 
 export const broadcastSchema = (...kinds: readonly BroadcastStatement['kind'][]) =>
   signedSchema<BroadcastStatement>(
-    v.strictObject({ kind: v.picklist(kinds), ...position, digest: digestSchema }),
+    v.strictObject({ kind: v.picklist(kinds), ...proposalIdFields, digest: digestSchema }),
   );
 
 export const messageSchema: v.GenericSchema<unknown, BadgerMessage> = v.variant('type', [
@@ -131,7 +131,7 @@ export const messageSchema: v.GenericSchema<unknown, BadgerMessage> = v.variant(
   v.strictObject({ type: v.literal('READY'), statement: broadcastSchema('READY') }),
   ...agreementMessageSchemas,
   v.strictObject({ type: v.literal('SHARES'), shares: voters(decryptionShareSchema) }),
-  v.strictObject({ type: v.literal('FETCH-BATCH'), ...position, digest: digestSchema }),
+  v.strictObject({ type: v.literal('FETCH-BATCH'), ...proposalIdFields, digest: digestSchema }),
   v.strictObject({
     type: v.literal('EXECUTED'),
     n: sequenceSchema,
@@ -143,8 +143,8 @@ export const messageSchema: v.GenericSchema<unknown, BadgerMessage> = v.variant(
     type: v.literal('STATUS'),
     stable: integerSchema,
     executed: integerSchema,
-    undelivered: instances,
-    running: instances,
+    undelivered: instancesSchema,
+    running: instancesSchema,
     hasRequests: v.boolean(),
     asksBack: v.boolean(),
   }),

@@ -1,6 +1,6 @@
 /**
- * HBR15, K11: one replica can make all others run a slot, and nobody can check beforehand that it has a command. So a
- * replica whose slots stay empty must pause before the others begin another one for it. A pause delays only these slots.
+ * A rate limit on empty slots (HBR15). One replica can make all others run a slot, and nobody can check beforehand that
+ * it has a command. So if its slots stay empty, the others pause before they begin another one at its request.
  */
 import { retryPeriodOf } from '#protocols/shared/kit/answers.ts';
 import { requestKey } from '#protocols/shared/kit/requests/signed-batch.ts';
@@ -18,7 +18,7 @@ export function updatePauses(badger: Badger, slot: Slot): void {
   const executed = new Set(slot.executed?.map(requestKey));
   for (const proposal of slot.proposals) {
     const id = proposerOf(state, proposal);
-    const requests = isBatch(proposal.opened) ? proposal.opened : [];
+    const requests = isBatch(proposal.decrypted) ? proposal.decrypted : [];
     if (requests.some((request) => executed.has(requestKey(request)))) {
       state.emptySlots.delete(id);
       state.pauses.delete(id);

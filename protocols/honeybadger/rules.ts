@@ -14,7 +14,7 @@ import {
   requestKey,
 } from '#protocols/shared/kit/requests/signed-batch.ts';
 import type { Setting } from './setting.ts';
-import type { BadgerState, Proposal, Slot, ToldPart } from './state.ts';
+import type { BadgerState, Proposal, Slot, ReportedPart } from './state.ts';
 
 export * from '#protocols/shared/kit/agreement/rules.ts';
 export * from '#protocols/shared/slots/rules.ts';
@@ -26,42 +26,42 @@ export type Rules = typeof import('./rules.ts');
 /** A ciphertext takes two digits for each byte, and must fit one message. The largest request is smaller than this. */
 const batchBytesMax = limits.messageBytesMax / 4;
 
-/** HBR1: whether all waiting requests fit one batch, so that there is nothing to draw. */
+/** Whether all waiting requests fit one batch, so that there is nothing to draw (HBR1). */
 export function fitsOneBatch(waiting: Batch, { requestsPerSlot, voters }: Setting): boolean {
   const countMax = Math.ceil(requestsPerSlot / voters.length);
   return waiting.length <= countMax && bytesOfBatch(waiting) <= batchBytesMax;
 }
 
 /**
- * HBR1: ⌈B/n⌉ of the first B requests, in the order of `waiting`. Replicas that know the same requests draw different
- * ones, so the network cannot tell whose batch has a request. K11: the members keep their turns, and the lots decide
- * which request of a member takes its turn.
+ * Samples ⌈B/n⌉ of the first B requests (HBR1). Replicas that know the same requests draw different ones, so the network
+ * cannot tell whose batch has a request. For fairness, the members are served round robin, and chance only decides which
+ * request of a member is drawn (K11).
  *
- * @param waiting the requests of the members in turn
+ * @param waiting the pending requests, round robin over the members
  * @param seed a secret random number from the host
  */
 export function drawBatch(waiting: Batch, seed: number, setting: Setting): Batch {
-  const first = waiting.slice(0, setting.requestsPerSlot);
-  const shuffled = first
+  const candidates = waiting.slice(0, setting.requestsPerSlot);
+  const shuffled = candidates
     .map((request) => ({ request, lot: sha256Hex(`${seed} ${requestKey(request)}`) }))
     .toSorted((a, b) => (a.lot < b.lot ? -1 : 1))
     .map(({ request }) => request);
   const drawn: SignedRequest[] = [];
-  for (const { client } of first) {
-    const place = shuffled.findIndex((request) => ownerOf(request.client) === ownerOf(client));
-    const next = shuffled.splice(place, 1);
+  for (const { client } of candidates) {
+    const index = shuffled.findIndex((request) => ownerOf(request.client) === ownerOf(client));
+    const next = shuffled.splice(index, 1);
     if (!fitsOneBatch([...drawn, ...next], setting)) break;
     drawn.push(...next);
   }
-  return first.filter((request) => drawn.includes(request));
+  return candidates.filter((request) => drawn.includes(request));
 }
 
-/** HBR10: whether the proposer claims to have a command for this slot. Votes and empty batches claim nothing. */
+/** Whether the proposer claims to have a command for this slot (HBR10). Votes and empty batches claim nothing. */
 export function wantsSlot({ echoed, hasRequests }: Proposal): boolean {
   return hasRequests || (echoed !== null && echoed.payload.length > 0);
 }
 
-/** HBR10: a replica begins the next slot only for its own requests, or for a replica that wants it and has no pause. */
+/** A replica begins the next slot only for its own requests, or for a replica that wants it and has no pause (HBR10). */
 export function hasWork(state: BadgerState): boolean {
   if (state.requests.size > 0) return true;
   const proposals = state.slots.get(state.executed + 1)?.proposals ?? [];
@@ -72,25 +72,28 @@ export function hasWork(state: BadgerState): boolean {
 
 const pausePeriodsMax = 64;
 
-/** HBR15: the periods of a pause. The first empty slot is free, since an honest batch can be left out. */
+/** The length of a pause, in periods. The first empty slot costs none, since an honest batch can be left out (HBR15). */
 export function pauseAfter(emptySlots: number): number {
   return emptySlots < 2 ? 0 : Math.min(2 ** (emptySlots - 2), pausePeriodsMax);
 }
 
-/** HBR10, K11: the others may be one slot ahead. A replica that is further behind asks for what it missed (HBR14). */
+/** A replica accepts messages up to two slots after the last executed one. Further behind, it must catch up (HBR10). */
 export function keepsSlot(n: number, { slots, executed }: BadgerState): boolean {
   return n <= executed + 2 || slots.has(n);
 }
 
 // Reliable broadcast (Bracha, 1987).
 
-/** The digest that at least `needed` replicas have named, or `null`. */
-export function namedBy(needed: number, votes: ReadonlyMap<ReplicaId, string>): string | null {
-  if (votes.size < needed) return null;
+/** The digest that at least `threshold` replicas have named, or `null`. */
+export function digestWithVotes(
+  threshold: number,
+  votes: ReadonlyMap<ReplicaId, string>,
+): string | null {
+  if (votes.size < threshold) return null;
   const counts = new Map<string, number>();
   for (const digest of votes.values()) {
     counts.set(digest, (counts.get(digest) ?? 0) + 1);
-    if (counts.get(digest) === needed) return digest;
+    if (counts.get(digest) === threshold) return digest;
   }
   return null;
 }
@@ -104,30 +107,32 @@ export function mayEcho({ echoed }: Proposal): boolean {
 }
 
 /**
- * The digest to send READY for (Figure 2; HBR2). One of f + 1 READY is honest, so some replica has seen the quorum of
- * ECHO. This second way lets all deliver, although a liar has echoed only to some.
+ * The digest to send READY for: after a quorum of ECHOs, or after f + 1 READYs, of which one is honest (Figure 2; HBR2).
+ * This amplification lets all deliver, even if a Byzantine replica has echoed only to some.
  */
 export function readyFor({ echoes, readies }: Proposal, n: number): string | null {
-  return namedBy(byzantineQuorum(n), echoes) ?? namedBy(faultsTolerated(n) + 1, readies);
+  return (
+    digestWithVotes(byzantineQuorum(n), echoes) ?? digestWithVotes(faultsTolerated(n) + 1, readies)
+  );
 }
 
 /**
  * The digest to deliver (Figure 2; HBR2). Of 2f + 1 READY, f + 1 are honest, and make every honest replica send its
  * own.
  */
-export function deliverable({ readies }: Proposal, n: number): string | null {
-  return namedBy(2 * faultsTolerated(n) + 1, readies);
+export function digestToDeliver({ readies }: Proposal, n: number): string | null {
+  return digestWithVotes(2 * faultsTolerated(n) + 1, readies);
 }
 
 // The common subset (Ben-Or, Kelmer and Rabin, 1994).
 
 /**
- * Whether to vote against all batches that are not delivered yet (Figure 4; HBR5). Delivered batches would not be
- * enough: each replica may have delivered other ones, and then too few agreements output 1.
+ * Once n − f agreements have output 1, a replica inputs 0 to the rest (Figure 4; HBR5). n − f deliveries would not be
+ * enough: each replica may have delivered different batches, and then too few agreements would output 1.
  */
-export function stopsWaiting({ proposals }: Slot): boolean {
-  const taken = proposals.filter(({ agreement }) => agreement.decided?.value === 1);
-  return taken.length >= proposals.length - faultsTolerated(proposals.length);
+export function mayVoteZero({ proposals }: Slot): boolean {
+  const accepted = proposals.filter(({ agreement }) => agreement.decided?.value === 1);
+  return accepted.length >= proposals.length - faultsTolerated(proposals.length);
 }
 
 /**
@@ -143,17 +148,17 @@ export function subsetOf({ proposals }: Slot): readonly Proposal[] | null {
  * The batches that this replica helps to decrypt (Figure 1, step 3; HBR7). S is fixed by then, so nobody can choose by
  * their content.
  */
-export function releasable({ subset }: Slot): readonly Proposal[] {
+export function decryptableBatches({ subset }: Slot): readonly Proposal[] {
   if (subset === null) return [];
   return subset.every(({ delivered }) => delivered !== null) ? subset : [];
 }
 
-/** HBR8: the batches of S execute in the order of their proposers' places, which is the same for all replicas. */
-export function inOrder({ subset }: Slot): readonly Proposal[] {
+/** The batches of the subset execute in the roster order of their proposers, which all replicas share (HBR8). */
+export function executionOrder({ subset }: Slot): readonly Proposal[] {
   return subset ?? [];
 }
 
-/** HBR14: the digest of what was executed. One of f + 1 is honest, and all honest replicas execute the same. */
-export function confirmed({ digests }: ToldPart, n: number): string | null {
-  return namedBy(faultsTolerated(n) + 1, digests);
+/** The digest that f + 1 peers report. One of them is honest, and all honest replicas execute the same (HBR14). */
+export function confirmedDigest({ digests }: ReportedPart, n: number): string | null {
+  return digestWithVotes(faultsTolerated(n) + 1, digests);
 }

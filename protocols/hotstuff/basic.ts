@@ -9,7 +9,7 @@ export * from './rules.ts';
 
 export const phases = ['prepare', 'pre-commit', 'commit'] as const;
 
-/** Algorithm 2, prepare phase: the block stands on the one that its certificate is for, and the lock allows it. */
+/** A replica votes in the prepare phase if safeNode holds for the block and its lock (Algorithm 2). */
 export function mayVote(
   node: Node,
   _tc: TimeoutCertificate | null,
@@ -18,7 +18,7 @@ export function mayVote(
   return safeNode(node, lock);
 }
 
-/** Commit phase: the pre-commit certificate locks. */
+/** A pre-commit certificate locks its block (Algorithm 2, commit phase). */
 export function lockedBy({ view, digest }: Node, phase: Phase): LockedBlock | null {
   return phase === 'pre-commit' ? { view, block: digest } : null;
 }
@@ -30,8 +30,8 @@ export function committedBy(certified: Node, phase: Phase): Node | null {
 
 /** Prepare phase: a leader waits for n − f NEW-VIEWs. The leader of view 1 waits for none. */
 export function mayPropose({ view, newViews, setting }: HotStuffState): boolean {
-  const heard = [...newViews.values()].filter((entered) => entered === view);
-  return view === 1 || heard.length >= quorumOf(setting);
+  const senders = [...newViews.values()].filter((entered) => entered === view);
+  return view === 1 || senders.length >= quorumOf(setting);
 }
 
 /** Whether a block with commands was prepared in a view that failed, and is not committed yet. */

@@ -32,34 +32,35 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import { statementBytesMax, bytesOfBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { firstThatFit, sizeOf } from '#protocols/shared/kit/answer-sizes.ts';
 import { awaitAnswer, type Probe, handleProbe } from '#protocols/shared/kit/probes.ts';
-import { digestOf, type Node, saidIn } from './certificates.ts';
+import { digestOf, type Node, voteBodies } from './certificates.ts';
 import { makeStable, keepDigest } from './execution.ts';
 import { installWrites } from './durable.ts';
 import type {
   HotStuffMessage,
   FetchState,
-  StatePieces,
+  ChunkDigests,
   StateData,
   Certificate,
   Block,
 } from './messages.ts';
-import { addBlock, isOfPhase, onCertified } from './ordering.ts';
+import { addBlock, isValidQC, onCertified } from './ordering.ts';
 import { type Snapshot, parseState } from './setting.ts';
 import {
   type HotStuff,
   send,
   note,
-  type Fetching,
-  findHelper,
+  type BlockFetch,
+  pickFetchPeer,
   type StableCheckpoint,
-  findHead,
-  missingIn,
-  nextHelper,
+  updateHead,
+  missingBlockQC,
+  nextFetchPeer,
   type OfferedCheckpoint,
   othersThan,
 } from './state.ts';
 
-// If a replica's missing blocks are deleted or dearer, it fetches a state in pieces from all (C15; `kit/downloads.ts`).
+// State transfer: if the missing blocks are pruned or larger than the state, a replica fetches the state in chunks
+// (C15).
 
 /**
  * Offers a state instead of the blocks above height `above`. The state is kept long enough to be fetched:
@@ -75,11 +76,14 @@ function offerStable(hotStuff: HotStuff, to: ReplicaId, above: number): void {
 }
 
 function stateAbove({ state }: HotStuff, above: number): StableCheckpoint | null {
-  return [state.offered, state.stable].find((held) => held && held.height > above) ?? null;
+  return (
+    [state.offered, state.stable].find((checkpoint) => checkpoint && checkpoint.height > above) ??
+    null
+  );
 }
 
 /**
- * Asks for the list of pieces of the state that `from` offers, if a quorum voted for it and it is ahead of this replica.
+ * Asks for the list of chunks of the state that `from` offers, if a quorum voted for it and it is ahead of this replica.
  * Our addition: the paper deletes no blocks (C15).
  */
 export function onStable(
@@ -96,34 +100,31 @@ export function onStable(
   if (height <= committed.height || !admitOffer(fetching.downloads, from, height)) return;
   const isProven =
     certificate.block === digestOf(block, state.setting) &&
-    isOfPhase(hotStuff, certificate, rules.phases[0]);
+    isValidQC(hotStuff, certificate, rules.phases[0]);
   if (!isProven) return note(hotStuff, { note: 'stateRefused', height, from });
   fetching.offers.set(from, { ...checkpoint, block, certificate });
   send(hotStuff, [from], { type: 'FETCH-STATE', height, pieces: [] });
 }
 
-function askForPieces(hotStuff: HotStuff, questions: readonly ChunkRequest[]): void {
-  for (const { to, checkpoint, chunks } of questions) {
+function requestChunks(hotStuff: HotStuff, requests: readonly ChunkRequest[]): void {
+  for (const { to, checkpoint, chunks } of requests) {
     send(hotStuff, [to], { type: 'FETCH-STATE', height: checkpoint, pieces: chunks });
   }
 }
 
-/**
- * Sends the list of pieces or the pieces that are asked for, or offers the state that it has instead. Our addition
- * (C15).
- */
+/** Sends the list of chunks or the chunks that are asked for, or offers the state that it has instead. Our addition (C15). */
 export function onFetchState(
   hotStuff: HotStuff,
   from: ReplicaId,
   { height, pieces }: FetchState,
 ): void {
   const { state } = hotStuff;
-  const offer = [state.offered, state.stable].find((held) => held?.height === height);
+  const offer = [state.offered, state.stable].find((checkpoint) => checkpoint?.height === height);
   if (!offer) return offerStable(hotStuff, from, height);
   state.offered ??= offer;
   const { snapshot } = offer;
   if (pieces.length === 0 && mayAnswer(hotStuff, from, `pieces ${height}`)) {
-    const list: StatePieces = { type: 'STATE', height, pieces: snapshot.chunkDigests };
+    const list: ChunkDigests = { type: 'STATE', height, pieces: snapshot.chunkDigests };
     sendAnswer(hotStuff, from, list);
   }
   const messageOf = (piece: number, data: string): StateData => {
@@ -133,13 +134,13 @@ export function onFetchState(
 }
 
 /**
- * Fetches the state that `from` has offered, if this list of its pieces has the digest that a quorum vouched for. Our
+ * Fetches the state that `from` has offered, if this list of its chunks has the digest that a quorum vouched for. Our
  * addition (C15).
  */
-export function onStatePieces(
+export function onChunkDigests(
   hotStuff: HotStuff,
   from: ReplicaId,
-  { height, pieces: chunkDigests }: StatePieces,
+  { height, pieces: chunkDigests }: ChunkDigests,
 ): void {
   const { state, rules } = hotStuff;
   const { fetching, committed, stable } = state;
@@ -147,18 +148,18 @@ export function onStatePieces(
   if (!fetching || proof?.height !== height) return;
   fetching.offers.delete(from);
   if (height <= committed.height) return;
-  if (!rules.isVouchedFor(chunkDigests, proof)) {
+  if (!rules.matchesCheckpoint(chunkDigests, proof)) {
     return note(hotStuff, { note: 'stateRefused', height, from });
   }
   const { downloads } = fetching;
   if (!isFetching(downloads, height)) note(hotStuff, { note: 'stateFetched', height, from });
   const offer = { checkpoint: height, proof, chunkDigests };
   const own = stable?.snapshot ?? null;
-  askForPieces(hotStuff, acceptOffer(downloads, { from, offer, others: othersThan(state), own }));
+  requestChunks(hotStuff, acceptOffer(downloads, { from, offer, others: othersThan(state), own }));
 }
 
 /**
- * Keeps a piece of a state, and asks for more or installs the whole. The digest shows whether the piece is right. Our
+ * Keeps a chunk of a state, and asks for more or installs the whole. The digest shows whether the chunk is right. Our
  * addition (C15).
  */
 export function onStateData(
@@ -175,14 +176,14 @@ export function onStateData(
     case 'false':
       return note(hotStuff, { note: 'stateRefused', height, from });
     case 'incomplete':
-      return askForPieces(hotStuff, outcome.requests);
+      return requestChunks(hotStuff, outcome.requests);
     case 'whole':
-      state.helper = fastestSource(downloads, state.setting.voters) ?? state.helper;
+      state.fetchPeer = fastestSource(downloads, state.setting.voters) ?? state.fetchPeer;
       dropDownloadsUpTo(downloads, height);
-      install(hotStuff, outcome.proof, outcome.state, from);
+      installState(hotStuff, outcome.proof, outcome.state, from);
       fetching.failures = 0;
       fetching.takesState = false;
-      beginTurn(hotStuff, fetching, findHelper(state));
+      switchPeer(hotStuff, fetching, pickFetchPeer(state));
       return askForBlocks(hotStuff, fetching, state.committed.height);
   }
 }
@@ -191,14 +192,14 @@ export function onStateData(
  * Installs everything in one step, on the disk too. After an earlier crash the old state is intact, and fetching starts
  * again.
  */
-function install(
+function installState(
   hotStuff: HotStuff,
   offer: OfferedCheckpoint,
-  whole: ChunkedState,
+  chunks: ChunkedState,
   from: ReplicaId,
 ): void {
   const { height, digest } = offer;
-  const snapshot = { height, digest, ...whole };
+  const snapshot = { height, digest, ...chunks };
   if (!restoreState(hotStuff, snapshot)) return;
   const stable: StableCheckpoint = { ...offer, snapshot };
   makeStable(hotStuff, stable);
@@ -206,31 +207,31 @@ function install(
   note(hotStuff, { note: 'stateInstalled', height, from });
 }
 
-/** Continues from `snapshot`, whose block becomes the lowest one kept. `false` if no replica can have written it. */
+/** Restores `snapshot`, whose block becomes the root of the tree. Returns `false` if the snapshot is malformed. */
 export function restoreState(hotStuff: HotStuff, snapshot: Snapshot): boolean {
   const { state, rules, context, effects } = hotStuff;
-  const read = parseState(snapshot);
-  if (!read) return false;
-  const { block: digest, height, view, justifyView, commandHeight, index } = read;
+  const parsed = parseState(snapshot);
+  if (!parsed) return false;
+  const { block: digest, height, view, justifyView, commandHeight, index } = parsed;
   const { service } = context;
   const wasStopped = service.stopped;
-  service.resume(read.service);
+  service.resume(parsed.service);
   const root = { digest, view, height, justifyView, commandHeight };
   state.offered = null;
   state.root = { ...root, block: null, parent: null, committedHeight: height };
   state.committed = state.root;
   state.nodes.clear();
   state.nodes.set(digest, state.root);
-  findHead(state);
+  updateHead(state);
   state.index = index;
-  state.fruitlessViews = rules.fruitlessAfterCommit(state);
+  state.failedViews = rules.failuresAfterCommit(state);
   keepDigest(state, snapshot);
   effects.push({ type: 'restore', index });
   if (state.head) onCertified(hotStuff, state.head, state.highQC);
   state.requests.deleteAnswered(service);
-  if (read.service.stoppedAt !== null && !wasStopped) {
-    const at = read.service.stoppedAt;
-    note(hotStuff, { note: 'epochEnded', index: at, digest: service.digest() });
+  if (parsed.service.stoppedAt !== null && !wasStopped) {
+    const stopIndex = parsed.service.stoppedAt;
+    note(hotStuff, { note: 'epochEnded', index: stopIndex, digest: service.digest() });
   }
   return true;
 }
@@ -244,7 +245,7 @@ export function restoreState(hotStuff: HotStuff, snapshot: Snapshot): boolean {
 export function updateFetch(hotStuff: HotStuff): void {
   const { state } = hotStuff;
   const { fetching, committed } = state;
-  const missing = state.stopped === null ? missingIn(state) : null;
+  const missing = state.stopped === null ? missingBlockQC(state) : null;
   if (!missing) {
     if (fetching) endRotation(hotStuff, state.rotation);
     state.fetching = null;
@@ -255,79 +256,83 @@ export function updateFetch(hotStuff: HotStuff): void {
     block: missing.block,
     above: committed.height,
     failures: 0,
-    reached: null,
+    reachedHeight: null,
     takesState: true,
     chunksAtTurnStart: 0,
     offers: new Map(),
     downloads: noDownloads(),
   };
-  beginTurn(hotStuff, state.fetching, findHelper(state));
+  switchPeer(hotStuff, state.fetching, pickFetchPeer(state));
   askForBlocks(hotStuff, state.fetching, committed.height);
 }
 
-function beginTurn(hotStuff: HotStuff, fetching: Fetching, helper: ReplicaId): void {
+function switchPeer(hotStuff: HotStuff, fetching: BlockFetch, peer: ReplicaId): void {
   const { state } = hotStuff;
-  state.helper = helper;
+  state.fetchPeer = peer;
   fetching.chunksAtTurnStart = downloadProgress(fetching.downloads, state.setting.voters);
   startTurn(hotStuff, state.rotation);
 }
 
-/** Also asks while a state is being fetched: perhaps only a liar has that state, and the others have the blocks. */
-function askForBlocks(hotStuff: HotStuff, fetching: Fetching, above: number): void {
+/** Requests blocks even during a state transfer: perhaps only a Byzantine replica offers that state. */
+function askForBlocks(hotStuff: HotStuff, fetching: BlockFetch, above: number): void {
   const { state } = hotStuff;
-  const missing = missingIn(state);
+  const missing = missingBlockQC(state);
   if (!missing) return;
   const { block } = missing;
   fetching.block = block;
   fetching.above = above;
-  fetching.reached = null;
-  state.helper = findHelper(state);
-  if (hasDelivered(fetching.downloads, state.helper)) return;
-  note(hotStuff, { note: 'blocksFetched', from: state.helper, height: above });
+  fetching.reachedHeight = null;
+  state.fetchPeer = pickFetchPeer(state);
+  if (hasDelivered(fetching.downloads, state.fetchPeer)) return;
+  note(hotStuff, { note: 'blocksFetched', from: state.fetchPeer, height: above });
   const { takesState } = fetching;
-  send(hotStuff, [state.helper], {
+  send(hotStuff, [state.fetchPeer], {
     type: 'FETCH',
     block,
     above,
     size: state.rotation.size,
     takesState,
   });
-  awaitAnswer(hotStuff, state.rotation, state.helper);
+  awaitAnswer(hotStuff, state.rotation, state.fetchPeer);
 }
 
-/** Ends the helper's turn, and asks silent sources of a state again. Our addition (C13, K23). */
+/** Moves on to the next peer, and requests outstanding chunks again. Our addition (C13, K23). */
 export function onFetchTimeout(hotStuff: HotStuff): void {
   const { fetching, rotation } = hotStuff.state;
   if (!fetching) return;
-  askForPieces(hotStuff, retryChunks(fetching.downloads));
+  requestChunks(hotStuff, retryChunks(fetching.downloads));
   if (extendTurn(hotStuff, rotation)) return;
-  if (!hasNewPieces(hotStuff, fetching)) backOff(hotStuff, rotation);
-  askNextHelper(hotStuff, fetching);
+  if (!hasNewChunks(hotStuff, fetching)) backOff(hotStuff, rotation);
+  askNextPeer(hotStuff, fetching);
 }
 
-/** Asks the next helper at once if the answer is lost. While a state is fetched, the timer must run out. Our addition (K24). */
+/** Asks the next peer at once if a probe shows a lost response, except during a state transfer. Our addition (K24). */
 export function onProbe(hotStuff: HotStuff, from: ReplicaId, probe: Probe): void {
   const { fetching, rotation } = hotStuff.state;
   const isLost = handleProbe(hotStuff, rotation, from, probe);
-  if (isLost && fetching && isIdle(fetching.downloads)) askNextHelper(hotStuff, fetching);
+  if (isLost && fetching && isIdle(fetching.downloads)) askNextPeer(hotStuff, fetching);
 }
 
 /** The missing block may be on another branch, so each further failure asks from a lower height (C13). */
-function askNextHelper(hotStuff: HotStuff, fetching: Fetching): void {
+function askNextPeer(hotStuff: HotStuff, fetching: BlockFetch): void {
   const { state } = hotStuff;
-  const lower = fetching.above - Math.floor(2 ** (fetching.failures - 1));
-  if (!hasNewPieces(hotStuff, fetching)) fetching.failures++;
-  beginTurn(hotStuff, fetching, nextHelper(state));
-  askForBlocks(hotStuff, fetching, Math.max(state.committed.height, fetching.reached ?? lower));
+  const lowerHeight = fetching.above - Math.floor(2 ** (fetching.failures - 1));
+  if (!hasNewChunks(hotStuff, fetching)) fetching.failures++;
+  switchPeer(hotStuff, fetching, nextFetchPeer(state));
+  askForBlocks(
+    hotStuff,
+    fetching,
+    Math.max(state.committed.height, fetching.reachedHeight ?? lowerHeight),
+  );
 }
 
-function hasNewPieces({ state }: HotStuff, { downloads, chunksAtTurnStart }: Fetching): boolean {
+function hasNewChunks({ state }: HotStuff, { downloads, chunksAtTurnStart }: BlockFetch): boolean {
   return downloadProgress(downloads, state.setting.voters) > chunksAtTurnStart;
 }
 
 /**
- * Sends the requested blocks, lowest first, as many as fit the question and one message. Offers a state if the lowest
- * are deleted, or if it is cheaper. Our addition: the paper leaves out how missing blocks are fetched (C13).
+ * Sends the requested blocks, lowest first, as many as fit the request and one message. Offers a state if the lowest are
+ * deleted, or if it is cheaper. Our addition: the paper leaves out how missing blocks are fetched (C13).
  */
 export function onFetch(
   hotStuff: HotStuff,
@@ -361,9 +366,9 @@ export function onFetch(
   sendAnswer<HotStuffMessage>(hotStuff, from, { type: 'BLOCKS', blocks, lastQC });
 }
 
-/** An upper bound for its size in a message. */
+/** An upper bound for the size of a block in a message. */
 function bytesOfBlock({ batch, justify }: Block): number {
-  return bytesOfBatch(batch) + saidIn(justify).length * statementBytesMax;
+  return bytesOfBatch(batch) + voteBodies(justify).length * statementBytesMax;
 }
 
 /** The blocks above `height` up to `tip`, lowest first, as far as they are kept. */
@@ -377,8 +382,8 @@ function branchAbove(height: number, tip: Node | null): { digest: string; block:
 
 /**
  * Adds fetched blocks to the tree. Each is certified by the next one, and the last by `lastQC`, unless it is the
- * requested block. After a useless answer the replica waits for its timer: otherwise a liar could make it ask for ever.
- * Our addition (C13).
+ * requested block. After a useless answer the replica waits for its timer: otherwise a Byzantine replica could make it
+ * ask for ever. Our addition (C13).
  */
 export function onBlocks(
   hotStuff: HotStuff,
@@ -388,29 +393,29 @@ export function onBlocks(
   const { state, rules } = hotStuff;
   const { fetching } = state;
   if (!fetching) return;
-  const isProof = (qc: Certificate | null, digest: string): boolean =>
-    qc?.block === digest && isOfPhase(hotStuff, qc, rules.phases[0]);
+  const certifies = (qc: Certificate | null, digest: string): boolean =>
+    qc?.block === digest && isValidQC(hotStuff, qc, rules.phases[0]);
   let last: Node | null = null;
   const added: Block[] = [];
   for (const [i, block] of blocks.entries()) {
     const digest = digestOf(block, state.setting);
     const parent = state.nodes.get(block.justify.block);
-    if (!parent || !isProof(block.justify, parent.digest)) break;
+    if (!parent || !certifies(block.justify, parent.digest)) break;
     if (block.height !== parent.height + 1 || block.view <= parent.view) break;
     const certificate = blocks[i + 1]?.justify ?? lastQC;
-    if (digest !== fetching.block && !isProof(certificate, digest)) break;
+    if (digest !== fetching.block && !certifies(certificate, digest)) break;
     if (!state.nodes.has(digest)) added.push(block);
     last = addBlock(hotStuff, block, { parent, digest });
   }
   if (!last) return note(hotStuff, { note: 'blocksRefused', from });
   if (added.length > 0) {
     fetching.failures = 0;
-    fetching.reached = last.height;
+    fetching.reachedHeight = last.height;
   }
-  // The answer to an earlier question brings no new one: two open questions would bring each block twice (K24).
+  // A response to an older request triggers no new one: two requests in flight would fetch each block twice (K24).
   const isAwaited = blocks[0]?.height === fetching.above + 1;
-  if (!isAwaited || !missingIn(state)) return;
+  if (!isAwaited || !missingBlockQC(state)) return;
   countAnswer(state.rotation, sizeOf(added));
-  if (state.rotation.isEnding) beginTurn(hotStuff, fetching, nextHelper(state));
-  askForBlocks(hotStuff, fetching, Math.max(last.height, fetching.reached ?? 0));
+  if (state.rotation.isEnding) switchPeer(hotStuff, fetching, nextFetchPeer(state));
+  askForBlocks(hotStuff, fetching, Math.max(last.height, fetching.reachedHeight ?? 0));
 }

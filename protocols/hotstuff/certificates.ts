@@ -33,23 +33,23 @@ import type { Setting } from './setting.ts';
 
 // The votes in a certificate, in either form: a list, or an aggregate.
 
-type Forming = Pick<Setting, 'voters' | 'certificates'>;
+type CertificateSetting = Pick<Setting, 'voters' | 'certificates'>;
 
 export function isAggregated(votes: CertifyingVotes): votes is Aggregate<Vote> {
   return !Array.isArray(votes);
 }
 
-/** The bodies of its votes: all equal in an honest certificate, none in the genesis certificate. */
-export function saidIn({ votes }: Pick<Certificate, 'votes'>): readonly Vote[] {
+/** The bodies of a certificate's votes: all equal in a valid certificate, none in the genesis certificate. */
+export function voteBodies({ votes }: Pick<Certificate, 'votes'>): readonly Vote[] {
   return isAggregated(votes) ? [votes.body] : votes.map(({ body }) => body);
 }
 
-/** The vote that all its voters gave; `null` if the votes differ or there are none. */
-export function agreedIn(votes: CertifyingVotes): Vote | null {
+/** The body that all these votes share; `null` if they differ or there are none. */
+export function commonVote(votes: CertifyingVotes): Vote | null {
   if (isAggregated(votes)) return votes.body;
   const first = votes[0]?.body;
   if (!first) return null;
-  for (const { body } of votes) if (!countTogether(body, first)) return null;
+  for (const { body } of votes) if (!votesMatch(body, first)) return null;
   return first;
 }
 
@@ -58,7 +58,7 @@ export function isEmpty(votes: CertifyingVotes): boolean {
   return !isAggregated(votes) && votes.length === 0;
 }
 
-/** Who voted. */
+/** The replicas that signed a certificate. */
 export function signersOf(
   { votes }: Pick<Certificate, 'votes'>,
   { voters }: Pick<Setting, 'voters'>,
@@ -68,44 +68,47 @@ export function signersOf(
     : votes.map(({ signer }) => signer);
 }
 
-/** Who voted, as a bitmap: 2^i for the i-th voter. */
-export function signersIn(votes: CertifyingVotes, setting: Pick<Setting, 'places'>): number {
-  return isAggregated(votes) ? votes.signers : signersAmong(votes, setting);
+/** The signers of these votes as a bitmap: bit i stands for the i-th voter. */
+export function signerBitmap(votes: CertifyingVotes, setting: Pick<Setting, 'voterIndex'>): number {
+  return isAggregated(votes) ? votes.signers : bitmapOf(votes, setting);
 }
 
-/** K10: the signers as a bitmap. 0 if any signer is not a voter or signed twice: then none of them counts. */
-export function signersAmong(
+/** The signers as a bitmap (K10). 0 if any signer is not a voter or signed twice: then none of them counts. */
+export function bitmapOf(
   statements: readonly Signed[],
-  { places }: Pick<Setting, 'places'>,
+  { voterIndex }: Pick<Setting, 'voterIndex'>,
 ): number {
   let signers = 0;
   for (const { signer } of statements) {
-    const place = places.get(signer);
-    if (place === undefined || ((signers >>> place) & 1) === 1) return 0;
-    signers |= 1 << place;
+    const index = voterIndex.get(signer);
+    if (index === undefined || ((signers >>> index) & 1) === 1) return 0;
+    signers |= 1 << index;
   }
   return signers;
 }
 
-/** Whether it has the form that the epoch chose. The host checks the signatures, but not the form. */
-export function isInForm(
+/** Whether a certificate is a list or an aggregate, as the epoch demands. The host checks only its signatures. */
+export function hasEpochForm(
   { votes }: Pick<Certificate, 'votes'>,
-  { voters, certificates }: Forming,
+  { voters, certificates }: CertificateSetting,
 ): boolean {
   if (isAggregated(votes)) return certificates === 'aggregate' && isBitmap(votes.signers, voters);
   return certificates === 'list';
 }
 
-/** Whether it can become part of a certificate of the epoch. */
-export function isCountable({ share }: Signed<Vote>, { certificates }: Forming): boolean {
+/** Whether a vote has the right form: it must carry a BLS share exactly if certificates are aggregates. */
+export function isCountable(
+  { share }: Signed<Vote>,
+  { certificates }: CertificateSetting,
+): boolean {
   return (share !== undefined) === (certificates === 'aggregate');
 }
 
-/** Signs `vote` so that it can become part of such a certificate. */
+/** Prepares `vote` for signing, with a BLS share if certificates are aggregates. */
 export function countableVote(
   self: ReplicaId,
   vote: Vote,
-  { certificates }: Forming,
+  { certificates }: CertificateSetting,
 ): Signed<Vote> {
   return certificates === 'aggregate' ? toBeSignedWithShare(self, vote) : toBeSigned(self, vote);
 }
@@ -114,8 +117,8 @@ export function countableVote(
 
 export type Votes = Statements<HotStuffStatement>;
 
-/** What a chain of certificates commits. */
-export interface Chain {
+/** The commit rule of one variant, in terms of votes alone. */
+export interface CommitRule {
   /**
    * How many certificates of consecutive views are needed to commit. 1 if views have phases: the last phase commits.
    */
@@ -124,27 +127,27 @@ export interface Chain {
   committedView(vote: Vote): number | null;
 }
 
-/** C6: three certified blocks of consecutive views commit the lowest. */
-export const threeChain: Chain = {
+/** Three certified blocks of consecutive views commit the lowest (C6). */
+export const threeChain: CommitRule = {
   length: 3,
   committedView: ({ view, justifyView, lockView }) =>
     lockView > 0 && justifyView === view - 1 && lockView === view - 2 ? lockView : null,
 };
 
-/** C10: two certified blocks of consecutive views commit the lower one. */
-export const twoChain: Chain = {
+/** Two certified blocks of consecutive views commit the lower one (C10). */
+export const twoChain: CommitRule = {
   length: 2,
   committedView: ({ view, justifyView }) =>
     justifyView > 0 && justifyView === view - 1 ? justifyView : null,
 };
 
 /** The commit certificate commits its own block (Algorithm 2, decide phase). */
-export const phased: Chain = {
+export const threePhase: CommitRule = {
   length: 1,
   committedView: ({ phase, view }) => (phase === 'commit' ? view : null),
 };
 
-/** H2, CI6: a quorum of distinct voters, and their votes are equal. */
+/** Checks that a certificate holds equal votes of a quorum of distinct voters. Returns the defect, or `null` (H2, CI6). */
 export function certificateProblem(votes: Votes, { voters }: VerificationContext): string | null {
   const [first] = votes;
   if (first?.body.kind !== 'VOTE') return 'it holds no VOTE';
@@ -155,15 +158,15 @@ export function certificateProblem(votes: Votes, { voters }: VerificationContext
     if (!voters.includes(signer)) return 'a signer is not on the roster';
     signers.add(signer);
   }
-  const needed = byzantineQuorum(voters.length);
-  return signers.size < needed ? `${signers.size} signers, and it takes ${needed}` : null;
+  const threshold = byzantineQuorum(voters.length);
+  return signers.size < threshold ? `${signers.size} signers, and it takes ${threshold}` : null;
 }
 
 /**
- * CI2, HI2: each view and phase certifies at most one block. CI7, HI3: later certified blocks extend the committed
- * ones.
+ * Two certificates conflict if they certify different blocks in one view and phase, or if the later one does not extend
+ * the block that the earlier one commits (CI2, CI7).
  */
-export function conflictOf(chain: Chain, first: Votes, second: Votes): string | null {
+export function conflictOf(chain: CommitRule, first: Votes, second: Votes): string | null {
   const a = voteOf(first);
   const b = voteOf(second);
   if (!a || !b) return null;
@@ -181,20 +184,20 @@ export function conflictOf(chain: Chain, first: Votes, second: Votes): string | 
  * earlier commit is of view c. Then the other branch has a different block of view c, or it skips view c.
  */
 export function decisionOf(
-  chain: Chain,
+  chain: CommitRule,
   certificates: readonly Votes[],
   { digest }: SlotDigest,
 ): readonly Votes[] {
   const decision: Votes[] = [];
-  let level = certificates.filter((votes) => voteOf(votes)?.block === digest);
-  const executed = level[0] && voteOf(level[0])?.view;
+  let frontier = certificates.filter((votes) => voteOf(votes)?.block === digest);
+  const executed = frontier[0] && voteOf(frontier[0])?.view;
   if (executed === undefined) return [];
-  while (level.length > 0) {
-    decision.push(...level);
-    const said = level.flatMap((votes) => voteOf(votes) ?? []);
-    if (said.some((vote) => (chain.committedView(vote) ?? 0) >= executed)) break;
-    const views = new Set(said.map(({ view }) => view));
-    level = certificates.filter((votes) => {
+  while (frontier.length > 0) {
+    decision.push(...frontier);
+    const bodies = frontier.flatMap((votes) => voteOf(votes) ?? []);
+    if (bodies.some((vote) => (chain.committedView(vote) ?? 0) >= executed)) break;
+    const views = new Set(bodies.map(({ view }) => view));
+    frontier = certificates.filter((votes) => {
       return views.has(voteOf(votes)?.justifyView ?? 0) && !decision.includes(votes);
     });
   }
@@ -202,12 +205,12 @@ export function decisionOf(
 }
 
 /** A key that is equal for all votes that can form one certificate. */
-export function decidedBy({ phase, view, block, justifyView, lockView }: Vote): string {
+export function tallyKey({ phase, view, block, justifyView, lockView }: Vote): string {
   return `${phase} ${view} ${block} ${justifyView} ${lockView}`;
 }
 
-/** Whether both votes have the same key ({@link decidedBy}). */
-export function countTogether(a: Vote, b: Vote): boolean {
+/** Whether both votes have the same key ({@link tallyKey}). */
+export function votesMatch(a: Vote, b: Vote): boolean {
   if (a.phase !== b.phase || a.view !== b.view || a.block !== b.block) return false;
   return a.justifyView === b.justifyView && a.lockView === b.lockView;
 }
@@ -217,11 +220,11 @@ export function voteOf([first]: Votes): Vote | null {
   return first?.body.kind === 'VOTE' ? first.body : null;
 }
 
-type Roster = Pick<Setting, 'places'>;
+type Roster = Pick<Setting, 'voterIndex'>;
 
 /**
- * C1: covers everything in the block except the signatures of its requests and of its certificate. It covers who signed
- * the certificate, by their places in the roster, since leaders by reputation depend on that.
+ * Covers everything in the block except the signatures of its requests and of its certificate (C1). It covers who signed
+ * the certificate, by their roster indices, since leaders by reputation depend on that.
  */
 export function digestOf(block: Block, roster: Roster): string {
   const { checkpoint } = block;
@@ -234,8 +237,8 @@ export function digestOf(block: Block, roster: Roster): string {
 let lastDigester = digesterFor(null);
 
 function digesterFor(checkpoint: Checkpoint | null) {
-  const named = checkpoint ? `${checkpoint.height} ${checkpoint.digest}` : 'none';
-  return { checkpoint, digestOf: digester(`synod/hotstuff/block/6 ${named}`, writeBlock) };
+  const label = checkpoint ? `${checkpoint.height} ${checkpoint.digest}` : 'none';
+  return { checkpoint, digestOf: digester(`synod/hotstuff/block/6 ${label}`, writeBlock) };
 }
 
 function isSameCheckpoint(a: Checkpoint | null, b: Checkpoint | null): boolean {
@@ -247,17 +250,17 @@ function writeBlock(out: Writer, block: Block, roster: Roster): void {
   integerBlock.write(out, view);
   integerBlock.write(out, height);
   // 0 for a proposer that is not on the roster. No replica votes for such a block.
-  integerBlock.write(out, 1 + (roster.places.get(proposer) ?? -1));
+  integerBlock.write(out, 1 + (roster.voterIndex.get(proposer) ?? -1));
   integerBlock.write(out, justify.view);
   writeHex(out, justify.block);
-  integerBlock.write(out, signersIn(justify.votes, roster));
+  integerBlock.write(out, signerBitmap(justify.votes, roster));
   writeBatch(out, batch);
 }
 
 /** The block of view 0, which nobody proposed. */
 export const genesisDigest = sha256Hex('synod/hotstuff/genesis/1');
 
-/** H2: a constant, valid for genesis only. */
+/** The certificate of the genesis block. It is the only valid certificate without votes (H2). */
 export const genesisCertificate: Certificate = {
   phase: 'generic',
   view: 0,
@@ -265,7 +268,7 @@ export const genesisCertificate: Certificate = {
   votes: [],
 };
 
-// The block tree. It holds a block only if all its ancestors back to a committed block are known (C12).
+// A node of the block tree. The tree holds a block only with all its ancestors back to a committed block (C12).
 
 export interface Node {
   readonly digest: string;
@@ -273,7 +276,7 @@ export interface Node {
   readonly height: number;
   /** `null` for the genesis, and for a node that was restored from a snapshot. */
   readonly block: Block | null;
-  /** `null` for the lowest one that is kept. */
+  /** `null` for the root, the lowest block that is kept. */
   parent: Node | null;
   /** View of the block's certificate; 0 for genesis. */
   readonly justifyView: number;
@@ -281,7 +284,7 @@ export interface Node {
   readonly committedHeight: number;
   /** Height of the last block up to here that has commands; 0 for none. */
   readonly commandHeight: number;
-  /** For screens: it came with its signed proposal, and was not fetched. */
+  /** For screens: the block came with its signed proposal, and was not fetched. */
   heard?: true;
 }
 
@@ -317,15 +320,15 @@ export function nodeOf(
 
 /** The ancestor of `node` at `height`, itself included; `null` if it is not kept. */
 export function ancestorAt(node: Node, height: number): Node | null {
-  let at: Node | null = node;
-  while (at && at.height > height) at = at.parent;
-  return at?.height === height ? at : null;
+  let cursor: Node | null = node;
+  while (cursor && cursor.height > height) cursor = cursor.parent;
+  return cursor?.height === height ? cursor : null;
 }
 
 /** The nodes above `ancestor` up to `node`, ascending; `null` if it is no ancestor. */
 export function pathFrom(ancestor: Node, node: Node): Node[] | null {
   const path: Node[] = [];
-  let at: Node | null = node;
-  for (; at && at.height > ancestor.height; at = at.parent) path.push(at);
-  return at === ancestor ? path.reverse() : null;
+  let cursor: Node | null = node;
+  for (; cursor && cursor.height > ancestor.height; cursor = cursor.parent) path.push(cursor);
+  return cursor === ancestor ? path.reverse() : null;
 }

@@ -37,7 +37,7 @@ function digits(n: number): string {
 
 const put = (key: string, value: unknown): Write => ({ type: 'put', key, value: value as Json });
 
-/** C3: one record, so that after a crash it is all old or all new. */
+/** Writes the vote, the lock and the highest certificates as one record, so that they change atomically (C3). */
 export function safetyWrite(state: HotStuffState): Write {
   const { lastVoted, vote, lock, timeout, highQC, decided, highTC } = state;
   return put('safety', { lastVoted, vote, lock, timeout, highQC, decided, highTC });
@@ -56,15 +56,18 @@ export function blockWrite(block: Block, digest: string): Write {
  * checkpoint.
  */
 export function stableWrites(stable: StableCheckpoint): Write[] {
-  return withBlocksFrom(stable, digits(stable.height + 1));
+  return checkpointWrites(stable, digits(stable.height + 1));
 }
 
-/** The same for a state from other replicas. Deletes all blocks: those above the state are fetched again. */
+/** The writes that install a transferred state. They delete all blocks: those above the state are fetched again. */
 export function installWrites(stable: StableCheckpoint): Write[] {
-  return withBlocksFrom(stable, '~');
+  return checkpointWrites(stable, '~');
 }
 
-function withBlocksFrom({ block, certificate, snapshot }: StableCheckpoint, from: string): Write[] {
+function checkpointWrites(
+  { block, certificate, snapshot }: StableCheckpoint,
+  from: string,
+): Write[] {
   const { chunks } = snapshot;
   return [
     { type: 'deleteRange', from: stablePrefix, to: `${stablePrefix}~` },
@@ -74,7 +77,7 @@ function withBlocksFrom({ block, certificate, snapshot }: StableCheckpoint, from
   ];
 }
 
-/** A replica that saw its assumption broken must remember it after a restart. */
+/** A replica that saw the fault model violated must stay stopped after a restart. */
 export function stoppedWrite(reason: string): Write {
   return put('stopped', reason);
 }
@@ -89,7 +92,7 @@ const safetySchema = v.strictObject({
   highTC: v.nullable(timeoutCertificateSchema),
 });
 
-export type Safety = v.InferOutput<typeof safetySchema>;
+export type SafetyRecord = v.InferOutput<typeof safetySchema>;
 
 const stableSchema = v.strictObject({
   block: blockSchema,
@@ -97,24 +100,24 @@ const stableSchema = v.strictObject({
   pieces: v.pipe(integerSchema, v.maxValue(limits.stateChunksMax)),
 });
 
-export interface Recovered {
+export interface RecoveredState {
   readonly ok: true;
   readonly stable: StableCheckpoint | null;
-  /** `null` if it never voted and never gave up a view. */
-  readonly safety: Safety | null;
+  /** `null` if the replica has never voted or timed out. */
+  readonly safety: SafetyRecord | null;
   readonly proposal: Proposal | null;
-  /** By ascending height, with the digests they were written under. */
+  /** The stored blocks with their digests, by ascending height. */
   readonly blocks: readonly { readonly block: Block; readonly digest: string }[];
   /** Why it stopped before it crashed, or `null`. */
   readonly stopped: string | null;
 }
 
 /** Reads back what the writes above left. */
-export function recover(durable: DurableState): Recovered | { ok: false; error: string } {
+export function recover(durable: DurableState): RecoveredState | { ok: false; error: string } {
   return tryRecover(() => readAll(durable));
 }
 
-function readAll(durable: DurableState): Recovered {
+function readAll(durable: DurableState): RecoveredState {
   const keys = [...durable.keys()].filter((key) => key.startsWith(blockPrefix)).sort();
   return {
     ok: true,

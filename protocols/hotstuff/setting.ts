@@ -22,14 +22,14 @@ import type { Node } from './certificates.ts';
 
 // What an epoch of HotStuff may turn on: who leads which view (C28), and the form of certificates.
 
-/** Views in a row that a steady leader has. */
-const viewsKept = 4;
+/** The number of consecutive views that a steady leader leads. */
+const viewsPerLeader = 4;
 
-const steady: Switch = {
+const steadyLeaders: Switch = {
   name: 'steady-leaders',
   title: 'Steady leaders',
-  gives: `Each leads ${viewsKept} views in a row. If one is down, the others still commit between its turns.`,
-  costs: `A slow or lying leader has ${viewsKept} views in a row, too.`,
+  gives: `Each leads ${viewsPerLeader} views in a row. If one is down, the others still commit between its turns.`,
+  costs: `A slow or lying leader has ${viewsPerLeader} views in a row, too.`,
   excludes: ['reputation'],
 };
 
@@ -52,24 +52,24 @@ const aggregates: Switch = {
     'Checking a certificate takes milliseconds, not a fraction of one. A false share is found only when the whole fails.',
 };
 
-export const switches: readonly Switch[] = [steady, reputation, aggregates];
+export const switches: readonly Switch[] = [steadyLeaders, reputation, aggregates];
 
-/** Lists, unless a switch says otherwise: they name who signed, one by one. */
-export function certificatesOf(on: readonly string[] = []): CertificateForm {
-  return on.includes(aggregates.name) ? 'aggregate' : 'list';
+/** Certificates are lists of signed votes, unless the switch for aggregates is on. */
+export function certificateFormOf(enabled: readonly string[] = []): CertificateForm {
+  return enabled.includes(aggregates.name) ? 'aggregate' : 'list';
 }
 
-/** Another leader in each view, unless a switch says otherwise. */
-export function rotationOf(on: readonly string[] = []): Rotation {
-  if (on.includes(reputation.name)) return { type: 'reputation' };
-  return { type: 'round-robin', views: on.includes(steady.name) ? viewsKept : 1 };
+/** The leader changes with each view, unless a switch chooses steady leaders or reputation. */
+export function rotationOf(enabled: readonly string[] = []): Rotation {
+  if (enabled.includes(reputation.name)) return { type: 'reputation' };
+  return { type: 'round-robin', views: enabled.includes(steadyLeaders.name) ? viewsPerLeader : 1 };
 }
 
 export interface Setting {
-  /** In the order of the roster. */
+  /** The voters, in the order of the roster. */
   readonly voters: readonly ReplicaId[];
-  /** The place of each voter in that order. */
-  readonly places: ReadonlyMap<ReplicaId, number>;
+  /** Each voter's index in `voters`. */
+  readonly voterIndex: ReadonlyMap<ReplicaId, number>;
   readonly rotation: Rotation;
   readonly certificates: CertificateForm;
   /** K: blocks between two checkpoints (C14). */
@@ -79,7 +79,7 @@ export interface Setting {
 /** The form of certificates: a list of the votes, or an aggregate of their shares. */
 export type CertificateForm = 'list' | 'aggregate';
 
-export type HotStuffOptions = Omit<Setting, 'voters' | 'places'>;
+export type HotStuffOptions = Omit<Setting, 'voters' | 'voterIndex'>;
 
 export function settingOf(
   voters: readonly ReplicaId[],
@@ -89,12 +89,12 @@ export function settingOf(
     checkpointEvery = limits.blocksPerCheckpoint,
   }: Partial<HotStuffOptions>,
 ): Setting {
-  const places = new Map(voters.map((id, place) => [id, place]));
-  return { voters, places, rotation, certificates, checkpointEvery };
+  const places = new Map(voters.map((id, index) => [id, index]));
+  return { voters, voterIndex: places, rotation, certificates, checkpointEvery };
 }
 
 /** Takes checkpoints as often as the test world asks for snapshots, so that short runs have many. 0: the default. */
-export function checkpointing({ every }: ScriptWorld['snapshots']): Partial<HotStuffOptions> {
+export function checkpointOptions({ every }: ScriptWorld['snapshots']): Partial<HotStuffOptions> {
   return every === 0 ? {} : { checkpointEvery: every };
 }
 
@@ -103,20 +103,20 @@ export function quorumOf({ voters }: Pick<Setting, 'voters'>): number {
   return byzantineQuorum(voters.length);
 }
 
-/** f + 1: at least one of them is honest. */
+/** f + 1: any set of this size includes an honest replica. */
 export function weakQuorumOf({ voters }: Pick<Setting, 'voters'>): number {
   return faultsTolerated(voters.length) + 1;
 }
 
 // The state at a checkpoint as text: everything needed to continue executing, and the block to continue from (C15).
 const stateSchema = v.strictObject({
-  /** The block up to which all was executed. */
+  /** The digest of the last executed block. */
   block: digestSchema,
   height: integerSchema,
   view: integerSchema,
   justifyView: integerSchema,
   commandHeight: integerSchema,
-  /** Commands executed. */
+  /** The number of executed commands. */
   index: integerSchema,
   service: serviceCheckpointSchema,
 });
@@ -126,11 +126,11 @@ type CheckpointState = v.InferOutput<typeof stateSchema>;
 /** The state after the block at `height`. */
 export interface Snapshot extends ChunkedState {
   readonly height: number;
-  /** What blocks name: {@link stateDigest} of the pieces' digests. */
+  /** The checkpoint digest that blocks carry: {@link stateDigest} of the chunks' digests. */
   readonly digest: string;
 }
 
-/** Covers the digests of all pieces of a state, so that each piece can be checked as it arrives (C15). */
+/** Covers the digests of all chunks of a state, so that each chunk can be checked as it arrives (C15). */
 export function stateDigest(chunkDigests: readonly string[]): string {
   return sha256Hex(`synod/hotstuff/state/1 ${chunkDigests.join(' ')}`);
 }
@@ -150,13 +150,13 @@ export function snapshotOf(node: Node, index: number, service: Service): Snapsho
   return snapshotFrom(height, cutIntoChunks(state));
 }
 
-/** The snapshot at `height` that consists of these pieces, with its digests. */
+/** The snapshot at `height` that consists of these chunks, with its digests. */
 export function snapshotFrom(height: number, pieces: readonly string[]): Snapshot {
-  const held = withDigests(pieces);
-  return { height, digest: stateDigest(held.chunkDigests), ...held };
+  const chunks = withDigests(pieces);
+  return { height, digest: stateDigest(chunks.chunkDigests), ...chunks };
 }
 
-/** The state in the pieces, or `null` if no replica can have written them. */
+/** Parses the state in a snapshot's chunks; `null` if it is malformed. */
 export function parseState({ height, chunks }: Snapshot): CheckpointState | null {
   const state = parseSlices(stateSchema, chunks);
   return state?.height === height ? state : null;

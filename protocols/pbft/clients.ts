@@ -6,57 +6,37 @@ import {
   type SignedRequest,
 } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { commonQuota } from '#protocols/shared/contract/service/rights.ts';
 import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { forwardTo } from '#protocols/shared/kit/requests/signed-requests.ts';
-import { onForwarded, takeRequests } from '#protocols/shared/slots/clients.ts';
+import { takeRequests } from '#protocols/shared/slots/clients.ts';
 import { committedOutcome } from '#protocols/shared/slots/state.ts';
 import { executedWrite } from './durable.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
-import { leads, type Pbft, type WaitingRead } from './state.ts';
+import { isActivePrimary, type Pbft, type WaitingRead } from './state.ts';
 import { primaryOf } from './setting.ts';
 
 /** Keeps the requests of this replica's own clients. A backup also forwards them to the primary (§4.1; P2, P3). */
 export function onRequest(pbft: Pbft, messages: readonly ClientMessage[]): void {
   onQueries(pbft, messages.filter(isQuery));
-  const fresh = takeRequests(pbft, messages);
-  if (!leads(pbft.state)) forward(pbft, fresh);
+  const newRequests = takeRequests(pbft, messages);
+  if (!isActivePrimary(pbft.state)) forwardToPrimary(pbft, newRequests);
 }
 
-/** P14: this replica also waits for the requests of a batch proposed for slot `n`, whoever sent them to the primary. */
-export function waitForBatch(pbft: Pbft, n: number, batch: Batch): void {
+/** Adds the requests of a proposed batch to the pending ones, so that the request timer covers them too (P14). */
+export function trackRequests(pbft: Pbft, n: number, batch: Batch): void {
   const { requests, queue, executed } = pbft.state;
   // A new view proposes executed slots again. A request that the client table refused there has no outcome (T10).
   if (n <= executed) return;
   const { service } = pbft.context;
   for (const request of batch) {
     queue.delete(request);
-    const isOpen = committedOutcome(pbft, request) === null;
-    if (isOpen && requests.hasRoomFor(request, service)) requests.add(request, service);
+    const isPending = committedOutcome(pbft, request) === null;
+    if (isPending && requests.hasRoomFor(request, service)) requests.add(request, service);
   }
 }
 
-/**
- * Our addition to §4.1 (P3): only the primary takes requests from other replicas. Otherwise a liar could make the backups
- * wait for one that the primary has never seen.
- */
-export function onForwardedRequests(pbft: Pbft, requests: readonly SignedRequest[]): void {
-  const { view, setting, self } = pbft.state;
-  if (primaryOf(view, setting) === self) onForwarded(pbft, requests);
-}
-
-/**
- * P14, T10: once `executed` has served a stranger, a backup waits for no other. Sybil identities can fill the strangers'
- * places at an honest primary, which then refuses what the backup forwards. A real client sends its request again.
- */
-export function releaseStrangers({ state, context }: Pbft, executed: Batch): void {
-  if (leads(state) || !state.requests.holdsAnyOf(commonQuota)) return;
-  const isServed = executed.some(({ client }) => context.service.quotaOf(client) === commonQuota);
-  if (isServed) state.requests.deleteAllOf(commonQuota);
-}
-
-/** P3: a backup forwards requests to the primary. */
-export function forward(pbft: Pbft, requests: readonly SignedRequest[]): void {
+/** A backup forwards requests to the primary (P3). */
+export function forwardToPrimary(pbft: Pbft, requests: readonly SignedRequest[]): void {
   const { state } = pbft;
   const primary = primaryOf(state.view, state.setting);
   if (primary !== state.self && state.active) forwardTo(pbft, [primary], requests);
@@ -65,19 +45,19 @@ export function forward(pbft: Pbft, requests: readonly SignedRequest[]): void {
 // Read-only requests (§5.1): they are not ordered; every replica answers from its committed state.
 
 /**
- * Keeps the reads of this replica's own clients until its state is new enough (§5.1). A client without an
- * answer has the read ordered after a while.
+ * Queues read-only requests until this replica's state is new enough to answer them (§5.1). A client that gets no answer
+ * resends its read as an ordered request.
  */
 function onQueries(pbft: Pbft, queries: readonly ClientQuery[]): void {
   const { state, rules } = pbft;
   if (queries.length === 0 || state.stopped !== null) return;
   if (!state.setting.readOnly) return;
   const { reads } = state;
-  const from = rules.readableFrom(state);
+  const minSlot = rules.minReadSlot(state);
   for (const query of queries) {
     const key = `${query.client} ${query.query}`;
     reads.delete(key);
-    reads.set(key, { query, from });
+    reads.set(key, { query, minSlot });
   }
   evictOldest(reads, limits.queriesWaitingMax);
   answerReads(pbft);
@@ -101,8 +81,8 @@ function answerRead({ state, context, effects }: Pbft, { query }: WaitingRead): 
   effects.push({ type: 'reply', to: query.client, reply: { type: 'read', ...reply } });
 }
 
-/** After a restart this replica must have executed as much again before it answers a read. */
-export function noteExecuted({ state, effects }: Pbft, n: number): void {
+/** Persists the last executed slot. After a restart, the replica answers no read until it has reached that slot again. */
+export function persistExecuted({ state, effects }: Pbft, n: number): void {
   if (!state.setting.readOnly) return;
   effects.push({ type: 'persist', writes: [executedWrite(n)] });
 }

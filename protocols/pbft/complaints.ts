@@ -8,18 +8,18 @@ import type { Complaint } from './messages.ts';
 import { sendToAll } from './ordering.ts';
 import { setViewTimer, timers } from './pacemaker.ts';
 import { primaryOf } from './setting.ts';
-import type { Overdue, Pbft } from './state.ts';
+import type { OverdueWait, Pbft } from './state.ts';
 
-/** P24: complains, and waits on. Each further timeout repeats the complaint, because it may be lost. */
-export function complain(pbft: Pbft, overdue: Overdue): void {
+/** Sends a complaint and restarts the timer. Each further timeout resends it, because it may be lost (P24). */
+export function complain(pbft: Pbft, wait: OverdueWait): void {
   const { state, effects } = pbft;
-  const isChangingView = overdue === 'new view';
-  if (state.overdue === null) {
+  const isChangingView = wait === 'new view';
+  if (state.overdueWait === null) {
     const late = primaryOf(state.view, state.setting);
     const reason = isChangingView ? 'new-view-late' : 'request-late';
     effects.push({ type: 'note', note: { note: 'complained', late, reason } });
   }
-  state.overdue = overdue;
+  state.overdueWait = wait;
   sendComplaint(pbft);
   setViewTimer(pbft, isChangingView ? timers.newView : timers.request);
 }
@@ -31,16 +31,17 @@ export function sendComplaint(pbft: Pbft): void {
   sendToAll(pbft, { type: 'COMPLAINT', statement });
 }
 
-/** P26: ends this replica's complaint once its wait is over. Returns whether it did, so that the others must be told. */
+/** Withdraws this replica's complaint once its wait is over (P26). If it returns `true`, the caller tells the others. */
 export function withdrawComplaintIfServed({ state, rules, effects }: Pbft): boolean {
-  if (state.overdue === null || state.stopped !== null || rules.isStillOverdue(state)) return false;
-  state.overdue = null;
+  if (state.overdueWait === null || state.stopped !== null || rules.isStillOverdue(state))
+    return false;
+  state.overdueWait = null;
   state.complaints.delete(state.self);
   effects.push({ type: 'note', note: { note: 'complaintWithdrawn' } });
   return true;
 }
 
-/** Keeps a complaint that counts. Returns f + 1 complaints for its view, or `null` while there are fewer (P24). */
+/** Records a valid complaint. Returns f + 1 complaints for its view, or `null` while there are fewer (P24). */
 export function collectComplaint(
   { state, rules }: Pbft,
   from: ReplicaId,

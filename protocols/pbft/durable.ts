@@ -1,9 +1,8 @@
 /**
- * What PBFT keeps on disk: `view`, its own `viewChange` to it, the `newView` that installed it, and V of the NEW-VIEW
- * that it sent itself. By sequence number: accepted `pre`-prepares, `batch`es and `prepared` certificates. `executed` is
- * the last executed slot, kept only if reads need it. The pre-prepare determines this replica's PREPARE,
- * and the certificate its COMMIT, so it sends the same again after a restart (P22). `complaints` are the last f + 1 that
- * made it leave a view (P25).
+ * PBFT's records on disk: the view, this replica's own VIEW-CHANGE and NEW-VIEW, the NEW-VIEW that installed the view,
+ * and the f + 1 complaints that made it leave a view. Each slot has its pre-prepare, its batches and its prepared
+ * certificate. These determine the replica's PREPARE and COMMIT, so it cannot equivocate after a restart (P22). The last
+ * executed slot is stored only if read-only requests are on.
  */
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
@@ -49,8 +48,8 @@ export function complaintsWrite(certificate: readonly Signed<Complaint>[]): Writ
   return putWrite('complaints', certificate);
 }
 
-/** Writes only V of this replica's own NEW-VIEW: O follows from it (P17). */
-export function newViewSaidWrite({ view, viewChanges }: NewView): Write {
+/** Stores only the view changes (V) of this replica's own NEW-VIEW, because its pre-prepares (O) follow from them. */
+export function ownNewViewWrite({ view, viewChanges }: NewView): Write {
   return putWrite('newViewSaid', { view, viewChanges });
 }
 
@@ -82,7 +81,7 @@ const writtenPrePrepareSchema: v.GenericSchema<unknown, Signed<PrePrepare>> = v.
   }),
 ]);
 
-const newViewSaidSchema = v.strictObject({
+const ownNewViewSchema = v.strictObject({
   view: integerSchema,
   viewChanges: v.array(signedSchema(viewChangeSchema)),
 });
@@ -94,24 +93,24 @@ export interface RecoveredSlot {
   readonly batches: Map<string, Batch>;
 }
 
-export interface Recovered extends StoredSlotState {
+export interface RecoveredState extends StoredSlotState {
   readonly ok: true;
   readonly view: number;
   readonly viewChange: ViewChange | null;
   readonly complaints: readonly Signed<Complaint>[] | null;
   readonly newView: Signed<NewView> | null;
-  readonly newViewSaid: Pick<NewView, 'view' | 'viewChanges'> | null;
+  readonly ownNewView: Pick<NewView, 'view' | 'viewChanges'> | null;
   readonly slots: ReadonlyMap<number, RecoveredSlot>;
   /** The last executed slot that was written; 0 if none was. */
   readonly executed: number;
 }
 
 /** Reads what the writes above left on disk. */
-export function recover(durable: DurableState): Recovered | { ok: false; error: string } {
+export function recover(durable: DurableState): RecoveredState | { ok: false; error: string } {
   return tryRecover(() => readAll(durable));
 }
 
-function readAll(durable: DurableState): Recovered {
+function readAll(durable: DurableState): RecoveredState {
   const slots = new Map<number, RecoveredSlot>();
   for (const [key, value] of durable) readSlot(key, value, slots);
   return {
@@ -121,7 +120,7 @@ function readAll(durable: DurableState): Recovered {
     viewChange: readAt(durable, viewChangeSchema, 'viewChange'),
     complaints: readAt(durable, complaintsSchema, 'complaints'),
     newView: readAt(durable, signedSchema(newViewSchema), 'newView'),
-    newViewSaid: readAt(durable, newViewSaidSchema, 'newViewSaid'),
+    ownNewView: readAt(durable, ownNewViewSchema, 'newViewSaid'),
     slots,
     executed: readAt(durable, integerSchema, 'executed') ?? 0,
   };

@@ -14,17 +14,17 @@ import {
 import { slotEvents } from '#protocols/shared/slots/events.ts';
 import { reasons } from './reasons.ts';
 
-const stranger = 'it has no vote';
+const notVoter = 'it has no vote';
 const notPrimary = 'it is not the primary of that view';
 /** View 0, in which every epoch begins, is not mentioned. */
-const laterView = countField('view 1', 'view #', '');
+const viewField = countField('view 1', 'view #', '');
 
 const events = {
-  /** By the primary, also for what a new view takes over from the view before. */
+  /** Emitted by the primary, also for slots that a new view proposes again. */
   proposed: event(
     'plain',
     {
-      view: laterView,
+      view: viewField,
       n: number,
       content: oneOfField({
         commands: 'proposes “{batch}” for slot {n}',
@@ -70,7 +70,7 @@ const events = {
       n: number,
       reason: oneOfField({
         'of-primary': 'its proposal is its vote',
-        stranger,
+        stranger: notVoter,
         'second-digest': 'it voted for something else in that slot before',
       }),
     },
@@ -90,7 +90,7 @@ const events = {
     { rule: 'P24' },
   ),
   complaintWithdrawn: event('plain', {}, '{who} withdraws the complaint', { rule: 'P26' }),
-  /** `primary`: of the view that the replica asks for; `late`: of the view that it leaves. */
+  /** `primary` leads the view that the replica asks for, and `late` the view that it leaves. */
   viewChangeStarted: event(
     'election',
     {
@@ -120,7 +120,7 @@ const events = {
       from: replica,
       view: number,
       reason: oneOfField({
-        stranger,
+        stranger: notVoter,
         'unproven-checkpoint': 'it does not prove its checkpoint',
         'wrong-slot': 'it names the wrong slots',
         'unproven-prepared': 'it does not prove which slots are prepared',
@@ -152,7 +152,7 @@ const events = {
     '{who} begins view {view} as its primary: a quorum asks for it[. It re-proposes {slots} that may be committed]',
     { rule: 'P17', leads: 'view' },
   ),
-  /** `leads`: the replica is the primary itself; `newViewSaid` has told so. */
+  /** `leads` is set on the new primary. Screens then show no text, because `newViewSaid` has reported the view. */
   viewEntered: event(
     'plain',
     { view: number, primary: replica, leads: flag(null, '') },

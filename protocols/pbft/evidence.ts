@@ -1,4 +1,4 @@
-/** Evidence in the signed statements of PBFT, and the search for the liars after a fork. */
+/** Evidence in the signed statements of PBFT, and the search for the culprits after a fork. */
 import * as v from 'valibot';
 import { StatementWatch, type WatchRules } from '#protocols/shared/kit/evidence/evidence-watch.ts';
 import {
@@ -36,7 +36,7 @@ import { doubleCheckpoint } from '#protocols/shared/slots/evidence.ts';
 import { detailOf } from './summary.ts';
 import { shortDigest as short } from '#protocols/shared/kit/encoding/digest.ts';
 
-/** All statements inside one, itself last. A view change contains certificates, which others signed. */
+/** Yields the statements nested in `statement`, such as the votes in a VIEW-CHANGE, and then `statement` itself. */
 function* statementsIn(statement: Signed<PbftStatement>): Generator<Signed<PbftStatement>, void> {
   const { body } = statement;
   if (body.kind === 'VIEW-CHANGE') yield* insideViewChange(body);
@@ -63,25 +63,25 @@ function* insideNewView({ viewChanges, prePrepares }: NewView): Generator<Signed
 // Statements that convict on their own: a view change with invalid certificates (E5), and a new view that does not
 // follow from its view changes (E4). Both are checked by the rules of honest replicas, from the statement alone.
 
-/** P16: every certificate in it must be valid, signatures included. An honest signer checks them first. */
+/** An honest replica verifies each certificate, with its signatures, before it puts it into a VIEW-CHANGE (P16). */
 const badViewChange: EvidenceKind<PbftStatement> = {
   id: 'E5',
   title: 'a view change with an invalid certificate',
   convicts(parts, verification) {
     const [part] = parts;
-    if (!part || parts.length !== 1 || !isOf(part, 'VIEW-CHANGE')) return null;
+    if (!part || parts.length !== 1 || !hasKind(part, 'VIEW-CHANGE')) return null;
     const problem = viewChangeProblem(part, verification);
     return problem === null ? null : `moved to view ${part.body.view} with ${problem}`;
   },
 };
 
-/** P17: V must be a quorum of valid view changes, and O must follow from them. */
+/** An honest primary derives the pre-prepares of its NEW-VIEW from a quorum of valid view changes (P17). */
 const badNewView: EvidenceKind<PbftStatement> = {
   id: 'E4',
   title: 'a new view that does not follow from its view changes',
   convicts(parts, verification) {
     const [part] = parts;
-    if (!part || parts.length !== 1 || !isOf(part, 'NEW-VIEW')) return null;
+    if (!part || parts.length !== 1 || !hasKind(part, 'NEW-VIEW')) return null;
     if (part.signer !== primaryOf(part.body.view, verification)) return null;
     const problem = newViewProblem(part, verification);
     return problem === null ? null : `began view ${part.body.view} with ${problem}`;
@@ -130,7 +130,7 @@ function signaturesProblem(
   return null;
 }
 
-function isOf<K extends PbftStatement['kind']>(
+function hasKind<K extends PbftStatement['kind']>(
   part: Signed<PbftStatement>,
   kind: K,
 ): part is Signed<Extract<PbftStatement, { kind: K }>> {
@@ -140,14 +140,14 @@ function isOf<K extends PbftStatement['kind']>(
 // The kinds of evidence against a replica of PBFT. Each comment says why no honest replica can produce it. E numbers
 // are those of `../shared/byzantine/README.md`. Silence, slowness, reordering and unsigned messages convict nobody.
 
-type Part = Signed<PbftStatement>;
-type Kind = EvidenceKind<PbftStatement>;
-type KindName = PbftStatement['kind'];
-type Slotted = Extract<PbftStatement, { digest: string }>;
+type Statement = Signed<PbftStatement>;
+type Offence = EvidenceKind<PbftStatement>;
+type StatementKind = PbftStatement['kind'];
+type DigestStatement = Extract<PbftStatement, { digest: string }>;
 
 /** The bodies of two statements of the same signer and of this kind. */
-function twoOf<K extends KindName>(
-  parts: readonly Part[],
+function pairOfKind<K extends StatementKind>(
+  parts: readonly Statement[],
   kind: K,
 ): [Extract<PbftStatement, { kind: K }>, Extract<PbftStatement, { kind: K }>] | null {
   const [first, second] = twoByOneSigner(parts) ?? [];
@@ -156,50 +156,50 @@ function twoOf<K extends KindName>(
   return [first as Body, second as Body];
 }
 
-const digestsOf = (first: Slotted, second: Slotted): string =>
+const digestsOf = (first: DigestStatement, second: DigestStatement): string =>
   `${short(first.digest)} and ${short(second.digest)}`;
 
-/** P4, PI7: the primary assigns a sequence number once, and stores its pre-prepare before sending it. */
-const doubleProposal: Kind = {
+/** The primary assigns a sequence number once, and stores its pre-prepare before sending it (P4, PI7). */
+const doubleProposal: Offence = {
   id: 'E1',
   title: 'two proposals for one slot',
   convicts(parts, verification) {
-    const [first, second] = twoOf(parts, 'PRE-PREPARE') ?? [];
-    if (!first || !second || !contradict(first, second)) return null;
+    const [first, second] = pairOfKind(parts, 'PRE-PREPARE') ?? [];
+    if (!first || !second || !areConflicting(first, second)) return null;
     if (parts[0]?.signer !== primaryOf(first.view, verification)) return null;
     return `proposed ${digestsOf(first, second)} for slot ${first.n} in view ${first.view}`;
   },
 };
 
 /**
- * PI7: in each (v, n) a replica votes for one digest. It sends PREPARE (as primary: PRE-PREPARE) for one digest only,
+ * In each (v, n) a replica votes for one digest (PI7). It sends PREPARE (as primary: PRE-PREPARE) for one digest only,
  * and COMMIT only for what it prepared. So two votes of different kinds convict as well.
  */
-export const doubleVote: Kind = {
+export const doubleVote: Offence = {
   id: 'E2',
   title: 'two votes for one slot',
   convicts(parts, verification) {
     const [a, b] = twoByOneSigner(parts) ?? [];
     if (!a || !b) return null;
-    if (!isOfSlot(a) || !isOfSlot(b) || !contradict(a, b)) return null;
+    if (!isSlotStatement(a) || !isSlotStatement(b) || !areConflicting(a, b)) return null;
     const proposals = [a, b].filter(({ kind }) => kind === 'PRE-PREPARE').length;
     if (proposals === 2) return null;
     if (proposals === 1 && parts[0]?.signer !== primaryOf(a.view, verification)) return null;
     const { n, view } = a;
-    const what =
+    const votesText =
       a.kind === b.kind
         ? `${a.kind} for ${digestsOf(a, b)}`
         : `${a.kind} for ${short(a.digest)} and ${b.kind} for ${short(b.digest)}`;
-    return `signed ${what} in slot ${n} of view ${view}`;
+    return `signed ${votesText} in slot ${n} of view ${view}`;
   },
 };
 
-/** P17, P22: a NEW-VIEW is stored before it is first sent, and repeated unchanged. */
-const doubleNewView: Kind = {
+/** A NEW-VIEW is stored before it is first sent, and repeated unchanged (P17, P22). */
+const doubleNewView: Offence = {
   id: 'E6',
   title: 'two new views of one view',
   convicts(parts, verification) {
-    const [first, second] = twoOf(parts, 'NEW-VIEW') ?? [];
+    const [first, second] = pairOfKind(parts, 'NEW-VIEW') ?? [];
     if (!first || !second) return null;
     if (first.view !== second.view || isSameStatement(first, second)) return null;
     if (parts[0]?.signer !== primaryOf(first.view, verification)) return null;
@@ -208,29 +208,29 @@ const doubleNewView: Kind = {
 };
 
 /**
- * P8, P15: a replica that signs COMMIT(v, n, d) has prepared it. Every later view change of it must show that, until a
+ * A replica that signs COMMIT(v, n, d) has prepared it (P8, P15). Every later view change of it must show that, until a
  * checkpoint covers n or a certificate of a higher view, with any digest, replaces it.
  */
-const omission: Kind = {
+const omittedPrepared: Offence = {
   id: 'E7',
   title: 'a view change that hides what was prepared',
   convicts(parts) {
     const commit = bodyOf(parts, 'COMMIT');
     const viewChange = bodyOf(parts, 'VIEW-CHANGE');
     if (parts.length !== 2 || !commit || !viewChange) return null;
-    if (parts[0]?.signer !== parts[1]?.signer || !hides(viewChange, commit)) return null;
+    if (parts[0]?.signer !== parts[1]?.signer || !omitsPrepared(viewChange, commit)) return null;
     const { view, n, digest } = commit;
-    const said = `signed COMMIT for ${short(digest)} in slot ${n} of view ${view}`;
-    return `${said}, and moved to view ${viewChange.view} as if it had not`;
+    const commitText = `signed COMMIT for ${short(digest)} in slot ${n} of view ${view}`;
+    return `${commitText}, and moved to view ${viewChange.view} as if it had not`;
   },
 };
 
-/** P22: a replica sends one VIEW-CHANGE for each view, unchanged even after a restart. */
-const doubleViewChange: Kind = {
+/** A replica sends one VIEW-CHANGE for each view, unchanged even after a restart (P22). */
+const doubleViewChange: Offence = {
   id: 'E8',
   title: 'two view changes to one view',
   convicts(parts) {
-    const [first, second] = twoOf(parts, 'VIEW-CHANGE') ?? [];
+    const [first, second] = pairOfKind(parts, 'VIEW-CHANGE') ?? [];
     if (!first || !second) return null;
     if (first.view !== second.view || isSameStatement(first, second)) return null;
     return `moved to view ${first.view} with two different VIEW-CHANGEs`;
@@ -238,30 +238,30 @@ const doubleViewChange: Kind = {
 };
 
 /** Whether the view change should show that the signer of `commit` prepared the slot, but does not. */
-function hides({ view, stable, prepared }: ViewChange, commit: Commit): boolean {
+function omitsPrepared({ view, stable, prepared }: ViewChange, commit: Commit): boolean {
   if (view <= commit.view || stable >= commit.n) return false;
   return !prepared.some(({ prePrepare: { body } }) => {
     return body.n === commit.n && body.view >= commit.view;
   });
 }
 
-type InSlot = Extract<PbftStatement, { view: number; digest: string }>;
+type SlotStatement = Extract<PbftStatement, { view: number; digest: string }>;
 
-function isOfSlot(body: PbftStatement): body is InSlot {
+function isSlotStatement(body: PbftStatement): body is SlotStatement {
   return 'view' in body && 'digest' in body;
 }
 
-/** The same slot of one view, and another digest. */
-function contradict(first: InSlot, second: InSlot): boolean {
+/** Whether two statements name different digests for the same view and slot. */
+function areConflicting(first: SlotStatement, second: SlotStatement): boolean {
   return first.view === second.view && first.n === second.n && first.digest !== second.digest;
 }
 
-function bodyOf<K extends KindName>(
-  parts: readonly Part[],
+function bodyOf<K extends StatementKind>(
+  parts: readonly Statement[],
   kind: K,
 ): Extract<PbftStatement, { kind: K }> | null {
-  const found = parts.find(({ body }) => body.kind === kind);
-  return found ? (found.body as Extract<PbftStatement, { kind: K }>) : null;
+  const match = parts.find(({ body }) => body.kind === kind);
+  return match ? (match.body as Extract<PbftStatement, { kind: K }>) : null;
 }
 
 const statementSchema = signedSchema<PbftStatement>(
@@ -283,7 +283,7 @@ const kinds = [
   badNewView,
   badViewChange,
   doubleNewView,
-  omission,
+  omittedPrepared,
   doubleViewChange,
 ];
 
@@ -296,11 +296,11 @@ const watchRules: WatchRules<PbftStatement> = {
     if (kind === 'COMMIT') return 'large';
     return kind === 'VIEW-CHANGE' ? 'small' : 'none';
   },
-  mayConflict: ({ kind: kept }, { kind: seen }) =>
-    kept === (seen === 'COMMIT' ? 'VIEW-CHANGE' : 'COMMIT'),
+  mayConflict: ({ kind: earlier }, { kind: later }) =>
+    earlier === (later === 'COMMIT' ? 'VIEW-CHANGE' : 'COMMIT'),
 };
 
-export const placeOf = ({ n, view }: Pick<InSlot, 'n' | 'view'>): string =>
+export const slotLabel = ({ n, view }: Pick<SlotStatement, 'n' | 'view'>): string =>
   `slot ${n} in view ${view}`;
 
 export const pbftAccountability: Accountability<PbftStatement> = {
@@ -308,14 +308,14 @@ export const pbftAccountability: Accountability<PbftStatement> = {
   kinds,
   statementsIn,
   subjectOf(body) {
-    if (!isOfSlot(body)) return null;
+    if (!isSlotStatement(body)) return null;
     const act = body.kind === 'PRE-PREPARE' ? 'proposal' : 'vote';
-    return { act, place: placeOf(body), digest: short(body.digest) };
+    return { act, place: slotLabel(body), digest: short(body.digest) };
   },
   proposalsIn: (summary) =>
     (detailOf(summary)?.slots ?? []).flatMap((slot) => {
       const { digest, batch, missing, prePrepared: isReceived } = slot;
-      return digest === '' || missing ? [] : { place: placeOf(slot), digest, batch, isReceived };
+      return digest === '' || missing ? [] : { place: slotLabel(slot), digest, batch, isReceived };
     }),
   createWatch: (verification) => new StatementWatch(watchRules, verification),
   decidedBy: (body) => (body.kind === 'COMMIT' ? `${body.view} ${body.n} ${body.digest}` : null),
@@ -326,7 +326,7 @@ export const pbftAccountability: Accountability<PbftStatement> = {
   whoLied,
 };
 
-/** An honest replica makes only one statement on each topic (PI7). */
+/** A key for detecting equivocation: an honest replica signs only one statement for each key (PI7). */
 function topicOf(body: PbftStatement): string {
   switch (body.kind) {
     case 'PRE-PREPARE':
@@ -342,7 +342,7 @@ function topicOf(body: PbftStatement): string {
   }
 }
 
-/** P9: COMMITs of a quorum of distinct voters, for one view, slot and digest. */
+/** Checks that a certificate has COMMITs of a quorum of distinct voters, for one view, slot and digest (P9). */
 function certificateProblem(
   certificate: DecisionCertificate<PbftStatement>,
   { voters }: VerificationContext,
@@ -359,11 +359,11 @@ function certificateProblem(
     if (!voters.includes(signer)) return 'a signer is not on the roster';
     signers.add(signer);
   }
-  const needed = byzantineQuorum(voters.length);
-  return signers.size < needed ? `${signers.size} signers, and it takes ${needed}` : null;
+  const threshold = byzantineQuorum(voters.length);
+  return signers.size < threshold ? `${signers.size} signers, and it takes ${threshold}` : null;
 }
 
-/** PI1: only one digest can be decided in a slot, in any view. */
+/** Only one digest can be decided in a slot, in any view (PI1). */
 function conflictOf(
   [first]: DecisionCertificate<PbftStatement>,
   [second]: DecisionCertificate<PbftStatement>,
@@ -375,10 +375,10 @@ function conflictOf(
 
 type Statements = readonly Signed<PbftStatement>[];
 
-/** Names the liars behind two contradicting commit certificates. The README's "After a fork" lists the cases. */
+/** Names the culprits behind two contradicting commit certificates. The README's "After a fork" lists the cases. */
 function whoLied(
   certificates: readonly [DecisionCertificate<PbftStatement>, DecisionCertificate<PbftStatement>],
-  atHand: Iterable<Signed<PbftStatement>>,
+  transcript: Iterable<Signed<PbftStatement>>,
   verification: VerificationContext,
 ): ForkVerdict<PbftStatement> {
   const [one, another] = certificates;
@@ -399,43 +399,48 @@ function whoLied(
     for (const [a, b] of pairsBySigner(earlier, later)) findings.add([a, b]);
     return findings.verdict(`both certificates are of view ${decided.view}`, 'too few signed both');
   }
-  return whoLiedAcrossViews({ earlier, decided, until: other.view, atHand: [...atHand] }, findings);
+  return whoLiedAcrossViews(
+    { earlier, decided, laterView: other.view, transcript: [...transcript] },
+    findings,
+  );
 }
 
-interface AcrossViews {
+interface CrossViewFork {
   readonly earlier: DecisionCertificate<PbftStatement>;
   readonly decided: Commit;
   /** The view of the later certificate. */
-  readonly until: number;
-  readonly atHand: Statements;
+  readonly laterView: number;
+  readonly transcript: Statements;
 }
 
 /** Searches the NEW-VIEWs after the earlier decision for those that drop it, and convicts the signers behind them. */
 function whoLiedAcrossViews(
-  { earlier, decided, until, atHand }: AcrossViews,
+  { earlier, decided, laterView, transcript }: CrossViewFork,
   findings: FoundEvidence,
 ) {
   const { view, n } = decided;
-  const dropping = atHand
+  const droppingViews = transcript
     .filter(isNewView)
-    .filter(({ body }) => body.view > view && body.view <= until && dropsDecision(body, decided))
+    .filter(
+      ({ body }) => body.view > view && body.view <= laterView && dropsDecision(body, decided),
+    )
     .sort((a, b) => a.body.view - b.body.view);
-  for (const newView of dropping) {
+  for (const newView of droppingViews) {
     findings.add([newView]);
     const { viewChanges } = newView.body;
     for (const [commit, viewChange] of pairsBySigner(earlier, viewChanges)) {
       findings.add([commit, viewChange]);
     }
-    for (const certificate of rivalCertificates(viewChanges, decided)) {
-      findings.against(certificate, [...earlier, ...atHand]);
+    for (const certificate of conflictingPrepared(viewChanges, decided)) {
+      findings.crossCheck(certificate, [...earlier, ...transcript]);
     }
   }
-  const first = dropping.find((newView) => !findings.isBad(newView)) ?? dropping[0];
+  const first = droppingViews.find((newView) => !findings.isInvalid(newView)) ?? droppingViews[0];
   if (!first) {
     return cannotTell(findings, `no NEW-VIEW after view ${view} is known that gives up slot ${n}`);
   }
-  const place = `the NEW-VIEW of view ${first.body.view} gives up slot ${n}, committed in view ${view}`;
-  const verdict = findings.verdict(place, `${place}, but this convicts too few replicas`);
+  const cause = `the NEW-VIEW of view ${first.body.view} gives up slot ${n}, committed in view ${view}`;
+  const verdict = findings.verdict(cause, `${cause}, but this convicts too few replicas`);
   return verdict.verdict === 'liars' ? { ...verdict, grounds: [first] } : verdict;
 }
 
@@ -443,7 +448,7 @@ function whoLiedAcrossViews(
  * Certificates of the same view and slot with another digest. f + 1 replicas that prepared this digest also signed the
  * commit.
  */
-function rivalCertificates(
+function conflictingPrepared(
   viewChanges: NewView['viewChanges'],
   { view, n, digest }: Commit,
 ): readonly Statements[] {
@@ -461,7 +466,7 @@ function dropsDecision({ viewChanges, prePrepares }: NewView, { n, digest }: Com
   return prePrepares.find(({ body }) => body.n === n)?.body.digest !== digest;
 }
 
-/** The evidence found so far, one piece for each accused member. */
+/** The evidence found so far, at most one proof for each accused member. */
 class FoundEvidence {
   readonly #verification: VerificationContext;
   readonly #byMember = new Map<string, Evidence<PbftStatement>>();
@@ -475,7 +480,7 @@ class FoundEvidence {
   }
 
   add(parts: Statements): void {
-    for (const kind of [doubleVote, doubleProposal, badNewView, omission]) {
+    for (const kind of [doubleVote, doubleProposal, badNewView, omittedPrepared]) {
       const evidence = prove(kind, parts, this.#verification);
       if (evidence && !this.#byMember.has(evidence.accused)) {
         this.#byMember.set(evidence.accused, evidence);
@@ -484,19 +489,19 @@ class FoundEvidence {
   }
 
   /** Whether `newView` convicts its signer. */
-  isBad(newView: Signed<NewView>): boolean {
+  isInvalid(newView: Signed<NewView>): boolean {
     return badNewView.convicts([newView], this.#verification) !== null;
   }
 
-  /** Compares each of `statements` with every statement in `atHand` by the same signer. */
-  against(statements: Statements, atHand: Statements): void {
-    for (const [a, b] of pairsBySigner(statements, atHand)) this.add([a, b]);
+  /** Compares each of `statements` with every statement in `transcript` by the same signer. */
+  crossCheck(statements: Statements, transcript: Statements): void {
+    for (const [a, b] of pairsBySigner(statements, transcript)) this.add([a, b]);
   }
 
-  verdict(because: string, tooLittle: string): ForkVerdict<PbftStatement> {
-    const needed = faultsTolerated(this.#verification.voters.length) + 1;
+  verdict(because: string, ifTooFew: string): ForkVerdict<PbftStatement> {
+    const threshold = faultsTolerated(this.#verification.voters.length) + 1;
     const { evidence } = this;
-    if (evidence.length < needed) return cannotTell(this, tooLittle);
+    if (evidence.length < threshold) return cannotTell(this, ifTooFew);
     return { verdict: 'liars', evidence, because };
   }
 }

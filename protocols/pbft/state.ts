@@ -39,30 +39,30 @@ interface Decision {
 /** What this replica knows about one sequence number `n` with h < n <= H. */
 export interface Slot {
   readonly n: number;
-  /** Accepted in the current view (P5). The primary's own counts once it came back signed. */
+  /** The pre-prepare accepted in the current view. The primary's own counts once its host has signed it (P5). */
   prePrepare: Signed<PrePrepare> | null;
   /** By digest: the known batches of the pre-prepare, of `prepared` and of the decision. */
   readonly batches: Map<string, Batch>;
-  /** One per signer, of the highest view, no votes of earlier views. Its own count once signed (K4, K11). */
+  /** Each signer's PREPARE of its highest view. Votes of views before the current one are dropped (K4, K11). */
   readonly prepares: Map<ReplicaId, Signed<Prepare>>;
-  /** One per signer, of the highest view. Those of an earlier view stay only until the next view begins (P13). */
+  /** Each signer's COMMIT of its highest view. Votes of an earlier view stay until the next view begins (P13). */
   readonly commits: Map<ReplicaId, Signed<Commit>>;
   /** Durable. The certificate of the highest view in which the slot prepared here; later views keep it (P15). */
   prepared: PreparedCertificate | null;
-  /** Committed-local, or proven by commits that another replica sent. */
+  /** Set once the slot is committed-local, or another replica has sent a commit certificate for it. */
   decision: Decision | null;
   /** Votes that were no longer needed, the newest for each voter and kind. They are not verified and do not count. */
-  readonly late: Signed<Prepare | Commit>[];
+  readonly lateVotes: Signed<Prepare | Commit>[];
 }
 
-/** A pre-prepare that came before this replica could judge it. */
-export interface Early {
+/** A pre-prepare that arrived before this replica entered its view, or before the window reached its slot. */
+export interface EarlyPrePrepare {
   readonly statement: Signed<PrePrepare>;
   readonly batch: Batch;
 }
 
 /** A slot that is executed but not committed: the service includes it, `executed` and `index` do not. */
-export interface Tentative {
+export interface TentativeSlot {
   readonly n: number;
   readonly digest: string;
   /** The results of its requests, in order. */
@@ -73,74 +73,74 @@ export interface Tentative {
 export interface WaitingRead {
   readonly query: ClientQuery;
   /** Every slot up to here must be executed first. */
-  readonly from: number;
+  readonly minSlot: number;
 }
 
-/** How far another replica is, by its own statements. A liar only loses help from others. */
-interface Position {
+/** The view and slot that a peer has reported. They only steer retransmission, so a false report harms only its sender. */
+interface PeerProgress {
   readonly view: number;
   readonly n: number;
 }
 
-/** What a replica has waited for too long. */
-export type Overdue = SignedRequest | 'new view';
+/** The wait that has timed out: for a request to execute, or for a NEW-VIEW. */
+export type OverdueWait = SignedRequest | 'new view';
 
 export interface PbftState extends SlotState<Decided> {
   readonly setting: Setting;
 
   /** Durable. The view this replica is in, or moves to; never decreases. */
   view: number;
-  /** `false` from its VIEW-CHANGE to the NEW-VIEW (P13). */
+  /** `false` during a view change: from sending VIEW-CHANGE until accepting the NEW-VIEW (P13). */
   active: boolean;
   /** Durable. The NEW-VIEW of the last view that was active here; `null` in view 0. */
   newView: Signed<NewView> | null;
-  /** min-s of `newView`: its view proposes only slots above this number (P17). */
+  /** The paper's min-s: the highest stable checkpoint in `newView`. That view proposes only slots above it (P17). */
   minStable: number;
   /** Durable. This replica's own VIEW-CHANGE to `view`, never changed (P22); `null` while active. */
   viewChange: ViewChange | null;
   /** The last view for which this replica made a NEW-VIEW. It makes only one for each view (P22). */
-  newViewSaid: number;
+  newViewSentFor: number;
   /** How often each other voter has shown that it lacks a NEW-VIEW. */
-  readonly newViewQuestions: Map<ReplicaId, number>;
-  /** For each signer the one to the highest view (K11). */
+  readonly newViewRequests: Map<ReplicaId, number>;
+  /** Each signer's VIEW-CHANGE for its highest view. Keeping only one bounds the memory (K11). */
   readonly viewChanges: Map<ReplicaId, Signed<ViewChange>>;
 
-  /** What this replica complains about (P24); `null` while it does not complain. */
-  overdue: Overdue | null;
-  /** For each signer the one for the highest view, until it is withdrawn (P26, K11). Only views above `view` count. */
+  /** The wait that this replica currently complains about; `null` if there is none (P24). */
+  overdueWait: OverdueWait | null;
+  /** Each signer's highest complaint, until it is withdrawn. Only complaints for views above `view` count (P26). */
   readonly complaints: Map<ReplicaId, Signed<Complaint>>;
   /** Durable. The f + 1 complaints that led to `viewChange` (P25); `null` if there is none, or it had another reason. */
   complaintCertificate: readonly Signed<Complaint>[] | null;
 
-  /** Sequence numbers h < n <= H (P11), and votes for those that are near. */
+  /** The slots between the watermarks (h < n <= H), and votes for a few slots above H (P11). */
   readonly slots: NumberTable<Slot>;
-  /** Pre-prepares that this replica cannot judge yet, by signer and sequence number. */
-  readonly early: Map<string, Early>;
+  /** Pre-prepares that wait for a later view or window, by signer and sequence number. */
+  readonly earlyPrePrepares: Map<string, EarlyPrePrepare>;
   /** The highest sequence number that this replica assigned as primary of `view`. */
   lastProposed: number;
   /** The slot after `executed`, if it was executed tentatively. */
-  tentative: Tentative | null;
+  tentative: TentativeSlot | null;
   /** The state at the start of the epoch, if a rollback may need it. */
-  readonly base: Snapshot | null;
+  readonly initialSnapshot: Snapshot | null;
   /** For read-only requests: the last slot that was executed before a restart. */
-  executedBefore: number;
+  executedAtCrash: number;
   /** Reads that wait, by client and number. */
   readonly reads: Map<string, WaitingRead>;
 
   /** On the primary: requests that are in no pre-prepare of `view` yet. */
   queue: RequestPool;
   /** The request for which the timer runs (P14), `null` if none does. */
-  awaited: SignedRequest | null;
-  /** The timer of P19 runs. */
+  awaitedRequest: SignedRequest | null;
+  /** Whether the timer that waits for the NEW-VIEW is running (P19). */
   awaitsNewView: boolean;
   /** View changes since the last progress: every f + 1 of them double the timers (P19). */
-  fruitlessViewChanges: number;
+  failedViewChanges: number;
 
-  /** How far each other replica is. A position never goes back. */
-  readonly positions: Map<ReplicaId, Position>;
+  /** The highest view and slot that each peer has reported. */
+  readonly peerProgress: Map<ReplicaId, PeerProgress>;
   /** The progress when the status timer was set; `null` if the timer does not run. */
   progressAtTimer: string | null;
-  /** How often in a row the status timer ended without progress. */
+  /** How often in a row the status timer expired without progress. */
   idleTimeouts: number;
 }
 
@@ -153,11 +153,11 @@ export interface Pbft extends SlotsCore<Decided> {
   effects: PbftEffect[];
 }
 
-/** @param base the state that the epoch begins with, if it is kept */
+/** @param initialSnapshot the state at the start of the epoch, if a rollback may need it */
 export function initialState(
   { self }: ReplicaContext,
   setting: Setting,
-  base: Snapshot | null,
+  initialSnapshot: Snapshot | null,
 ): PbftState {
   return {
     view: 0,
@@ -165,24 +165,24 @@ export function initialState(
     newView: null,
     minStable: 0,
     viewChange: null,
-    newViewSaid: 0,
-    newViewQuestions: new Map(),
+    newViewSentFor: 0,
+    newViewRequests: new Map(),
     viewChanges: new Map(),
-    overdue: null,
+    overdueWait: null,
     complaints: new Map(),
     complaintCertificate: null,
     slots: new NumberTable(),
-    early: new Map(),
+    earlyPrePrepares: new Map(),
     lastProposed: 0,
     tentative: null,
-    base,
-    executedBefore: 0,
+    initialSnapshot,
+    executedAtCrash: 0,
     reads: new Map(),
     queue: new RequestPool(),
-    awaited: null,
+    awaitedRequest: null,
     awaitsNewView: false,
-    fruitlessViewChanges: 0,
-    positions: new Map(),
+    failedViewChanges: 0,
+    peerProgress: new Map(),
     progressAtTimer: null,
     idleTimeouts: 0,
     ...initialSlotState<Decided>(self, setting),
@@ -191,11 +191,11 @@ export function initialState(
 }
 
 /** Whether this replica is the primary of an active view. */
-export function leads({ self, view, active, setting }: Readonly<PbftState>): boolean {
+export function isActivePrimary({ self, view, active, setting }: Readonly<PbftState>): boolean {
   return active && primaryOf(view, setting) === self;
 }
 
-/** Returns slot `n`, and creates it if it is missing. `n` must be near. */
+/** Returns slot `n`, and creates it if it is missing. `n` must be in the window or just above it. */
 export function slotAt({ slots }: PbftState, n: number): Slot {
   let slot = slots.get(n);
   if (!slot) {
@@ -207,7 +207,7 @@ export function slotAt({ slots }: PbftState, n: number): Slot {
       commits: new Map(),
       prepared: null,
       decision: null,
-      late: [],
+      lateVotes: [],
     };
     slots.set(n, slot);
   }
@@ -224,16 +224,16 @@ export function slotsInOrder({ slots }: Readonly<PbftState>): Slot[] {
   return slots.values().sort((a, b) => a.n - b.n);
 }
 
-/** The decision of a slot with its proof; `null` if it is not decided, or may not be passed on. */
-export function decidedIn(slot: Slot, { state, rules }: Pbft): Decided | null {
+/** The decision of a slot with its proof; `null` if it is not decided, or may not be relayed. */
+export function decisionMessageOf(slot: Slot, { state, rules }: Pbft): Decided | null {
   const { decision } = slot;
   const batch = decision && batchOf(slot, decision.digest);
   if (!batch) return null;
-  if (!decision.commits.every(({ signer }) => rules.mayPassOn(signer, state))) return null;
+  if (!decision.commits.every(({ signer }) => rules.mayRelay(signer, state))) return null;
   return { type: 'DECIDED', batch, commits: decision.commits };
 }
 
-/** The seats, from 0, whose VIEW-CHANGE for its own view this replica has. */
+/** The roster indices of the replicas whose VIEW-CHANGE for `view` this replica holds. */
 export function seatsChangingView({ setting, viewChanges, view }: PbftState): number[] {
   return setting.voters.flatMap((id, seat) =>
     viewChanges.get(id)?.body.view === view ? seat : [],

@@ -34,24 +34,24 @@ import { primaryOf } from './setting.ts';
 import { quorumOf } from '#protocols/shared/slots/setting.ts';
 
 const votesSchema = v.strictObject({
-  /** Match the proposal and count towards the quorum. */
+  /** Votes that match the proposal and count towards the quorum. */
   counted: placesSchema,
-  /** Arrived before their proposal, or belong to a view not entered yet. */
+  /** Votes that arrived before their proposal, or belong to a view not entered yet. */
   early: placesSchema,
-  /** Arrived after the quorum: their signatures are not verified. */
+  /** Votes that arrived after the quorum. Their signatures are not verified. */
   late: placesSchema,
-  /** Name another digest than the proposal of the same view. */
+  /** Votes for another digest than the proposal of the same view. */
   conflicting: placesSchema,
 });
 
-/** The votes of one phase that a replica holds for a slot, by the voters' places. */
+/** The votes of one phase that a replica holds for a slot, as the voters' roster indices. */
 export type VotesSummary = Frozen<v.InferOutput<typeof votesSchema>>;
 
 const slotSchema = v.strictObject({
   n: integerSchema,
-  /** The view in which it was proposed last. */
+  /** The last view in which the slot was proposed. */
   view: integerSchema,
-  /** Of the proposal; empty if there is none. */
+  /** The digest of the proposal; empty if there is none. */
   digest: shortDigestSchema,
   /** Empty for a null request, and if there is no proposal. */
   batch: batchSummarySchema,
@@ -68,7 +68,7 @@ const slotSchema = v.strictObject({
 export type SlotSummary = Frozen<v.InferOutput<typeof slotSchema>>;
 
 export const detailSchema = v.strictObject({
-  /** Commits that decide a slot; also the pre-prepare and prepares that make it prepared. */
+  /** The quorum size, for both the prepare phase and the commit phase. */
   quorum: integerSchema,
   /** The newest slots, oldest first. */
   slots: v.pipe(v.array(slotSchema), v.maxLength(logTailMax)),
@@ -85,24 +85,24 @@ export function summarize(state: Readonly<PbftState>): ReplicaSummary {
   const primary = primaryOf(view, setting);
   const slots = slotsInOrder(state);
   const accepted = slots.filter((slot) => slot.prePrepare ?? slot.decision);
-  const moving = [...state.viewChanges.values()].filter(({ body }) => body.view === view);
+  const viewChanges = [...state.viewChanges.values()].filter(({ body }) => body.view === view);
   return {
     role: roleOf(state),
     term: view,
     leader: active ? primary : null,
     votedFor: null,
-    votes: active ? [] : moving.map(({ signer }) => signer),
+    votes: active ? [] : viewChanges.map(({ signer }) => signer),
     commitIndex: executed,
     lastIndex: Math.max(executed, accepted.at(-1)?.n ?? 0),
     log: accepted.slice(-logTailMax).map((slot) => entryOf(slot, view)),
-    match: primary === self && active ? matchOf(state) : {},
+    match: primary === self && active ? matchIndices(state) : {},
     snapshotIndex: stable.n,
     configuration: { voters: setting.voters, votersOld: [], learners: [] },
     assumptionBroken: stopped,
     executed: { n: executed, history: historyOf(state) },
     detail: {
       quorum: quorumOf(setting),
-      slots: slots.slice(-logTailMax).map((slot) => rowOf(slot, state)),
+      slots: slots.slice(-logTailMax).map((slot) => summarizeSlot(slot, state)),
     } satisfies PbftDetail,
   };
 }
@@ -114,9 +114,9 @@ function roleOf(state: PbftState): ReplicaSummary['role'] {
 }
 
 /** The highest slot known of each other replica. */
-function matchOf({ self, setting, positions }: PbftState): ReplicaSummary['match'] {
+function matchIndices({ self, setting, peerProgress }: PbftState): ReplicaSummary['match'] {
   const others = setting.voters.filter((id) => id !== self);
-  return Object.fromEntries(others.map((id) => [id, positions.get(id)?.n ?? 0]));
+  return Object.fromEntries(others.map((id) => [id, peerProgress.get(id)?.n ?? 0]));
 }
 
 function entryOf(slot: Slot, view: number): EntrySummary {
@@ -138,7 +138,7 @@ function batchSummaryOf(slot: Slot, digest: string): BatchSummary {
   return batch ? summarizeBatch(batch) : { label: `#${shortDigest(digest)}` };
 }
 
-function rowOf(slot: Slot, state: PbftState): SlotSummary {
+function summarizeSlot(slot: Slot, state: PbftState): SlotSummary {
   const { n, prePrepare, prepared, decision } = slot;
   const digest = prePrepare?.body.digest ?? decision?.digest ?? prepared?.prePrepare.body.digest;
   // The commits of a decision may be of an earlier view.
@@ -159,8 +159,8 @@ function rowOf(slot: Slot, state: PbftState): SlotSummary {
 
 function votesOf(
   kind: 'PREPARE' | 'COMMIT',
-  counting: readonly Signed<Prepare | Commit>[],
-  { prePrepare, prepares, commits, late }: Slot,
+  matching: readonly Signed<Prepare | Commit>[],
+  { prePrepare, prepares, commits, lateVotes }: Slot,
   { setting }: PbftState,
 ): VotesSummary {
   const votes: Record<keyof VotesSummary, number[]> = {
@@ -169,43 +169,44 @@ function votesOf(
     late: [],
     conflicting: [],
   };
-  const held: ReadonlyMap<ReplicaId, Signed<Prepare | Commit>> = kind === 'PREPARE'
+  const bySigner: ReadonlyMap<ReplicaId, Signed<Prepare | Commit>> = kind === 'PREPARE'
     ? prepares
     : commits;
   const isLate = (body: Prepare | Commit): boolean =>
     body.kind === kind && body.view === prePrepare?.body.view;
-  const counted = new Set(counting.map(({ signer }) => signer));
-  for (const [place, id] of setting.voters.entries()) {
-    const vote = held.get(id)?.body;
+  const counted = new Set(matching.map(({ signer }) => signer));
+  for (const [index, id] of setting.voters.entries()) {
+    const vote = bySigner.get(id)?.body;
     const conflicts =
       vote?.view === prePrepare?.body.view && vote?.digest !== prePrepare?.body.digest;
-    if (counted.has(id)) votes.counted.push(place);
-    else if (vote && conflicts) votes.conflicting.push(place);
-    else if (vote) votes.early.push(place);
-    else if (late.some((one) => one.signer === id && isLate(one.body))) votes.late.push(place);
+    if (counted.has(id)) votes.counted.push(index);
+    else if (vote && conflicts) votes.conflicting.push(index);
+    else if (vote) votes.early.push(index);
+    else if (lateVotes.some((lateVote) => lateVote.signer === id && isLate(lateVote.body)))
+      votes.late.push(index);
   }
   return votes;
 }
 
 export function summarizeMessage(message: PbftMessage): MessageSummary {
   const { type: name } = message;
-  const plain = { name, term: null, shape: 'request', heavy: true } as const;
+  const defaults = { name, term: null, shape: 'request', heavy: true } as const;
   switch (message.type) {
     case 'PRE-PREPARE':
     case 'COMPLAINT':
     case 'VIEW-CHANGE':
     case 'NEW-VIEW':
-      return { ...plain, term: message.statement.body.view };
+      return { ...defaults, term: message.statement.body.view };
     case 'PREPARE':
     case 'COMMIT':
       return { name, term: message.statement.body.view, shape: 'granted', heavy: true };
     case 'STATUS':
-      return { ...plain, term: message.view, heavy: false };
+      return { ...defaults, term: message.view, heavy: false };
     case 'FETCH-BATCH':
-      return { ...plain, heavy: false };
+      return { ...defaults, heavy: false };
     case 'DECIDED':
     case 'BATCH':
-      return plain;
+      return defaults;
     default:
       return summarizeSlotMessage(message);
   }
@@ -214,16 +215,16 @@ export function summarizeMessage(message: PbftMessage): MessageSummary {
 // How many messages fault-free PBFT sends between distinct replicas in theory, by kind. Clients' messages are counted
 // separately, and nothing is sent twice. Measured numbers must equal these exactly.
 
-type Occasion =
-  /** One slot takes 2n(n - 1), whatever its batch (§4.2). */
+type CountedEvent =
+  /** One slot takes 2n(n - 1) messages, whatever the size of its batch (§4.2). */
   | 'decision'
-  /** Every K slots: n(n - 1) (§4.3). */
+  /** A checkpoint, every K slots, takes n(n - 1) messages (§4.3). */
   | 'checkpoint'
-  /** The primary crashes, and all backups leave its view. Without the slots of O (§4.4). */
+  /** The primary crashes, and all backups leave its view. Slots that are proposed again are not counted (§4.4). */
   | 'view change';
 
-/** For `n` voters. All are up, except the old primary in a view change. */
-export function messagesPer(occasion: Occasion, n: number): MessageCounts<PbftMessage> {
+/** The expected message counts for `n` voters. All are up, except the old primary in a view change. */
+export function messagesPer(occasion: CountedEvent, n: number): MessageCounts<PbftMessage> {
   const others = n - 1;
   switch (occasion) {
     case 'decision':
@@ -238,10 +239,10 @@ export function messagesPer(occasion: Occasion, n: number): MessageCounts<PbftMe
 // Sorts the messages of a running PBFT by purpose. A slot needs one PRE-PREPARE, PREPARE and COMMIT from each sender to
 // each receiver. Messages repeated for it, in a later view or after a loss, are counted separately.
 
-/** No more messages are sent for slots this far below the newest. */
+/** How many slots the classifier remembers to recognise retransmissions. Older slots get no more messages. */
 const rememberedSlots = 2 * limits.slotsInWindowMax;
 
-class Sorter implements MessageClassifier<PbftMessage> {
+class MessageClassifier implements MessageClassifier<PbftMessage> {
   readonly #sent = new Map<string, Deduplicator>();
   #answersStatus = false;
 
@@ -251,16 +252,16 @@ class Sorter implements MessageClassifier<PbftMessage> {
 
   sort(to: ReplicaId, message: PbftMessage): string {
     const { type } = message;
-    // A backup that passes on the primary's proposal sends it for the first time, but the slot has had it already.
+    // A pre-prepare that answers a STATUS is a retransmission, even if this sender has not sent it before.
     if (type === 'PRE-PREPARE' && this.#answersStatus) return 'again';
     switch (type) {
       case 'PRE-PREPARE':
       case 'PREPARE':
       case 'COMMIT': {
         const key = `${type} ${to}`;
-        const firsts = this.#sent.get(key) ?? new Deduplicator(rememberedSlots);
-        this.#sent.set(key, firsts);
-        return firsts.admit(message.statement.body.n) ? type : 'again';
+        const deduplicator = this.#sent.get(key) ?? new Deduplicator(rememberedSlots);
+        this.#sent.set(key, deduplicator);
+        return deduplicator.admit(message.statement.body.n) ? type : 'again';
       }
       case 'CHECKPOINT':
         return 'checkpoint';
@@ -307,5 +308,5 @@ export const counts: Counts<PbftMessage> = {
     },
   ],
   decided: ({ commitIndex }) => commitIndex,
-  sorter: () => new Sorter(),
+  sorter: () => new MessageClassifier(),
 };

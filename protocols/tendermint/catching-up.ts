@@ -1,6 +1,6 @@
 /**
- * TM14, TM19: the paper assumes that every message reaches everybody. Our links lose messages, and a liar sends to whom
- * it likes. So a replica that is stuck says where it is, and the others send what it lacks, with signatures.
+ * Retransmission, in place of the paper's gossip (TM14, TM19). Our links lose messages, and a Byzantine replica may send
+ * to only some. So a stalled replica sends its STATUS, and its peers resend the signed statements that it lacks.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
@@ -12,52 +12,52 @@ import { resendWaiting } from '#protocols/shared/kit/requests/signed-requests.ts
 import { weakQuorumOf } from '#protocols/shared/slots/setting.ts';
 import { othersThan } from '#protocols/shared/slots/state.ts';
 import { catchUp, peerIfLagging, transferProgress } from '#protocols/shared/slots/transfer.ts';
-import type { OfRound, Status } from './messages.ts';
-import { hasBegun, steps, waitingRequests } from './rounds.ts';
+import type { RoundStatement, Status } from './messages.ts';
+import { hasHeightBegun, steps, waitingRequests } from './rounds.ts';
 import { type Height, send, stepOf, type Tendermint, type TendermintState } from './state.ts';
 import { missingBatches } from './votes.ts';
 
-/** If there is no progress until this timer ends, the replica sends STATUS. */
+/** If there is no progress until this timer expires, the replica sends STATUS. */
 export const statusTimer = 'status';
 
 /** How often the status timer doubles at most while there is no progress. */
 const doublingsMax = 2;
 
-/** Notes how far `id` is. A replica that precommitted a value is locked, and asks for the decision itself. */
-export function notePosition(tm: Tendermint, id: ReplicaId, body: OfRound): void {
+/** Records a peer's height. A peer that has precommitted a value counts as done: it asks for the decision itself. */
+export function recordProgress(tm: Tendermint, id: ReplicaId, body: RoundStatement): void {
   const { state } = tm;
   const { height } = body;
   const isLocked = body.kind === 'PRECOMMIT' && body.digest !== null;
-  const isNews = raisePosition(state, id, isLocked ? height : height - 1);
-  if (!isNews) return;
+  const isNew = raisePeerHeight(state, id, isLocked ? height : height - 1);
+  if (!isNew) return;
   if (height <= state.next.n) return;
-  if (state.askedBelow > state.current.n) return;
+  if (state.requestedBelow > state.current.n) return;
 
-  // TM16: the statement is not kept, so this replica asks for the decisions before it at once.
-  state.askedBelow = Math.min(height, state.current.n + state.setting.window);
+  // The statement is too far ahead to be kept, so this replica asks for the missed decisions at once (TM16).
+  state.requestedBelow = Math.min(height, state.current.n + state.setting.window);
   sendStatus(tm, [id], 'ask');
 }
 
-/** Raises the position of `id` to height `n`. Returns whether `id` is another voter, and further than known. */
-function raisePosition(state: TendermintState, id: ReplicaId, n: number): boolean {
-  if (n <= (state.positions.get(id) ?? 0)) return false;
+/** Raises the known height of peer `id` to `n`. Returns whether that changed anything. */
+function raisePeerHeight(state: TendermintState, id: ReplicaId, n: number): boolean {
+  if (n <= (state.peerHeights.get(id) ?? 0)) return false;
   if (id === state.self || !state.setting.voters.includes(id)) return false;
-  state.positions.set(id, n);
+  state.peerHeights.set(id, n);
   return true;
 }
 
 /** Whether this replica waits for the others. While the timer of a step runs, that timer ends the wait. */
-function needsHelp(tm: Tendermint): boolean {
+function awaitsPeers(tm: Tendermint): boolean {
   const { state } = tm;
-  const { current, positions, running, setting } = state;
-  if (hasBegun(tm) && steps.every((step) => running[step] === null)) return true;
+  const { current, peerHeights, timerRounds, setting } = state;
+  if (hasHeightBegun(tm) && steps.every((step) => timerRounds[step] === null)) return true;
   if (awaitsCheckpoint(state) || missingBatches(current).length > 0) return true;
-  return [...positions.values()].filter((n) => n >= current.n).length >= weakQuorumOf(setting);
+  return [...peerHeights.values()].filter((n) => n >= current.n).length >= weakQuorumOf(setting);
 }
 
 /** The replicas that may have missed the last decision, and would not notice it on an idle chain. */
 function laggards(state: TendermintState): ReplicaId[] {
-  return othersThan(state).filter((id) => (state.positions.get(id) ?? 0) < state.executed);
+  return othersThan(state).filter((id) => (state.peerHeights.get(id) ?? 0) < state.executed);
 }
 
 /** A text that changes whenever this replica makes progress. */
@@ -70,36 +70,36 @@ function progressOf(state: TendermintState): string {
 export function updateStatusTimer(tm: Tendermint): void {
   const { state, effects, context } = tm;
   if (state.progressAtTimer !== null && state.idleTimeouts === 0) return;
-  // After a long silence the timer is long. Progress makes it short again.
+  // Progress resets the timer's backoff.
   const progress = progressOf(state);
   if (state.progressAtTimer === progress) return;
   if (state.progressAtTimer !== null) state.idleTimeouts = 0;
-  else if (!needsHelp(tm) && laggards(state).length === 0) return;
+  else if (!awaitsPeers(tm) && laggards(state).length === 0) return;
   state.progressAtTimer = progress;
   const ticks = Math.ceil(context.timing.electionTicksMin / 2) * 2 ** state.idleTimeouts;
   effects.push({ type: 'setTimer', timer: statusTimer, ticksMin: ticks, ticksMax: ticks });
 }
 
 /**
- * If nothing has moved since the timer was set, asks the others for what this replica lacks, or tells those that are
- * behind. If too little has moved, asks one of them (K23). Our addition, in place of the paper's gossip (TM14).
+ * Starts retransmission. A stalled replica sends STATUS to all peers, or only to lagging ones if it lacks nothing
+ * itself. A replica that advances but stays behind asks one peer (K23). Our addition, in place of gossip (TM14).
  */
 export function onStatusTimeout(tm: Tendermint): void {
   const { state } = tm;
   const hasProgressed = state.progressAtTimer !== progressOf(state);
-  const isStuck = needsHelp(tm);
-  const behind = laggards(state);
+  const isStuck = awaitsPeers(tm);
+  const lagging = laggards(state);
   state.progressAtTimer = null;
-  state.askedBelow = 0;
-  if (hasProgressed || (!isStuck && behind.length === 0)) {
+  state.requestedBelow = 0;
+  if (hasProgressed || (!isStuck && lagging.length === 0)) {
     state.idleTimeouts = 0;
-    const helper = peerIfLagging(state, [...state.positions.values()]);
-    if (helper) sendStatus(tm, [helper], 'ask');
+    const peer = peerIfLagging(state, [...state.peerHeights.values()]);
+    if (peer) sendStatus(tm, [peer], 'ask');
     return;
   }
 
   state.idleTimeouts = Math.min(state.idleTimeouts + 1, doublingsMax);
-  if (!isStuck) return sendStatus(tm, behind, 'ask');
+  if (!isStuck) return sendStatus(tm, lagging, 'ask');
   const others = othersThan(state);
   sendStatus(tm, others, 'ask');
   resendWaiting(tm, others, waitingRequests(tm));
@@ -134,50 +134,50 @@ export function sendStatus(
 export function onStatus(tm: Tendermint, from: ReplicaId, status: Status): void {
   const { state } = tm;
   const { current } = state;
-  raisePosition(state, from, status.height - 1);
+  raisePeerHeight(state, from, status.height - 1);
   if (!mayAnswer(tm, from, `status ${current.n}`, limits.statusesAnsweredMax)) return;
 
-  const isLevel = sendMissing(tm, from, { stable: status.stable, executed: status.height - 1 });
+  const isCaughtUp = sendMissing(tm, from, { stable: status.stable, executed: status.height - 1 });
   resendUnlessInFlight(tm, from, () => {
     if (status.height === current.n) {
       relay(tm, from, status);
-    } else if (status.height < current.n && isLevel) {
+    } else if (status.height < current.n && isCaughtUp) {
       relay(tm, from, { round: 0, hasProposal: false, lacksFrom: 0 });
     }
   });
   if (!status.reply) sendStatus(tm, [from], 'reply');
 }
 
-/** Passes on why this replica is in its round, its valid value's proof, and all that it has of the round. */
+/** Sends a peer the statements that began this round, the proof of the valid value, and the round's messages. */
 function relay(
   tm: Tendermint,
   to: ReplicaId,
-  theirs: Pick<Status, 'round' | 'hasProposal' | 'lacksFrom'>,
+  peerStatus: Pick<Status, 'round' | 'hasProposal' | 'lacksFrom'>,
 ): void {
   const { n, round, entry, valid, rounds, batches } = tm.state.current;
-  const pass = (statements: Height['entry']): void => {
+  const sendRelay = (statements: Height['entry']): void => {
     if (statements.length > 0) send(tm, [to], { type: 'RELAY', statements });
   };
-  if (theirs.round < round) pass(entry);
-  if (valid && valid.round >= theirs.lacksFrom) pass(valid.prevotes);
-  const held = rounds.get(round);
-  if (!held || theirs.round > round) return;
-  const { proposal: statement, prevotes, precommits } = held;
+  if (peerStatus.round < round) sendRelay(entry);
+  if (valid && valid.round >= peerStatus.lacksFrom) sendRelay(valid.prevotes);
+  const roundState = rounds.get(round);
+  if (!roundState || peerStatus.round > round) return;
+  const { proposal: statement, prevotes, precommits } = roundState;
   const batch = statement && batches.get(statement.body.digest);
-  const isLacking = theirs.round < round || !theirs.hasProposal;
-  if (batch && isLacking && mayAnswer(tm, to, `proposal ${n} ${round}`)) {
+  const lacksProposal = peerStatus.round < round || !peerStatus.hasProposal;
+  if (batch && lacksProposal && mayAnswer(tm, to, `proposal ${n} ${round}`)) {
     send(tm, [to], { type: 'PROPOSAL', statement, batch });
   }
-  pass([...prevotes.values(), ...precommits.values()]);
+  sendRelay([...prevotes.values(), ...precommits.values()]);
 }
 
-/** TM7: asks one signer for each missing batch, unless the proposal is still due. The status timer asks all. */
+/** Asks one signer for each missing batch, unless the proposal is still due (TM7). The status timer asks all. */
 export function fetchMissing(tm: Tendermint): void {
   const { current, self } = tm.state;
   if (current.round === 0 && stepOf(current) === 'propose') return;
   for (const digest of missingBatches(current)) {
-    if (current.fetched.includes(digest)) continue;
-    current.fetched.push(digest);
+    if (current.requestedDigests.includes(digest)) continue;
+    current.requestedDigests.push(digest);
     const proofs = [...current.rounds.values()].map(({ proof }) => proof);
     const votes = current.precommits ?? proofs.find((proof) => proof?.digest === digest)?.prevotes;
     const holder = votes?.findLast(({ signer }) => signer !== self)?.signer;

@@ -1,4 +1,4 @@
-/** Evidence in the signed statements of Tendermint, and the search for the liars after a fork. */
+/** Evidence in the signed statements of Tendermint, and the search for the culprits after a fork. */
 import * as v from 'valibot';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
@@ -18,7 +18,7 @@ import { type Signed, signedSchema } from '#protocols/shared/kit/signatures/sign
 import { doubleCheckpoint } from '#protocols/shared/slots/evidence.ts';
 import { checkpointSchema } from '#protocols/shared/slots/messages.ts';
 import {
-  type OfRound,
+  type RoundStatement,
   type Precommit,
   type Precommits,
   precommitSchema,
@@ -30,39 +30,39 @@ import {
 import { isCertificate, isProven, matches, proposerOf } from './rules.ts';
 import { detailOf, type HeightSummary } from './summary.ts';
 
-type Part = Signed<TendermintStatement>;
-type Kind = EvidenceKind<TendermintStatement>;
+type Statement = Signed<TendermintStatement>;
+type Offence = EvidenceKind<TendermintStatement>;
 
-// Each kind says why no honest replica can produce it. Silence, votes for nil and late votes convict nobody. Neither
-// does a new value from a proposer that should have known a valid one.
+// The kinds of evidence. Each comment says why no honest replica can produce it. Silence, nil votes and late votes
+// convict nobody. Nor does proposing a new value, since nobody can prove that the proposer knew a valid value.
 
-const placeOf = ({ height, round }: Pick<OfRound, 'height' | 'round'>): string =>
+const roundLabel = ({ height, round }: Pick<RoundStatement, 'height' | 'round'>): string =>
   `height ${height}, round ${round}`;
 
-function valueOf(body: OfRound): string {
+function valueLabel(body: RoundStatement): string {
   if (body.digest === null) return 'nil';
   const validRound = body.kind === 'PRECOMMIT' ? null : body.validRound;
   return shortDigest(body.digest) + (validRound === null ? '' : ` (proof of round ${validRound})`);
 }
 
 /** The bodies of two statements of one signer, kind, height and round that differ in their value or in vr. */
-function contradiction(parts: readonly Part[]): [OfRound, OfRound] | null {
+function equivocationIn(parts: readonly Statement[]): [RoundStatement, RoundStatement] | null {
   const [a, b] = twoByOneSigner(parts) ?? [];
   if (!a || !b) return null;
   if (a.kind === 'CHECKPOINT' || b.kind !== a.kind) return null;
-  if (placeOf(a) !== placeOf(b)) return null;
+  if (roundLabel(a) !== roundLabel(b)) return null;
   const isSame = a.digest === b.digest && (a as Prevote).validRound === (b as Prevote).validRound;
   return isSame ? null : [a, b];
 }
 
-/** TM18: a proposal is on the disk before it is sent, and is repeated unchanged. */
-const doubleProposal: Kind = {
+/** A proposal is on the disk before it is sent, and is repeated unchanged (TM18). */
+const doubleProposal: Offence = {
   id: 'E1',
   title: 'two proposals for one round',
   convicts(parts) {
-    const [a, b] = contradiction(parts) ?? [];
+    const [a, b] = equivocationIn(parts) ?? [];
     if (a?.kind !== 'PROPOSAL' || !b) return null;
-    return `proposed ${valueOf(a)} and ${valueOf(b)} for ${placeOf(a)}`;
+    return `proposed ${valueLabel(a)} and ${valueLabel(b)} for ${roundLabel(a)}`;
   },
 };
 
@@ -70,30 +70,30 @@ const doubleProposal: Kind = {
  * An honest replica signs one vote of each kind in a round (TM18). Nil counts as a value. A prevote for one value and a
  * precommit for another are honest (TM7).
  */
-const doubleVote: Kind = {
+const doubleVote: Offence = {
   id: 'E2',
   title: 'two votes in one round',
   convicts(parts) {
-    const [a, b] = contradiction(parts) ?? [];
+    const [a, b] = equivocationIn(parts) ?? [];
     if (!a || !b || a.kind === 'PROPOSAL') return null;
-    return `signed ${a.kind} for ${valueOf(a)} and ${valueOf(b)} in ${placeOf(a)}`;
+    return `signed ${a.kind} for ${valueLabel(a)} and ${valueLabel(b)} in ${roundLabel(a)}`;
   },
 };
 
-/** TM1: only the proposer of a round proposes. */
-const outOfTurn: Kind = {
+/** Only the proposer of a round proposes (TM1). */
+const proposalOutOfTurn: Offence = {
   id: 'E13',
   title: 'a proposal out of turn',
   convicts([part, second], verification) {
     if (second || part?.body.kind !== 'PROPOSAL') return null;
     const { body, signer } = part;
     if (signer === proposerOf(body.height, body.round, verification)) return null;
-    return `proposed for ${placeOf(body)}, where another replica is the proposer`;
+    return `proposed for ${roundLabel(body)}, where another replica is the proposer`;
   },
 };
 
-/** TM4, TM5, TM7: the precommit locked its round. A lock's round never decreases, and a later prevote needs vr ≥ it. */
-const amnesia: Kind = {
+/** A precommit in round r locks its value, so an honest replica's later prevotes have `validRound` ≥ r (TM4, TM7). */
+const amnesia: Offence = {
   id: 'E14',
   title: 'a vote against its own lock',
   convicts(parts) {
@@ -104,8 +104,8 @@ const amnesia: Kind = {
     const precommit = locked.body as Precommit;
     const prevote = later.body as Prevote;
     if (!breaksLock(prevote, precommit)) return null;
-    const lock = `locked on ${valueOf(precommit)} in ${placeOf(precommit)}`;
-    return `${lock}, and prevoted ${valueOf(prevote)} in round ${prevote.round} without a newer proof`;
+    const lock = `locked on ${valueLabel(precommit)} in ${roundLabel(precommit)}`;
+    return `${lock}, and prevoted ${valueLabel(prevote)} in round ${prevote.round} without a newer proof`;
   },
 };
 
@@ -116,24 +116,31 @@ function breaksLock(prevote: Prevote, { height, round, digest }: Precommit): boo
   return (prevote.validRound ?? -1) < round;
 }
 
-/** TM1: a proposer repeats a value only with the proof that it has checked, signatures included. */
-const falseProof: Kind = {
+/** A proposer repeats a value only with the proof that it has checked, signatures included (TM1). */
+const falseProof: Offence = {
   id: 'E15',
   title: 'a proposal with a false proof',
   convicts([part, second], verification) {
     if (second || part?.body.kind !== 'PROPOSAL') return null;
     const { body } = part;
     if (isProven(body, verification) && body.proof.every(verification.isSigned)) return null;
-    return `proposed ${valueOf(body)} for ${placeOf(body)}, and its proof is not valid`;
+    return `proposed ${valueLabel(body)} for ${roundLabel(body)}, and its proof is not valid`;
   },
 };
 
-const kinds = [doubleProposal, doubleVote, doubleCheckpoint, outOfTurn, amnesia, falseProof];
+const kinds = [
+  doubleProposal,
+  doubleVote,
+  doubleCheckpoint,
+  proposalOutOfTurn,
+  amnesia,
+  falseProof,
+];
 
-const statementsIn = (part: Part): Part[] =>
+const statementsIn = (part: Statement): Statement[] =>
   part.body.kind === 'PROPOSAL' ? [...part.body.proof, part] : [part];
 
-/** Only a prevote after round 0 can show a forgotten lock. They are rare, so the watch keeps them in its short list. */
+/** Only a prevote after round 0 can prove amnesia. Such prevotes are rare, so the equivocation check lists them apart. */
 const isLaterPrevote = (body: TendermintStatement): body is Prevote =>
   body.kind === 'PREVOTE' && body.round > 0;
 
@@ -149,15 +156,15 @@ const watchRules: WatchRules<TendermintStatement> = {
     if (body.kind === 'PRECOMMIT') return 'large';
     return isLaterPrevote(body) ? 'small' : 'none';
   },
-  mayConflict(kept, seen) {
-    const [prevote, precommit] = seen.kind === 'PREVOTE' ? [seen, kept] : [kept, seen];
+  mayConflict(earlier, later) {
+    const [prevote, precommit] = later.kind === 'PREVOTE' ? [later, earlier] : [earlier, later];
     return (
       prevote.kind === 'PREVOTE' && precommit.kind === 'PRECOMMIT' && breaksLock(prevote, precommit)
     );
   },
 };
 
-/** What a certificate decides. */
+/** The precommit that a certificate's signers agree on; `null` if it holds no precommits. */
 function decidedIn([first]: DecisionCertificate<TendermintStatement>): Precommit | null {
   return first?.body.kind === 'PRECOMMIT' ? first.body : null;
 }
@@ -176,15 +183,15 @@ function conflictOf(
  * Otherwise take the first proof for another value from round r on. If it is of round r, f + 1 of its signers also
  * signed the proof for v (E2). If it is later, its vr is below r, and f + 1 of its signers had precommitted v (E14).
  *
- * With at most 2f liars, an honest replica has each of these proofs. The two proofs of round r may be at two replicas,
- * so a replica that cannot tell shows the others what it has of that round.
+ * With at most 2f Byzantine replicas, an honest replica has each of these proofs. The two proofs of round r may be at
+ * two replicas, so a replica that cannot tell shows the others what it has of that round.
  */
 function whoLied(
   certificates: readonly [
     DecisionCertificate<TendermintStatement>,
     DecisionCertificate<TendermintStatement>,
   ],
-  atHand: Iterable<Part>,
+  transcript: Iterable<Statement>,
   verification: VerificationContext,
 ): ForkVerdict<TendermintStatement> {
   const roundOf = (votes: DecisionCertificate<TendermintStatement>): number =>
@@ -199,34 +206,38 @@ function whoLied(
     };
   }
   const { height, round } = decided;
-  const prevotes = [...atHand]
+  const prevotes = [...transcript]
     .flatMap(statementsIn)
     .filter(
       (part): part is Signed<Prevote> =>
         part.body.kind === 'PREVOTE' && part.body.height === height,
     );
-  const ofRound = prevotes.filter(({ body }) => body.round === round);
-  const found = new Map<string, Evidence<TendermintStatement>>();
-  const compare = (kind: Kind, some: readonly Part[], others: readonly Part[]): void => {
-    for (const a of some) {
+  const roundPrevotes = prevotes.filter(({ body }) => body.round === round);
+  const bySigner = new Map<string, Evidence<TendermintStatement>>();
+  const compare = (
+    kind: Offence,
+    votes: readonly Statement[],
+    others: readonly Statement[],
+  ): void => {
+    for (const a of votes) {
       for (const b of others) {
-        if (a.signer !== b.signer || found.has(a.signer)) continue;
+        if (a.signer !== b.signer || bySigner.has(a.signer)) continue;
         const evidence = prove(kind, [a, b], verification);
-        if (evidence) found.set(a.signer, evidence);
+        if (evidence) bySigner.set(a.signer, evidence);
       }
     }
   };
   compare(doubleVote, earlier, later);
   compare(amnesia, earlier, prevotes);
-  compare(doubleVote, ofRound, ofRound);
-  const evidence = verification.voters.flatMap((id) => found.get(id) ?? []);
+  compare(doubleVote, roundPrevotes, roundPrevotes);
+  const evidence = verification.voters.flatMap((id) => bySigner.get(id) ?? []);
   if (evidence.length <= faultsTolerated(verification.voters.length)) {
     const because = `too few prevotes are known that go against the decision of round ${round}`;
     return {
       verdict: 'cannot tell',
       evidence,
       because,
-      grounds: proofAmong(ofRound, verification),
+      grounds: proofAmong(roundPrevotes, verification),
     };
   }
   if (round === roundOf(later))
@@ -244,10 +255,10 @@ function whoLied(
 function proofAmong(
   prevotes: readonly Signed<Prevote>[],
   verification: VerificationContext,
-): Part[] {
+): Statement[] {
   for (const { body } of prevotes) {
-    const equal = prevotes.filter((other) => matches(other.body, body));
-    const proof = [...new Map(equal.map((vote) => [vote.signer, vote])).values()];
+    const matching = prevotes.filter((other) => matches(other.body, body));
+    const proof = [...new Map(matching.map((vote) => [vote.signer, vote])).values()];
     if (isCertificate(proof, verification)) return proof;
   }
   return [];
@@ -255,17 +266,17 @@ function proofAmong(
 
 /** The values of a height whose commands the replica holds, because they were proposed to it or decided. */
 function proposalsOfHeight(height: HeightSummary): HeldProposal[] {
-  const held: HeldProposal[] = [];
+  const proposals: HeldProposal[] = [];
   for (const { round, proposal } of height.rounds) {
-    const place = placeOf({ height: height.n, round });
+    const place = roundLabel({ height: height.n, round });
     for (const { letter, digest, batch } of height.values) {
       if (batch === null) continue;
       const isReceived = proposal?.value === letter;
       const isDecided = height.decided?.round === round && height.decided.value === letter;
-      if (isReceived || isDecided) held.push({ place, digest, batch, isReceived });
+      if (isReceived || isDecided) proposals.push({ place, digest, batch, isReceived });
     }
   }
-  return held;
+  return proposals;
 }
 
 export const tendermintAccountability: Accountability<TendermintStatement> = {
@@ -277,11 +288,11 @@ export const tendermintAccountability: Accountability<TendermintStatement> = {
   subjectOf(body) {
     if (body.kind === 'CHECKPOINT' || body.digest === null) return null;
     const act = body.kind === 'PROPOSAL' ? 'proposal' : 'vote';
-    return { act, place: placeOf(body), digest: shortDigest(body.digest) };
+    return { act, place: roundLabel(body), digest: shortDigest(body.digest) };
   },
   wordsFor: (body) =>
     body.kind !== 'CHECKPOINT' && body.digest === null
-      ? `for nothing (nil) in ${placeOf(body)}`
+      ? `for nothing (nil) in ${roundLabel(body)}`
       : null,
   proposalsIn: (summary) => (detailOf(summary)?.heights ?? []).flatMap(proposalsOfHeight),
   createWatch: (verification) => new StatementWatch(watchRules, verification),

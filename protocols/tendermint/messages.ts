@@ -16,29 +16,29 @@ import {
 /** ⟨PROPOSAL, h, r, v, vr⟩ by the proposer of the round. The batch travels beside it. */
 export interface Proposal {
   readonly kind: 'PROPOSAL';
-  /** From 1. */
+  /** The height, from 1. */
   readonly height: number;
-  /** From 0. */
+  /** The round, from 0. */
   readonly round: number;
   readonly digest: string;
   /** vr: the round in which a quorum prevoted this value; `null` for a new value. */
   readonly validRound: number | null;
-  /** These prevotes; empty for a new value. They are signed too, so nobody else can attach false ones (E15). */
+  /** The prevotes of `validRound`; empty for a new value. The proposer signs them, so nobody can swap them (E15). */
   readonly proof: Prevotes;
 }
 
-/** ⟨PREVOTE, h, r, id(v), vr⟩ */
+/** ⟨PREVOTE, h, r, id(v), vr⟩: the first vote of a round. */
 export interface Prevote {
   readonly kind: 'PREVOTE';
   readonly height: number;
   readonly round: number;
   /** `null`: nil, the vote for nothing. */
   readonly digest: string | null;
-  /** Of the proposal that it answers; `null` with nil. Not in the paper: it makes a forgotten lock provable (E14). */
+  /** Copied from the proposal; `null` in a nil vote. Not in the paper: it makes a violated lock provable (E14). */
   readonly validRound: number | null;
 }
 
-/** ⟨PRECOMMIT, h, r, id(v)⟩ */
+/** ⟨PRECOMMIT, h, r, id(v)⟩: the second vote of a round. */
 export interface Precommit {
   readonly kind: 'PRECOMMIT';
   readonly height: number;
@@ -47,12 +47,12 @@ export interface Precommit {
 }
 
 export type Vote = Prevote | Precommit;
-export type OfRound = Proposal | Vote;
+export type RoundStatement = Proposal | Vote;
 export type Prevotes = readonly Signed<Prevote>[];
 export type Precommits = readonly Signed<Precommit>[];
 
 /** Everything a replica of Tendermint signs. */
-export type TendermintStatement = OfRound | Checkpoint;
+export type TendermintStatement = RoundStatement | Checkpoint;
 
 /** A decided batch, with a quorum of precommits of one round. */
 export interface Decision {
@@ -67,7 +67,7 @@ export interface Status {
   readonly height: number;
   readonly round: number;
   readonly hasProposal: boolean;
-  /** It lacks the proofs from this round on: one more than the round of its valid value, 0 without one. */
+  /** The first round whose proof the sender lacks: the round of its valid value plus one, or 0 without one. */
   readonly lacksFrom: number;
   readonly stable: number;
   /** This is an answer to a STATUS, so it gets no STATUS back. */
@@ -79,34 +79,40 @@ export type TendermintMessage =
   | { readonly type: 'PREVOTE'; readonly statement: Signed<Prevote> }
   /** `proof`: the prevotes that made the sender lock (TM14); empty for nil and in round 0. */
   | { readonly type: 'PRECOMMIT'; readonly statement: Signed<Precommit>; readonly proof: Prevotes }
-  /** Statements of one round, passed on to a replica that may lack them (TM14). */
-  | { readonly type: 'RELAY'; readonly statements: readonly Signed<OfRound>[] }
+  /** Statements of one round, relayed to a replica that may lack them (TM14). */
+  | { readonly type: 'RELAY'; readonly statements: readonly Signed<RoundStatement>[] }
   | Decision
   | Status
   | { readonly type: 'FETCH-BATCH'; readonly height: number; readonly digest: string }
   | { readonly type: 'BATCH'; readonly batch: Batch }
   | SlotMessage;
 
-const place = { height: sequenceSchema, round: integerSchema };
+const roundFields = { height: sequenceSchema, round: integerSchema };
 const validRound = v.nullable(integerSchema);
-const voted = { ...place, digest: v.nullable(digestSchema) };
+const voteFields = { ...roundFields, digest: v.nullable(digestSchema) };
 
-export const prevoteSchema = v.strictObject({ kind: v.literal('PREVOTE'), ...voted, validRound });
-export const precommitSchema = v.strictObject({ kind: v.literal('PRECOMMIT'), ...voted });
+export const prevoteSchema = v.strictObject({
+  kind: v.literal('PREVOTE'),
+  ...voteFields,
+  validRound,
+});
+export const precommitSchema = v.strictObject({ kind: v.literal('PRECOMMIT'), ...voteFields });
 export const prevotesSchema = voters(signedSchema(prevoteSchema));
 export const precommitsSchema = voters(signedSchema(precommitSchema));
 export const proposalSchema = v.strictObject({
   kind: v.literal('PROPOSAL'),
-  ...place,
+  ...roundFields,
   digest: digestSchema,
   validRound,
   proof: prevotesSchema,
 });
 
-/** Both votes of every voter, at most. */
+/** The statements of one round: at most a prevote and a precommit of each voter. */
 export const statementsSchema = v.pipe(
   v.array(
-    signedSchema<OfRound>(v.variant('kind', [proposalSchema, prevoteSchema, precommitSchema])),
+    signedSchema<RoundStatement>(
+      v.variant('kind', [proposalSchema, prevoteSchema, precommitSchema]),
+    ),
   ),
   v.maxLength(2 * limits.votersMax),
 );
@@ -127,7 +133,7 @@ export const messageSchema: v.GenericSchema<unknown, TendermintMessage> = v.vari
   v.strictObject({ type: v.literal('DECISION'), batch: batchSchema, precommits: precommitsSchema }),
   v.strictObject({
     type: v.literal('STATUS'),
-    ...place,
+    ...roundFields,
     hasProposal: v.boolean(),
     lacksFrom: integerSchema,
     stable: integerSchema,

@@ -1,21 +1,23 @@
 /**
- * CCS1, the attack on the agreement without CONF (MacBrough; HoneyBadgerBFT, issue 59). A and B want one value, C wants
- * the other, and the liar (CL5) also orders the messages. It leads A and B to both values, so they take the coin. Their
- * shares show it the coin, and it leads C to the other value alone. Every honest message arrives within its round.
+ * The liveness attack on the agreement without CONF (MacBrough; HoneyBadgerBFT, issue 59; CCS1). A and B have one
+ * estimate, and C has the other. The adversary controls the fourth replica and the order of messages. It makes A and B
+ * accept both values, so they adopt the coin. It learns the coin from their shares, and makes C accept only the opposite
+ * value. Every honest message arrives within its round.
  */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import { findLasso, type Lasso } from '#protocols/shared/checking/lasso.ts';
 import { otherThan, type Bit } from '#protocols/shared/contract/instances.ts';
-import { Cluster, type Create, type Move } from './cluster.ts';
+import { Cluster, type ReplicaFactory, type Move } from './cluster.ts';
+import { coinLie } from './lie-ids.ts';
 
 const a = 0;
 const b = 1;
 const c = 2;
 const liar = 3;
 const honest = [a, b, c];
-/** The first inputs of all four. */
+/** The inputs of A, B, C and the Byzantine replica. */
 export const inputs: readonly Bit[] = [0, 0, 1, 0];
-export const plot = { what: 'CL5', to: [c], with: [], when: null };
+export const attackBehaviour = { what: coinLie.peekAtCoin, to: [c], with: [], when: null };
 
 export const movesIn =
   (round: number) =>
@@ -25,8 +27,8 @@ export const movesIn =
     where: value === undefined ? { kind, round } : { kind, round, value },
   });
 
-/** Until the liar has f + 1 shares. A and B want `v`. */
-export function beforeTheCoin(round: number, v: Bit): Move[] {
+/** The deliveries until the adversary has f + 1 coin shares. A and B have the estimate `v`. */
+export function movesBeforeCoin(round: number, v: Bit): Move[] {
   const move = movesIn(round);
   const w = otherThan(v);
   const exchange = (kind: string) => [
@@ -53,8 +55,8 @@ export function beforeTheCoin(round: number, v: Bit): Move[] {
   ];
 }
 
-/** C hears only of the value that the coin does not show. */
-export function afterTheCoin(round: number, coin: Bit): Move[] {
+/** The deliveries after that: C receives only votes for the value that the coin does not show. */
+export function movesAfterCoin(round: number, coin: Bit): Move[] {
   const move = movesIn(round);
   const from = (kind: string) =>
     [a, b, liar].map((sender) => move(sender, c, kind, otherThan(coin)));
@@ -64,8 +66,8 @@ export function afterTheCoin(round: number, coin: Bit): Move[] {
 /** The most messages that one replica sends another in a round. */
 const wavesMax = 7;
 
-/** All other messages of the round, in waves. */
-export function theRest(round: number): Move[][] {
+/** Delivers all other messages of the round. Each wave delivers one message on every link. */
+export function remainingMoves(round: number): Move[][] {
   const all = [...honest, liar];
   const wave = all.flatMap((from) =>
     all.flatMap((to) => (from === to ? [] : { from, to, where: { round } })),
@@ -77,9 +79,13 @@ export class Attack {
   readonly cluster: Cluster;
   round = 0;
 
-  constructor(create: Create, coinOf: (round: number) => Bit, switches: readonly string[] = []) {
+  constructor(
+    create: ReplicaFactory,
+    coinOf: (round: number) => Bit,
+    switches: readonly string[] = [],
+  ) {
     this.cluster = new Cluster({ create, switches, coinOf: ({ round }) => coinOf(round) });
-    this.cluster.turn(liar, plot);
+    this.cluster.turn(liar, attackBehaviour);
     inputs.forEach((value, i) => this.cluster.propose(i, value));
   }
 
@@ -87,7 +93,7 @@ export class Attack {
     return honest.every((i) => this.cluster.summary(i).commitIndex > 0);
   }
 
-  /** What the honest replicas want now. */
+  /** The current estimates of the honest replicas. */
   get estimates(): (Bit | null)[] {
     return honest.map((i) => this.cluster.summary(i).instances?.open.value ?? null);
   }
@@ -96,19 +102,19 @@ export class Attack {
   play(): string | null {
     const { cluster } = this;
     const round = ++this.round;
-    cluster.pick(beforeTheCoin(round, this.estimates[a] ?? 0));
+    cluster.pick(movesBeforeCoin(round, this.estimates[a] ?? 0));
     // The adversary knows only what the liar's host has told it.
     const coin = cluster.coinsKnownTo(liar).get(round);
-    if (coin !== undefined) cluster.pick(afterTheCoin(round, coin));
-    cluster.pick(theRest(round).flat());
+    if (coin !== undefined) cluster.pick(movesAfterCoin(round, coin));
+    cluster.pick(remainingMoves(round).flat());
     if (this.isDecided) return null;
     const open = honest.map((i) => cluster.summary(i).instances?.open);
-    const states = open.map((one) => ({ ...one, phase: (one?.phase ?? 0) - round }));
-    const underWay = cluster.packets.map(({ from, to, message }) => {
+    const states = open.map((instance) => ({ ...instance, phase: (instance?.phase ?? 0) - round }));
+    const inFlight = cluster.packets.map(({ from, to, message }) => {
       const body = 'statement' in message ? message.statement.body : { round };
       return [from, to, { ...body, round: body.round - round }];
     });
-    return JSON.stringify([states, underWay]);
+    return JSON.stringify([states, inFlight]);
   }
 }
 
@@ -125,7 +131,7 @@ export function lassoOf(...setting: ConstructorParameters<typeof Attack>): Lasso
 }
 
 /** A coin that never shows the estimate prevents every decision too. So only a loop with all three series counts. */
-export function findLivelock(create: Create): Violation | null {
+export function findLivelock(create: ReplicaFactory): Violation | null {
   if (!Object.values(coinSeries).every((coinOf) => lassoOf(create, coinOf))) return null;
   const text =
     'the same rounds repeat for ever, whatever the coins show, although every honest message arrives';

@@ -1,4 +1,4 @@
-/** What tests, the simulator and liars need from the agreement with a common coin. */
+/** The harness of the common-coin agreement: its invariants, planted bugs, lies and scenarios. */
 import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { harnessOf } from '#protocols/shared/checking/harness.ts';
 import { quietWorld } from '#protocols/shared/checking/schedule.ts';
@@ -14,6 +14,7 @@ import { behaviours } from './byzantine.ts';
 import { deepStates } from './deep-states.ts';
 import { CoinInvariants } from './invariants.ts';
 import { scenarios } from './scenarios.ts';
+import { coinLie } from './lie-ids.ts';
 
 export const coinHarness = harnessOf<CoinMessage, CoinState, CoinNote>(commonCoin, {
   fetchMessages: ['AGAIN'],
@@ -22,23 +23,28 @@ export const coinHarness = harnessOf<CoinMessage, CoinState, CoinNote>(commonCoi
   scenarios,
   behaviours,
   cards: [
-    'CL1',
-    'CL2',
-    'CL3',
-    'CL4',
-    'CL5',
-    'CL6',
+    coinLie.bothValues,
+    coinLie.splitVotes,
+    coinLie.falseShare,
+    coinLie.withholdShare,
+    coinLie.peekAtCoin,
+    coinLie.falseDecision,
     genericLie.silentToAll,
     genericLie.delay,
     genericLie.twin,
     genericLie.amnesia,
   ],
-  firstLies: { leader: 'CL2', other: 'CL2' },
-  plots: [['CL1', 'CL2'], ['CL5'], ['CL1', 'CL2', 'CL4'], ['CL1', 'CL3', 'CL6']],
+  firstLies: { leader: coinLie.splitVotes, other: coinLie.splitVotes },
+  plots: [
+    [coinLie.bothValues, coinLie.splitVotes],
+    [coinLie.peekAtCoin],
+    [coinLie.bothValues, coinLie.splitVotes, coinLie.withholdShare],
+    [coinLie.bothValues, coinLie.falseShare, coinLie.falseDecision],
+  ],
   liarsTolerated: faultsTolerated,
-  // Two coins must fall right: one makes the estimates equal, one decides. In 36 rounds, that fails with a chance of
+  // It takes two lucky coins: one makes the estimates equal, one decides. In 36 rounds, that fails with a chance of
   // 37 / 2^36. With fixed coins, every third round has such a chance, and the second coin is certain.
-  phasesMax: (_, on) => (on?.includes('fixed-coins') ? 3 * 30 + 3 : 36),
+  phasesMax: (_, enabled) => (enabled?.includes('fixed-coins') ? 3 * 30 + 3 : 36),
   convergence: 'none',
   createChecker: (diskOf) => new CoinInvariants(diskOf),
   findLivelock: (create) => findLivelock((context) => create(context, quietWorld.snapshots)),

@@ -1,4 +1,4 @@
-/** The scenarios of the README as scripts. Messages take 0.1 s, and time runs. */
+/** The scenarios of the README as simulator scripts. Each message takes 0.1 s. */
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import {
   quietWorld,
@@ -7,6 +7,7 @@ import {
   type Script,
 } from '#protocols/shared/checking/schedule.ts';
 import { attack } from '../rules.ts';
+import { generalsLie } from './lie-ids.ts';
 
 const names = ['Ana', 'Ben', 'Eva', 'Ida', 'Leo', 'Max', 'Noa'];
 export const ana = 0;
@@ -18,11 +19,11 @@ export const leo = 4;
 export const lie = (
   machine: number,
   what: string,
-  more: Partial<Behaviour> = {},
+  overrides: Partial<Behaviour> = {},
 ): ScriptAction => ({
   type: 'turn',
   machine,
-  behaviour: { what, to: null, with: [], when: null, ...more },
+  behaviour: { what, to: null, with: [], when: null, ...overrides },
 });
 
 /** After the `faults`, the commander orders the attack at tick 100. */
@@ -46,24 +47,39 @@ export function attackWith(
 }
 
 const accomplices = [
-  lie(ana, 'GL5', { to: [eva], with: [ben] }),
-  lie(ben, 'GL5', { to: [eva], with: [ana] }),
+  lie(ana, generalsLie.collude, { to: [eva], with: [ben] }),
+  lie(ben, generalsLie.collude, { to: [eva], with: [ana] }),
 ];
-export const slow = (from: number, to: number, ticks = 4_000): ScriptAction => ({
+export const delayLink = (from: number, to: number, ticks = 4_000): ScriptAction => ({
   type: 'clog',
   from,
   to,
   ticks,
 });
 
-export const threeGenerals = attackWith('Three generals, and one lies', 3, [], [lie(ben, 'GL2')]);
-export const fourGenerals = attackWith('A fourth general', 4, [], [lie(ben, 'GL2')]);
-export const twoOrders = attackWith('Two signed orders', 3, ['signed'], [lie(ana, 'GL1')]);
+export const threeGenerals = attackWith(
+  'Three generals, and one lies',
+  3,
+  [],
+  [lie(ben, generalsLie.relayOpposite)],
+);
+export const fourGenerals = attackWith(
+  'A fourth general',
+  4,
+  [],
+  [lie(ben, generalsLie.relayOpposite)],
+);
+export const twoOrders = attackWith(
+  'Two signed orders',
+  3,
+  ['signed'],
+  [lie(ana, generalsLie.equivocate)],
+);
 export const lastRound = attackWith('A lie in the last round', 4, ['signed'], accomplices);
 export const oneMoreRound = attackWith('One more round', 4, ['signed', 'two-liars'], accomplices);
 export const slowNetwork = attackWith(
   'Nobody lies, but the network is slow',
   4,
   [],
-  [slow(ana, ben), slow(eva, ida)],
+  [delayLink(ana, ben), delayLink(eva, ida)],
 );

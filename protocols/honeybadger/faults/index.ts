@@ -1,4 +1,4 @@
-/** What tests, the simulator and liars need of HoneyBadger. */
+/** The harness of HoneyBadger: its invariants, planted bugs, lies and scenarios. */
 import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { harnessOf } from '#protocols/shared/checking/harness.ts';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
@@ -13,6 +13,7 @@ import { behaviours } from './byzantine.ts';
 import { deepStates } from './deep-states.ts';
 import { createChecker } from './invariants.ts';
 import { scenarios } from './scenarios.ts';
+import { badgerLie } from './lie-ids.ts';
 
 export const badgerHarness = harnessOf(honeyBadger, {
   create: (context, snapshots) => createReplica(context, rules, checkpointing(snapshots)),
@@ -25,12 +26,12 @@ export const badgerHarness = harnessOf(honeyBadger, {
   behaviours,
   createChecker,
   cards: [
-    'AL1',
-    'AL2',
-    'AL4',
-    'AL5',
-    'AL6',
-    'AL8',
+    badgerLie.equivocate,
+    badgerLie.batchToSome,
+    badgerLie.falseShares,
+    badgerLie.garbageBatch,
+    badgerLie.forgeRequest,
+    badgerLie.splitVotes,
     genericLie.falseReplies,
     genericLie.censor,
     genericLie.silentToAll,
@@ -39,8 +40,8 @@ export const badgerHarness = harnessOf(honeyBadger, {
     genericLie.amnesia,
   ],
   plots: [
-    ['AL1', 'AL8'],
-    ['AL2', 'AL3', 'AL4'],
+    [badgerLie.equivocate, badgerLie.splitVotes],
+    [badgerLie.batchToSome, badgerLie.noEcho, badgerLie.falseShares],
   ],
   liarsTolerated: faultsTolerated,
   convergence: 'none',

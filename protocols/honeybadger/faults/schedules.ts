@@ -6,6 +6,7 @@ import {
   type ScriptStep,
   type ScriptWorld,
 } from '#protocols/shared/checking/schedule.ts';
+import { badgerLie } from './lie-ids.ts';
 
 export const write = (at: number, client: number, value: string, key = 'lunch'): ScriptStep => ({
   type: 'request',
@@ -22,11 +23,11 @@ export const lie = (machine: number, what: string, to: number[] | null = null): 
 });
 
 /** Messages from one machine to others wait until tick `ticks`. */
-export const slow = (from: number, to: readonly number[], ticks: number): ScriptStep[] =>
-  to.map((one) => ({ type: 'clog', at: 0, from, to: one, ticks }));
+export const delayLinks = (from: number, to: readonly number[], ticks: number): ScriptStep[] =>
+  to.map((receiver) => ({ type: 'clog', at: 0, from, to: receiver, ticks }));
 
 /** Every message takes 100 ticks. */
-export const evenLinks = {
+export const fixedDelay = {
   pace: 'wifi',
   network: { ...quietWorld.network, delayMin: 100 },
 } as const;
@@ -46,17 +47,17 @@ export const scriptOf = (
   world: { ...quietWorld, nodes: 4, clients: 4, ...world },
 });
 
-const healed = (title: string, ...steps: ScriptStep[]): Script =>
+const healingScript = (title: string, ...steps: ScriptStep[]): Script =>
   scriptOf(title, [...steps, { type: 'heal', at: 500, core: [1, 2, 3] }], 500);
 
 /** Scenario HBS3: at most one of a proposer's two batches is delivered. */
-export const twoBatches = healed(
+export const twoBatches = healingScript(
   'a proposer sends two halves two batches',
-  lie(0, 'AL1'),
+  lie(0, badgerLie.equivocate),
   write(10, 0, 'soup'),
 );
 
-/** HBS4. Only one honest replica gets three READY, so no f + 1 can tell the others what the slot executes (HBR14). */
+/** Only one honest replica gets three READYs, so the others cannot learn the slot from f + 1 reports (HBS4, HBR14). */
 export const batchForTwo = scriptOf(
   'a proposer sends its batch to two of the three others, and its READY to one',
   [
@@ -67,16 +68,16 @@ export const batchForTwo = scriptOf(
     { type: 'heal', at: 800, core: [1, 2, 3] },
   ],
   800,
-  evenLinks,
+  fixedDelay,
 );
 
-export const oneIsDown = healed(
+export const oneIsDown = healingScript(
   'one replica is down',
   { type: 'crash', at: 0, machine: 0, write: 'lost' },
   write(10, 1, 'soup'),
 );
 
-/** Each replica loses the READYs of the next two: replicas 0 and 1 for the batch of 3, and the others for that of 0. */
+/** Each replica loses two READYs: replicas 0 and 1 for the batch of 3, and replicas 2 and 3 for the batch of 0. */
 const lostReadies = [0, 1, 2, 3].flatMap((to) =>
   [1, 2].map((next): ScriptStep => ({
     type: 'pick',
@@ -93,5 +94,5 @@ export const differentDeliveries = scriptOf(
   'two halves deliver different batches first',
   [...[0, 1, 2, 3].map((client) => write(0, client, 'soup')), ...lostReadies],
   5_000,
-  { ...evenLinks, switches: ['real-coins'], seed: 8 },
+  { ...fixedDelay, switches: ['real-coins'], seed: 8 },
 );

@@ -1,4 +1,4 @@
-/** What a replica of HotStuff can be told to do instead of the truth. */
+/** The lies (Byzantine behaviours) that a HotStuff replica can be given. */
 import {
   accomplicesOf,
   audiences,
@@ -25,7 +25,7 @@ import type { BehaviourKind, LiarContext, Lie } from '#protocols/shared/checking
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { isAggregated, countableVote, digestOf, genesisCertificate } from '../certificates.ts';
-import { leaderNow } from '../clients.ts';
+import { currentLeader } from '../clients.ts';
 import type { HotStuffNote } from '../events.ts';
 import {
   type Block,
@@ -37,22 +37,23 @@ import {
   type Vote,
 } from '../messages.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
-import { countingView, leaderOf } from '../rules.ts';
+import { collectorViewOf, leaderOf } from '../rules.ts';
 import { type HotStuffEffect, type HotStuffState, syncInfoOf } from '../state.ts';
+import { hotStuffLie } from './lie-ids.ts';
 
 const mutator: Mutator<HotStuffMessage> = {
-  mutations(message, heard, self) {
+  mutations(message, received, self) {
     const body = bodyOf(message);
     if (!body || !isOwn(message, self)) return [];
     const views = [body.view + 1, Math.max(1, body.view - 1)];
-    const moved = views.map((view) => withBody(message, { ...body, view }));
-    const borrowed = heard.flatMap((other) => {
-      const its = bodyOf(other);
-      if (its?.kind !== body.kind) return [];
-      if (!('block' in its) || !('block' in body)) return [];
-      return [withBody(message, { ...body, block: its.block })];
+    const renumbered = views.map((view) => withBody(message, { ...body, view }));
+    const withOtherDigest = received.flatMap((other) => {
+      const otherBody = bodyOf(other);
+      if (otherBody?.kind !== body.kind) return [];
+      if (!('block' in otherBody) || !('block' in body)) return [];
+      return [withBody(message, { ...body, block: otherBody.block })];
     });
-    return [...moved, ...borrowed];
+    return [...renumbered, ...withOtherDigest];
   },
   withHugeView(message, self) {
     const body = bodyOf(message);
@@ -61,7 +62,7 @@ const mutator: Mutator<HotStuffMessage> = {
   },
   forge,
   corrupt(message) {
-    if (message.type === 'DATA') return { ...message, data: otherState(message.data) };
+    if (message.type === 'DATA') return { ...message, data: corruptChunk(message.data) };
     if (message.type !== 'BLOCKS') return null;
     return {
       ...message,
@@ -71,8 +72,8 @@ const mutator: Mutator<HotStuffMessage> = {
   withoutClient,
 };
 
-/** Claims that one command was executed. A piece without that number gets longer instead. */
-function otherState(data: string): string {
+/** Corrupts a chunk of a state: falsifies its count of executed commands, or else appends a space. */
+function corruptChunk(data: string): string {
   const changed = data.replace(/"index":\d+/, '"index":1');
   return changed === data ? `${data} ` : changed;
 }
@@ -91,9 +92,9 @@ function withBody(message: HotStuffMessage, body: HotStuffStatement): HotStuffMe
   return { ...message, statement } as HotStuffMessage;
 }
 
-// Lies of leaders: what they propose, to whom, and on which certificate (HB1, HB4 to HB10, HB13, HB17, HB18).
+// Lies of leaders: what they propose, to whom, and on which certificate.
 
-type Kind = BehaviourKind<HotStuffMessage, HotStuffState, HotStuffNote>;
+type LieKind = BehaviourKind<HotStuffMessage, HotStuffState, HotStuffNote>;
 type Liar = LiarContext<HotStuffMessage, HotStuffState, HotStuffNote>;
 type ProposalMessage = Extract<HotStuffMessage, { type: 'PROPOSAL' }>;
 
@@ -104,7 +105,7 @@ function isProposal(message: HotStuffMessage, { self }: Liar): message is Propos
 }
 
 /** The same proposal with another block. */
-function proposing(
+function withBlock(
   message: ProposalMessage,
   block: Block,
   { state }: Pick<Liar, 'state'>,
@@ -120,7 +121,7 @@ function batchBelow({ justify }: Block, { state }: Liar): Batch {
   return node?.block?.batch ?? [];
 }
 
-/** The block with another batch; with the same if there is no other. */
+/** A copy of the block with another batch, if the liar knows one. */
 function otherBlock(block: Block, liar: Liar): Block {
   const batch = otherBatch(block.batch, liar.state.requests.inTurn());
   return {
@@ -129,9 +130,9 @@ function otherBlock(block: Block, liar: Liar): Block {
   };
 }
 
-/** HB1: another block to some; its accomplices hear of both. */
-const equivocate: Kind = {
-  id: 'HB1',
+/** The leader equivocates: some replicas get another block. Accomplices get both. */
+const equivocate: LieKind = {
+  id: hotStuffLie.equivocate,
   title: 'When you lead, tell two halves two different commands',
   waitsFor: 'leading',
   forecast: ({ f, liars }) =>
@@ -143,12 +144,12 @@ const equivocate: Kind = {
     const victims = halfOf(behaviour, liar);
     const accomplices = accomplicesOf(behaviour, liar);
     const { self, state, timing } = liar;
-    const isIdle = (): boolean => leaderNow(state) === self && state.requests.size === 0;
-    const waiting = awaitTwoCommands<HotStuffMessage, HotStuffNote>(timing, isIdle);
+    const isIdle = (): boolean => currentLeader(state) === self && state.requests.size === 0;
+    const awaitTwo = awaitTwoCommands<HotStuffMessage, HotStuffNote>(timing, isIdle);
     return (event, step) =>
-      waiting(event, step).flatMap((effect) => {
+      awaitTwo(event, step).flatMap((effect) => {
         if (effect.type !== 'send' || !isProposal(effect.message, liar)) return [effect];
-        const other = proposing(effect.message, otherBlock(effect.message.block, liar), liar);
+        const other = withBlock(effect.message, otherBlock(effect.message.block, liar), liar);
         const [first, second] = audiences(effect.to, victims, accomplices);
         const others = send<HotStuffMessage, HotStuffNote>(second, other);
         return [...send<HotStuffMessage, HotStuffNote>(first, effect.message), ...others];
@@ -157,16 +158,16 @@ const equivocate: Kind = {
 };
 
 /** Replaces each block that it proposes, for the replicas that it lies to. */
-function reproposing(
+function blockLie(
   id: string,
   title: string,
   {
     forecast,
     convictedBy = ['E1'],
     change,
-  }: Pick<Kind, 'forecast'> &
-    Partial<Pick<Kind, 'convictedBy'>> & { change: (block: Block, liar: Liar) => Block },
-): Kind {
+  }: Pick<LieKind, 'forecast'> &
+    Partial<Pick<LieKind, 'convictedBy'>> & { change: (block: Block, liar: Liar) => Block },
+): LieKind {
   return {
     id,
     title,
@@ -176,29 +177,34 @@ function reproposing(
     begin: (behaviour, liar) =>
       editSends(victimsOf(behaviour, liar), (message, to) => {
         if (!isProposal(message, liar)) return send(to, message);
-        return send(to, proposing(message, change(message.block, liar), liar));
+        return send(to, withBlock(message, change(message.block, liar), liar));
       }),
   };
 }
 
-/** HB4: on an older block than it should, and on a different one in each turn as leader. */
-const staleCertificate = reproposing('HB4', 'When you lead, propose on an old certificate', {
-  forecast: ({ f, liars }) =>
-    liars <= f
-      ? 'Refused: nothing proves that the views in between ended. The view is lost.'
-      : 'If timeouts hide the newer certificates, blocks of others are abandoned.',
-  convictedBy: ['E1', 'E12'],
-  change: (block, { state, voters }) => {
-    const turn = Math.floor(block.view / voters.length);
-    let parent = state.nodes.get(block.justify.block);
-    for (let back = turn % 4; back > 0 && parent?.parent?.block; back--) parent = parent.parent;
-    if (!parent?.block) return block;
-    return { ...block, justify: parent.block.justify, height: parent.height };
+/** The leader extends an older block than it should, and a different one each time that it leads. */
+const staleCertificate = blockLie(
+  hotStuffLie.staleCertificate,
+  'When you lead, propose on an old certificate',
+  {
+    forecast: ({ f, liars }) =>
+      liars <= f
+        ? 'Refused: nothing proves that the views in between ended. The view is lost.'
+        : 'If timeouts hide the newer certificates, blocks of others are abandoned.',
+    convictedBy: ['E1', 'E12'],
+    change: (block, { state, voters }) => {
+      const turn = Math.floor(block.view / voters.length);
+      let parent = state.nodes.get(block.justify.block);
+      for (let depth = turn % 4; depth > 0 && parent?.parent?.block; depth--)
+        parent = parent.parent;
+      if (!parent?.block) return block;
+      return { ...block, justify: parent.block.justify, height: parent.height };
+    },
   },
-});
+);
 
-/** HB8: in even views a wrong height, and in odd ones a certificate that names an unknown block. */
-const falseParent = reproposing('HB8', 'When you lead, name a false parent', {
+/** In even views the block has a wrong height. In odd views its certificate names an unknown block. */
+const falseParent = blockLie(hotStuffLie.falseParent, 'When you lead, name a false parent', {
   forecast: () => 'Replicas that know the parent refuse it. The others try in vain to fetch it.',
   change: (block, { state }) =>
     block.view % 2 === 0
@@ -206,21 +212,25 @@ const falseParent = reproposing('HB8', 'When you lead, name a false parent', {
       : { ...block, justify: { ...block.justify, block: digestOf(block, state.setting) } },
 });
 
-/** HB9: the block claims a view whose predecessor has not ended. */
-const farView = reproposing('HB9', 'When you lead, propose for a view 1,000 ahead', {
+/** The block claims a view whose predecessor has not ended. */
+const farView = blockLie(hotStuffLie.farView, 'When you lead, propose for a view 1,000 ahead', {
   forecast: () => 'Refused: nothing proves that the previous view ended.',
   convictedBy: ['E1', 'E13'],
   change: (block) => ({ ...block, view: block.view + 1_000 }),
 });
 
-/** HB17: the block repeats the last commands of its own branch. */
-const duplicates = reproposing('HB17', 'When you lead, repeat commands that are in the chain', {
-  forecast: () => 'Executed once; it costs bandwidth and nothing else.',
-  change: (block, liar) => ({ ...block, batch: [...block.batch, ...batchBelow(block, liar)] }),
-});
+/** The block repeats the last commands of its own branch. */
+const repeatCommands = blockLie(
+  hotStuffLie.repeatCommands,
+  'When you lead, repeat commands that are in the chain',
+  {
+    forecast: () => 'Executed once; it costs bandwidth and nothing else.',
+    change: (block, liar) => ({ ...block, batch: [...block.batch, ...batchBelow(block, liar)] }),
+  },
+);
 
-/** HB18: specific to this HotStuff, in which blocks vouch for states. */
-const falseState = reproposing('HB18', 'When you lead, name a state that nobody has', {
+/** The block carries a false checkpoint digest. The paper's blocks have no checkpoints. */
+const falseState = blockLie(hotStuffLie.falseState, 'When you lead, name a state that nobody has', {
   forecast: () => 'Refused: a replica votes only for a state that it has too.',
   change: (block, { state }) => {
     const height = block.checkpoint?.height ?? state.setting.checkpointEvery;
@@ -228,12 +238,12 @@ const falseState = reproposing('HB18', 'When you lead, name a state that nobody 
   },
 });
 
-/** HB6, HB7: only some receive its proposal, and with it the certificate that it collected. */
-function proposingTo(
+/** Only some replicas receive the leader's proposal, and with it the certificate that the leader collected. */
+function selectiveProposal(
   id: string,
   title: string,
-  { forecast, count }: Pick<Kind, 'forecast'> & { count: (f: number) => number },
-): Kind {
+  { forecast, count }: Pick<LieKind, 'forecast'> & { count: (f: number) => number },
+): LieKind {
   return {
     id,
     title,
@@ -251,19 +261,27 @@ function proposingTo(
   };
 }
 
-const toSome = proposingTo('HB6', 'When you lead, leave some of the others out', {
-  forecast: () => 'A certificate needs its own vote. The others fetch the block.',
-  count: (f) => f + 1,
-});
+const proposeToSome = selectiveProposal(
+  hotStuffLie.proposeToSome,
+  'When you lead, leave some of the others out',
+  {
+    forecast: () => 'A certificate needs its own vote. The others fetch the block.',
+    count: (f) => f + 1,
+  },
+);
 
-const toOne = proposingTo('HB7', 'When you lead, show your certificate to one replica only', {
-  forecast: () => 'That one commits first. The others commit the same later.',
-  count: () => 1,
-});
+const proposeToOne = selectiveProposal(
+  hotStuffLie.proposeToOne,
+  'When you lead, show your certificate to one replica only',
+  {
+    forecast: () => 'That one commits first. The others commit the same later.',
+    count: () => 1,
+  },
+);
 
-/** HB5: it sends neither the block that shows the certificate nor any message that mentions it. */
-const hideCertificate: Kind = {
-  id: 'HB5',
+/** The leader withholds its proposal and every other message that would reveal its new certificate. */
+const hideCertificate: LieKind = {
+  id: hotStuffLie.hideCertificate,
   title: 'When you lead, hide the certificate that you collected',
   waitsFor: 'leading',
   forecast: () =>
@@ -276,15 +294,15 @@ const hideCertificate: Kind = {
         hidden = message.block.justify.block;
         return [];
       }
-      const isShown = 'sync' in message && message.sync.highQC.block === hidden;
-      return isShown ? [] : send(to, message);
+      const revealsHidden = 'sync' in message && message.sync.highQC.block === hidden;
+      return revealsHidden ? [] : send(to, message);
     });
   },
 };
 
-/** HB13: some get its proposal in time, and the others almost too late. */
-const splitTimers: Kind = {
-  id: 'HB13',
+/** Some replicas get the leader's proposal in time, and the others just before their timeout. */
+const delayProposal: LieKind = {
+  id: hotStuffLie.delayProposal,
   title: 'When you lead, propose to one half just before it gives up',
   waitsFor: 'leading',
   forecast: () => 'Each of its views lasts almost until the others time out.',
@@ -292,15 +310,15 @@ const splitTimers: Kind = {
   begin(behaviour, liar) {
     const victims = halfOf(behaviour, liar);
     const ticks = Math.max(1, Math.floor((liar.timing.electionTicksMin * 9) / 10));
-    let held: HotStuffEffect[] = [];
+    let delayed: HotStuffEffect[] = [];
     return (event, step) => {
-      if (event.type === 'timeout' && event.timer === slowTimer) return held.splice(0);
+      if (event.type === 'timeout' && event.timer === slowTimer) return delayed.splice(0);
       // A machine that slept has lost the timer, so the held messages leave at once.
-      const due = event.type === 'wake' ? held.splice(0) : [];
+      const due = event.type === 'wake' ? delayed.splice(0) : [];
       const effects = step(event).flatMap((effect): HotStuffEffect[] => {
         if (effect.type !== 'send' || !isProposal(effect.message, liar)) return [effect];
         const [late, inTime] = split(effect.to, victims);
-        held = send<HotStuffMessage, HotStuffNote>(late, effect.message);
+        delayed = send<HotStuffMessage, HotStuffNote>(late, effect.message);
         const timer = { timer: slowTimer, ticksMin: ticks, ticksMax: ticks };
         return [
           { ...effect, to: inTime },
@@ -312,28 +330,28 @@ const splitTimers: Kind = {
   },
 };
 
-// Lies about votes, timeouts and certificates (HB2, HB3, HB10, HB11, HB12, HB16, HB19, HB20).
+// Lies about votes, timeouts and certificates.
 
-/** The fields of the first vote for `block` that depend on the rule set. */
+/** The fields of the first vote for `block` that depend on the variant. */
 export type FirstVote = (block: Block) => Pick<Vote, 'phase' | 'lockView'>;
 
 /** The generator of G1: a valid point, but nobody's share. */
-const nobodysShare =
+const invalidShare =
   '97f1d3a73197d7942695638c4fa9ac0fc3688c4f9774b905a14e3a3f171bac586c55e83ff97a1aeffb3af00adb22c6bb';
 
-/** Steps of the liar between two timeouts of its own. */
-const stepsBetween = 4;
+/** The liar sends a TIMEOUT once in this many steps. */
+const spamInterval = 4;
 /** Blocks and views that a liar remembers, so that two liars do not answer each other for ever. */
-const rememberedMax = 1_024;
+const knownKeysMax = 1_024;
 
-const sending = send<HotStuffMessage, HotStuffNote>;
+const sendTo = send<HotStuffMessage, HotStuffNote>;
 
-/** Whether `key` is heard for the first time, or the first time in a long while. */
-function once(): (key: string) => boolean {
+/** Returns a function that tells whether a key is new. It forgets all keys when its memory is full. */
+function newKeyFilter(): (key: string) => boolean {
   const known = new Set<string>();
   return (key) => {
     if (known.has(key)) return false;
-    if (known.size >= rememberedMax) known.clear();
+    if (known.size >= knownKeysMax) known.clear();
     known.add(key);
     return true;
   };
@@ -341,10 +359,10 @@ function once(): (key: string) => boolean {
 
 function voteFor(block: Block, { self, state }: Liar, firstVote: FirstVote): HotStuffEffect[] {
   const { view, justify } = block;
-  const of = { view, block: digestOf(block, state.setting), justifyView: justify.view };
-  const body: Vote = { kind: 'VOTE', ...of, ...firstVote(block) };
-  const counts = leaderOf(countingView(body), null, state.setting);
-  return sending([counts], { type: 'VOTE', statement: countableVote(self, body, state.setting) });
+  const fields = { view, block: digestOf(block, state.setting), justifyView: justify.view };
+  const body: Vote = { kind: 'VOTE', ...fields, ...firstVote(block) };
+  const collector = leaderOf(collectorViewOf(body), null, state.setting);
+  return sendTo([collector], { type: 'VOTE', statement: countableVote(self, body, state.setting) });
 }
 
 /** A vote travels alone, or with a timeout. */
@@ -353,10 +371,10 @@ function voteIn(message: HotStuffMessage): Signed<Vote> | null {
   return message.type === 'TIMEOUT' ? message.vote : null;
 }
 
-/** HB2: copies the vote of each replica, and votes for every leader's block. */
-function voteForBoth(firstVote: FirstVote): Kind {
+/** Copies the vote of each replica, and votes for every leader's block. */
+function voteForBoth(firstVote: FirstVote): LieKind {
   return {
-    id: 'HB2',
+    id: hotStuffLie.voteForBoth,
     title: 'Vote for both sides',
     waitsFor: 'command',
     forecast: ({ f, liars }) =>
@@ -366,29 +384,29 @@ function voteForBoth(firstVote: FirstVote): Kind {
     convictedBy: ['E2', 'E9', 'E10', 'E11'],
     begin(behaviour, liar) {
       const victims = victimsOf(behaviour, liar);
-      const isNews = once();
+      const isNew = newKeyFilter();
       return (event, step) => {
         const effects = step(event);
         if (event.type !== 'receive' || !victims.includes(event.from)) return effects;
         const { message, from } = event;
         if (message.type === 'PROPOSAL') {
-          if (!isNews(message.statement.body.block)) return effects;
+          if (!isNew(message.statement.body.block)) return effects;
           return [...effects, ...voteFor(message.block, liar, firstVote)];
         }
-        const theirs = voteIn(message);
-        if (!theirs || !isNews(`${from} ${theirs.body.block}`)) return effects;
-        const statement = countableVote(liar.self, theirs.body, liar.state.setting);
-        const same: HotStuffMessage = { type: 'VOTE', statement };
-        return [...effects, ...sending([from], same)];
+        const peerVote = voteIn(message);
+        if (!peerVote || !isNew(`${from} ${peerVote.body.block}`)) return effects;
+        const statement = countableVote(liar.self, peerVote.body, liar.state.setting);
+        const copy: HotStuffMessage = { type: 'VOTE', statement };
+        return [...effects, ...sendTo([from], copy)];
       };
     },
   };
 }
 
-/** HB3: one vote a view, for the block that comes first: it ignores its lock and its timeouts. */
-function voteAgainstLock(firstVote: FirstVote): Kind {
+/** The liar votes for the first block of each view, and ignores its lock and its timeouts. */
+function voteAgainstLock(firstVote: FirstVote): LieKind {
   return {
-    id: 'HB3',
+    id: hotStuffLie.voteAgainstLock,
     title: 'Vote against your earlier promise',
     waitsFor: 'timeout',
     forecast: ({ f, liars }) =>
@@ -397,7 +415,7 @@ function voteAgainstLock(firstVote: FirstVote): Kind {
         : 'A block committed with its vote can be abandoned: a fork across views.',
     convictedBy: ['E2', 'E9', 'E10', 'E11'],
     begin(_behaviour, liar) {
-      const isFirst = once();
+      const isFirst = newKeyFilter();
       return (event, step) => {
         const effects = step(event);
         for (const effect of effects) {
@@ -416,59 +434,63 @@ function voteAgainstLock(firstVote: FirstVote): Kind {
   };
 }
 
-/** An invalid copy of `qc`; `turn` chooses one of four ways. */
-function forged(qc: Certificate, turn: number): Certificate {
+/** An invalid copy of `qc`. `attempt` selects one of four defects. */
+function forgedQC(qc: Certificate, attempt: number): Certificate {
   const { votes } = qc;
-  const way = turn % 4;
-  if (way === 2) return { ...qc, votes: [] };
-  if (way === 3) return { ...qc, view: qc.view + 2 };
+  const defect = attempt % 4;
+  if (defect === 2) return { ...qc, votes: [] };
+  if (defect === 3) return { ...qc, view: qc.view + 2 };
   if (isAggregated(votes)) {
-    // One signer more than there was, or one fewer. It does not matter which.
+    // Adds a signer to the bitmap, or removes one. Either makes the aggregate invalid.
     const signers =
-      way === 0 ? votes.signers | (votes.signers + 1) : votes.signers & (votes.signers - 1);
+      defect === 0 ? votes.signers | (votes.signers + 1) : votes.signers & (votes.signers - 1);
     return { ...qc, votes: { ...votes, signers } };
   }
   const [first] = votes;
-  return { ...qc, votes: way === 0 ? votes.map((vote) => first ?? vote) : votes.slice(1) };
+  return { ...qc, votes: defect === 0 ? votes.map((vote) => first ?? vote) : votes.slice(1) };
 }
 
-/** Its own timeout of a later view, repeated for every voter; in even turns, a forged certificate instead. */
-function forgedSync({ highQC, decided }: SyncInfo, turn: number, { self, state }: Liar): SyncInfo {
-  if (turn % 2 === 0) return { highQC: forged(highQC, turn / 2), highTC: null, decided };
+/** Invalid sync info: alternately a forged QC, and a TC that repeats the liar's own timeout for every voter. */
+function forgedSync(
+  { highQC, decided }: SyncInfo,
+  attempt: number,
+  { self, state }: Liar,
+): SyncInfo {
+  if (attempt % 2 === 0) return { highQC: forgedQC(highQC, attempt / 2), highTC: null, decided };
   const view = state.view + 1;
   const own = toBeSigned(self, { kind: 'TIMEOUT', view, highView: highQC.view } as const);
   return { highQC, highTC: state.setting.voters.map(() => own), decided };
 }
 
-/** HB10: its proposals and its sync info carry forged certificates, one kind after the other. */
-const fakeCertificates: Kind = {
-  id: 'HB10',
+/** The liar's proposals and sync info carry forged certificates, with one defect after the other. */
+const fakeCertificates: LieKind = {
+  id: hotStuffLie.fakeCertificates,
   title: 'Show certificates with too few signers, or of another view',
   waitsFor: 'message',
   forecast: () => 'Refused by everyone: each replica checks every certificate.',
   convictedBy: ['E1', 'E11'],
   begin(behaviour, liar) {
-    let turn = 0;
+    let attempt = 0;
     return editSends(victimsOf(behaviour, liar), (message, to) => {
-      turn++;
+      attempt++;
       if (isProposal(message, liar)) {
         const { justify } = message.block;
-        const sync = forgedSync({ highQC: justify, highTC: null, decided: null }, turn, liar);
-        const block = { ...message.block, justify: forged(justify, turn) };
+        const sync = forgedSync({ highQC: justify, highTC: null, decided: null }, attempt, liar);
+        const block = { ...message.block, justify: forgedQC(justify, attempt) };
         return [
-          ...sending(to, { type: 'SYNC', sync, asks: false }),
-          ...sending(to, turn % 3 === 0 ? proposing(message, block, liar) : message),
+          ...sendTo(to, { type: 'SYNC', sync, asks: false }),
+          ...sendTo(to, attempt % 3 === 0 ? withBlock(message, block, liar) : message),
         ];
       }
       if (!('sync' in message)) return send(to, message);
-      return send(to, { ...message, sync: forgedSync(message.sync, turn, liar) });
+      return send(to, { ...message, sync: forgedSync(message.sync, attempt, liar) });
     });
   },
 };
 
-/** HB11: as if it had never seen a certificate. */
-const lyingTimeout: Kind = {
-  id: 'HB11',
+/** The liar's timeouts claim that it has never seen a certificate. */
+const falseTimeout: LieKind = {
+  id: hotStuffLie.falseTimeout,
   title: 'Give up views as if you knew no certificate',
   waitsFor: 'timeout',
   forecast: ({ f, liars }) =>
@@ -490,9 +512,9 @@ const lyingTimeout: Kind = {
     }),
 };
 
-/** HB12: it gives up the current view every few steps, whatever its timer says. */
-const spam: Kind = {
-  id: 'HB12',
+/** The liar sends a timeout for the current view every few steps, whatever its timer says. */
+const spamTimeouts: LieKind = {
+  id: hotStuffLie.spamTimeouts,
   title: 'Ask for a new leader all the time',
   waitsFor: 'message',
   forecast: ({ f, liars }) =>
@@ -504,20 +526,20 @@ const spam: Kind = {
     let steps = 0;
     return (event, step) => {
       const effects = step(event);
-      if (++steps % stepsBetween !== 0) return effects;
+      if (++steps % spamInterval !== 0) return effects;
       const { view, highQC } = liar.state;
       const body = { kind: 'TIMEOUT', view, highView: highQC.view } as const;
       const statement = toBeSigned(liar.self, body);
       const sync = syncInfoOf(liar.state);
       const message: HotStuffMessage = { type: 'TIMEOUT', statement, sync, vote: null };
-      return [...effects, ...sending(victimsOf(behaviour, liar), message)];
+      return [...effects, ...sendTo(victimsOf(behaviour, liar), message)];
     };
   },
 };
 
-/** HB16: it drops its answers to replicas that fetch blocks. */
-const keepBlocks: Kind = {
-  id: 'HB16',
+/** The liar does not respond to replicas that fetch blocks. */
+const withholdBlocks: LieKind = {
+  id: hotStuffLie.withholdBlocks,
   title: 'Send no blocks to replicas that ask for them',
   waitsFor: 'catching up',
   forecast: () => 'The other voters have the blocks too.',
@@ -528,9 +550,9 @@ const keepBlocks: Kind = {
     ),
 };
 
-/** HB19. If certificates are lists, votes must not have a share at all. */
-const falseShares: Kind = {
-  id: 'HB19',
+/** The liar's votes carry an invalid BLS share. If certificates are lists, any share makes a vote invalid. */
+const falseShares: LieKind = {
+  id: hotStuffLie.falseShares,
   title: 'Vote with a false share',
   waitsFor: 'command',
   forecast: ({ f, liars }) =>
@@ -541,35 +563,38 @@ const falseShares: Kind = {
   begin: (behaviour, liar) =>
     editSends(victimsOf(behaviour, liar), (message, to) => {
       if (message.type === 'VOTE' && isOwn(message, liar.self)) {
-        return send(to, { ...message, statement: { ...message.statement, share: nobodysShare } });
+        return send(to, { ...message, statement: { ...message.statement, share: invalidShare } });
       }
       if (message.type !== 'TIMEOUT' || !message.vote) return send(to, message);
-      return send(to, { ...message, vote: { ...message.vote, share: nobodysShare } });
+      return send(to, { ...message, vote: { ...message.vote, share: invalidShare } });
     }),
 };
 
-/** HB20. The second vote has a valid share too, where certificates are aggregates. */
-const voteTwice: Kind = twoVotes('HB20', ['E2'], (message, { self, state }) => {
+/** The liar sends a second vote, for an invented block. If certificates are aggregates, it has a valid share too. */
+const voteTwice: LieKind = twoVotes(hotStuffLie.voteTwice, ['E2'], (message, { self, state }) => {
   if (message.type !== 'VOTE' || !isOwn(message, self)) return null;
   const { body } = message.statement;
   if (!state.nodes.get(body.block)?.block?.batch.length) return null;
   return withBody(message, { ...body, block: fakeDigest(body.block) });
 });
 
-// What a replica of HotStuff can be told to do instead (HB1 to HB21, and what fits every protocol). HB14 is G10.
-
-/** A fork in one view, a fork across views, votes for anything, twins, and views that never settle. */
+/** Lies that colluding replicas combine: for forks in one view or across views, as twins, and to stall every view. */
 export const hotStuffPlots: readonly (readonly string[])[] = [
-  ['HB1', 'HB2'],
-  ['HB3', 'HB4', 'HB11'],
-  ['HB1', 'HB2', 'HB3', 'HB11'],
-  ['HB15'],
-  ['HB5', 'HB12'],
+  [hotStuffLie.equivocate, hotStuffLie.voteForBoth],
+  [hotStuffLie.voteAgainstLock, hotStuffLie.staleCertificate, hotStuffLie.falseTimeout],
+  [
+    hotStuffLie.equivocate,
+    hotStuffLie.voteForBoth,
+    hotStuffLie.voteAgainstLock,
+    hotStuffLie.falseTimeout,
+  ],
+  [hotStuffLie.twinChains],
+  [hotStuffLie.hideCertificate, hotStuffLie.spamTimeouts],
 ];
 
-/** HB15: unlike with G9, each of the two copies follows one chain only, whatever its accomplices say. */
-const voteAsTwin: Kind = {
-  id: 'HB15',
+/** The liar runs two copies of itself. Unlike the generic twins, each copy ignores messages about the other's chain. */
+const twinChains: LieKind = {
+  id: hotStuffLie.twinChains,
   title: 'Run two copies, each on its own chain',
   waitsFor: 'message',
   forecast: ({ f, liars }) =>
@@ -579,46 +604,46 @@ const voteAsTwin: Kind = {
   convictedBy: ['E1', 'E2', 'E9', 'E10', 'E11'],
   begin(behaviour, liar) {
     const context = liar as unknown as LiarContext<unknown, unknown, unknown>;
-    const understands = (state: unknown, message: unknown): boolean =>
-      isOfChain(state as HotStuffState, message as HotStuffMessage);
+    const accepts = (state: unknown, message: unknown): boolean =>
+      isOnOwnChain(state as HotStuffState, message as HotStuffMessage);
     const second = halfOf(behaviour, liar);
     const accomplices = accomplicesOf(behaviour, liar);
-    const lie = twin(context, second, accomplices, understands);
+    const lie = twin(context, second, accomplices, accepts);
     return lie as Lie<HotStuffMessage, HotStuffNote>;
   },
 };
 
-/** Whether `message` is about a known block, or stands on one. */
-function isOfChain({ nodes }: HotStuffState, message: HotStuffMessage): boolean {
+/** Whether `message` is about a known block, or extends one. */
+function isOnOwnChain({ nodes }: HotStuffState, message: HotStuffMessage): boolean {
   if (message.type === 'PROPOSAL') return nodes.has(message.block.justify.block);
   if (message.type === 'VOTE') return nodes.has(message.statement.body.block);
   if ('certificate' in message) return nodes.has(message.certificate.block);
   return !('sync' in message) || nodes.has(message.sync.highQC.block);
 }
 
-export function hotStuffBehaviours(firstVote: FirstVote): readonly Kind[] {
+export function hotStuffBehaviours(firstVote: FirstVote): readonly LieKind[] {
   const generic = genericBehaviours<HotStuffMessage, HotStuffState, HotStuffNote>(mutator);
   return [
     equivocate,
     staleCertificate,
     hideCertificate,
-    toSome,
-    toOne,
+    proposeToSome,
+    proposeToOne,
     falseParent,
     farView,
-    splitTimers,
-    duplicates,
+    delayProposal,
+    repeatCommands,
     falseState,
     voteForBoth(firstVote),
     voteAgainstLock(firstVote),
     fakeCertificates,
-    lyingTimeout,
-    spam,
-    keepBlocks,
+    falseTimeout,
+    spamTimeouts,
+    withholdBlocks,
     falseShares,
-    voteAsTwin,
+    twinChains,
     voteTwice,
-    equivocateOrVoteTwice('HB21', {
+    equivocateOrVoteTwice(hotStuffLie.equivocateInAnyRole, {
       equivocate,
       voteTwice,
       watchProposals: onceProposed(isProposal),

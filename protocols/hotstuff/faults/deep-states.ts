@@ -1,4 +1,4 @@
-/** The deep states of HotStuff, and the numbers that its answers repeat. */
+/** Rare states of HotStuff that random simulations must reach, and the fields that tie a response to its request. */
 import type { DeepState } from '#protocols/shared/checking/harness.ts';
 import type { EchoRule } from '#protocols/shared/checking/echo-rules.ts';
 import type { HotStuffMessage } from '../messages.ts';
@@ -24,15 +24,15 @@ export const deepStates: readonly DeepState<HotStuffState, HotStuffNote>[] = [
   },
 ];
 
-const pieceOf = (height: number, piece: number) =>
+const chunkLabel = (height: number, piece: number) =>
   `FETCH-STATE with height ${height}, piece ${piece}`;
 
 export const echoRules: readonly EchoRule<HotStuffMessage>[] = [
   {
     inRequest: (message) =>
       message.type === 'FETCH-STATE'
-        ? message.pieces.map((piece) => pieceOf(message.height, piece))
+        ? message.pieces.map((piece) => chunkLabel(message.height, piece))
         : [],
-    inReply: (message) => (message.type === 'DATA' ? pieceOf(message.height, message.piece) : null),
+    inReply: (message) => (message.type === 'DATA' ? chunkLabel(message.height, message.piece) : null),
   },
 ];

@@ -1,13 +1,13 @@
-/** What tests, the simulator and liars need of HotStuff. */
+/** The harnesses of HotStuff's variants: their invariants, planted bugs, lies and scenarios. */
 import * as v from 'valibot';
 import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { genericCards } from '#protocols/shared/byzantine/menu.ts';
 import { harnessOf, type Milestone, type TestHarness } from '#protocols/shared/checking/harness.ts';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import * as basicRules from '../basic.ts';
-import { basicBugs, bugs, type HotStuffBug, onlyTheLock } from './bugs.ts';
+import { basicBugs, bugs, type HotStuffBug, paperPacemakerVariant } from './bugs.ts';
 import { type FirstVote, hotStuffBehaviours, hotStuffPlots } from './byzantine.ts';
-import { digestOf, saidIn } from '../certificates.ts';
+import { digestOf, voteBodies } from '../certificates.ts';
 import * as chainedRules from '../chained.ts';
 import { deepStates, echoRules } from './deep-states.ts';
 import { ClusterInvariants } from './invariants.ts';
@@ -20,23 +20,24 @@ import { createReplica } from '../replica.ts';
 import type { Rules } from '../rules.ts';
 import { scenarios } from './scenarios.ts';
 import type { HotStuffState } from '../state.ts';
-import { checkpointing } from '../setting.ts';
+import { checkpointOptions } from '../setting.ts';
+import { hotStuffLie } from './lie-ids.ts';
 
 export type HotStuffHarness = TestHarness<HotStuffMessage, HotStuffState, HotStuffNote>;
 
 /** The lock is two certificates below the block: all votes in the block's certificate name its view. */
 const threeChainVote: FirstVote = ({ justify }) => ({
   phase: 'generic',
-  lockView: saidIn(justify)[0]?.justifyView ?? 0,
+  lockView: voteBodies(justify)[0]?.justifyView ?? 0,
 });
 
-/** Locked by the block's own certificate. */
+/** In Jolteon, a vote implies a lock on the block's parent. */
 const twoChainVote: FirstVote = ({ justify }) => ({
   phase: 'generic',
   lockView: justify.view,
 });
 
-/** To prepare locks nothing. */
+/** In basic HotStuff, a prepare vote implies no lock. */
 const prepareVote: FirstVote = () => ({ phase: 'prepare', lockView: 0 });
 
 /** `chain`: how many certified blocks of consecutive views commit the first; 1 if each is decided by itself. */
@@ -55,33 +56,33 @@ function harnessWith(
   },
 ): HotStuffHarness {
   return harnessOf(protocol, {
-    create: (context, snapshots) => createReplica(context, rules, checkpointing(snapshots)),
+    create: (context, snapshots) => createReplica(context, rules, checkpointOptions(snapshots)),
     proposals: ['PROPOSAL'],
     fetchMessages: ['FETCH', 'FETCH-STATE'],
     deepStates,
     echoRules,
     bugs,
-    variants: protocol === hotStuff ? [onlyTheLock] : [],
+    variants: protocol === hotStuff ? [paperPacemakerVariant] : [],
     scenarios: scenarios.filter(({ script }) => script.protocol === protocol.name),
     behaviours: hotStuffBehaviours(firstVote),
     cards: [
-      'HB20',
+      hotStuffLie.voteTwice,
       genericLie.silentToAll,
-      'HB1',
-      'HB2',
-      'HB6',
-      'HB3',
-      'HB12',
+      hotStuffLie.equivocate,
+      hotStuffLie.voteForBoth,
+      hotStuffLie.proposeToSome,
+      hotStuffLie.voteAgainstLock,
+      hotStuffLie.spamTimeouts,
       genericLie.impersonate,
       ...genericCards,
     ],
-    firstLies: { leader: 'HB21', other: 'HB20' },
+    firstLies: { leader: hotStuffLie.equivocateInAnyRole, other: hotStuffLie.voteTwice },
     digestOf(value, { setting }) {
       const block = v.safeParse(blockSchema, value);
       return block.success ? digestOf(block.output, setting) : null;
     },
     plots: hotStuffPlots,
-    // Each liar can delay its own turn, and then let it time out.
+    // Each Byzantine replica can stall the view that it leads until that view times out.
     answerTimeoutsMax: (failed) => 5 + 6 * failed,
     backsOff: true,
     liarsTolerated: faultsTolerated,

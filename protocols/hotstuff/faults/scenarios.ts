@@ -1,4 +1,4 @@
-/** Moments of HotStuff that people ask about. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
+/** Captioned scenarios of HotStuff. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
 import type { Scenario } from '#protocols/shared/checking/scenario.ts';
 import {
   quietWorld,
@@ -8,8 +8,9 @@ import {
   type ScriptStep,
 } from '#protocols/shared/checking/schedule.ts';
 import { timers } from '../pacemaker.ts';
+import { hotStuffLie } from './lie-ids.ts';
 
-const paint = (at: number, value: string): ScriptStep => ({
+const putColour = (at: number, value: string): ScriptStep => ({
   type: 'request',
   at,
   client: 1,
@@ -19,22 +20,22 @@ const paint = (at: number, value: string): ScriptStep => ({
 const write = (client: number, value: string) =>
   ({ type: 'request', client, command: { op: 'put', key: 'x', value } }) as const;
 
-const lie = (what: string): ScriptAction => ({
+const startLie = (what: string): ScriptAction => ({
   type: 'turn',
   machine: 1,
   behaviour: { what, to: null, with: [], when: null },
 });
 
 /** These replicas give up their view; by default all that still run. */
-const giveUp = (at: number, machines = [1, 2, 3]): ScriptStep[] =>
+const timeOut = (at: number, machines = [1, 2, 3]): ScriptStep[] =>
   stepsAt(
     at,
     ...machines.map((machine) => ({ type: 'ring', machine, timer: timers.view }) as const),
     { type: 'deliverAll' },
   );
 
-/** The clocks stand still, so a lesson can play it slowly. */
-const otherBranch: Script = {
+/** A leader proposes a conflicting branch. The clocks are frozen, so a lesson can play this slowly. */
+const conflictingBranch: Script = {
   title: 'a leader proposes a branch without the block that one replica has committed',
   protocol: 'hotstuff',
   bug: null,
@@ -49,14 +50,14 @@ const otherBranch: Script = {
     ),
     ...stepsAt(100, write(0, 'pizza'), { type: 'deliverAll' }),
     ...stepsAt(600, { type: 'crash', machine: 0, write: 'kept' }, { type: 'unfilter' }),
-    ...stepsAt(700, lie('HB4'), write(1, 'soup')),
-    ...giveUp(800),
+    ...stepsAt(700, startLie(hotStuffLie.staleCertificate), write(1, 'soup')),
+    ...timeOut(800),
     // The liar's own vote is for its honest block. That vote is lost, and then the liar copies the vote of S3.
     { type: 'filter', at: 900, from: 1, to: null, message: 'VOTE' },
-    ...giveUp(900),
-    ...stepsAt(1_100, { type: 'unfilter' }, lie('HB2')),
-    ...giveUp(1_100, [2]),
-    ...giveUp(1_300),
+    ...timeOut(900),
+    ...stepsAt(1_100, { type: 'unfilter' }, startLie(hotStuffLie.voteForBoth)),
+    ...timeOut(1_100, [2]),
+    ...timeOut(1_300),
   ],
 };
 
@@ -72,7 +73,7 @@ export const scenarios: readonly Scenario[] = [
       until: 4_200,
       steps: [
         { type: 'filter', at: 0, from: 3, to: 1, message: 'PROPOSAL' },
-        paint(10, 'teal'),
+        putColour(10, 'teal'),
         { type: 'cut', at: 32, from: [0], to: [1, 2, 3], bothWays: true },
         { type: 'crash', at: 40, machine: 0, write: 'kept' },
         { type: 'unfilter', at: 40 },
@@ -80,9 +81,14 @@ export const scenarios: readonly Scenario[] = [
           type: 'turn',
           at: 70,
           machine: 1,
-          behaviour: { what: 'HB4', to: null, with: [], when: { from: 0, until: 5 } },
+          behaviour: {
+            what: hotStuffLie.staleCertificate,
+            to: null,
+            with: [],
+            when: { from: 0, until: 5 },
+          },
         },
-        paint(70, 'plum'),
+        putColour(70, 'plum'),
       ],
     },
     versions: [
@@ -119,9 +125,9 @@ export const scenarios: readonly Scenario[] = [
       world: { ...quietWorld, nodes: 4, clients: 4 },
       until: 2_000,
       steps: [
-        paint(10, 'teal'),
+        putColour(10, 'teal'),
         { type: 'crash', at: 300, machine: 3, write: 'kept' },
-        paint(310, 'plum'),
+        putColour(310, 'plum'),
       ],
     },
     versions: [
@@ -151,7 +157,7 @@ export const scenarios: readonly Scenario[] = [
   {
     name: 'no-lock',
     title: 'Without the lock, one liar causes a fork',
-    script: otherBranch,
+    script: conflictingBranch,
     showsPicture: true,
     versions: [
       {

@@ -6,10 +6,11 @@ import {
   type ScriptStep,
   type ScriptWorld,
 } from '#protocols/shared/checking/schedule.ts';
+import { hotStuffLie } from './lie-ids.ts';
 
-const four: ScriptWorld = { ...quietWorld, nodes: 4, clients: 4 };
+const fourNodes: ScriptWorld = { ...quietWorld, nodes: 4, clients: 4 };
 
-const puts = (at: number, client: number, count: number): ScriptStep[] =>
+const putSteps = (at: number, client: number, count: number): ScriptStep[] =>
   Array.from({ length: count }, (_, i) => ({
     type: 'request',
     at: at + 200 * i,
@@ -17,8 +18,8 @@ const puts = (at: number, client: number, count: number): ScriptStep[] =>
     command: { op: 'put', key: 'k', value: `${client}.${i}` },
   }));
 
-/** Machine `machine` does `what` from `at` on, to everybody. */
-const lies = (at: number, machine: number, what: string): ScriptStep => ({
+/** From tick `at` on, `machine` tells the lie `what` to everybody. */
+const startLie = (at: number, machine: number, what: string): ScriptStep => ({
   type: 'turn',
   at,
   machine,
@@ -30,8 +31,8 @@ export const fakeCertificates = (bug: string): Script => ({
   title: 'a liar shows invalid certificates',
   protocol: 'hotstuff',
   bug,
-  world: four,
-  steps: [lies(0, 0, 'HB10'), ...puts(10, 1, 20)],
+  world: fourNodes,
+  steps: [startLie(0, 0, hotStuffLie.fakeCertificates), ...putSteps(10, 1, 20)],
   until: 5_000,
 });
 
@@ -40,38 +41,38 @@ export const staleLeader = (bug: string): Script => ({
   title: 'after each lost view a liar proposes on an old certificate',
   protocol: 'hotstuff',
   bug,
-  world: four,
+  world: fourNodes,
   steps: [
     { type: 'filter', at: 0, from: 3, to: null, message: 'PROPOSAL' },
-    ...puts(10, 1, 60),
-    lies(4_000, 0, 'HB4'),
+    ...putSteps(10, 1, 60),
+    startLie(4_000, 0, hotStuffLie.staleCertificate),
   ].sort((a, b) => a.at - b.at) as ScriptStep[],
   until: 14_000,
 });
 
-/** With one replica down, three views in a row never have live leaders and a live replica to count the last votes. */
+/** A commit needs four live leaders in a row if votes go only to the next leader. Here one of four is down. */
 export const deadNextLeader: Script = {
   title: 'one of four is down from the beginning',
   protocol: 'hotstuff',
   bug: 'votes-lost-with-leader',
-  world: four,
+  world: fourNodes,
   steps: [
     { type: 'crash', at: 0, machine: 3, write: 'lost' },
-    ...puts(10, 1, 2),
+    ...putSteps(10, 1, 2),
     { type: 'heal', at: 1_000, core: [0, 1, 2] },
   ],
   until: 1_000,
 };
 
-const often: ScriptWorld = { ...four, snapshots: { every: 5, kept: 0 } };
+const frequentCheckpoints: ScriptWorld = { ...fourNodes, snapshots: { every: 5, kept: 0 } };
 
-/** Nothing goes wrong, for many checkpoints. */
+/** A fault-free run that passes many checkpoints. */
 export const longRun = (bug: string): Script => ({
   title: 'a long run without faults',
   protocol: 'hotstuff',
   bug,
-  world: often,
-  steps: puts(10, 1, 20),
+  world: frequentCheckpoints,
+  steps: putSteps(10, 1, 20),
   until: 6_000,
 });
 
@@ -80,25 +81,25 @@ export const falseStates = (bug: string): Script => ({
   title: 'a liar names a state that nobody has',
   protocol: 'hotstuff',
   bug,
-  world: often,
-  steps: [lies(0, 0, 'HB18'), ...puts(10, 1, 20)],
+  world: frequentCheckpoints,
+  steps: [startLie(0, 0, hotStuffLie.falseState), ...putSteps(10, 1, 20)],
   until: 6_000,
 });
 
 /** Machine 3 comes back when the blocks it lacks are deleted, and only the liar offers it a state. */
-export const wrongPieces = (bug: string): Script => ({
+export const corruptChunks = (bug: string): Script => ({
   title: 'a liar sends a false state to a replica that is far behind',
   protocol: 'hotstuff',
   bug,
-  world: often,
+  world: frequentCheckpoints,
   steps: [
-    lies(0, 2, genericLie.corruptState),
+    startLie(0, 2, genericLie.corruptState),
     { type: 'filter', at: 0, from: 0, to: 3, message: 'STABLE' },
     { type: 'filter', at: 0, from: 1, to: 3, message: 'STABLE' },
     { type: 'cut', at: 5, from: [3], to: [0, 1, 2], bothWays: true },
-    ...puts(10, 1, 40),
+    ...putSteps(10, 1, 40),
     { type: 'mend', at: 12_000, from: [0, 1, 2, 3], to: [0, 1, 2, 3] },
-    ...puts(12_010, 1, 5),
+    ...putSteps(12_010, 1, 5),
   ],
   until: 20_000,
 });

@@ -1,4 +1,4 @@
-/** The lies that a replica of PBFT can be told to tell. */
+/** The lies (Byzantine behaviours) that a PBFT replica can be given. */
 import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { forgedCommand } from '#protocols/shared/contract/service/forged-command.ts';
 import { falsifyReply } from '#protocols/shared/byzantine/clients.ts';
@@ -44,24 +44,25 @@ import {
 } from '../messages.ts';
 import { digestOf } from '#protocols/shared/slots/messages.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
-import { leads, type PbftEffect, type PbftState } from '../state.ts';
+import { isActivePrimary, type PbftEffect, type PbftState } from '../state.ts';
 import { primaryOf, type Setting } from '../setting.ts';
+import { pbftLie } from './lie-ids.ts';
 
 const mutator: Mutator<PbftMessage> = {
-  mutations(message, heard, self) {
+  mutations(message, received, self) {
     const body = bodyOf(message);
     if (!body || !isOwn(message, self)) return [];
     const views = 'view' in body ? [body.view + 1, Math.max(0, body.view - 1)] : [];
-    const moved = views.map((view) => withBody(message, { ...body, view } as PbftStatement));
+    const renumbered = views.map((view) => withBody(message, { ...body, view } as PbftStatement));
     const proofs = body.kind === 'VIEW-CHANGE' ? withOtherProofs(body) : [];
     const unproven = proofs.map((changed) => withBody(message, changed));
-    const borrowed = heard.flatMap((other) => {
-      const its = bodyOf(other);
-      if (its?.kind !== body.kind) return [];
-      if (!('digest' in its) || !('digest' in body)) return [];
-      return [withBody(message, { ...body, digest: its.digest })];
+    const withOtherDigest = received.flatMap((other) => {
+      const otherBody = bodyOf(other);
+      if (otherBody?.kind !== body.kind) return [];
+      if (!('digest' in otherBody) || !('digest' in body)) return [];
+      return [withBody(message, { ...body, digest: otherBody.digest })];
     });
-    return [...unproven, ...moved, ...borrowed];
+    return [...unproven, ...renumbered, ...withOtherDigest];
   },
   withHugeView(message, self) {
     const body = bodyOf(message);
@@ -79,14 +80,14 @@ function withOtherProofs(body: ViewChange): ViewChange[] {
   const changed: ViewChange[] = [];
   const last = prepared.at(-1);
   if (last) {
-    const twice = { ...last, prepares: withFirstTwice(last.prepares) };
-    changed.push({ ...body, prepared: [...prepared.slice(0, -1), twice] });
+    const duplicated = { ...last, prepares: withFirstTwice(last.prepares) };
+    changed.push({ ...body, prepared: [...prepared.slice(0, -1), duplicated] });
   }
   if (checkpoints.length > 0) changed.push({ ...body, checkpoints: withFirstTwice(checkpoints) });
   return changed;
 }
 
-/** The same number of items, from one signer fewer. */
+/** Replaces the second item with a copy of the first, so that one signer counts twice. */
 function withFirstTwice<T>(items: readonly T[]): T[] {
   return items.map((item, i) => (i === 1 && items[0] ? items[0] : item));
 }
@@ -102,9 +103,9 @@ function withBody(message: PbftMessage, body: PbftStatement): PbftMessage {
   return { ...message, statement: toBeSigned(message.statement.signer, body) } as PbftMessage;
 }
 
-// Lies of the normal case: proposals, votes and checkpoints (PB1 to PB7, PB15, PB16, PB20, PB23, PB24).
+// Lies of the normal case: proposals, votes and checkpoints.
 
-type Kind = BehaviourKind<PbftMessage, PbftState, PbftNote>;
+type LieKind = BehaviourKind<PbftMessage, PbftState, PbftNote>;
 type Liar = LiarContext<PbftMessage, PbftState, PbftNote>;
 type Proposal = Extract<PbftMessage, { type: 'PRE-PREPARE' }>;
 
@@ -112,16 +113,16 @@ function isProposal(message: PbftMessage, { self }: Liar): message is Proposal {
   return message.type === 'PRE-PREPARE' && isOwn(message, self);
 }
 
-/** The same slot with another batch. */
-function proposing(message: Proposal, batch: Batch): PbftMessage {
+/** A copy of the pre-prepare that proposes another batch for the same slot. */
+function withBatch(message: Proposal, batch: Batch): PbftMessage {
   const { view, n } = message.statement.body;
   const body: PrePrepare = { kind: 'PRE-PREPARE', view, n, digest: digestOf(batch) };
   return { ...message, statement: toBeSigned(message.statement.signer, body), batch };
 }
 
-/** PB1: some replicas get another batch. Accomplices get both. */
-const equivocate: Kind = {
-  id: 'PB1',
+/** The primary equivocates: some replicas get another batch. Accomplices get both. */
+const equivocate: LieKind = {
+  id: pbftLie.equivocate,
   title: 'When you lead, tell two halves two different commands',
   waitsFor: 'leading',
   forecast: ({ f, liars }) =>
@@ -133,37 +134,41 @@ const equivocate: Kind = {
     const victims = halfOf(behaviour, liar);
     const accomplices = accomplicesOf(behaviour, liar);
     const { state, timing } = liar;
-    const isIdle = (): boolean => leads(state) && state.requests.size === 0;
-    const waiting = awaitTwoCommands<PbftMessage, PbftNote>(timing, isIdle);
+    const isIdle = (): boolean => isActivePrimary(state) && state.requests.size === 0;
+    const awaitTwo = awaitTwoCommands<PbftMessage, PbftNote>(timing, isIdle);
     return (event, step) =>
-      waiting(event, step).flatMap((effect) => {
+      awaitTwo(event, step).flatMap((effect) => {
         if (effect.type !== 'send' || !isProposal(effect.message, liar)) return [effect];
         const { batch } = effect.message;
-        const other = proposing(effect.message, otherBatch(batch, state.requests.inTurn()));
+        const other = withBatch(effect.message, otherBatch(batch, state.requests.inTurn()));
         const [first, second] = audiences(effect.to, victims, accomplices);
         return [{ ...effect, to: first }, ...send<PbftMessage, PbftNote>(second, other)];
       });
   },
 };
 
-/** PB2: f + 1 honest replicas can commit with the liars' help. The other f stay behind. */
-const proposeToSome = dropping('PB2', 'When you lead, leave some of the others out', {
-  waitsFor: 'leading',
-  forecast: () => 'Those who are left out fall behind, and catch up by a checkpoint.',
-  from: halfOf,
-  drops: (message) => message.type === 'PRE-PREPARE',
-});
+/** The primary proposes only to f + 1 honest replicas. They commit with the liars' votes, and the other f stay behind. */
+const proposeToSome = droppingLie(
+  pbftLie.proposeToSome,
+  'When you lead, leave some of the others out',
+  {
+    waitsFor: 'leading',
+    forecast: () => 'Those who are left out fall behind, and catch up by a checkpoint.',
+    from: halfOf,
+    drops: (message) => message.type === 'PRE-PREPARE',
+  },
+);
 
-/** PB6: half of the others never get the liar's PREPARE. */
-const withholdPrepare = dropping('PB6', 'Withhold your PREPARE from some', {
+/** Half of the others never get the liar's PREPARE. */
+const withholdPrepare = droppingLie(pbftLie.withholdPrepare, 'Withhold your PREPARE from some', {
   waitsFor: 'following',
   forecast: () => 'They prepare later than the others, or not in this view.',
   from: halfOf,
   drops: (message) => message.type === 'PREPARE',
 });
 
-/** PB13: as the primary of a view after view 0, it sends neither its NEW-VIEW nor proposals. */
-const silentNewPrimary = dropping('PB13', 'As the new primary, say nothing', {
+/** As the primary of any view after view 0, the liar sends neither its NEW-VIEW nor proposals. */
+const silentNewPrimary = droppingLie(pbftLie.silentNewPrimary, 'As the new primary, say nothing', {
   waitsFor: 'taking over',
   forecast: ({ f, liars }) =>
     liars <= f
@@ -177,7 +182,7 @@ const silentNewPrimary = dropping('PB13', 'As the new primary, say nothing', {
   },
 });
 
-function dropping(
+function droppingLie(
   id: string,
   title: string,
   {
@@ -185,12 +190,12 @@ function dropping(
     forecast,
     from,
     drops,
-  }: Pick<Kind, 'waitsFor' | 'forecast'> & {
+  }: Pick<LieKind, 'waitsFor' | 'forecast'> & {
     /** The replicas that do not get the message. */
     from: typeof victimsOf;
     drops: (message: PbftMessage) => boolean;
   },
-): Kind {
+): LieKind {
   return {
     id,
     title,
@@ -205,14 +210,14 @@ function dropping(
   };
 }
 
-/** PB3, PB4: proposes with a wrong number, within the window or outside it. */
-function moving(id: string, title: string, far: boolean): Kind {
+/** Proposes with a wrong number, within the window or outside it. */
+function wrongSlotLie(id: string, title: string, isOutsideWindow: boolean): LieKind {
   return {
     id,
     title,
     waitsFor: 'leading',
     forecast: () =>
-      far
+      isOutsideWindow
         ? 'Everyone refuses it: the number is outside the window.'
         : 'The gap waits until a timeout; the next view fills it with the null request.',
     convictedBy: [],
@@ -220,15 +225,17 @@ function moving(id: string, title: string, far: boolean): Kind {
       editSends(victimsOf(behaviour, liar), (message, to) => {
         if (!isProposal(message, liar)) return send(to, message);
         const { body } = message.statement;
-        const n = far ? liar.state.stable.n + liar.state.setting.window + 1 + body.n : body.n + 1;
+        const n = isOutsideWindow
+          ? liar.state.stable.n + liar.state.setting.window + 1 + body.n
+          : body.n + 1;
         return send(to, withBody(message, { ...body, n }));
       }),
   };
 }
 
-/** PB5: sends each replica votes for whatever that replica itself proposes or votes for. */
-const voteForBoth: Kind = {
-  id: 'PB5',
+/** Sends each replica votes for whatever that replica itself proposes or votes for. */
+const voteForBoth: LieKind = {
+  id: pbftLie.voteForBoth,
   title: 'Vote for both sides',
   waitsFor: 'command',
   forecast: ({ f, liars }) =>
@@ -238,42 +245,46 @@ const voteForBoth: Kind = {
   convictedBy: ['E2'],
   begin(behaviour, liar) {
     const victims = victimsOf(behaviour, liar);
-    const own = editSends<PbftMessage, PbftNote>(victims, (message, to) => {
+    const withoutOwnVotes = editSends<PbftMessage, PbftNote>(victims, (message, to) => {
       const isVote = message.type === 'PREPARE' || message.type === 'COMMIT';
       return isVote && isOwn(message, liar.self) ? [] : send(to, message);
     });
-    const isNews = once();
+    const isNew = newKeyFilter();
     return (event, step) => {
-      const effects = own(event, step);
+      const effects = withoutOwnVotes(event, step);
       if (event.type !== 'receive' || !victims.includes(event.from)) return effects;
       const body = bodyOf(event.message);
-      if (!body || !isOfSlot(body) || !isNews(event.from, body)) return effects;
+      if (!body || !isSlotStatement(body) || !isNew(event.from, body)) return effects;
       return [...effects, ...votesFor(body, event.from, liar)];
     };
   },
 };
 
 /** Digests that a liar remembers voting for. Otherwise two liars would answer each other for ever. */
-const agreedMax = 1_024;
+const votedKeysMax = 1_024;
 
-function once(): (from: ReplicaId, body: OfSlot) => boolean {
-  const agreed = new Set<string>();
+function newKeyFilter(): (from: ReplicaId, body: SlotStatement) => boolean {
+  const votedKeys = new Set<string>();
   return (from, { view, n, digest }) => {
     const key = `${from} ${view} ${n} ${digest}`;
-    if (agreed.has(key)) return false;
-    if (agreed.size >= agreedMax) agreed.clear();
-    agreed.add(key);
+    if (votedKeys.has(key)) return false;
+    if (votedKeys.size >= votedKeysMax) votedKeys.clear();
+    votedKeys.add(key);
     return true;
   };
 }
 
-type OfSlot = Extract<PbftStatement, { kind: 'PRE-PREPARE' | 'PREPARE' | 'COMMIT' }>;
+type SlotStatement = Extract<PbftStatement, { kind: 'PRE-PREPARE' | 'PREPARE' | 'COMMIT' }>;
 
-function isOfSlot(body: PbftStatement): body is OfSlot {
+function isSlotStatement(body: PbftStatement): body is SlotStatement {
   return 'n' in body && 'view' in body;
 }
 
-function votesFor({ view, n, digest }: OfSlot, to: ReplicaId, { self, state }: Liar): PbftEffect[] {
+function votesFor(
+  { view, n, digest }: SlotStatement,
+  to: ReplicaId,
+  { self, state }: Liar,
+): PbftEffect[] {
   const commit = toBeSigned(self, { kind: 'COMMIT', view, n, digest } as const);
   const votes = send<PbftMessage, PbftNote>([to], { type: 'COMMIT', statement: commit });
   if (primaryOf(view, state.setting) === self) return votes;
@@ -281,9 +292,9 @@ function votesFor({ view, n, digest }: OfSlot, to: ReplicaId, { self, state }: L
   return [...send<PbftMessage, PbftNote>([to], { type: 'PREPARE', statement: prepare }), ...votes];
 }
 
-/** PB7: sends COMMIT for each proposal it receives, prepared or not. */
-const commitAtOnce: Kind = {
-  id: 'PB7',
+/** Sends COMMIT for each proposal it receives, prepared or not. */
+const commitUnprepared: LieKind = {
+  id: pbftLie.commitUnprepared,
   title: 'Commit without having prepared',
   waitsFor: 'following',
   forecast: () => 'One vote is not enough. Its next view change can convict it.',
@@ -301,9 +312,9 @@ const commitAtOnce: Kind = {
   },
 };
 
-/** PB16: signs the digest of a state that no replica has. */
-const falseCheckpoint: Kind = {
-  id: 'PB16',
+/** Signs the digest of a state that no replica has. */
+const falseCheckpoint: LieKind = {
+  id: pbftLie.falseCheckpoint,
   title: 'Send some a checkpoint of a false state',
   waitsFor: 'checkpoint',
   forecast: ({ f, liars }) =>
@@ -324,9 +335,9 @@ const falseCheckpoint: Kind = {
   },
 };
 
-/** PB20: a request that its client never made. */
-const forgedRequest: Kind = {
-  id: 'PB20',
+/** The primary proposes a request that its client never made. */
+const forgedRequest: LieKind = {
+  id: pbftLie.forgeRequest,
   title: 'When you lead, invent a command',
   waitsFor: 'leading',
   forecast: () =>
@@ -336,12 +347,12 @@ const forgedRequest: Kind = {
     editSends(victimsOf(behaviour, liar), (message, to) => {
       if (!isProposal(message, liar)) return send(to, message);
       const batch = message.batch.map((request) => ({ ...request, command: forgedCommand }));
-      return send(to, proposing(message, batch));
+      return send(to, withBatch(message, batch));
     }),
 };
 
-/** PB23. A primary sends no PREPARE, but it sends a COMMIT. */
-const voteTwice: Kind = twoVotes('PB23', ['E2'], (message, { self }) => {
+/** The liar sends a second vote for an invented digest. A primary sends no PREPARE, so it does this with its COMMIT. */
+const voteTwice: LieKind = twoVotes(pbftLie.voteTwice, ['E2'], (message, { self }) => {
   if (message.type !== 'PREPARE' && message.type !== 'COMMIT') return null;
   const { body } = message.statement;
   if (body.digest === nullDigest) return null;
@@ -350,8 +361,8 @@ const voteTwice: Kind = twoVotes('PB23', ['E2'], (message, { self }) => {
 });
 
 /**
- * PB24. A primary that has been replaced may never lead again. If its proposals were lost or late, nobody can compare
- * them. So they are enough only while it leads, or once it has seen a PREPARE for each.
+ * Tells whether the liar's two proposals are enough to convict it: while it still leads, or once it has seen a PREPARE
+ * for each. Otherwise they may have been lost, and a replaced primary may never get another chance.
  */
 function watchProposals({ state, self }: Liar): ProposalWatch<PbftMessage, PbftNote> {
   let wereBothAccepted = false;
@@ -362,43 +373,47 @@ function watchProposals({ state, self }: Liar): ProposalWatch<PbftMessage, PbftN
       const isSplit = prepares.some(({ body }) => body.view === view && body.digest !== digest);
       wereBothAccepted ||= isSplit && primaryOf(view, state.setting) === self;
     }
-    return wereBothAccepted || leads(state);
+    return wereBothAccepted || isActivePrimary(state);
   };
 }
 
-const orderingLies: readonly Kind[] = [
+const orderingLies: readonly LieKind[] = [
   equivocate,
   proposeToSome,
-  moving('PB3', 'When you lead, skip a sequence number', false),
-  moving('PB4', 'When you lead, propose outside of the window', true),
+  wrongSlotLie(pbftLie.skipSlot, 'When you lead, skip a sequence number', false),
+  wrongSlotLie(pbftLie.proposeOutsideWindow, 'When you lead, propose outside of the window', true),
   voteForBoth,
   { ...withholdPrepare, needsOwnVote: true },
-  commitAtOnce,
+  commitUnprepared,
   silentNewPrimary,
   falseCheckpoint,
   forgedRequest,
   voteTwice,
-  equivocateOrVoteTwice('PB24', { equivocate, voteTwice, watchProposals }),
+  equivocateOrVoteTwice(pbftLie.equivocateInAnyRole, { equivocate, voteTwice, watchProposals }),
 ];
 
-// Lies about earlier views (PB8 to PB12, PB21, PB22).
+// Lies of the view change.
 
-/** Steps of the liar between two of its own view changes. */
-const stepsBetween = 8;
+/** The liar sends a VIEW-CHANGE once in this many steps. */
+const spamInterval = 8;
 
-/** PB8: as if nothing had prepared. */
-const hidePrepared = changingViewChange('PB8', 'In a view change, hide what you prepared', {
-  forecast: ({ f, liars }) =>
-    liars <= f
-      ? 'The others still show it.'
-      : 'The next view can put another batch into a committed slot: a fork across views.',
-  convictedBy: ['E7', 'E8'],
-  change: (body) => ({ ...body, prepared: [] }),
-});
+/** The liar's VIEW-CHANGE omits all its prepared certificates. */
+const hidePrepared = viewChangeLie(
+  pbftLie.hidePrepared,
+  'In a view change, hide what you prepared',
+  {
+    forecast: ({ f, liars }) =>
+      liars <= f
+        ? 'The others still show it.'
+        : 'The next view can put another batch into a committed slot: a fork across views.',
+    convictedBy: ['E7', 'E8'],
+    change: (body) => ({ ...body, prepared: [] }),
+  },
+);
 
-/** PB9: a checkpoint with no proof. */
-const falseStable = changingViewChange(
-  'PB9',
+/** The liar's VIEW-CHANGE claims a later checkpoint than it can prove. */
+const unprovenCheckpoint = viewChangeLie(
+  pbftLie.unprovenCheckpoint,
   'In a view change, name a checkpoint without its proof',
   {
     forecast: () => 'Everyone refuses it. It convicts the liar.',
@@ -407,27 +422,31 @@ const falseStable = changingViewChange(
   },
 );
 
-/** PB22: the right number of signatures, but one of them appears twice (PS12, PS28). */
-const countedTwice = changingViewChange('PB22', 'In a view change, count one signature twice', {
-  forecast: () => 'Everyone refuses it. It convicts the liar.',
-  convictedBy: ['E5', 'E8'],
-  change: (body) => ({
-    ...body,
-    checkpoints: withFirstTwice(body.checkpoints),
-    prepared: body.prepared.map((shown) => ({
-      ...shown,
-      prepares: withFirstTwice(shown.prepares),
-    })),
-  }),
-});
+/** The liar's certificates have the right number of signatures, but one of them appears twice (PS12, PS28). */
+const duplicateSignature = viewChangeLie(
+  pbftLie.duplicateSignature,
+  'In a view change, count one signature twice',
+  {
+    forecast: () => 'Everyone refuses it. It convicts the liar.',
+    convictedBy: ['E5', 'E8'],
+    change: (body) => ({
+      ...body,
+      checkpoints: withFirstTwice(body.checkpoints),
+      prepared: body.prepared.map((certificate) => ({
+        ...certificate,
+        prepares: withFirstTwice(certificate.prepares),
+      })),
+    }),
+  },
+);
 
-function changingViewChange(
+function viewChangeLie(
   id: string,
   title: string,
-  lie: Pick<Kind, 'forecast' | 'convictedBy'> & {
+  lie: Pick<LieKind, 'forecast' | 'convictedBy'> & {
     change: (body: ViewChange, setting: Setting) => ViewChange;
   },
-): Kind {
+): LieKind {
   const { forecast, convictedBy, change } = lie;
   return {
     id,
@@ -444,9 +463,9 @@ function changingViewChange(
   };
 }
 
-/** PB10: asks for one view after the other, whatever the others do. Where complaints count, it also complains. */
-const spam: Kind = {
-  id: 'PB10',
+/** Asks for one view after the other, whatever the others do. Where complaints count, it also complains. */
+const spamViewChanges: LieKind = {
+  id: pbftLie.spamViewChanges,
   title: 'Ask for a new leader all the time',
   waitsFor: 'message',
   forecast: ({ f, liars }) =>
@@ -459,10 +478,10 @@ const spam: Kind = {
     let view = 0;
     return (event, step) => {
       const effects = step(event);
-      if (++steps % stepsBetween !== 0) return effects;
+      if (++steps % spamInterval !== 0) return effects;
       view = Math.max(view, liar.state.view) + 1;
       const victims = victimsOf(behaviour, liar);
-      return [...effects, ...moveTo(view, victims, liar), ...complainTo(victims, liar)];
+      return [...effects, ...sendViewChange(view, victims, liar), ...complainTo(victims, liar)];
     };
   },
 };
@@ -474,7 +493,11 @@ function complainTo(to: readonly ReplicaId[], { self, state }: Liar): PbftEffect
 }
 
 /** Sends a view change to `view` as if nothing had prepared. */
-function moveTo(view: number, to: readonly ReplicaId[], { self, state }: Liar): PbftEffect[] {
+function sendViewChange(
+  view: number,
+  to: readonly ReplicaId[],
+  { self, state }: Liar,
+): PbftEffect[] {
   const { n: stable, checkpoints } = state.stable;
   const body: ViewChange = { kind: 'VIEW-CHANGE', view, stable, checkpoints, prepared: [] };
   return send<PbftMessage, PbftNote>(to, {
@@ -484,11 +507,11 @@ function moveTo(view: number, to: readonly ReplicaId[], { self, state }: Liar): 
 }
 
 /**
- * PB21: once the others commit something, asks for the next view that a victim leads. Afterwards it follows the victims
- * to later views.
+ * Once the others commit something, asks for the next view that a victim leads. Afterwards it follows the victims to
+ * later views.
  */
-const takeAlong: Kind = {
-  id: 'PB21',
+const forceViewChange: LieKind = {
+  id: pbftLie.forceViewChange,
   title: 'Move some to a later view, as if nothing had prepared',
   waitsFor: 'command',
   forecast: ({ f, liars }) =>
@@ -509,7 +532,7 @@ const takeAlong: Kind = {
       if (body.kind === 'VIEW-CHANGE' && isVictim) view = body.view;
       if (view <= last) return effects;
       last = view;
-      return [...effects, ...moveTo(view, victims, liar)];
+      return [...effects, ...sendViewChange(view, victims, liar)];
     };
   },
 };
@@ -517,37 +540,46 @@ const takeAlong: Kind = {
 /** The first view from `from` on whose primary is one of `members`; 0 for no members. */
 function viewLedBy(members: readonly ReplicaId[], from: number, { state }: Liar): number {
   const { setting } = state;
-  const turns = setting.voters.map((_, i) => from + i);
-  return turns.find((view) => members.includes(primaryOf(view, setting))) ?? 0;
+  const views = setting.voters.map((_, i) => from + i);
+  return views.find((view) => members.includes(primaryOf(view, setting))) ?? 0;
 }
 
-/** PB11: O with one more slot, or another digest in its last. */
-const falseNewView = changingNewView('PB11', 'As the new primary, begin with wrong proposals', {
-  forecast: () => 'Every backup computes them too, refuses, and moves to the next view.',
-  convictedBy: ['E4'],
-  change: ({ prePrepares, ...body }, self) => {
-    const last = prePrepares.at(-1)?.body;
-    const n = last?.n ?? 1;
-    const digest = last?.digest === nullDigest || !last ? 'ab'.repeat(32) : nullDigest;
-    const wrong = toBeSigned(self, { kind: 'PRE-PREPARE', view: body.view, n, digest } as const);
-    return { ...body, prePrepares: [...prePrepares.slice(0, -1), wrong] };
+/** The new primary changes the last pre-prepare of its NEW-VIEW, or invents one. */
+const falseNewView = newViewLie(
+  pbftLie.falseNewView,
+  'As the new primary, begin with wrong proposals',
+  {
+    forecast: () => 'Every backup computes them too, refuses, and moves to the next view.',
+    convictedBy: ['E4'],
+    change: ({ prePrepares, ...body }, self) => {
+      const last = prePrepares.at(-1)?.body;
+      const n = last?.n ?? 1;
+      const digest = last?.digest === nullDigest || !last ? 'ab'.repeat(32) : nullDigest;
+      const forged = toBeSigned(self, { kind: 'PRE-PREPARE', view: body.view, n, digest } as const);
+      return { ...body, prePrepares: [...prePrepares.slice(0, -1), forged] };
+    },
   },
-});
+);
 
-/** PB12: some get the same view changes in another order. */
-const twoNewViews = changingNewView('PB12', 'As the new primary, send some another NEW-VIEW', {
-  forecast: () => 'Both are valid and propose the same batches, but signing two convicts the liar.',
-  convictedBy: ['E6'],
-  change: (body) => ({ ...body, viewChanges: [...body.viewChanges].reverse() }),
-});
+/** The new primary equivocates: some replicas get a NEW-VIEW with the same view changes in another order. */
+const twoNewViews = newViewLie(
+  pbftLie.twoNewViews,
+  'As the new primary, send some another NEW-VIEW',
+  {
+    forecast: () =>
+      'Both are valid and propose the same batches, but signing two convicts the liar.',
+    convictedBy: ['E6'],
+    change: (body) => ({ ...body, viewChanges: [...body.viewChanges].reverse() }),
+  },
+);
 
-function changingNewView(
+function newViewLie(
   id: string,
   title: string,
-  lie: Pick<Kind, 'forecast' | 'convictedBy'> & {
+  lie: Pick<LieKind, 'forecast' | 'convictedBy'> & {
     change: (body: NewView, self: PbftState['self']) => NewView;
   },
-): Kind {
+): LieKind {
   const { forecast, convictedBy, change } = lie;
   return {
     id,
@@ -557,8 +589,8 @@ function changingNewView(
     convictedBy,
     begin: (behaviour, liar) => {
       const all = victimsOf(behaviour, liar);
-      const isSome = behaviour.to === null && id === 'PB12';
-      const victims = isSome ? all.filter((_, i) => i % 2 === 1) : all;
+      const targetsHalf = behaviour.to === null && id === pbftLie.twoNewViews;
+      const victims = targetsHalf ? all.filter((_, i) => i % 2 === 1) : all;
       return editSends(victims, (message, to) => {
         if (message.type !== 'NEW-VIEW' || !isOwn(message, liar.self)) return send(to, message);
         return send(to, withBody(message, change(message.statement.body, liar.self)));
@@ -567,29 +599,29 @@ function changingNewView(
   };
 }
 
-const viewChangeLies: readonly Kind[] = [
+const viewChangeLies: readonly LieKind[] = [
   hidePrepared,
-  falseStable,
-  spam,
+  unprovenCheckpoint,
+  spamViewChanges,
   falseNewView,
   twoNewViews,
-  takeAlong,
-  countedTwice,
+  forceViewChange,
+  duplicateSignature,
 ];
 
-// Lies that harm clients if an epoch has turned an optimisation on (PB14, PB18).
+// Lies that harm clients if an epoch has turned an optimisation on.
 
 /** The f replicas that it leaves out: by default the last on the roster, without accomplices. */
-function leftOut(behaviour: Behaviour, liar: Liar): ReplicaId[] {
+function excludedReplicas(behaviour: Behaviour, liar: Liar): ReplicaId[] {
   if (behaviour.to !== null) return victimsOf(behaviour, liar);
-  const alike = [liar.self, ...accomplicesOf(behaviour, liar)];
-  const others = liar.voters.filter((id) => !alike.includes(id));
+  const liars = [liar.self, ...accomplicesOf(behaviour, liar)];
+  const others = liar.voters.filter((id) => !liars.includes(id));
   return others.slice(others.length - faultsTolerated(liar.voters.length));
 }
 
-/** PB14, Berger et al. 2021: f + 1 honest replicas go on and start no view change; the client never hears a quorum. */
-const readOnlyTrap: Kind = {
-  id: 'PB14',
+/** The attack of Berger et al. 2021: f + 1 honest replicas go on without a view change, but no client gets a quorum. */
+const readOnlyAttack: LieKind = {
+  id: pbftLie.readOnlyAttack,
   title: 'When you lead, leave some replicas out, and answer no client',
   waitsFor: 'command',
   forecast: ({ f, n }) => {
@@ -601,7 +633,7 @@ const readOnlyTrap: Kind = {
   },
   convictedBy: [],
   begin(behaviour, liar) {
-    const victims = leftOut(behaviour, liar);
+    const victims = excludedReplicas(behaviour, liar);
     return (event, step) =>
       step(event).flatMap((effect): (typeof effect)[] => {
         if (effect.type === 'reply') return [];
@@ -612,9 +644,9 @@ const readOnlyTrap: Kind = {
   },
 };
 
-/** PB18: f + 1 such answers would fool a client that counts them as final. */
-const tentativeLie: Kind = {
-  id: 'PB18',
+/** The liar sends false tentative replies. f + 1 of them would fool a client that counts them as final. */
+const falseTentativeReply: LieKind = {
+  id: pbftLie.falseTentativeReply,
   title: 'Give clients false tentative answers',
   waitsFor: 'command',
   forecast: ({ f, liars }) =>
@@ -631,26 +663,26 @@ const tentativeLie: Kind = {
   },
 };
 
-const clientLies: readonly Kind[] = [readOnlyTrap, tentativeLie];
+const clientLies: readonly LieKind[] = [readOnlyAttack, falseTentativeReply];
 
-// The menu of lies (PB1 to PB24, and those that fit every protocol). It leaves out PB15 and PB17, which are G3 by a
-// primary and G14 by a replier, and PB19, which is a client's lie.
+// Some attacks need no lie of their own here: the generic lies cover a slow primary (PB15) and false replies (PB17), and
+// a faulty client (PB19) is no replica.
 
 /**
- * Combinations of lies: a fork in one view; forks across views by hiding certificates; votes for anything, also by
- * twins; view changes without end.
+ * Lies that colluding replicas combine: for a fork in one view, for forks across views, as twins, and for view changes
+ * without end.
  */
 export const pbftPlots: readonly (readonly string[])[] = [
-  ['PB1', 'PB5'],
-  ['PB2', 'PB8'],
-  ['PB1', 'PB5', 'PB8'],
-  ['PB2', 'PB5', 'PB8', 'PB21'],
-  ['PB5', 'PB8', 'PB21'],
+  [pbftLie.equivocate, pbftLie.voteForBoth],
+  [pbftLie.proposeToSome, pbftLie.hidePrepared],
+  [pbftLie.equivocate, pbftLie.voteForBoth, pbftLie.hidePrepared],
+  [pbftLie.proposeToSome, pbftLie.voteForBoth, pbftLie.hidePrepared, pbftLie.forceViewChange],
+  [pbftLie.voteForBoth, pbftLie.hidePrepared, pbftLie.forceViewChange],
   [genericLie.twin],
-  ['PB10', 'PB13'],
+  [pbftLie.spamViewChanges, pbftLie.silentNewPrimary],
 ];
 
-export const pbftBehaviours: readonly Kind[] = [
+export const pbftBehaviours: readonly LieKind[] = [
   ...orderingLies,
   ...viewChangeLies,
   ...clientLies,

@@ -1,4 +1,4 @@
-/** What tests, the simulator and liars need of PBFT. */
+/** The harness of PBFT: its invariants, planted bugs, lies and scenarios. */
 import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { genericCards } from '#protocols/shared/byzantine/menu.ts';
 import { harnessOf, type Milestone } from '#protocols/shared/checking/harness.ts';
@@ -14,6 +14,7 @@ import { pbft } from '../protocol.ts';
 import { createReplica } from '../replica.ts';
 import * as rules from '../rules.ts';
 import { checkpointing } from '#protocols/shared/slots/setting.ts';
+import { pbftLie } from './lie-ids.ts';
 
 export const pbftHarness = harnessOf(pbft, {
   create: (context, snapshots) => createReplica(context, rules, checkpointing(snapshots)),
@@ -25,19 +26,19 @@ export const pbftHarness = harnessOf(pbft, {
   scenarios,
   behaviours: pbftBehaviours,
   cards: [
-    'PB23',
+    pbftLie.voteTwice,
     genericLie.silentToAll,
-    'PB1',
-    'PB5',
-    'PB2',
-    'PB20',
-    'PB10',
+    pbftLie.equivocate,
+    pbftLie.voteForBoth,
+    pbftLie.proposeToSome,
+    pbftLie.forgeRequest,
+    pbftLie.spamViewChanges,
     genericLie.impersonate,
     ...genericCards,
   ],
-  firstLies: { leader: 'PB24', other: 'PB23' },
+  firstLies: { leader: pbftLie.equivocateInAnyRole, other: pbftLie.voteTwice },
   plots: pbftPlots,
-  // Each liar can delay its own turn, and then let it time out.
+  // Each Byzantine replica can stall the view that it leads until that view times out.
   answerTimeoutsMax: (failed) => 5 + 6 * failed,
   backsOff: true,
   liarsTolerated: faultsTolerated,

@@ -1,4 +1,4 @@
-/** What tests, the simulator and liars need of Tendermint. */
+/** The harness of Tendermint: its invariants, planted bugs, lies and scenarios. */
 import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { genericCards } from '#protocols/shared/byzantine/menu.ts';
 import { harnessOf } from '#protocols/shared/checking/harness.ts';
@@ -14,6 +14,7 @@ import { deepStates } from './deep-states.ts';
 import { ClusterInvariants } from './invariants.ts';
 import { findLivelock } from './livelock.ts';
 import { scenarios } from './scenarios.ts';
+import { tendermintLie } from './lie-ids.ts';
 
 export const tendermintHarness = harnessOf(tendermint, {
   create: (context, snapshots) => createReplica(context, rules, checkpointing(snapshots)),
@@ -25,19 +26,19 @@ export const tendermintHarness = harnessOf(tendermint, {
   scenarios,
   behaviours,
   cards: [
-    'TL10',
+    tendermintLie.voteTwice,
     genericLie.silentToAll,
-    'TL1',
-    'TL2',
-    'TL3',
-    'TL4',
-    'TL7',
-    'TL9',
+    tendermintLie.equivocate,
+    tendermintLie.prevoteForBoth,
+    tendermintLie.precommitForBoth,
+    tendermintLie.amnesia,
+    tendermintLie.silentProposer,
+    tendermintLie.falseProof,
     ...genericCards,
   ],
-  firstLies: { leader: 'TL11', other: 'TL10' },
+  firstLies: { leader: tendermintLie.equivocateInAnyRole, other: tendermintLie.voteTwice },
   plots,
-  // Each liar can delay its own turn, and then let it time out.
+  // Each Byzantine replica can stall the round in which it proposes until that round times out.
   answerTimeoutsMax: (failed) => 5 + 6 * failed,
   backsOff: true,
   liarsTolerated: faultsTolerated,

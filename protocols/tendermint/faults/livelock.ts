@@ -1,8 +1,8 @@
 /**
- * TMI10 against a worst case once the network is stable: every honest message arrives before the timer that waits for
- * it, but the adversary chooses the order, and one of four lies. In each round the liar completes the proof at one
- * replica only, which is not the next proposer. If the others do not learn of that lock in time, its holder refuses the
- * next proposal, and the liar can do the same again.
+ * Checks liveness after GST (TMI10). Every honest message arrives before its timeout, but the adversary chooses the
+ * order and controls one replica of four. In each round it completes the proof of lock at one replica only, which is not
+ * the next proposer. Unless the others learn of that lock in time, its holder refuses the next proposal, and the
+ * adversary can do the same again.
  */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { TestHarness } from '#protocols/shared/checking/harness.ts';
@@ -18,7 +18,7 @@ import type { TendermintMessage } from '../messages.ts';
 import { prevoteFor } from '../rules.ts';
 import type { Step, TendermintState } from '../state.ts';
 
-type Create = TestHarness<TendermintMessage, TendermintState, TendermintNote>['create'];
+type ReplicaFactory = TestHarness<TendermintMessage, TendermintState, TendermintNote>['create'];
 
 interface Packet {
   readonly from: number;
@@ -30,7 +30,7 @@ const voters = [0, 1, 2, 3].map((i) => i.toString(16).padStart(32, '0') as Repli
 const liar = 3;
 const honest = [0, 1, 2];
 
-/** All replicas know it from the beginning. */
+/** The request that must be decided. All replicas know it from the start. */
 const request: SignedRequest = {
   client: clientId(voters[0] as ReplicaId, '00000001'),
   seq: 1,
@@ -39,11 +39,11 @@ const request: SignedRequest = {
   proof: { key: '', signature: '' },
 };
 
-/** A loop lasts until all have proposed, or a few times as long. */
+/** The most rounds to play. A livelock repeats after one rotation of proposers, or a few. */
 const roundsMax = 64;
 
 /** Whether the adversary can stop replicas made by `create` from ever deciding. */
-export function findLivelock(create: Create): Violation | null {
+export function findLivelock(create: ReplicaFactory): Violation | null {
   const adversary = new Adversary(create);
   const lasso = findLasso(() => adversary.playRound(), roundsMax);
   if (!lasso) return null;
@@ -58,7 +58,7 @@ export class Adversary {
   /** Sent and not delivered yet, oldest first. */
   readonly #packets: Packet[] = [];
 
-  constructor(create: Create) {
+  constructor(create: ReplicaFactory) {
     this.#replicas = voters.map((self) =>
       create(
         { self, voters, timing: profiles.fast, service: new Service() },
@@ -76,15 +76,16 @@ export class Adversary {
     const round = this.round++;
     const proposer = round % voters.length;
     const witness = (proposer + 2) % honest.length;
-    const isOf = ({ message }: Packet, kind: string): boolean => message.type === kind;
-    // Only in round 0 is an honest proposal late for somebody. The liar always leaves somebody out.
-    let leftOut: number | null = null;
-    if (round === 0) leftOut = 1;
-    if (proposer === liar) leftOut = 0;
-    const isLate = (packet: Packet): boolean => isOf(packet, 'PROPOSAL') && packet.to === leftOut;
-    this.#deliver((packet) => !isOf(packet, 'PRECOMMIT') && !isLate(packet));
+    const hasType = ({ message }: Packet, kind: string): boolean => message.type === kind;
+    // One replica gets the proposal too late: in round 0, and whenever the liar proposes.
+    let lateReceiver: number | null = null;
+    if (round === 0) lateReceiver = 1;
+    if (proposer === liar) lateReceiver = 0;
+    const isLate = (packet: Packet): boolean =>
+      hasType(packet, 'PROPOSAL') && packet.to === lateReceiver;
+    this.#deliver((packet) => !hasType(packet, 'PRECOMMIT') && !isLate(packet));
     this.#expire('propose', round);
-    this.#deliver((packet) => !isOf(packet, 'PRECOMMIT'));
+    this.#deliver((packet) => !hasType(packet, 'PRECOMMIT'));
 
     const self = voters[liar] as ReplicaId;
     const proposal = this.#state(witness).current.rounds.get(round)?.proposal?.body;
@@ -95,7 +96,7 @@ export class Adversary {
       } as const;
       this.#packets.push({ from: liar, to: witness, message }, { from: liar, to: liar, message });
     }
-    this.#deliver((packet) => !isOf(packet, 'PRECOMMIT'));
+    this.#deliver((packet) => !hasType(packet, 'PRECOMMIT'));
     this.#expire('prevote', round);
 
     const statement = toBeSigned(self, {
@@ -107,20 +108,20 @@ export class Adversary {
     for (const to of voters.keys()) {
       this.#packets.push({ from: liar, to, message: { type: 'PRECOMMIT', statement, proof: [] } });
     }
-    // The witness is heard last. What belongs to the next round waits for it.
-    const isOver = ({ message }: Packet): boolean => {
+    // The witness's messages arrive last. Messages of the next round are held back until that round.
+    const isDue = ({ message }: Packet): boolean => {
       if (!('statement' in message) || message.type === 'CHECKPOINT') return true;
       return message.statement.body.round <= round;
     };
-    this.#deliver((packet) => isOver(packet) && packet.from !== witness);
-    this.#deliver(isOver);
+    this.#deliver((packet) => isDue(packet) && packet.from !== witness);
+    this.#deliver(isDue);
     this.#expire('precommit', round);
-    return honest.some((i) => this.#state(i).executed > 0) ? null : this.#text();
+    return honest.some((i) => this.#state(i).executed > 0) ? null : this.#fingerprint();
   }
 
   #expire(timer: Step, round: number): void {
     for (const i of voters.keys()) {
-      if (this.#state(i).running[timer] === round) this.#step(i, { type: 'timeout', timer });
+      if (this.#state(i).timerRounds[timer] === round) this.#step(i, { type: 'timeout', timer });
     }
   }
 
@@ -128,10 +129,10 @@ export class Adversary {
     return this.#replicas[i]?.state as TendermintState;
   }
 
-  /** Delivers all packets that pass, including those sent in response. */
-  #deliver(passes: (packet: Packet) => boolean): void {
+  /** Delivers all packets that match the filter, including those sent in response. */
+  #deliver(filter: (packet: Packet) => boolean): void {
     for (;;) {
-      const next = this.#packets.findIndex(passes);
+      const next = this.#packets.findIndex(filter);
       if (next < 0) return;
       const [{ from, to, message }] = this.#packets.splice(next, 1) as [Packet];
       this.#step(to, { type: 'receive', from: voters[from] as ReplicaId, message });
@@ -148,13 +149,15 @@ export class Adversary {
     }
   }
 
-  /** Rounds are counted from the current one. Timer durations do not matter. */
-  #text(): string {
-    const known = [...voters.keys()].map((i) => {
+  /** The cluster's state as text, with rounds relative to the current one, so that a repetition can be detected. */
+  #fingerprint(): string {
+    const replicaStates = [...voters.keys()].map((i) => {
       const { round, locked, valid, said } = this.#state(i).current;
       const rounds = [round, locked?.round, valid?.round, said.PROPOSAL?.validRound];
-      return rounds.map((of) => (typeof of === 'number' ? of - this.round : null));
+      return rounds.map((absolute) =>
+        typeof absolute === 'number' ? absolute - this.round : null,
+      );
     });
-    return JSON.stringify([this.round % voters.length, known]);
+    return JSON.stringify([this.round % voters.length, replicaStates]);
   }
 }

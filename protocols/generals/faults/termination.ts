@@ -1,0 +1,93 @@
+/**
+ * Checks termination: if the commander is loyal, or one loyal lieutenant decides, all loyal lieutenants decide (BGI6). A
+ * checker has no clock, so it waits until an instance is quiescent: no loyal general has a timer running or a message in
+ * flight for it. A lieutenant that has not decided by then would depend on a traitor.
+ */
+import type { Violation } from '#protocols/shared/checking/checker.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Effect, Event } from '#protocols/shared/contract/replica.ts';
+import type { GeneralsNote } from '../events.ts';
+import type { OrderMessage } from '../messages.ts';
+import { commander } from '../rules.ts';
+import type { GeneralsState } from '../state.ts';
+
+type Effects = readonly Effect<OrderMessage, GeneralsNote>[];
+
+interface InstanceRecord {
+  /** The generals that have decided. */
+  readonly decided: Set<ReplicaId>;
+  /** The messages on their way, each with its sender and its receiver. */
+  readonly inFlight: Map<string, readonly ReplicaId[]>;
+}
+
+const keyOf = ({ path, order }: OrderMessage, to: ReplicaId): string => `${path} ${order} ${to}`;
+
+export class TerminationChecker {
+  readonly #faulty: ReadonlySet<ReplicaId>;
+  readonly #instances = new Map<number, InstanceRecord>();
+  /** The instances that some general has decided, and some loyal lieutenant has not. */
+  readonly #unfinished = new Set<number>();
+  /** By general and timer: the instance for which the timer runs. */
+  readonly #timers = new Map<ReplicaId, Map<string, number | undefined>>();
+
+  /** @param faulty the generals that are not loyal, so far */
+  constructor(faulty: ReadonlySet<ReplicaId>) {
+    this.#faulty = faulty;
+  }
+
+  /** Checks termination after a step of a loyal general. */
+  *check(state: Readonly<GeneralsState>, effects: Effects, event: Event<OrderMessage>) {
+    this.#track(state, effects, event);
+    const { general, isSigned, voters } = state;
+    const isWithinBound = this.#faulty.size <= general.m && (isSigned || general.n > 3 * general.m);
+    if (!isWithinBound) return;
+    for (const number of this.#unfinished) yield* this.#checkInstance(number, voters);
+  }
+
+  #track(state: Readonly<GeneralsState>, effects: Effects, event: Event<OrderMessage>): void {
+    const { self, instances } = state;
+    const timers = this.#timers.get(self) ?? new Map<string, number | undefined>();
+    this.#timers.set(self, timers);
+    if (event.type === 'timeout') timers.delete(event.timer);
+    if (event.type === 'receive') {
+      this.#instances.get(event.message.instance)?.inFlight.delete(keyOf(event.message, self));
+    }
+    for (const effect of effects) {
+      if (effect.type === 'cancelTimer') timers.delete(effect.timer);
+      else if (effect.type === 'setTimer') {
+        timers.set(effect.timer, instances.find(({ timer }) => timer === effect.timer)?.number);
+      } else if (effect.type === 'send') {
+        const { inFlight } = this.#recordOf(effect.message.instance);
+        for (const to of effect.to) inFlight.set(keyOf(effect.message, to), [self, to]);
+      } else if (effect.type === 'note' && effect.note.note === 'instanceDecided') {
+        this.#recordOf(effect.note.instance).decided.add(self);
+        this.#unfinished.add(effect.note.instance);
+      }
+    }
+  }
+
+  *#checkInstance(number: number, voters: readonly ReplicaId[]): Iterable<Violation> {
+    const isLoyal = (id: ReplicaId): boolean => !this.#faulty.has(id);
+    const { decided, inFlight } = this.#recordOf(number);
+    const decider = [...decided].findLast(isLoyal);
+    const undecided = voters.find((id, i) => i !== commander && isLoyal(id) && !decided.has(id));
+    if (decider === undefined || undecided === undefined) {
+      this.#unfinished.delete(number);
+      return;
+    }
+    const hasTimer = (id: ReplicaId) =>
+      [...(this.#timers.get(id)?.values() ?? [])].includes(number);
+    if (voters.filter(isLoyal).some(hasTimer)) return;
+    if ([...inFlight.values()].some((endpoints) => endpoints.every(isLoyal))) return;
+    yield {
+      id: 'BGI6',
+      text: `${decider} decided instance ${number}, but ${undecided} never will`,
+    };
+  }
+
+  #recordOf(number: number): InstanceRecord {
+    const record = this.#instances.get(number) ?? { decided: new Set(), inFlight: new Map() };
+    this.#instances.set(number, record);
+    return record;
+  }
+}

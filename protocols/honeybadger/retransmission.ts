@@ -1,0 +1,201 @@
+/**
+ * Retransmission (HBR12). The paper assumes reliable links, but ours lose messages. So a stalled replica asks its peers
+ * to resend theirs. The protocol stays asynchronous: no vote and no decision depends on when this timer expires.
+ */
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { repeatStatements } from '#protocols/shared/kit/agreement/agreement.ts';
+import { mayAnswer, retryPeriodOf } from '#protocols/shared/kit/answers.ts';
+import { awaitsCheckpoint } from '#protocols/shared/slots/checkpoints.ts';
+import { sendMissing } from '#protocols/shared/slots/serving.ts';
+import { resendUnlessInFlight } from '#protocols/shared/slots/resending.ts';
+import { quorumOf } from '#protocols/shared/slots/setting.ts';
+import { othersThan } from '#protocols/shared/slots/state.ts';
+import { catchUp, peerIfLagging, transferProgress } from '#protocols/shared/slots/transfer.ts';
+import { advanceBroadcast, sendBatch, resendVotes } from './broadcast.ts';
+import { addSubscriber } from './catching-up.ts';
+import { instanceOf, type ProposalId, proposalIdOf, type Status } from './messages.ts';
+import { sendShares } from './ordering.ts';
+import {
+  hasMissed,
+  note,
+  ownIndex,
+  proposalAt,
+  send,
+  slotAt,
+  type Badger,
+  type BadgerState,
+} from './state.ts';
+
+export const resendTimer = 'repeat';
+
+/** How often the timer doubles at most while there is no progress. */
+const doublingsMax = 3;
+/** In one period of the rate limit, an honest replica asks twice at most: when it falls behind, and on its timeout. */
+const resendsMax = 2;
+
+/** Called after every step: starts the timer if this replica or another one may lack a message. */
+export function updateTimer(badger: Badger): void {
+  const { state, context, effects } = badger;
+  const hasDoubled = state.idleTimeouts > 0 && state.progressAtTimer !== null;
+  if (hasDoubled && state.progressAtTimer !== progressOf(state)) resetBackoff(state);
+  const isRunning = state.progressAtTimer !== null;
+  if (isRunning) return;
+  if (!awaitsPeers(state) && laggards(state).length === 0) return;
+  state.progressAtTimer = progressOf(state);
+  const ticks = retryPeriodOf(context.timing) * 2 ** state.idleTimeouts;
+  effects.push({ type: 'setTimer', timer: resendTimer, ticksMin: ticks, ticksMax: ticks });
+}
+
+/** Resets the backoff. {@link updateTimer} then restarts the timer with its shortest duration. */
+function resetBackoff(state: BadgerState): void {
+  state.idleTimeouts = 0;
+  state.progressAtTimer = null;
+}
+
+/**
+ * Asks all peers to retransmit if this replica has stalled since the timer was set. If it advances but stays behind, it
+ * asks one peer (K23). Our addition (HBR12).
+ */
+export function onResendTimeout(badger: Badger): void {
+  const { state } = badger;
+  if (state.progressAtTimer !== progressOf(state)) {
+    state.lastAskedSlot = null;
+    const peer = peerIfLagging(state, [...state.missedSlots.values()]);
+    if (peer) sendStatus(badger, [peer], 'tell');
+    return resetBackoff(state);
+  }
+  state.progressAtTimer = null;
+  state.idleTimeouts = Math.min(state.idleTimeouts + 1, doublingsMax);
+  if (!awaitsPeers(state)) return sendStatus(badger, laggards(state), 'ask');
+  const n = state.executed + 1;
+  if (state.slots.has(n)) note(badger, { note: 'repeatAsked', n });
+  sendStatus(badger, othersThan(state), 'ask');
+  for (const id of undeliveredUpTo(n, state)) {
+    const proposal = proposalAt(state, id);
+    if (!proposal) continue;
+    proposal.askedPeers.clear();
+    advanceBroadcast(badger, proposal);
+  }
+  catchUp(badger);
+}
+
+/** A lagging replica sends STATUS at once, and again halfway through a long response (HBR14). Called after every step. */
+export function askIfBehind(badger: Badger): void {
+  const { state } = badger;
+  const { lastAskedSlot, executed } = state;
+  if (!hasMissed(state, executed + 1)) return;
+  if (lastAskedSlot !== null && executed < lastAskedSlot + limits.slotsPerAnswerMax / 2) return;
+  state.lastAskedSlot = executed;
+  resetBackoff(state);
+  sendStatus(badger, othersThan(state), 'tell');
+}
+
+/** Sends how far this replica is and what it lacks (HBR12). With `ask`, the receivers answer with their own STATUS. */
+export function sendStatus(
+  badger: Badger,
+  to: readonly ReplicaId[],
+  purpose: 'ask' | 'tell',
+): void {
+  const { state } = badger;
+  const { stable, executed, requests, transfer, setting } = state;
+  // While a quorum is sending it executed slots, this replica asks for no votes, to save bandwidth (K24).
+  const isFetching = (transfer?.ahead.size ?? 0) >= quorumOf(setting);
+  send(badger, to, {
+    type: 'STATUS',
+    stable: stable.n,
+    executed,
+    undelivered: isFetching ? [] : undeliveredUpTo(executed + 1, state).map(instanceOf),
+    running: isFetching ? [] : runningUpTo(executed + 1, state).map(instanceOf),
+    hasRequests: requests.size > 0,
+    asksBack: purpose === 'ask',
+  });
+}
+
+/** Notes how far `from` is, and sends it what it lacks. Our addition (HBR12, HBR14). */
+export function onStatus(badger: Badger, from: ReplicaId, status: Status): void {
+  const { state } = badger;
+  raiseSlot(state.peerSlots, from, status.executed);
+  raiseSlot(state.missedSlots, from, status.executed);
+  if (status.hasRequests && status.executed === state.executed) {
+    const next = slotAt(state, state.executed + 1);
+    const proposal = next.proposals[state.setting.voters.indexOf(from)];
+    if (proposal) proposal.hasRequests = true;
+  }
+  if (mayAnswer(badger, from, 'status', limits.statusesAnsweredMax)) {
+    if (status.asksBack) sendStatus(badger, [from], 'tell');
+    const isCaughtUp = sendMissing(badger, from, status);
+    if (isCaughtUp && status.executed < state.executed) addSubscriber(state, from);
+  }
+  resendUnlessInFlight(badger, from, () => resendMissing(badger, from, status));
+}
+
+/** Resends this replica's messages that a STATUS asks for, each at most twice in a period of the rate limit (K11). */
+function resendMissing(badger: Badger, to: ReplicaId, status: Status): void {
+  const { state, party } = badger;
+  const mayResend = (key: string): boolean => mayAnswer(badger, to, key, resendsMax);
+  for (const instance of status.undelivered) {
+    const proposal = proposalAt(state, proposalIdOf(instance));
+    if (!proposal || !mayResend(`broadcast ${instance}`)) continue;
+    if (proposal.proposer === ownIndex(state)) sendBatch(badger, proposal, to);
+    resendVotes(badger, proposal, [to]);
+  }
+  for (const instance of status.running) {
+    const agreement = proposalAt(state, proposalIdOf(instance))?.agreement;
+    if (agreement && mayResend(`agreement ${instance}`)) repeatStatements(party, agreement, [to]);
+  }
+  const slot = state.slots.get(status.executed + 1);
+  if (slot && mayResend(`shares ${slot.n}`)) sendShares(badger, slot.proposals, [to]);
+}
+
+/** Sets the slot of replica `id` to `n`, unless it is higher already. */
+export function raiseSlot(slots: Map<ReplicaId, number>, id: ReplicaId, n: number): void {
+  slots.set(id, Math.max(n, slots.get(id) ?? 0));
+}
+
+/** All proposals after the stable checkpoint, up to slot `last`. Peers may still need this replica's votes on them. */
+function proposalIdsUpTo(last: number, { stable, setting }: BadgerState): ProposalId[] {
+  const ids: ProposalId[] = [];
+  for (let n = stable.n + 1; n <= last; n++) {
+    for (const proposer of setting.voters.keys()) ids.push({ n, proposer });
+  }
+  return ids;
+}
+
+/** The undelivered broadcasts, also of slots learned from reports: peers may still need this replica's READY there. */
+function undeliveredUpTo(last: number, state: BadgerState): ProposalId[] {
+  return proposalIdsUpTo(last, state).filter((id) => {
+    const proposal = proposalAt(state, id);
+    return !proposal?.delivered && proposal?.agreement.decided?.value !== 0;
+  });
+}
+
+/** An agreement that has decided may still have to relay a value for slower replicas, until it halts (CC2, CC9). */
+function runningUpTo(last: number, state: BadgerState): ProposalId[] {
+  return proposalIdsUpTo(last, state).filter((id) => !proposalAt(state, id)?.agreement.isHalted);
+}
+
+/** Whether this replica waits for something from the others. */
+function awaitsPeers(state: BadgerState): boolean {
+  const { slots, executed } = state;
+  if (slots.has(executed + 1) || slots.has(executed + 2)) return true;
+  if (hasMissed(state, executed + 1) || awaitsCheckpoint(state)) return true;
+  return runningUpTo(executed, state).length > 0 || undeliveredUpTo(executed, state).length > 0;
+}
+
+/** The peers that may know nothing of the last executed slot. All others ask for retransmission themselves. */
+function laggards(state: BadgerState): ReplicaId[] {
+  return othersThan(state).filter((id) => (state.peerSlots.get(id) ?? 0) < state.executed);
+}
+
+/** A text that changes whenever this replica makes progress. Byzantine messages alone cannot keep changing it. */
+function progressOf(state: BadgerState): string {
+  const { executed, stable, requests, slots } = state;
+  const steps = slots.get(executed + 1)?.proposals.map((proposal) => {
+    const { echoed, readyDigest, delivered, agreement, decrypted } = proposal;
+    return (
+      [echoed, readyDigest, delivered, decrypted].filter(Boolean).length + agreement.sent.length
+    );
+  });
+  return [transferProgress(state), stable.n, requests.size > 0, steps].join(' ');
+}

@@ -382,7 +382,7 @@ export function messagesPer(occasion: CountedEvent, n: number): MessageCounts<Ho
 /** How many views the classifier remembers to recognise retransmissions. Older views get no more messages. */
 const rememberedViews = 256;
 
-class MessageClassifier implements MessageClassifier<HotStuffMessage> {
+class HotStuffClassifier implements MessageClassifier<HotStuffMessage> {
   readonly #sent = new Map<string, Deduplicator>();
 
   begin(): void {
@@ -454,7 +454,7 @@ export const chainCounts: Counts<HotStuffMessage> = {
   apart,
   formulas: [formula('2(n − 1)', 'block')],
   decided,
-  sorter: () => new MessageClassifier(),
+  sorter: () => new HotStuffClassifier(),
 };
 
 /** The message counts of basic HotStuff: three rounds of votes, each followed by its certificate. */
@@ -463,5 +463,5 @@ export const phaseCounts: Counts<HotStuffMessage> = {
   apart,
   formulas: [formula('8(n − 1)', 'decision')],
   decided,
-  sorter: () => new MessageClassifier(),
+  sorter: () => new HotStuffClassifier(),
 };

@@ -1,5 +1,5 @@
 /** Execution of committed slots, decisions that arrive with their proof, and tentative execution. */
-import { strangers } from '#protocols/shared/contract/service/rights.ts';
+import { commonQuota } from '#protocols/shared/contract/service/rights.ts';
 import type { RequestOutcome } from '#protocols/shared/contract/service/sessions.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
@@ -29,7 +29,7 @@ export function executeReady(pbft: Pbft): void {
       state.failedViewChanges = rules.failuresAfterProgress(state);
     }
     if (rules.endsUngrantedWait(batch, state, pbft.context.service)) {
-      state.requests.deleteAllOf(strangers);
+      state.requests.deleteAllOf(commonQuota);
     }
     answerReads(pbft);
     checkpointIfDue(pbft);

@@ -6,7 +6,7 @@
  * needed.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { strangers } from '#protocols/shared/contract/service/rights.ts';
+import { commonQuota } from '#protocols/shared/contract/service/rights.ts';
 import type { Service } from '#protocols/shared/contract/service/service.ts';
 import type { RequestOutcome } from '#protocols/shared/contract/service/sessions.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
@@ -387,8 +387,8 @@ export function isAwaitedDone({ awaitedRequest, requests }: PbftState): boolean 
  * Sybil identities may have filled that quota at an honest primary. A real client sends its request again (P14, T10).
  */
 export function endsUngrantedWait(executed: Batch, state: PbftState, service: Service): boolean {
-  if (isActivePrimary(state) || !state.requests.holdsAnyOf(strangers)) return false;
-  return executed.some(({ client }) => service.shareOf(client) === strangers);
+  if (isActivePrimary(state) || !state.requests.holdsAnyOf(commonQuota)) return false;
+  return executed.some(({ client }) => service.quotaOf(client) === commonQuota);
 }
 
 /** The count of failed view changes after a pending request has executed: progress resets the backoff (P19). */

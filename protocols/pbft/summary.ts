@@ -242,7 +242,7 @@ export function messagesPer(occasion: CountedEvent, n: number): MessageCounts<Pb
 /** How many slots the classifier remembers to recognise retransmissions. Older slots get no more messages. */
 const rememberedSlots = 2 * limits.slotsInWindowMax;
 
-class MessageClassifier implements MessageClassifier<PbftMessage> {
+class PbftClassifier implements MessageClassifier<PbftMessage> {
   readonly #sent = new Map<string, Deduplicator>();
   #answersStatus = false;
 
@@ -308,5 +308,5 @@ export const counts: Counts<PbftMessage> = {
     },
   ],
   decided: ({ commitIndex }) => commitIndex,
-  sorter: () => new MessageClassifier(),
+  sorter: () => new PbftClassifier(),
 };

@@ -112,7 +112,7 @@ class AppendStream {
   }
 }
 
-class MessageClassifier implements MessageClassifier<RaftMessage> {
+class RaftClassifier implements MessageClassifier<RaftMessage> {
   readonly #sent = new Map<ReplicaId, AppendStream>();
   readonly #received = new Map<ReplicaId, AppendStream>();
   /** The kind of the AppendEntries that this step responds to. */
@@ -198,5 +198,5 @@ export const counts: Counts<RaftMessage> = {
     { title: 'in a stream', text: '2(n − 1)', perDecision: pipelinedCounts },
   ],
   decided: ({ commitIndex }) => commitIndex,
-  sorter: () => new MessageClassifier(),
+  sorter: () => new RaftClassifier(),
 };

@@ -216,7 +216,7 @@ export function messagesPer(
 }
 
 /** A height needs one round. The votes for nil and the messages of later rounds are counted separately. */
-class MessageClassifier implements MessageClassifier<TendermintMessage> {
+class TendermintClassifier implements MessageClassifier<TendermintMessage> {
   /** By type and receiver: the last height that had such a message. */
   readonly #sent = new Map<string, number>();
   #answersStatus = false;
@@ -256,5 +256,5 @@ export const counts: Counts<TendermintMessage> = {
     },
   ],
   decided: ({ commitIndex }) => commitIndex,
-  sorter: () => new MessageClassifier(),
+  sorter: () => new TendermintClassifier(),
 };

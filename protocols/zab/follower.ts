@@ -39,7 +39,8 @@ export function becomeFollower(zab: Zab, leader: ReplicaId): void {
 function requestFromLeader(zab: Zab, { leader, transfer }: Follower): void {
   const { currentTerm: epoch, phase } = zab.state;
   if (!transfer && phase === 'broadcast') return;
-  if (transfer) send(zab, [leader], { type: 'GetHistory', epoch, wanted: nextPartRequest(transfer) });
+  if (transfer)
+    send(zab, [leader], { type: 'GetHistory', epoch, wanted: nextPartRequest(transfer) });
   else send(zab, [leader], { type: 'FollowerInfo', acceptedEpoch: epoch });
   armTimer(zab, 'retry');
 }

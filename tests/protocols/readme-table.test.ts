@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { more } from '#more-protocols';
-import { protocolNamed, protocolNames, seatsEnough } from '#protocols/registry.ts';
+import { protocolNamed, protocolNames, seatsForOneFault } from '#protocols/registry.ts';
 import { hasLog } from '#protocols/shared/contract/protocol.ts';
 
 const shipped = protocolNames.filter((name) => !(name in more));
@@ -28,7 +28,7 @@ test.each(shipped)('the row of %s follows from its quorums and its timing model'
   const withoutLog = protocol.instances ? 'one value' : 'nothing';
   expect(rows.get(protocol.title)?.map((cell) => cell.split(';')[0])).toEqual([
     hasLog(protocol) ? 'a log' : withoutLog,
-    ...(resilience[seatsEnough(name)] ?? []),
+    ...(resilience[seatsForOneFault(name)] ?? []),
     protocol.timing ?? 'partially synchronous',
   ]);
 });

@@ -33,6 +33,7 @@ export const echoRules: readonly EchoRule<HotStuffMessage>[] = [
       message.type === 'FETCH-STATE'
         ? message.pieces.map((piece) => chunkLabel(message.height, piece))
         : [],
-    inReply: (message) => (message.type === 'DATA' ? chunkLabel(message.height, message.piece) : null),
+    inReply: (message) =>
+      message.type === 'DATA' ? chunkLabel(message.height, message.piece) : null,
   },
 ];

@@ -9,7 +9,9 @@ const captionAfter = (move: number, title: string, text: string): CaptionedStop 
   text,
 });
 
-const singleVersion = (...stops: CaptionedStop[]): Scenario['versions'] => [{ title: '', bug: null, stops }];
+const singleVersion = (...stops: CaptionedStop[]): Scenario['versions'] => [
+  { title: '', bug: null, stops },
+];
 
 const twoLocks = [
   captionAfter(

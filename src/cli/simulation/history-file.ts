@@ -1,5 +1,5 @@
 /** `simulate --history`: chooses one run, and writes its clients' history. */
-import { isOrder } from '#protocols/shared/contract/service/commands.ts';
+import { isAdminCommand } from '#protocols/shared/contract/service/commands.ts';
 import { modeOfSeed } from '#runtime/simulator/campaign.ts';
 import type { ClientCall } from '#runtime/simulator/clients.ts';
 import { runScript, runSeed } from '#runtime/simulator/run.ts';
@@ -35,7 +35,7 @@ export async function writeHistoryFile(
   // Our own checker gets the same calls. In a protocol with a log, a local read is allowed to be stale.
   const checked = events.filter(
     (call): call is ClientCall & StoreCall =>
-      !isOrder(call.command) && (harness.protocol.isUnordered || call.served !== 'local'),
+      !isAdminCommand(call.command) && (harness.protocol.isUnordered || call.served !== 'local'),
   );
   await writeOutputFile(file, formatJepsenHistory(checked, ticks));
   return { file, seed: world.seed, nodes: world.nodes, operations: new Set(checked).size };

@@ -152,7 +152,7 @@ describe('no files import each other in a cycle', () => {
 
 hold('ui and runtime name neither the banks nor the printer', featureWordFindings, {
   bad: [
-    ['src/lib/features/banks/ui/BanksPanel.svelte', '<div></div>'],
+    ['src/lib/ui/cluster/scene/panels/Banks.svelte', '<div></div>'],
     ['src/lib/ui/base/kit/x.ts', `const icons = { printer: 'M7 9V4' };`],
     ['src/lib/runtime/hall/x.ts', `v.literal('paper')`],
     ['src/lib/runtime/hall/x.ts', 'const paperLinesMax = 24;'],
